@@ -10,6 +10,7 @@ By default a fixed sample is played. `--all-paths` plays everything.
 import pytest
 
 from courses import catalogue
+from courses.learning.consumers import questions_of
 from k8sarch.sandbox.web.trial import RUN
 from tests.support.learner import DeadEnd, Learner
 from tests.support.status_lines import Truth, false_sentence
@@ -64,8 +65,8 @@ def test_every_path_ends_well(lesson, request):
 
 
 @pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
-def test_learner_who_acts_at_the_first_stop_gets_the_cards(lesson):
-    """The clock stays paused after the last stop, so the whole causal chain must have happened by then."""
+def test_learner_who_acts_at_the_first_stop_gets_the_result_and_the_cards(lesson):
+    """The clock stays paused after the last stop, so everything must have been measured by then."""
     learner = Learner(lesson, read_status_line)
     for index, part in enumerate(lesson.task.judged):
         *commands, last = part.answer or ("run 0s",)
@@ -80,3 +81,5 @@ def test_learner_who_acts_at_the_first_stop_gets_the_cards(lesson):
             learner.play([f"run {stop - before.at}us"])
 
     assert learner.verdict["explained"] or not learner.verdict["passed"]
+    if learner.verdict["passed"]:
+        assert learner.verdict["measured"].keys() == questions_of(lesson).measures.keys()

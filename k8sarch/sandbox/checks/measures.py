@@ -304,13 +304,12 @@ def only_requests_by_way_of(evidence: Evidence, machine: str) -> Measured | None
     failed."""
     for place, since, until in finished_outages(evidence, "kube-proxy"):
         deleted = [change for change in pods_deleted_by_hand(evidence) if since < change.at < until]
-        end = until + RULES_IN_STEP  # requests may fail until the rules are updated
-        if place != machine or not deleted or until - deleted[0].at < 15_000_000 or evidence.at < end:
+        if place != machine or not deleted or until - deleted[0].at < 15_000_000:
             continue
         failed = [
             change
             for change in evidence.of("RequestFailed")
-            if deleted[0].at + RULES_IN_STEP < change.at < end
+            if deleted[0].at + RULES_IN_STEP < change.at < until
         ]
         others = [change for change in failed if change.fact.by != machine]
         if failed:

@@ -48,7 +48,7 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "True")
     assert stage.arrive() == "A request waits for an answer that will not come."
-    expect(visitors).to_contain_text("visitors got an error")
+    expect(visitors).to_contain_text("got an error")
     others = set(stage.pods) - before
 
     while "Unknown" not in stage.go_on():

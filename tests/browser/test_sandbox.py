@@ -53,7 +53,7 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
     page.get_by_role("button", name="Cut the power", exact=True).click()
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     assert stage.arrive() == "A visitor gets no answer: worker-2 is dead."
-    expect(counter).to_contain_text("visitors got an error")
+    expect(counter).to_contain_text("got an error")
     stage.run_to("now the cluster notices")
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     expect(noticed).to_contain_text("now the cluster notices")

@@ -27,6 +27,10 @@ class Dock:
 
     def place(self, at: float) -> tuple[float, float]:
         """Where an instant (seconds) stands on the page."""
+        # The axis is drawn a frame after the click that changes it.
+        self.stage.until(
+            "at => document.querySelector('[data-scrub]').dataset.axis.split(' ')[0] <= at", at * 1e6
+        )
         begins, ends, left, right = map(float, self.timeline.get_attribute("data-axis").split())
         box = box_of(self.timeline)
         return box["x"] + left + (at * 1e6 - begins) / (ends - begins) * (right - left), box["y"] + 8

@@ -34,14 +34,20 @@ export function trees(projection, now, isLesson = false) {
       isLesson ? duration(since) : clock(since),
     ),
     tag('span', { key: 'of', lang: 'en' }, afterWords(row.did ?? '')),
-    all > 1 &&
-      tag(
-        'span',
-        { key: 'errors', class: errors ? 'errors some' : 'errors' },
-        tag('b', null, errors ? t('{errors} of {all}', { errors, all }) : t('All {all}', { all })),
-        errors ? t('visitors got an error') : t('visitors got their page'),
-      ),
+    all > 0 &&
+      tag('span', { key: 'errors', class: errors ? 'errors some' : 'errors' }, ...visitorWords(errors, all)),
   ];
+}
+
+/**
+ * @param {number} errors
+ * @param {number} all
+ */
+function visitorWords(errors, all) {
+  if (all === 1) return [tag('b', null, t('1 visitor')), errors ? t('got an error') : t('got the page')];
+  return errors
+    ? [tag('b', null, t('{errors} of {all}', { errors, all })), t('visitors got an error')]
+    : [tag('b', null, t('All {all}', { all })), t('visitors got their page')];
 }
 
 /** @param {number} since In microseconds. The first steps after a command are milliseconds apart. */

@@ -1,6 +1,7 @@
 """The parts of a task are checked in order, each against the history since the previous one. Undo."""
 
 import asyncio
+import math
 from uuid import UUID
 
 import pytest
@@ -173,6 +174,20 @@ def test_clock_runs_until_a_part_is_overdue_although_no_turning_point_follows():
         task.worker.tick(0.05)
 
     assert task.states == ["missed"]
+
+
+def test_search_that_begins_within_a_tick_runs_to_its_end():
+    task = Task(FOUR_PODS)
+    playback, now = task.sandbox.playback, task.sandbox.cluster.now
+    playback.play(now)
+    playback.grant(now, 0.05, is_moving=True)
+    playback.run_until(now + seconds(5), pauses=True)
+
+    task.worker.advance(task.sandbox, math.inf)
+    while not playback.is_paused:
+        task.worker.tick(0.05)
+
+    assert task.sandbox.cluster.now == now + seconds(5)
 
 
 def test_seeking_into_the_past_keeps_part_states():

@@ -120,6 +120,13 @@ class Playback:
         """Whether the clock runs at most in real time, without a search or a limit."""
         return self.speed <= 1 and self.search is None and self.approach is None and self.limit is None
 
+    @property
+    def is_search_granted(self) -> bool:
+        """Whether `target` is the end of the search. If the search began within a tick, it is not yet."""
+        if self.search is None:
+            return False
+        return self.target >= self.search.last or (self.limit is not None and self.target >= self.limit)
+
     def shown_speed(self, now: int) -> float:
         """Return the cluster seconds that pass in a real second."""
         return self.speed if self.approach is None else round(self.approach.speed(now), 2)

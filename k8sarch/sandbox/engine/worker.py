@@ -783,7 +783,8 @@ class Worker:
             timeline.reach_end()
             sandbox.output.notices.append(frames.branches_of(sandbox))
         elif has_arrived and playback.search is not None:
-            playback.finish(cluster.now)
+            if playback.is_search_granted:
+                playback.finish(cluster.now)
         elif has_arrived and playback.approach is not None and cluster.now == playback.approach.to:
             sandbox.absorb()
             sandbox.look_ahead = None

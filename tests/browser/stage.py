@@ -33,7 +33,7 @@ PASTE = """(field, text) => {
 
 
 def box_of(element: Locator) -> FloatRect:
-    """Return the box of a visible element, also if the page replaces it between finding and measuring it."""
+    """Return the bounding box of a visible element. Try again if the page has just replaced the element."""
     while (box := element.bounding_box()) is None:
         expect(element).to_be_visible()
     return box

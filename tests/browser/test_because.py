@@ -17,7 +17,7 @@ COMMAND = "You cut the power of worker-2"
 def lost(page: Page, site: Server) -> Stage:
     """A paused cluster that has noticed that worker-2 is gone."""
     stage = open_new(page, site)
-    cut_at = stage.pause()  # a running clock is shown a little late
+    cut_at = stage.pause()  # while the clock runs, the page lags behind the server
     stage.inject("power_off", "worker-2")
     stage.stand_at(cut_at + NOTICED + 1)
     return stage

@@ -473,19 +473,22 @@ def test_hints_unlock_one_at_a_time(at):
     expect(strip.locator(".hints form p")).to_contain_text("worker-2")
 
 
-def test_hint_unlocks_with_a_click_on_a_component_that_opens_a_scene(at):
-    lesson = at("/lessons/worker-node/kube-proxy/")
+def test_hint_unlocks_with_a_click_on_a_shape_that_has_its_target_as_an_alias(at):
+    lesson = at(LOOP)
     strip = lesson.strip
-    strip.get_by_text("All that come in through worker-1").click()
+    strip.get_by_text("Four pods, until somebody").click()
+    strip.locator("#step-1 select").select_option(index=1)
     lesson.predict()
     strip.get_by_role("button", name="Hint 1 of 3").click()
-    lesson.stage.root.locator("[data-part='timeline']").hover()
-    expect(strip.locator(".hints form p")).to_have_count(0)
-    strip.get_by_role("button", name="Hint 2 of 3").click()
-    expect(strip.locator(".hints form p")).to_contain_text("kube-proxy")
+    expect(strip.locator(".hints form p")).to_contain_text("when you look at web")
+    # The hint also unlocks after a minute, so check that the page reports the click.
+    lesson.stage.root.evaluate(
+        "root => root.addEventListener('sandbox:send', ({ detail }) => (window[detail.do] = detail.of))"
+    )
 
-    lesson.stage.thing("components/worker-1/kube-proxy").click()
+    lesson.stage.thing("workloads/shop/web").click(position={"x": 20, "y": 10})
 
+    assert lesson.page.evaluate("window.looked") == "workloads/shop/web"
     expect(strip.locator(".hints form p")).to_have_count(0)
 
 

@@ -27,7 +27,7 @@ class Dock:
 
     def place(self, at: float) -> tuple[float, float]:
         """Where an instant (seconds) stands on the page."""
-        # The axis is drawn a frame after the click that changes it.
+        # Wait until the axis includes the instant. After a click, it is redrawn in the next frame.
         self.stage.until(
             "at => document.querySelector('[data-scrub]').dataset.axis.split(' ')[0] <= at", at * 1e6
         )

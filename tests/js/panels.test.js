@@ -22,6 +22,7 @@ describe('counter', () => {
 
     assert.deepEqual(keys(9), ['figure', 'of']);
     assert.deepEqual(keys(10), ['figure', 'of', 'errors']);
+    assert.match(JSON.stringify(counter.trees(withMetrics({ ...shop, answered: 10 }), 1)), /"1 visitor"/);
   });
 });
 

@@ -123,6 +123,16 @@ describe('result', () => {
     assert.equal(draw({ begun: 10e6, at: 20e6, until: 30e6 }), null, 'there is a later command');
   });
 
+  test('counts errors after the last turning point, up to the end of the measurement', () => {
+    const projection = withTables(NODE_LOST, {
+      turning_points: { 7: { at: 62e6, event: 'request_failed', message: 'A request fails.' } },
+      visitors: { 1: { start: 62e6, end: 90e6, served: 0, failed: 6 } },
+    });
+    const result = { begun: 60e6, at: 90e6, until: 95e6, after: null, later: null };
+
+    assert.equal(textsOf(resultLine(projection, result, 840)).at(-1), '6 visitors got an error.');
+  });
+
   test('counts no errors from before the command', () => {
     const visitors = {
       1: { start: 10e6, end: 70e6, served: 0, failed: 60 },

@@ -54,13 +54,14 @@ class Policies:
 
     def decide(self, source: str, target: str, port: int, protocol: str) -> Causes | None:
         """Apply all policies to a connection. This is expensive."""
-        keys = self.blocking(source, target, port, protocol)
+        _, keys = self.blocking(source, target, port, protocol)
         return merge(*(self.because.get(key, ()) for key in keys)) if keys else None
 
-    def blocking(self, source: str, target: str, port: int, protocol: str) -> list[str]:
-        """Return the keys of the policies that isolate one end of a connection and do not allow it."""
+    def blocking(self, source: str, target: str, port: int, protocol: str) -> tuple[str, list[str]]:
+        """Return the direction in which a connection is denied, Egress or Ingress, and the keys of the
+        policies that deny it. Both are empty if the connection is allowed."""
         if source == target:
-            return []
+            return "", []
         ends = (("Egress", source, target), ("Ingress", target, source))
         for direction, address, peer in ends:
             pod = self.pods.get(address)
@@ -70,8 +71,8 @@ class Policies:
                 for policy in chosen
                 for rule in policy["spec"].get(direction.lower()) or ()
             ):
-                return [f"{each['metadata']['namespace']}/{each['metadata']['name']}" for each in chosen]
-        return []
+                return direction, ["{namespace}/{name}".format_map(each["metadata"]) for each in chosen]
+        return "", []
 
     def isolating(self, direction: str, pod: Document) -> list[Document]:
         """Return the policies that select a pod for one direction, Ingress or Egress."""

@@ -122,7 +122,7 @@ class Network:
 
     def is_dns_silent(self, lookup: Trace) -> bool:
         is_empty = DNS_SERVICE in self.services and not self.rule(lookup.node, DNS_SERVICE)
-        return is_empty or bool(self.policies(lookup))
+        return is_empty or self.is_denied(lookup)
 
     def last_command_at(self) -> int:
         change = self.world.journal.find(self.world.traces.command)
@@ -167,46 +167,32 @@ class Network:
             return ""
         if not host_of(trace.ip) or is_silent(kernel, host_of(trace.ip)):
             return "no_route"
-        if (trace.client or self.node_port(trace.service)) and self.policies(trace):
+        if (trace.client or self.node_port(trace.service)) and self.is_denied(trace):
             return "policy"
         containers = self.world.process_as(f"{host_of(trace.ip)}/containers", Containers)
         sandbox = containers.by_ip.get(trace.ip) if containers else None
         return "no_pod" if sandbox is None else "" if sandbox.server() else "refused"
 
-    def policies(self, trace: Trace) -> list[str]:
-        """Return the NetworkPolicies that drop the packets of a trace."""
+    def policies(self, trace: Trace) -> tuple[str, list[str]]:
+        """Return the direction in which NetworkPolicies deny a request, and the keys of these policies."""
         kernel, source = self.kernel(trace.node), trace.source or node_address(trace.node)
         if kernel and kernel.policies:
+            is_lookup = trace.fault == "no_dns"
+            target = (DNS_SERVER, 53, "UDP") if is_lookup else (trace.ip, self.target_port(trace), "TCP")
             with suppress(TooExpensive), budget(POLICY_COST_MAX):
-                return kernel.policies.blocking(source, *self.destination(trace))[:2]
-        return []
+                return kernel.policies.blocking(source, *target)
+        return "", []
 
-    def is_egress_denied(self, trace: Trace) -> bool:
-        """Whether the policies of the sender drop the packets, so that they never leave its node."""
-        kernel = self.kernel(trace.node)
-        if kernel and (policies := kernel.policies) and trace.source in policies.pods:
-            ip, port, protocol = self.destination(trace)
-            with suppress(TooExpensive), budget(POLICY_COST_MAX):
-                isolating = policies.isolating("Egress", policies.pods[trace.source])
-                return bool(isolating) and not any(
-                    policies.allows(rule, policy, ip, port, protocol, ip)
-                    for policy in isolating
-                    for rule in policy["spec"].get("egress") or ()
-                )
-        return False
-
-    def destination(self, trace: Trace) -> tuple[str, int, str]:
-        """Return the address, port and protocol of the last packets of a trace."""
-        if trace.fault == "no_dns":
-            return DNS_SERVER, 53, "UDP"
-        return trace.ip, self.target_port(trace), "TCP"
+    def is_denied(self, trace: Trace) -> bool:
+        direction, _ = self.policies(trace)
+        return bool(direction)
 
     def unready_count(self, service: str) -> int:
         listed = sum(len(each.get("endpoints") or ()) for each in self.slices.get(service, ()))
         return max(listed - len(self.wanted(service)), 0)
 
     def unreached(self, trace: Trace) -> Row | None:
-        """Return the Service that an unanswered lookup asked for, with its ready pods."""
+        """If a DNS lookup got no answer, return the Service that it named, with its ready pods."""
         host = trace.name.removesuffix(".").removesuffix(f".{DOMAIN}").removesuffix(".svc")
         name, _, namespace = host.partition(".")
         service = f"{namespace or trace.client.partition('/')[0]}/{name}"
@@ -241,7 +227,7 @@ class Network:
         shown = sorted(sorted(then, key=lambda each: each.ip != trace.ip)[:ENDPOINTS_SHOWN])
         name = trace.name or (service.partition("/")[2] if trace.client and origin == "visitor" else "")
         slices = self.slices.get(service, ())
-        policies = self.policies(trace) if trace.fault in ("policy", "no_dns") else []
+        direction, policies = self.policies(trace) if trace.fault in ("policy", "no_dns") else ("", [])
         return {
             "origin": origin,
             "at": trace.at,
@@ -267,8 +253,8 @@ class Network:
             "ready": [[each.ip, each in rule] for each in wanted[:ENDPOINTS_SHOWN]],
             "ready_count": len(wanted),
             "unready_count": self.unready_count(service),
-            "policies": policies,
-            "is_egress": bool(policies) and self.is_egress_denied(trace),
+            "policies": policies[:2],
+            "is_egress": direction == "Egress",
             "unreached": self.unreached(trace),
             "services": [key for key in self.services if key != DNS_SERVICE][:SERVICES_SHOWN],
         }

@@ -122,9 +122,8 @@ class Playback:
 
     @property
     def is_search_granted(self) -> bool:
-        """Whether `target` is the end of the search. If the search began within a tick, it is not yet."""
-        if self.search is None:
-            return False
+        """Whether `target` has been moved to the end of the search. That happens at the start of a tick."""
+        assert self.search is not None, "there is no search"
         return self.target >= self.search.last or (self.limit is not None and self.target >= self.limit)
 
     def shown_speed(self, now: int) -> float:

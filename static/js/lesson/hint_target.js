@@ -23,6 +23,7 @@ export function watchHintTarget(root, wanted, onViewed) {
     const act = /** @type {Element} */ (event.target).closest('[data-act]')?.getAttribute('data-act') ?? '';
     if (act.startsWith('tab:')) report(`part:${act.slice(4)}`);
   });
+  // A hint can name an alias of a shape, which sandbox:see does not report.
   for (const type of ['focusin', 'pointerdown'])
     root.addEventListener(type, ({ target }) => [partOf(target), ...referencesOf(target)].some(report));
   let resting = 0;
@@ -34,7 +35,7 @@ export function watchHintTarget(root, wanted, onViewed) {
 }
 
 /**
- * All references of the shape that contains an element. A click on some shapes opens a scene and selects nothing.
+ * Return the reference and the aliases of the shape that contains an element.
  *
  * @param {EventTarget | null} target
  */

@@ -303,6 +303,7 @@ function goTo(step, { takesFocus = true } = {}) {
   const place = story();
   if (!place || !step) return;
   place.scrollBy(0, step.getBoundingClientRect().top - place.getBoundingClientRect().top - spaceAbove());
+  before.visible = firstVisible(); // or a pending swap of the strip would scroll back
   if (takesFocus) focusOn(step);
 }
 

@@ -94,7 +94,7 @@ function copyOf(text) {
 }
 
 /**
- * The button in the picture that does the part due, or else the machine that this part names.
+ * Return the action button in the picture. If there is none, return the machine that the current part names.
  *
  * @param {HTMLElement} root
  */
@@ -108,8 +108,8 @@ function shapeOfTask(root) {
 }
 
 /**
- * The shape to show: that of the task, or else the first one that can be picked, or that the
- * article mentions.
+ * Return the shape to scroll to. In order of preference, it belongs to the task, can be picked in a
+ * prediction, or is mentioned in the article.
  *
  * @param {HTMLElement} root
  */

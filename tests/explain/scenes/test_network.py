@@ -16,7 +16,7 @@ kind: NetworkPolicy
 metadata: {name: isolate, namespace: shop}
 spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress]}
 """
-# It isolates both ends in both directions, and allows all egress.
+# Allows all egress and denies all ingress, for every pod.
 SEND_ONLY = """
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

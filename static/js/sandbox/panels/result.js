@@ -32,7 +32,7 @@ export function resultLine(projection, { begun, at, until, after, later }, width
   const start = acts.filter((act) => act.at <= begun).pop()?.at ?? begun;
   const passed = points.filter((point) => point.at > start && point.at <= (after === null ? until : at)),
     last = passed[passed.length - 1];
-  const end = after === null ? (last?.at ?? until) : at;
+  const end = after === null ? Math.max(last?.at ?? until, at) : at;
   const yours = predictionMarks(begun, after, later);
   const axis = {
     from: start,
@@ -58,10 +58,11 @@ export function resultLine(projection, { begun, at, until, after, later }, width
       .map((run) => partOf(run, start, end)),
     errors = errorWords(runs, start, end);
   const predicted = yours.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
+  const reachedAt = after === null ? last?.at : end;
   const reached = last && {
     words: last.message.replace(/\.$/, ''),
-    x: x(end),
-    side: end < axis.to ? 0 : 1,
+    x: x(reachedAt),
+    side: reachedAt < axis.to ? 0 : 1,
     kind: 'now',
   };
   return tag(

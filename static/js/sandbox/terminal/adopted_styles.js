@@ -28,7 +28,8 @@ function adoptedStyle() {
   });
 }
 
-// xterm.js colours selected text with the attribute `style`, which the policy forbids too. It allows the property.
+// xterm.js colours selected text by setting the `style` attribute of a <span>. The content security policy
+// forbids that, so set the `style` property instead.
 HTMLSpanElement.prototype.setAttribute = function (name, value) {
   if (name === 'style') this.style.cssText = value;
   else Element.prototype.setAttribute.call(this, name, value);

@@ -1,4 +1,4 @@
-/** What stopped a request, and what it therefore never reached. */
+/** Draws the NetworkPolicy that denied a request, and the Service that the request did not reach. */
 import { ShieldBan, Waypoints } from 'lucide';
 import { t } from '../../i18n.js';
 import { bottomOf, grid } from '../kit/boxes.js';
@@ -42,7 +42,7 @@ export function drawPolicy(canvas, path, place) {
 }
 
 /**
- * The Service whose name could not be looked up, and its ready pods. Returns where they end.
+ * Draw the Service whose DNS lookup failed, and its ready pods. Returns their bottom edge.
  *
  * @param {Canvas} canvas
  * @param {{service: string, pods: string[], ready_count: number, unready_count: number}} unreached
@@ -61,7 +61,7 @@ export function drawUnreached(canvas, { service, pods, ready_count: ready, unrea
   const counts = t('{ready} ready, {unready} not ready.', { ready, unready });
   const sentences = [
     `${counts} ${t('The lookup failed, so no request was sent to this Service.')}`,
-    `${counts} ${t('The lookup failed first.')}`,
+    `${counts} ${t('The DNS lookup failed.')}`,
     counts,
   ];
   const options = { tone: 'plain', className: 'dashed', reference: `services/${service}` };

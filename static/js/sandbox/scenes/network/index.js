@@ -34,7 +34,7 @@ const ONE_COLUMN_BELOW = 680; // px of width
 const POD_WIDTH = 128;
 const TARGET_HEIGHT = MACHINE_HEADER + POD_HEIGHT_WITH_STATE + 10;
 const CAPTION_HEIGHT = 90;
-const DROP_LENGTH = 40; // px of the arrow that ends at an egress policy
+const EGRESS_ARROW_LENGTH = 40; // px
 
 /**
  * @param {Input} input
@@ -62,7 +62,7 @@ export function draw(input) {
   const left = { x: area.x, y: top, width: isNarrow ? area.width : clamp(area.width * 0.48, 330, 560) };
   const source = drawSource(canvas, path, left, numberOf);
   const width = isNarrow ? area.width : clamp(area.width * 0.34, 230, 400);
-  const gap = path.is_egress ? 12 : 44; // no arrow leaves the node
+  const gap = path.is_egress ? 12 : 44; // an arrow needs room, unless egress is denied
   const right = { x: rightOf(area) - width, y: isNarrow ? bottomOf(source.box) + gap : top, width };
   const lookUp = (place) => bottomOf(drawLookup(canvas, path, place, source, numberOf));
   const stopsAtDns = ['no_dns', 'no_name'].includes(path.fault);
@@ -96,7 +96,7 @@ function drawSource(canvas, path, place, numberOf) {
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
   const podsHeight = path.client || own ? POD_HEIGHT + (hasRules ? 26 : 10) : 0;
   const rulesHeight = hasRules ? heightOfRules(path) + 8 : 0;
-  const policyHeight = path.is_egress ? DROP_LENGTH + POLICY_HEIGHT : 0;
+  const policyHeight = path.is_egress ? EGRESS_ARROW_LENGTH + POLICY_HEIGHT : 0;
   const box = {
     ...place,
     y: place.y + (isFromOutside ? 58 : 0),
@@ -132,7 +132,7 @@ function drawSource(canvas, path, place, numberOf) {
     );
   }
   const sender = hasRules ? rules : client;
-  const policy = { ...room, y: bottomOf(sender) + DROP_LENGTH, height: POLICY_HEIGHT };
+  const policy = { ...room, y: bottomOf(sender) + EGRESS_ARROW_LENGTH, height: POLICY_HEIGHT };
   if (path.is_egress) {
     drawPolicy(canvas, path, policy);
     const x = client.x + POD_WIDTH / 2;
@@ -207,7 +207,7 @@ function drawLookup(canvas, path, place, source, numberOf) {
   return box;
 }
 
-/** The ingress policy that drops the request, and the other nodes with endpoints. Returns where they end. */
+/** Draw the ingress policy, if any, and the other nodes with endpoints. Returns their bottom edge. */
 function drawTargets(canvas, path, place, source, numberOf) {
   const isBeside = place.x > source.box.x;
   let { y } = place;

@@ -122,7 +122,7 @@ export function drawRules(canvas, path, box) {
  */
 export function drawEndpoint(canvas, path, [ip, key], box) {
   if (rowOf(canvas.input.projection, 'pods', key)) {
-    const dimmed = ip !== path.ip || (path.is_egress && ip !== '');
+    const dimmed = ip !== path.ip || path.is_egress;
     pod(canvas, key, box, { dimmed, ...(key === path.client && { key: `network/${key}` }) });
     return;
   }

@@ -41,6 +41,7 @@ LESSON_GAPS = ("<slug:module>", "<uuid:sandbox_id>")
 QUERY = "?of=nodes/worker-2&q=why"
 # The samples of the matrix name worker-1, which is the cause of an incident.
 OTHER_MACHINE = ("worker-1", "worker-4")
+RANDOM_ID = re.compile(r"\b[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}\b")
 API_PATHS = ("/api/v1/nodes", "/api/v1/events", "/api/v1/pods", "/readyz?verbose", "/metrics")
 
 
@@ -112,6 +113,7 @@ def letters_of_answers(lesson: Lesson) -> dict[str, str]:
 
 def told(text: str, lessons: list[Lesson]) -> list[str]:
     """The answers of these lessons that a text contains."""
+    text = RANDOM_ID.sub("ID", text)  # or /certificates/30cb… would match "certificates 30"
     found = letters(re.sub(r"</?(code|b|em|strong|span|button)\b[^>]*>", "", text))
     return [
         answer for each in lessons for answer, short in letters_of_answers(each).items() if short in found

@@ -53,7 +53,8 @@
     if (request === 'hello') socket = this;
     if (this === socket && request !== 'seen') {
       isAsked = true;
-      press.isCommand ||= !READS.test(request);
+      // Requests that the page sends while it loads are not commands.
+      if (press.control) press.isCommand ||= !READS.test(request);
       spend(request);
     }
     send.call(this, text);

@@ -49,6 +49,7 @@ export function drawStage(page, now, { width, height }) {
   const { name, focus, tables } = page.scene;
   render(part('scenes'), tabs(name));
   const scene = sceneCode(page, name);
+  part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
   const point = page.hasProjection && !selection.menu ? pointNow(page) : null;
   playback.currentPoint = point?.number ?? '';

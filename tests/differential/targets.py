@@ -1,0 +1,143 @@
+"""What a scenario is played on, and the simulated cluster that runs in this process, in cluster time."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable
+from functools import cache
+from typing import Any
+
+import orjson
+
+from k8sarch.cluster import (
+    ApiAnswered,
+    ApiCall,
+    ApiStreamed,
+    ApiStreamEnded,
+    Cluster,
+    Command,
+    Document,
+    Script,
+    TerminalPrinted,
+    command_from,
+    seconds,
+    spec_from,
+)
+from k8sarch.gateway.system_services import system_services
+from tests.differential.resources import path_of
+
+Handler = Callable[[str, Document], None]  # takes ADDED, MODIFIED or DELETED, and the object
+KUBECTL_TIMEOUT = 150  # seconds
+NO_END = ("kubectl did not end", 1)
+
+
+class Target(ABC):
+    """A cluster with the workers worker-1 to worker-3."""
+
+    @abstractmethod
+    def now(self) -> float:
+        """Return the cluster's time in seconds since some start."""
+
+    @abstractmethod
+    def sleep(self, duration: float) -> None:
+        """Let so many of the cluster's seconds pass."""
+
+    @abstractmethod
+    def call(self, method: str, path: str, body: Any = None) -> tuple[int, Document]:
+        """Send a request as the administrator. Returns the status code and the body."""
+
+    @abstractmethod
+    def watch(self, resource: str, namespace: str, handle: Handler) -> Callable[[], None]:
+        """Report every object that exists, and every later change. Returns a function that stops this."""
+
+    @abstractmethod
+    def kubectl(self, arguments: str, manifests: str = "") -> tuple[str, int]:
+        """Run kubectl, with `manifests` as its input if there are any. Returns its output and exit code."""
+
+    @abstractmethod
+    def set_power(self, node: str, is_on: bool) -> None: ...
+
+    def items(self, resource: str, namespace: str = "") -> list[Document]:
+        return self.call("GET", path_of(resource, namespace))[1].get("items") or []
+
+
+def power_command(node: str, is_on: bool) -> str:
+    return f"{'heal' if is_on else 'fault'} power_off machine={node}"
+
+
+@cache
+def _fresh_cluster(seed: int) -> bytes:
+    """A checkpoint of the cluster that `runcluster` starts."""
+    spec = spec_from(
+        {
+            "control_planes": 3,
+            "workers": 3,
+            "zones": 1,
+            "seed": seed,
+            "app": "none",
+            "objects": system_services(),
+        }
+    )
+    cluster = Cluster(spec, keeps_history=False)
+    cluster.run(seconds(20))
+    cluster.take_changes()
+    return cluster.checkpoint()
+
+
+class InProcess(Target):
+    """A fresh simulated cluster, with the kubectl of the page."""
+
+    def __init__(self, seed: int = 1) -> None:
+        self.cluster = Cluster.from_checkpoint(_fresh_cluster(seed))
+        self._calls = 0
+        self._answer: ApiAnswered | TerminalPrinted | None = None
+        self._watches: dict[int, Handler] = {}
+
+    def now(self) -> float:
+        return self.cluster.now / seconds(1)
+
+    def sleep(self, duration: float) -> None:
+        self.cluster.run(self.cluster.now + round(duration * seconds(1)))
+        for change in self.cluster.take_changes():
+            match fact := change.fact:
+                case ApiAnswered() | TerminalPrinted():
+                    self._answer = fact
+                case ApiStreamed() if fact.call in self._watches:
+                    self._watches[fact.call](fact.type, _copy(fact.document))
+                case ApiStreamEnded() if fact.call in self._watches:
+                    raise RuntimeError("the cluster ended a watch")
+
+    def call(self, method: str, path: str, body: Any = None) -> tuple[int, Document]:
+        self._calls += 1
+        answer = self._execute(ApiCall(self._calls, method, path, body))
+        assert isinstance(answer, ApiAnswered), f"no answer to {method} {path}"
+        return answer.code, _copy(answer.body)
+
+    def watch(self, resource: str, namespace: str, handle: Handler) -> Callable[[], None]:
+        call = self._calls + 1
+        self._watches[call] = handle
+        self.call("GET", f"{path_of(resource, namespace)}?watch=1&timeoutSeconds=1800")
+
+        def stop() -> None:
+            del self._watches[call]
+
+        return stop
+
+    def kubectl(self, arguments: str, manifests: str = "") -> tuple[str, int]:
+        line = f"kubectl {arguments}"
+        script = Script(f"{line} -f - <<'END'\n{manifests}\nEND")
+        answer = self._execute(script if manifests else command_from(line))
+        return (answer.text, answer.exit_code) if isinstance(answer, TerminalPrinted) else NO_END
+
+    def set_power(self, node: str, is_on: bool) -> None:
+        self.cluster.execute(command_from(power_command(node, is_on)))
+
+    def _execute(self, command: Command) -> ApiAnswered | TerminalPrinted | None:
+        self._answer, end = None, self.now() + KUBECTL_TIMEOUT
+        self.cluster.execute(command)
+        while self._answer is None and self.now() < end:
+            self.sleep(0.01)
+        return self._answer
+
+
+def _copy(document: Document) -> Document:
+    """The document as a client gets it over the network."""
+    return orjson.loads(orjson.dumps(document))

@@ -15,6 +15,8 @@ IMAGES = ("nginx:1.27", "nginx:1.28", "nginx:1.29", "nginx:doesnotexist")
 COMPARED = (
     r"of them$| spec\.(replicas|paused) | status\.(?!conditions.*(Time|message))|revision = |finalizers"
 )
+# The number of steps in which a rollout scales a ReplicaSet depends on which pod is ready first.
+BY_CHANCE = r"HASH\d+ status\.observedGeneration"
 RESOURCES = {
     "Deployment": "deployments replicasets pods",
     "StatefulSet": "statefulsets controllerrevisions pods",
@@ -32,7 +34,7 @@ def sequence(seed: int) -> Scenario:
         "spec": _spec(kind, random),
         "pod": {"nodeSelector": {"kubernetes.io/hostname": "$NODE"}},
     }
-    look: Step = {"look": RESOURCES[kind], "only": COMPARED, "quiet": 4, "seconds": 90}
+    look: Step = {"look": RESOURCES[kind], "only": COMPARED, "omit": BY_CHANCE, "quiet": 4, "seconds": 90}
     steps: list[Step] = [{"make": workload}, look]
     for _ in range(COMMANDS):
         # The output of a command on several pods lists them in the order of their random names.

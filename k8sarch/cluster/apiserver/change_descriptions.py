@@ -7,6 +7,7 @@ from ..api.errors import shortened
 from ..api.resources import (
     BY_KIND,
     DaemonSet,
+    Endpoints,
     EndpointSlice,
     Job,
     Lease,
@@ -196,8 +197,9 @@ CHANGED = {
 
 
 def is_routine(plural: str, old: Document | None, new: Document) -> bool:
-    """Whether a revision is routine: a lease, an event, or a node's heartbeat that changes no condition."""
-    if plural in ("leases", "events"):
+    """Whether a revision is routine: a lease, an event, the Endpoints that repeat a Service's slices, or a
+    node's heartbeat that changes no condition."""
+    if plural in ("leases", "events") or (plural == "endpoints" and Endpoints(new).is_managed):
         return True
     if plural != "nodes" or old is None or old["spec"] != new["spec"]:
         return False

@@ -86,11 +86,24 @@ def api_slice(control_planes: int) -> Document:
     }
 
 
+def api_endpoints(control_planes: int) -> Document:
+    """The Endpoints of the Service `kubernetes`."""
+    labels = {"endpointslice.kubernetes.io/skip-mirror": "true"}
+    addresses = [{"ip": api_server_address(number)} for number in range(1, control_planes + 1)]
+    return {
+        "apiVersion": "v1",
+        "kind": "Endpoints",
+        "metadata": {"name": "kubernetes", "namespace": "default", "labels": labels},
+        "subsets": [{"addresses": addresses, "ports": [{"name": "https", "port": API_PORT}]}],
+    }
+
+
 @cache
 def first_objects(namespaces: tuple[str, ...], control_planes: int = 1) -> tuple[KeyValue, ...]:
     """The entries in etcd. `namespaces`: those that exist from the start, besides the system's."""
     documents = [priority_class(name, value) for name, value in SYSTEM_CLASSES.items()]
     documents += [DEFAULT_STORAGE, NETWORK_STORAGE, *DEFAULT_ROLES, API_SERVICE, api_slice(control_planes)]
+    documents.append(api_endpoints(control_planes))
     for namespace in (*SYSTEM_NAMESPACES, *namespaces):
         documents += namespace_objects(namespace)
     return tuple(map(stored, documents))

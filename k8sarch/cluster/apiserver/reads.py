@@ -11,13 +11,11 @@ from typing import TYPE_CHECKING
 from ..api.document import Document
 from ..api.errors import BadRequest, MethodNotAllowed, NotFound, Timeout, TooManyRequests
 from ..api.resource import Resource
-from ..api.resources import Endpoints
 from ..api.selectors import FieldRequirement, check_fields, parse_fields, parse_labels
 from ..etcd.messages import Range, RangeReply
 from ..kernel.clock import seconds
 from ..kernel.component import Part
 from . import pages, storage
-from .endpoints import computed_endpoints
 from .messages import Request, Response
 from .operation import Operation
 from .outcome import Keep, response_of
@@ -60,11 +58,6 @@ class Reads(Part):
     def send_object(self, operation: Operation) -> None:
         """Answer with the object."""
         request, kind, current = operation.request, operation.kind, operation.current
-        if current is None and kind is Endpoints:
-            selection = selection_of(request, kind)
-            current = next(
-                (found.document for _, found in computed_endpoints(self.server.cache, selection)), None
-            )
         if current is None:
             raise NotFound(kind.qualified(), request.name or "")
         metadata = current["metadata"]
@@ -82,7 +75,7 @@ class Reads(Part):
         selection_of(request, kind)
         check_form(request.options)
         page = pages.page_of(request, kind)
-        if page is not None and kind is not Endpoints:
+        if page is not None:
             self.server.ask(operation, page.etcd_request(self.server.next_id()), self.page_read)
         else:
             self.when_fresh(operation, self.send_list)
@@ -141,9 +134,6 @@ class Reads(Part):
         """Answer a list from the cache."""
         request, kind = operation.request, operation.kind
         found = self.server.cache.selected(kind.plural, selection_of(request, kind))
-        if kind is Endpoints:
-            computed = computed_endpoints(self.server.cache, selection_of(request, kind))
-            found = sorted([*found, *computed], key=lambda each: each[0])
         body = list_document(kind, [cached.document for _, cached in found], self.server.cache.revision)
         body = in_form(request.options, kind, body, self.server.now)
         causes = self.server.cache.removals(kind.plural)

@@ -16,6 +16,7 @@ from .cronjob import CronJobController
 from .daemonset import DaemonSetController
 from .deployment import DeploymentController
 from .disruption import DisruptionController
+from .endpoints import EndpointsController
 from .endpointslice import EndpointSliceController
 from .endpointslice_mirroring import EndpointSliceMirroringController
 from .ephemeral_volume import EphemeralVolumeController
@@ -49,6 +50,7 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     TTLAfterFinishedController,
     EndpointSliceController,
     EndpointSliceMirroringController,
+    EndpointsController,
     IngressStatusController,
     WebhookCertificateController,
     NodeLifecycleController,
@@ -76,13 +78,13 @@ WATCHED: dict[str, str | None] = {
     "pods": None,
     "services": None,
     "endpointslices": None,
+    "endpoints": None,
     "deployments": None,
     "replicasets": None,
 }
 
 # resources that most clusters do not use; their informers start when the first object is created
 RARE = (
-    "endpoints",
     "ingresses",
     *(resource for resource in OWNED if resource not in WATCHED),
     "poddisruptionbudgets",
@@ -114,6 +116,7 @@ INDICES = {
         "claims": claims_of,
     },
     "services": {"owners": owner_uids, "namespace": namespace_of},
+    "endpoints": {"owners": owner_uids, "namespace": namespace_of},
     "endpointslices": {"owners": owner_uids, "namespace": namespace_of, "service": service_of},
     "deployments": {"owners": owner_uids, "namespace": namespace_of},
     "replicasets": {"owners": owner_uids, "orphans": orphan_namespace, "namespace": namespace_of},

@@ -1,8 +1,6 @@
 """Copies the Endpoints of Services without a selector into EndpointSlices, which kube-proxy reads.
 
 Source: pkg/controller/endpointslicemirroring (reconciler.go, utils.go), v1.34.
-
-Simplified: only IPv4 addresses are copied.
 """
 
 from collections.abc import Iterable, Iterator
@@ -10,35 +8,49 @@ from collections.abc import Iterable, Iterator
 from ..api.document import Document
 from ..api.resources import Endpoints
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch, itself, service_of
-from .endpointslice import MANAGED_BY_LABEL, Content, slice_steps
+from .controller import Cache, Controller, Watch, service_of
 from .plan import Step, Why
+from .service_pods import TRIGGER_TIME
+from .slice_packing import MANAGED_BY_LABEL, Group, Template, managed_slices, slice_steps
 
 MIRRORED_BY = "endpointslicemirroring-controller.k8s.io"
 SKIP_LABEL = "endpointslice.kubernetes.io/skip-mirror"
 ADDRESSES_MAX = 1000  # --mirroring-max-endpoints-per-subset
+NOT_COPIED = (TRIGGER_TIME, "kubectl.kubernetes.io/last-applied-configuration")
 
 
-def with_endpoints(event: Event, cache: Cache) -> Iterable[str]:
-    """Return the key of a changed Service, or of the Service of a changed slice, if it has Endpoints."""
-    document = event.document
-    keys = service_of(document) if "addressType" in document else (event.key,)
-    return [key for key in keys if cache.find("endpoints", key) is not None]
+def is_mirrored(key: str, cache: Cache) -> bool:
+    """Return whether a Service has no selector, and Endpoints that may be copied."""
+    endpoints, service = cache.find("endpoints", key), cache.find("services", key)
+    return (
+        service is not None
+        and endpoints is not None
+        and not service["spec"].get("selector")
+        and Endpoints(endpoints).labels.get(SKIP_LABEL) != "true"
+    )
 
 
-def mirrored(endpoints: Document) -> list[Content]:
-    """Return the endpoints and ports of each slice: one for each subset."""
-    slices = []
-    for subset in endpoints.get("subsets") or ():
-        found = [
+def with_copies(event: Event, cache: Cache) -> Iterable[str]:
+    """Return the Service of a changed object, if it has or needs copies."""
+    keys = service_of(event.document) if "addressType" in event.document else (event.key,)
+    return [key for key in keys if is_mirrored(key, cache) or managed_slices(key, MIRRORED_BY, cache)]
+
+
+def mirrored(endpoints: Endpoints) -> list[Group]:
+    """Return the addresses of all subsets, grouped by their ports and their IP family."""
+    groups: dict[str, Group] = {}
+    for subset in endpoints.subsets:
+        ports = [{"name": "", "protocol": "TCP", **port} for port in subset.get("ports") or ()]
+        found: list[Document] = [
             {"addresses": [address["ip"]], "conditions": {"ready": is_ready}}
             | {key: address[key] for key in ("hostname", "nodeName", "targetRef") if key in address}
             for field, is_ready in (("addresses", True), ("notReadyAddresses", False))
             for address in subset.get(field) or ()
         ]
-        ports = [{"name": "", "protocol": "TCP", **port} for port in subset.get("ports") or ()]
-        slices.append((found[:ADDRESSES_MAX], ports))
-    return slices
+        for endpoint in found[:ADDRESSES_MAX]:
+            family = "IPv6" if ":" in endpoint["addresses"][0] else "IPv4"
+            groups.setdefault(f"{family} {ports}", Group([], ports, family)).endpoints.append(endpoint)
+    return list(groups.values())
 
 
 class EndpointSliceMirroringController(Controller):
@@ -47,28 +59,23 @@ class EndpointSliceMirroringController(Controller):
     name = "endpointslicemirroring"
     source = "endpoint-slice-mirroring-controller"
     watches = (
-        Watch("endpoints", itself),
-        Watch("services", with_endpoints),
-        Watch("endpointslices", with_endpoints),
+        Watch("endpoints", with_copies),
+        Watch("services", with_copies),
+        Watch("endpointslices", with_copies),
     )
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
-        endpoints, service = cache.find("endpoints", key), cache.find("services", key)
-        view = Endpoints(endpoints or {"metadata": {}})
-        is_copied = (
-            service is not None
-            and not service["spec"].get("selector")
-            and view.labels.get(SKIP_LABEL) != "true"
+        view = Endpoints(cache.find("endpoints", key) or {"metadata": {}})
+        groups = mirrored(view) if is_mirrored(key, cache) else []
+        template = Template(
+            view,
+            {**view.labels, MANAGED_BY_LABEL: MIRRORED_BY},
+            {name: value for name, value in view.annotations.items() if name not in NOT_COPIED},
+            ADDRESSES_MAX,
         )
-        wanted = mirrored(view.document) if is_copied else []
-        slices = [
-            document
-            for document in cache.group("endpointslices", "service", key).values()
-            if (document["metadata"].get("labels") or {}).get(MANAGED_BY_LABEL) == MIRRORED_BY
-        ]
-        steps = slice_steps(view, MIRRORED_BY, slices, wanted)
+        steps = slice_steps(template, managed_slices(key, MIRRORED_BY, cache), groups)
         if steps:
-            count = sum(len(found) for found, _ in wanted)
+            count = sum(len(group.endpoints) for group in groups)
             addresses = "1 address" if count == 1 else f"{count} addresses"
             yield Why(f"Endpoints {key} have {addresses}: their controller updates the EndpointSlices")
             yield from steps

@@ -21,6 +21,7 @@ CONTROLLERS = {
     "horizontal-pod-autoscaler": "the HorizontalPodAutoscaler controller",
     "job": "the Job controller",
     "ttl-after-finished": "the controller of finished Jobs",
+    "endpoints": "the Endpoints controller",
     "endpointslice": "the EndpointSlice controller",
     "endpointslicemirroring": "the EndpointSlice mirroring controller",
     "ingress-status": "the ingress controller",

@@ -17,7 +17,7 @@ from k8sarch.cluster.kernel.machine import Machine
 from k8sarch.explain.scenes.rows import Row
 
 ENTRIES_SHOWN = 10
-ROUTINE = (FOLDERS["leases"], FOLDERS["events"])
+ROUTINE = (FOLDERS["leases"], FOLDERS["events"], FOLDERS["endpoints"])
 
 
 def log_on_disk(machine: Machine) -> RaftLog:

@@ -1,4 +1,4 @@
-"""The fields that the API server fills in a Service, and the Endpoints that it computes."""
+"""The fields that the API server fills in a Service."""
 
 import pytest
 
@@ -65,41 +65,3 @@ def test_a_service_that_the_cluster_cannot_serve_is_refused(context, spec, messa
     code, body = create(context, **spec)
 
     assert code == 422 and message in body["message"]
-
-
-def test_endpoints_are_computed_from_slices(context):
-    create(context)
-    labels = {"kubernetes.io/service-name": "web"}
-    endpoints = [
-        {"addresses": ["10.244.1.10"], "conditions": {"ready": True}, "nodeName": "worker-1"},
-        {"addresses": ["10.244.1.9"], "conditions": {"ready": True}},
-        {"addresses": ["10.244.1.3"], "conditions": {"ready": False}},
-    ]
-    context.ask(
-        "create",
-        "endpointslices",
-        "shop",
-        body={
-            "metadata": {"name": "web-1", "labels": labels},
-            "addressType": "IPv4",
-            "endpoints": endpoints,
-            "ports": [{"name": "", "port": 8080, "protocol": "TCP"}],
-        },
-    )
-
-    names = {"metadata": {"name": "web-2", "labels": labels}, "addressType": "FQDN"}
-    names |= {"endpoints": [{"addresses": ["db.example.com"]}], "ports": [{"name": "every"}]}
-    assert context.ask("create", "endpointslices", "shop", body=names)[0] == 201
-
-    _, body = context.ask("get", "endpoints", "shop", "web")
-    assert body["subsets"] == [
-        {
-            "addresses": [{"ip": "10.244.1.9"}, {"ip": "10.244.1.10", "nodeName": "worker-1"}],
-            "notReadyAddresses": [{"ip": "10.244.1.3"}],
-            "ports": [{"port": 8080, "protocol": "TCP"}],
-        }
-    ]
-    assert [each["metadata"]["name"] for each in context.ask("list", "endpoints", "shop")[1]["items"]] == [
-        "web"
-    ]
-    assert context.ask("get", "endpoints", "shop", "api")[0] == 404

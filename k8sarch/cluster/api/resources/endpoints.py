@@ -1,7 +1,6 @@
 """Endpoints: the older list of the addresses behind a Service.
 
-Users write one for a Service without a selector. For the others, the API server computes it from the
-EndpointSlices; see `apiserver/endpoints.py`.
+Users write one for a Service without a selector. For the others, the endpoints controller does.
 """
 
 from collections.abc import Iterator
@@ -11,6 +10,8 @@ from ..document import Document
 from ..errors import Problem, required
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
 from .endpointslice import address_problems, with_protocols
+
+MANAGED_BY = {"endpoints.kubernetes.io/managed-by": "endpoint-controller"}
 
 
 def endpoints_cell(endpoints: "Endpoints", now: Instant) -> str:
@@ -36,6 +37,11 @@ class Endpoints(Resource):
     subsets = Field("subsets", list, default=())
 
     columns = (NAME, Column("Endpoints", endpoints_cell), AGE)
+
+    @property
+    def is_managed(self) -> bool:
+        """Whether the endpoints controller wrote this object."""
+        return MANAGED_BY.items() <= self.labels.items()
 
     @classmethod
     def defaulted(cls, document: Document) -> Document:

@@ -23,8 +23,9 @@ from ..runtime.container_config import DEFAULT, ContainerConfig, User
 from ..runtime.containers import MACHINE_MEMORY
 from ..runtime.images import image_named
 from .downward_api import field_value, resource_value
-from .pod_actions import ContainerWorker, PodWorker
+from .pod_actions import INIT, MAIN, ContainerWorker, PodWorker
 from .pod_status import display_name
+from .probes import KINDS
 from .resolvers import resolver_of
 from .sources import CONFIG_MAPS, SECRETS, Sources, Unavailable, bounded
 
@@ -114,7 +115,17 @@ def built_config(
         bool(spec.get("stdin")),
         user_of(pod.get("securityContext") or {}, spec.get("securityContext") or {}, spec.get("image", "")),
         bool(get(spec, ("securityContext", "readOnlyRootFilesystem"))),
+        runs_to_completion(worker, container),
     )
+
+
+def runs_to_completion(worker: PodWorker, container: ContainerWorker) -> bool:
+    """Return whether the pod expects a container to end. Outside a Job, ports or probes indicate a server."""
+    if container.role != MAIN or worker.policy == "Always":
+        return container.role == INIT
+    owners = worker.pod["metadata"].get("ownerReferences") or ()
+    is_server = any(container.spec.get(field) for field in ("ports", *KINDS.values()))
+    return not is_server or any(owner["kind"] == "Job" for owner in owners)
 
 
 def limits_of(container: Document) -> tuple[int, int]:

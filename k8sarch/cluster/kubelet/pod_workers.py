@@ -20,6 +20,8 @@ from ..kernel.clock import ms, seconds
 from ..kernel.cost import meter
 from ..kernel.journal import Causes, merge
 from ..runtime.containers import containers_of as containers_of_machine
+from ..runtime.images import image_named
+from ..runtime.images.unknown import assumption
 from ..runtime.messages import (
     PullImage,
     RemovePodSandbox,
@@ -468,6 +470,9 @@ class PodWorkers:
         because = merge(container.because, worker.because)
         image, attempt = container.spec["image"], container.attempt + 1
         kubelet.record_event(worker, container, "Created", "Container created")
+        if not attempt and not (assumed := image_named(image)).is_known:
+            text = assumption(assumed.name, config.runs_to_completion)
+            kubelet.record_event(worker, container, "Simulated", text)
         self.send_request(StartContainer(worker.uid, container.name, image, attempt, config), because)
 
     def send_request(self, message: object, because: Causes) -> None:

@@ -32,6 +32,7 @@ from .messages import ContainerExited, ContainerSeen, Probe, ProbeResult, Sandbo
 from .pages import ALL_HEALTHY
 from .programs import SHELL_MEMORY, VOLUMES, Programs
 from .refusals import refusal
+from .shell.commands.network import SERVER_STAGES
 from .shell.credit import Credit
 from .shell.files import FULL_DISK, Files, Volume
 from .shell.tasks import Tasks
@@ -92,11 +93,20 @@ class Process:
     cpu: CpuTime = field(default_factory=CpuTime)
     resized: Causes = ()  # why its limits were changed while it was running
     throttled: int = 0  # the change that says that its CPU limit delayed a request
+    guesses: int = 0  # how often a program of an unknown image was assumed to succeed
 
     @property
     def is_steady(self) -> bool:
         """Whether its answer to a probe changes only when `ServingChanged` is sent."""
         return not self.is_program and self.config.args[:1] != ("liveness",)
+
+    @property
+    def runs_server(self) -> bool:
+        """Whether the server of its image was started, directly or by its command."""
+        tasks = self.tasks.tasks.values() if self.tasks else ()
+        return not self.is_program or any(
+            task.command and task.command.memory in SERVER_STAGES for task in tasks
+        )
 
     def setting(self, name: str) -> str:
         """Return a variable that changes the behaviour of an image of the sample application."""
@@ -228,7 +238,7 @@ class Containers(Component):
     ) -> Process:
         """Start the program of an image in the pod's sandbox. It replaces an exited process of the same
         name."""
-        sandbox, image = self.sandboxes[uid], image_named(reference)
+        sandbox, image = self.sandboxes[uid], image_named(reference, config.runs_to_completion)
         previous = sandbox.processes.get(container)
         assert previous is None or previous.state == EXITED, f"{container} of {sandbox.pod} runs already"
         if previous is not None:
@@ -258,11 +268,13 @@ class Containers(Component):
             process.log.write(self.now, text)
             self.after(REFUSES, self.exit, (uid, process, 1, "it lacks something that it needs"), because)
             return process
+        starts = 0
         if image.starts is not None:
             starts = process.cpu.work(self.now, image.starts)
             self.after(starts, self.start_serving, (uid, process), because)
         if image.exits is not None:
-            self.after(image.exits, self.exit_by_itself, (uid, process), because)
+            throttled = starts - (image.starts or 0)
+            self.after(throttled + image.exits, self.exit_by_itself, (uid, process), because)
         return process
 
     def stop(self, uid: str, container: str, grace: Duration, why: str) -> Process | None:

@@ -8,6 +8,7 @@ import re
 
 from ..kernel.clock import seconds
 from ..kernel.cost import charge_bytes
+from .images.unknown import response_of
 from .policy_server import RULES_FILE, log_line, reviewed
 from .root_files import ROOTS
 from .shell.files import Files
@@ -44,7 +45,9 @@ def page(
     path = path.partition("?")[0]
     root = root or ("" if image.name in SAMPLES else ROOTS.get(image.program, ""))
     if root:
-        return file_at(files, posixpath.normpath(posixpath.join(root, path.lstrip("/"))), root)
+        answer = file_at(files, posixpath.normpath(posixpath.join(root, path.lstrip("/"))), root)
+        if answer[0] == 200 or image.is_known or surroundings.process.is_program:
+            return answer
     if config.args[:1] == ("liveness",) and path == "/healthz":
         age = surroundings.containers.now - surroundings.process.started_at
         return (200, "ok") if age < seconds(10) else (500, f"error: {age / 1_000_000}")
@@ -67,6 +70,8 @@ def page(
         return 503, "in maintenance\n"
     if image.name == "k8sarch" and path == "/readyz" and surroundings.process.is_stopping:
         return 503, "leaving\n"
+    if not image.is_known:
+        return 200, response_of(image)
     template = SAMPLES.get(image.name, "OK\n")
     return 200, template.format(
         hostname=surroundings.hostname,

@@ -83,7 +83,9 @@ def command_of(image: Image, config: ContainerConfig) -> tuple[str, ...]:
     if image.is_fixed and not runs_tool:
         return (image.program, *config.args)
     if config.args and not config.args[0].startswith("-"):
-        return config.args
+        first = config.args[0]
+        if image.is_known or "/" in first or has_command(image, first):
+            return config.args
     if image.command:
         return image.command
     return (image.program,) if image.starts is None and image.program else ()
@@ -432,14 +434,7 @@ class Programs:
         Source: pkg/probe/http, tcp and exec.
         """
         if probe.command:
-            now, before = self.containers.now, meter.spent
-            credit = process.probe_credit = process.probe_credit or Credit(Processor(), now)
-            output = self.execute(sandbox, process, probe.command, "") if credit.available(now) > 0 else None
-            credit.spend(meter.spent - before)
-            if output is None or output.took > probe.timeout:
-                words, limit = " ".join(probe.command), probe.timeout // seconds(1)
-                return False, f'command timed out: "{words}" timed out after {limit}s'
-            return output.exit_code == 0, (output.stdout + output.stderr)[:PROBE_OUTPUT_MAX].rstrip("\n")
+            return self.check_command(sandbox, process, probe)
         address = f"{sandbox.ip}:{probe.port}"
         refused = f"dial tcp {address}: connect: connection refused"
         if not probe.path:
@@ -455,6 +450,25 @@ class Programs:
             return False, f'Get "http://{address}{probe.path}": {TOO_SLOW}'
         is_ok = 200 <= reply.status < 400
         return is_ok, "" if is_ok else f"HTTP probe failed with statuscode: {reply.status}"
+
+    def check_command(self, sandbox: Sandbox, process: Process, probe: Probe) -> tuple[bool, str]:
+        """Answer an exec probe. If its result depends on programs or files of an unknown image, it succeeds
+        unless the server is not up."""
+        now, before, files = self.containers.now, meter.spent, self.files(sandbox, process)
+        guesses, misses = process.guesses, files.misses
+        credit = process.probe_credit = process.probe_credit or Credit(Processor(), now)
+        output = self.execute(sandbox, process, probe.command, "") if credit.available(now) > 0 else None
+        credit.spend(meter.spent - before)
+        if not process.image.is_known:
+            # The real server might have written a missing file, unless somebody has removed files.
+            lacks_file = files.misses > misses and process.runs_server and not files.removals
+            if process.guesses > guesses or (lacks_file and output is not None and output.exit_code):
+                is_up = process.is_serving or not process.runs_server
+                return is_up, "" if is_up else "connection refused"
+        if output is None or output.took > probe.timeout:
+            words, limit = " ".join(probe.command), probe.timeout // seconds(1)
+            return False, f'command timed out: "{words}" timed out after {limit}s'
+        return output.exit_code == 0, (output.stdout + output.stderr)[:PROBE_OUTPUT_MAX].rstrip("\n")
 
     def pass_on(self, ip: str, host: str, path: str, unknown: str) -> HttpResponse:
         """Respond as an ingress controller: pass the request to the Service for its host and path. `unknown`:

@@ -177,10 +177,8 @@ class Surroundings:
         return ""
 
     def has_own(self, word: str) -> bool:
-        """Return whether a word names the program of the image. An unknown image has every program that is
-        called by its path."""
-        name = word.rpartition("/")[2]
-        return name == self.image.program or (not self.image.is_known and "/" in word)
+        """Return whether a word names the program of the image."""
+        return word.rpartition("/")[2] == self.image.program
 
     def date(self, now: Instant) -> datetime:
         """Return the wall time."""

@@ -1,7 +1,6 @@
 """The simulated images: those of the sample application and of the lessons, one module for each, and a table
-of well-known ones. Any other image is a server."""
+of well-known ones. For any other image, see `unknown.py`."""
 
-from ...kernel.clock import ms
 from ..image import Image
 from .api import API
 from .cache import CACHE
@@ -15,6 +14,7 @@ from .nginx import NGINX
 from .pause import PAUSE
 from .policy import POLICY
 from .slow_start import SLOW_START
+from .unknown import unknown_image
 from .web import WEB
 from .well_known import WELL_KNOWN
 
@@ -38,18 +38,11 @@ BY_NAME: dict[str, Image] = {image.name: image for image in IMAGES}
 __all__ = ["BY_NAME", "IMAGES", "image_named", "pull_error", "why_refused"]
 
 
-def image_named(reference: str) -> Image:
-    """Return the image for `reference`, with or without registry and tag."""
+def image_named(reference: str, runs_to_completion: bool = False) -> Image:
+    """Return the image for `reference`, with or without registry and tag. `runs_to_completion`: whether the
+    program is expected to end, which decides what is assumed of an unknown image."""
     name = repository_of(reference)
-    return BY_NAME.get(name) or Image(
-        name,
-        size=60_000_000,
-        starts=ms(500),
-        program=name.rpartition("/")[2],
-        prints=("ready",),
-        tools="busybox bash curl",
-        is_known=False,
-    )
+    return BY_NAME.get(name) or unknown_image(name, runs_to_completion)
 
 
 def why_refused(reference: str) -> str:

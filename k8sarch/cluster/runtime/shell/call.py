@@ -142,6 +142,14 @@ class Call:
         path = posixpath.normpath(posixpath.join(self.task.folder, name))
         return path.replace("//", "/", 1)
 
+    def may_exist(self, name: str) -> bool:
+        """Return whether a file that is missing here could be there in a real container, because the image is
+        unknown. The files of a read-only volume, such as a ConfigMap, are known."""
+        if self.host.image.is_known:
+            return False
+        place, _ = self.files.find(self.path(name))
+        return "/" not in name or not (place.path and place.is_read_only)
+
     def options(
         self, with_value: str = "", long: Mapping[str, str] = NONE, until_operand: bool = False
     ) -> tuple[dict[str, str], list[str]]:

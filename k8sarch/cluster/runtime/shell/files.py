@@ -133,13 +133,15 @@ class Place(NamedTuple):
 class Files:
     """The tree of one container. `places` are sorted so that the innermost mount comes first."""
 
-    __slots__ = ("places", "space", "is_of_root")
+    __slots__ = ("places", "space", "is_of_root", "misses", "removals")
 
     def __init__(
         self, own: Volume, places: list[Place], space: Space, is_of_root: bool = True, is_fixed: bool = False
     ) -> None:
         self.space = space
         self.is_of_root = is_of_root  # the processes run as root
+        self.misses = 0  # how often a file was looked for in vain
+        self.removals = 0
         self.places = [*sorted(places, key=lambda place: -len(place.path)), Place("", own, "", is_fixed)]
 
     def find(self, path: str) -> tuple[Place, str]:
@@ -160,7 +162,9 @@ class Files:
     def content(self, path: str) -> str | None:
         """Return the content of a regular file, or None. The caller pays for what it reads of it."""
         place, name = self.find(path)
-        return place.volume.contents.get(name)
+        content = place.volume.contents.get(name)
+        self.misses += content is None
+        return content
 
     def is_file(self, path: str) -> bool:
         """Return whether the path is a regular file."""
@@ -243,6 +247,7 @@ class Files:
         volume, name = self.writable(path)
         parent = posixpath.dirname(name)
         volume.drop(name, self.space)
+        self.removals += 1
         if parent and parent not in volume.contents:
             volume.contents[parent] = None  # a directory remains when its last file is removed
 

@@ -35,7 +35,7 @@ def find_program(call: Call, word: str) -> Program | None:
         return COMMANDS.get(name, serve)
     if "/" in word and (content := call.files.content(call.path(word))) is not None:
         return serve if content == BINARY else run_script
-    return serve if call.host.has_own(word) else None
+    return serve if call.host.has_own(word) or call.may_exist(word) else None
 
 
 def not_found(call: Call) -> int:

@@ -37,6 +37,8 @@ def shell(call: Call) -> Outcome:
     elif arguments:
         name = arguments.pop(0)
         if not call.files.is_file(call.path(name)):
+            if call.may_exist(name):
+                return [call.path(name), *arguments]
             return call.print_error(f"can't open '{name}': No such file or directory", 2)
         script = call.files.read(call.path(name))
     else:
@@ -232,7 +234,9 @@ def run_file(call: Call) -> int:
     """source, and `.`"""
     if not call.arguments:
         return call.print_error("filename argument required", 2)
-    call.tasks.enter(call.task, parse(call.files.read(call.path(call.arguments[0]))))
+    path = call.path(call.arguments[0])
+    if call.files.exists(path) or not call.may_exist(path):
+        call.tasks.enter(call.task, parse(call.files.read(path)))
     return 0
 
 

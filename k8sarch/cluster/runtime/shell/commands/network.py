@@ -16,6 +16,7 @@ from ....kernel.clock import Duration, ms, seconds
 from ....kernel.cost import (
     charge,
 )
+from ...images.unknown import WORK_TIME, output_of
 from ..call import Call, Later, Outcome, Pause, Program, count_of
 from .control import duration_of
 
@@ -64,6 +65,7 @@ class HttpResponse(NamedTuple):
 
 UNKNOWN_HOST = "Unknown host"
 EMPTY = "Empty reply from server"
+SERVER_STAGES = STARTING, SERVING = "starting", "serving"  # the memory of the command `serve`
 
 
 def parts_of(url: str) -> tuple[str, int, str]:
@@ -323,13 +325,42 @@ def serve_on(call: Call, port: int) -> Pause:
 
 
 def serve(call: Call) -> Outcome:
-    """The server of the image"""
+    """The server of the image, or any program of an unknown image"""
+    image = call.host.image
+    if call.memory not in SERVER_STAGES and not image.is_known and not is_main_server(call):
+        return pretend(call)
     if call.memory is None:
-        return Pause(call.container.work(call.host.image.starts or 0), "starting")
-    if call.memory == "starting":
-        call.print("".join(f"{line}\n" for line in call.host.image.prints))
-    call.task.ports = call.host.image.ports or (0,)
-    return Pause(None, "serving")
+        return Pause(call.container.work(image.starts or 0), STARTING)
+    if call.memory == STARTING:
+        call.print("".join(f"{line}\n" for line in image.prints))
+    call.task.ports = image.ports or (0,)
+    return Pause(None, SERVING)
+
+
+def is_main_server(call: Call) -> bool:
+    """Return whether a program of an unknown image is the one for which its container keeps running: the last
+    command of the container's script, or one that it starts in the background."""
+    task = call.task
+    if task.root != 1 or call.host.image.exits is not None:
+        return False
+    parent = call.tasks.tasks.get(task.parent)
+    if parent is not None and parent.background == task.number:
+        return True
+    if not (task.is_replaced or task.is_at_end) or task.is_forked:
+        return False
+    while parent is not None and parent.is_at_end and not parent.is_forked:  # a script that calls a script
+        task, parent = parent, call.tasks.tasks.get(parent.parent)
+    return task.number == 1
+
+
+def pretend(call: Call) -> Outcome:
+    """A program of an unknown image that does its work and ends"""
+    image = call.host.image
+    if call.memory is None and call.task.root == 1:
+        return Pause(WORK_TIME)
+    call.container.process.guesses += 1
+    call.print(output_of(call.name, image))
+    return 0
 
 
 def web_server(call: Call) -> Outcome:

@@ -53,8 +53,10 @@ def nginx(call: Call) -> Outcome:
     return 0
 
 
-def ask_server(call: Call) -> int:
+def ask_server(call: Call) -> Outcome:
     """The client or the health check of the server that runs in the container"""
+    if not call.host.image.is_known:
+        return serve(call)
     if not call.container.is_serving:
         return call.print_error(REFUSALS.get(call.name, "connection refused"))
     call.print(ANSWERS.get(call.name, ""))

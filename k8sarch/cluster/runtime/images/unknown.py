@@ -1,0 +1,46 @@
+"""What runs in place of an image that the simulation does not know.
+
+Nothing is downloaded, so the files and the behaviour of such an image are unknown. It is assumed to work, and
+every text that is made up for it says so.
+
+Simplified: the program of an image that is not known here does not run. It is replaced by a server that
+answers on every port, and whose webhooks allow every request. In a Job, in an init container, and in a pod
+without ports and probes that is not restarted, it succeeds after two seconds. The image has every program
+that is called; such a program does nothing and succeeds. Its log and an event say this.
+"""
+
+from ...kernel.clock import ms, seconds
+from ..image import Image
+
+WORK_TIME = seconds(2)  # of a container that runs to completion
+MARK = "[simulated]"  # begins each line that stands for output that is not known
+
+
+def unknown_image(name: str, runs_to_completion: bool) -> Image:
+    """Return the behaviour that is assumed for an image."""
+    return Image(
+        name,
+        size=60_000_000,
+        starts=ms(500),
+        exits=WORK_TIME if runs_to_completion else None,
+        program=name.rpartition("/")[2],
+        prints=(f"{MARK} {assumption(name, runs_to_completion)}",),
+        tools="busybox bash curl",
+        is_known=False,
+    )
+
+
+def assumption(name: str, runs_to_completion: bool) -> str:
+    """Return the sentence that tells a learner what is assumed about an image."""
+    behaviour = "does its work and succeeds" if runs_to_completion else "starts and answers requests"
+    return f"The image {name} is not known here, so its program does not run. We pretend that it {behaviour}."
+
+
+def output_of(program: str, image: Image) -> str:
+    """Return the line that stands for the output of a program of the image."""
+    return f"{MARK} The image {image.name} is not known here. We pretend that {program[:100]} succeeds.\n"
+
+
+def response_of(image: Image) -> str:
+    """Return the line that stands for an HTTP response of the image."""
+    return f"{MARK} The image {image.name} is not known here. This line stands for its response.\n"

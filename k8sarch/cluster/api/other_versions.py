@@ -12,8 +12,9 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from .document import Document
-from .resources.event import FIELDS_OF_V1, event_from_v1, event_to_v1
-from .resources.horizontalpodautoscaler import autoscaler_from_v1, autoscaler_to_v1
+from .resource import Resource
+from .resources.event import FIELDS_OF_V1, EventV1, event_from_v1, event_to_v1
+from .resources.horizontalpodautoscaler import HorizontalPodAutoscalerV1, autoscaler_from_v1, autoscaler_to_v1
 
 SELECTED = re.compile(r"(?<=\bfieldSelector=)[^&]*")
 
@@ -21,6 +22,7 @@ SELECTED = re.compile(r"(?<=\bfieldSelector=)[^&]*")
 class OtherVersion(NamedTuple):
     """A second version of a kind."""
 
+    kind: type[Resource]
     path: re.Pattern[str]  # its paths; the group is the part that both versions share
     stored: str  # the same path in the stored version
     converted: Callable[[Document], Document]  # an object, or a merge patch for one, to the stored version
@@ -41,6 +43,7 @@ class OtherVersion(NamedTuple):
 
 OTHER_VERSIONS = (
     OtherVersion(
+        HorizontalPodAutoscalerV1,
         re.compile(r"^/apis/autoscaling/v1/(.*)"),
         r"/apis/autoscaling/v2/\1",
         autoscaler_from_v1,
@@ -48,6 +51,7 @@ OTHER_VERSIONS = (
         {},
     ),
     OtherVersion(
+        EventV1,
         re.compile(r"^/apis/events\.k8s\.io/v1/((namespaces/[^/]+/)?events(/.*)?)$"),
         r"/api/v1/\1",
         event_from_v1,
@@ -60,3 +64,11 @@ OTHER_VERSIONS = (
 def other_version(path: str) -> OtherVersion | None:
     """The version that a path belongs to, or None if it is the stored one."""
     return next((each for each in OTHER_VERSIONS if each.path.match(path)), None)
+
+
+def converters(kind: type[Resource], api_version: str) -> OtherVersion | None:
+    """The second version of a built-in kind, if it is `api_version`."""
+    wanted = kind.plural, api_version
+    return next(
+        (each for each in OTHER_VERSIONS if (each.kind.plural, each.kind.api_version) == wanted), None
+    )

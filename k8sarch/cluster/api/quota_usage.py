@@ -2,18 +2,18 @@
 
 Source: `pkg/quota/v1/evaluator/core` (pods.go, services.go, persistent_volume_claims.go), apiserver
 `pkg/quota/v1/generic/evaluator.go`.
-
-Simplified: the scope CrossNamespacePodAffinity matches no pod.
 """
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 
+from ..kernel.clock import Instant, seconds
 from ..kernel.cost import charge
 from .amounts import Amount, Amounts, amounts_of, pod_amounts, total
 from .document import Document, get
 from .pod_state import is_finished
 from .resource import Resource
 from .resources import BY_PLURAL
+from .times import instant_of
 
 ONE = Amount(1000)
 COMPUTE = ("cpu", "memory", "ephemeral-storage")
@@ -57,7 +57,7 @@ def usage(kind: type[Resource], document: Document) -> Amounts:
     return found
 
 
-def replica_calculator(spec: Document) -> Amounts:
+def pod_usage(spec: Document) -> Amounts:
     """The requests and limits of a pod."""
     return resource_usage(pod_amounts(spec, "requests"), pod_amounts(spec, "limits"))
 
@@ -75,7 +75,7 @@ def service_usage(spec: Document) -> Amounts:
     """The node ports and load balancers of a Service."""
     kind, ports = spec.get("type"), len(spec.get("ports") or ())
     if kind == "LoadBalancer" and spec.get("allocateLoadBalancerNodePorts") is False:
-        return {"services.loadbalancers": ONE}
+        ports = sum("nodePort" in port for port in spec.get("ports") or ())
     found = {"services.nodeports": Amount(1000 * ports)} if kind in ("NodePort", "LoadBalancer") else {}
     return {**found, "services.loadbalancers": ONE} if kind == "LoadBalancer" else found
 
@@ -91,18 +91,28 @@ def claim_usage(spec: Document) -> Amounts:
     return found
 
 
-SPECIAL = {"pods": replica_calculator, "services": service_usage, "persistentvolumeclaims": claim_usage}
+SPECIAL = {"pods": pod_usage, "services": service_usage, "persistentvolumeclaims": claim_usage}
 
 
-def used_by(kind: type[Resource], documents: Iterable[Document], quota: Document) -> Amounts:
-    """What all objects in the scope of the quota use together."""
+def used_by(kind: type[Resource], documents: Iterable[Document], quota: Document, now: Instant) -> Amounts:
+    """What all objects in the scope of the quota use together. A pod that outlasts its grace period, as on a
+    node that is down, uses no resources."""
     found = Amounts()
     for document in documents:
         if in_scope(quota, kind, document):
             spec = document["spec"] if kind.plural == "pods" else {}
             charge(5 + 5 * (len(spec.get("containers", ())) + len(spec.get("initContainers", ()))))
-            found = total(found, usage(kind, document))
+            is_overdue = kind.plural == "pods" and is_past_grace(document, now)
+            found = total(found, {"count/pods": ONE} if is_overdue else usage(kind, document))
     return found
+
+
+def is_past_grace(pod: Document, now: Instant) -> bool:
+    """Whether a deleted pod should be gone. Like upstream, it adds the grace period to a timestamp that
+    already includes it."""
+    metadata = pod["metadata"]
+    deleted = instant_of(metadata.get("deletionTimestamp"))
+    return deleted is not None and now > deleted + seconds(metadata.get("deletionGracePeriodSeconds") or 0)
 
 
 def missing_resources(spec: Document, demanded: Collection[str]) -> dict[str, list[str]]:
@@ -119,35 +129,44 @@ def missing_resources(spec: Document, demanded: Collection[str]) -> dict[str, li
 
 
 def in_scope(quota: Document, kind: type[Resource], document: Document) -> bool:
-    """Whether the object matches all scopes of the quota. Scopes select only pods."""
+    """Whether the object matches all scopes of the quota."""
     expressions = [
         *({"scopeName": scope, "operator": "Exists"} for scope in get(quota, "spec.scopes", ())),
         *get(quota, "spec.scopeSelector.matchExpressions", ()),
     ]
     charge(sum(1 + len(each.get("values", ())) // 20 for each in expressions))
-    return not expressions or (
-        kind.plural == "pods" and all(matches_scope(each, document) for each in expressions)
-    )
+    return all(matches_scope(each, kind, document) for each in expressions)
 
 
-def matches_scope(expression: Document, pod: Document) -> bool:
-    """Whether a pod matches one scope."""
-    spec, values = pod["spec"], expression.get("values") or ()
-    match expression["scopeName"]:
+def matches_scope(expression: Document, kind: type[Resource], document: Document) -> bool:
+    """Whether an object matches one scope. VolumeAttributesClass selects claims, and all others pods."""
+    scope = expression["scopeName"]
+    if kind.plural != ("persistentvolumeclaims" if scope == "VolumeAttributesClass" else "pods"):
+        return False
+    spec = document["spec"]
+    match scope:
         case "Terminating":
             return spec.get("activeDeadlineSeconds") is not None
         case "NotTerminating":
             return spec.get("activeDeadlineSeconds") is None
         case "BestEffort":
-            return get(pod, "status.qosClass") == "BestEffort"
+            return get(document, "status.qosClass") == "BestEffort"
         case "NotBestEffort":
-            return get(pod, "status.qosClass") != "BestEffort"
-        case "PriorityClass":
-            name = spec.get("priorityClassName") or None
-            return {
-                "In": name in values,
-                "NotIn": name not in values,
-                "Exists": name is not None,
-                "DoesNotExist": name is None,
-            }[expression["operator"]]
-    return False
+            return get(document, "status.qosClass") != "BestEffort"
+        case "CrossNamespacePodAffinity":
+            return any(term.get("namespaces") or "namespaceSelector" in term for term in affinity_terms(spec))
+    name = spec.get("priorityClassName" if scope == "PriorityClass" else "volumeAttributesClassName") or None
+    values = expression.get("values") or ()
+    return {
+        "In": name in values,
+        "NotIn": name not in values,
+        "Exists": name is not None,
+        "DoesNotExist": name is None,
+    }[expression["operator"]]
+
+
+def affinity_terms(spec: Document) -> Iterator[Document]:
+    """The required and preferred terms of a pod's affinity and anti-affinity to other pods."""
+    for field in ("podAffinity", "podAntiAffinity"):
+        for terms in get(spec, ("affinity", field), {}).values():
+            yield from (term.get("podAffinityTerm", term) for term in terms)

@@ -105,6 +105,8 @@ class Resource:
     values_max: ClassVar[int] = 8_000
     # Warnings that come with every answer.
     deprecations: ClassVar[tuple[str, ...]] = ()
+    # Whether a delete only marks the object, so that the objects that it holds are deleted first.
+    deletes_contents: ClassVar[bool] = False
     # Whether a delete that removes the object returns it instead of a Status.
     returns_deleted: ClassVar[bool] = False
 

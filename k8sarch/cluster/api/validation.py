@@ -223,10 +223,11 @@ def metadata_update_problems(new: Document, old: Document) -> Iterator[Problem]:
         known = set(old.get("finalizers") or ())
         added = [each for each in new.get("finalizers") or () if each not in known]
         if added:
+            quoted = ", ".join(f'"{each}"' for each in sorted(added))
             yield forbidden(
                 "metadata.finalizers",
                 f"no new finalizers can be added if the object is being deleted, found new finalizers "
-                f"{added!r}",
+                f"[]string{{{quoted}}}",
             )
 
 

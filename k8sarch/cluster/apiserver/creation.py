@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get
-from ..api.errors import BadRequest, Forbidden, Invalid, first_problems
+from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, first_problems
 from ..api.field_rules import field_problems
 from ..api.ignored_fields import ignored_warnings
 from ..api.resource import Resource
@@ -17,7 +17,6 @@ from ..api.sizes import charge_document
 from ..api.times import timestamp
 from ..api.validation import metadata_problems
 from . import admission
-from .admission import Attempt
 from .managed_fields import with_creator
 from .messages import Request
 from .names import generated_name
@@ -73,6 +72,15 @@ def decode_body(
     return document, warnings
 
 
+def subresource_body(request: Request, api_version: str, kind: str) -> Document:
+    """The Binding, Eviction or TokenRequest in a request, with the name of its object. Raises BadRequest."""
+    if not isinstance(request.body, dict | None):
+        raise BadRequest(f"the object provided is unrecognized (must be of type {kind})")
+    body, _ = conformed(kind, request.body or {})
+    metadata = {"name": request.name, "namespace": request.namespace, **body.get("metadata", {})}
+    return {**body, "apiVersion": api_version, "kind": kind, "metadata": metadata}
+
+
 def check_path(request: Request, kind: type[Resource], metadata: Document) -> None:
     """Raise BadRequest when the namespace or name in the body differs from the path."""
     namespace = metadata.get("namespace")
@@ -97,7 +105,10 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     document, warnings = decode_body(request, kind, body, None if known is None else known.as_asked)
     config, asked = document, document.get("metadata") or {}
     check_path(request, kind, asked)
-    if asked.get("resourceVersion"):
+    if request.verb == "update" and asked.get("uid"):  # a PUT of an object that was deleted meanwhile
+        why = f"Precondition failed: UID in precondition: {asked['uid']}, UID in object meta: "
+        raise Conflict(kind.qualified(), request.name or "", why)
+    if asked.get("resourceVersion") and request.verb != "update":
         raise BadRequest("resourceVersion should not be set on objects to be created")
     name = asked.get("name") or request.name or ""
     if not name and asked.get("generateName"):
@@ -130,20 +141,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     else:
         document = {**document, "spec": known.defaulted["spec"], "status": known.defaulted["status"]}
     as_defaulted = document
-    attempt = Attempt(
-        "create",
-        kind,
-        None,
-        request.namespace,
-        name,
-        context.user,
-        document,
-        None,
-        document,
-        [],
-        [],
-        bool(request.options.get("dryRun")),
-    )
+    attempt = context.attempt("create", request, kind, document, None)._replace(name=name)
     document = admission.admit(attempt, context.objects)
     problems = first_problems(metadata_problems(document["metadata"], kind.name_rule))
     if known is None or not is_as_known(document, known):
@@ -155,6 +153,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         remember_spec(body, as_defaulted, document)
     if kind.needs_addresses:
         document = with_addresses(document, context.objects.all("services"), context.taken)
+    admission.validate(attempt._replace(document=document), context.objects)
     if kind is Secret:
         document = with_token(document, context.objects, context.now)
     if known is None:
@@ -162,7 +161,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     if not kind.has_effect:
         warnings = (*warnings, f"this cluster stores a {kind.kind}, but no component acts on it")
     document = with_creator(request, kind, document, config, timestamp(context.now))
-    return Write(document, kind.claims(document), (), (*warnings, *attempt.warnings))
+    return Write(document, kind.claims(document), (), (*warnings, *attempt.warnings), is_new=True)
 
 
 class KnownSpec(NamedTuple):

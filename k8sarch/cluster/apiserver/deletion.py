@@ -13,7 +13,7 @@ from ..api.resources.priorityclass import SYSTEM_CLASSES, PriorityClass
 from ..api.times import SECONDS_MAX, instant_of, timestamp
 from ..kernel.clock import seconds
 from . import admission
-from .admission import Attempt
+from .creation import subresource_body
 from .disruption import check_budget
 from .messages import Request
 from .outcome import Context, Keep, Outcome, Remove, Write
@@ -60,24 +60,11 @@ def deletion_outcome(
     options = delete_options(request)
     metadata = current["metadata"]
     check_preconditions(kind, metadata, options.get("preconditions"))
-    admission.admit(
-        Attempt(
-            "delete",
-            kind,
-            request.subresource,
-            request.namespace,
-            request.name or "",
-            context.user,
-            current,
-            current,
-            current,
-            [],
-            [],
-            bool(request.options.get("dryRun")),
-        ),
-        context.objects,
-    )
-    if request.subresource == "eviction":
+    if request.subresource != "eviction":
+        admission.review(context.attempt("delete", request, kind, current, current), context.objects)
+    else:
+        eviction = subresource_body(request, "policy/v1", "Eviction")
+        admission.review(context.attempt("create", request, kind, eviction, current), context.objects)
         check_budget(current, context.objects)
     default = ORPHAN if kind.orphans_by_default else None
     policy = (options.get("propagationPolicy") or default) if kind.is_collected(current) else None
@@ -87,7 +74,11 @@ def deletion_outcome(
         return repeated_deletion_outcome(
             kind, current, finalizers, grace, options.get("gracePeriodSeconds") is not None, context
         )
-    if not grace and not finalizers and not kind.has_own_finalizers(current):
+    if kind.deletes_contents:
+        marked = {**metadata, "deletionTimestamp": timestamp(context.now)}
+        marked |= {"finalizers": finalizers} if finalizers else {}
+        return Write(kind.prepare_for_delete({**current, "metadata": marked}))
+    if not grace and not finalizers:
         return Remove(current, kind.claims(current))
     marked = {
         **metadata,

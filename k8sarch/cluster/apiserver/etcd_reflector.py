@@ -101,6 +101,7 @@ class EtcdReflector(Part):
         )
         self.keep_system_namespaces()
         self.server.definitions.resume()
+        self.server.writes.expire_events()
 
     def keep_system_namespaces(self) -> None:
         """Create the namespaces that every cluster has, if they are missing. If several servers do so at

@@ -34,7 +34,6 @@ PORT = 10250
 CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
 NOT_REACHED = "error trying to reach service: dial tcp"
 LOG = "LOG"  # the type of a followed log's events
-FROM_KUBELETS = ("log", "exec", "attach", "portforward", "proxy")
 
 
 class Forwarded(NamedTuple):

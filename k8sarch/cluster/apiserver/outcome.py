@@ -6,7 +6,7 @@ from ..api.resource import Resource
 from ..kernel.clock import Instant
 from ..kernel.rng import Rng
 from ..kernel.structs import struct
-from .admission import Objects
+from .admission import Attempt, Objects
 from .authentication import User
 from .messages import Request
 from .scale import scale_of
@@ -21,6 +21,7 @@ class Write:
     claims: tuple[str, ...] = ()
     freed: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()
+    is_new: bool = False
 
 
 @struct
@@ -53,6 +54,14 @@ class Context:
     taken: frozenset[str] = frozenset()  # claims that were taken in an earlier attempt
     is_from_outside: bool = False  # whether a person sent the request, and not a component
 
+    def attempt(
+        self, verb: str, request: Request, kind: type[Resource], document: Document, old: Document | None
+    ) -> Attempt:
+        """The request as the admission plugins get it."""
+        place = request.subresource, request.namespace, request.name or ""
+        is_dry_run = bool(request.options.get("dryRun"))
+        return Attempt(verb, kind, *place, self.user, document, old, [], [], [], is_dry_run)
+
 
 def response_of(
     request: Request, kind: type[Resource], outcome: Outcome, stored: Document
@@ -62,7 +71,7 @@ def response_of(
         return 200, scale_of(kind, stored)
     if request.subresource in ("binding", "eviction"):
         return 201, {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "code": 201}
-    if request.verb == "create":
+    if request.verb == "create" or (isinstance(outcome, Write) and outcome.is_new):
         return 201, stored
     if request.verb == "delete" and isinstance(outcome, Remove):
         if kind.returns_deleted:

@@ -42,11 +42,12 @@ from .audit import Audit
 from .authentication import authenticated
 from .authorization import authorize, impersonated
 from .certificates import LOG, LOG_LINES, refusal, unreachable_etcd
+from .connections import CONNECTIONS
 from .definitions import Definitions
 from .etcd_reflector import EtcdReflector
 from .facts import RequestRefused, RoutineRefused, StoreLost
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
-from .kubelets import FROM_KUBELETS, Kubelets
+from .kubelets import Kubelets
 from .limits import WORKSTATION, check_values, limited_warnings, request_budget
 from .messages import Ping, Pong, Readiness, ReadyCheck, Request, Response, StopWatch
 from .metrics import METRICS, Metrics
@@ -224,7 +225,9 @@ class APIServer(Component):
                     self.metrics.begin(operation)
                 elif kind is ComponentStatus:
                     component_status.answer(self, operation)
-                elif request.subresource in FROM_KUBELETS:
+                elif request.subresource in CONNECTIONS:
+                    self.writes.connect(operation)
+                elif request.subresource == "log":
                     self.kubelets.begin(operation)
                 else:
                     self.handlers[request.verb](operation)
@@ -396,9 +399,7 @@ class APIServer(Component):
 
     def drop_half_open(self) -> None:
         """Remove connections whose other end is gone without notice, because of a power failure or a cut
-        cable.
-
-        Simplified: TCP's keepalive would detect that; here the server checks every minute.
+        cable. This runs every minute, and stands in for TCP's keepalive.
         """
         for peer in list(self.connections):
             process = self.world.process(peer)

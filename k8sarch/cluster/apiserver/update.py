@@ -4,12 +4,10 @@
 another write came first.
 Source: apiserver `pkg/registry/rest/update.go`, `pkg/registry/generic/registry/store.go`, and the strategies
 in `pkg/registry`.
-Simplified: a PUT never creates an object. A write of /status does not change metadata. A pod does not get the
-labels of its node's zone and region when it is bound.
 """
 
 from ..api.custom_kinds import CustomResource
-from ..api.document import Document, get, sharing, without
+from ..api.document import Document, get, replaced, sharing, without
 from ..api.errors import (
     BadRequest,
     Conflict,
@@ -29,15 +27,20 @@ from ..api.schema import conformed
 from ..api.times import timestamp
 from ..api.validation import IMMUTABLE, metadata_problems, metadata_update_problems
 from . import admission
-from .admission import Attempt
-from .creation import check_path, creation_outcome, decode_body
+from .creation import check_path, creation_outcome, decode_body, subresource_body
 from .managed_fields import applied, is_apply, with_writer
 from .messages import Request
 from .outcome import Context, Keep, Outcome, Remove, Write
 from .scale import scale_of, with_scale
 from .service_addresses import with_addresses
 
+# A PUT creates a missing object of these kinds (AllowCreateOnUpdate).
+CREATED_ON_UPDATE = (
+    *("endpoints", "events", "leases", "limitranges", "services"),
+    *("clusterrolebindings", "clusterroles", "rolebindings", "roles"),
+)
 NOT_WANTED = ("kind", "apiVersion", "metadata", "status")
+KEPT_BY_STATUS = {"deployments": ("labels",), "pods": ("ownerReferences",)}
 KEPT_METADATA = (
     "name",
     "namespace",
@@ -56,13 +59,14 @@ def update_outcome(
 ) -> Outcome:
     """The outcome of a PUT or PATCH."""
     if current is None:
-        if is_apply(request) and not request.subresource:
+        is_put = request.verb == "update" and kind.plural in CREATED_ON_UPDATE
+        if (is_put or is_apply(request)) and not request.subresource:
             return creation_outcome(request, kind, context)
         raise NotFound(kind.qualified(), request.name or "")
     warnings: tuple[str, ...] = ()
     if request.subresource == "scale":
-        new = scaled(request, kind, current)
-    elif is_apply(request):
+        return scale_outcome(request, kind, current, context)
+    if is_apply(request):
         config, warnings = decode_body(request, kind, request.body, is_partial=True)
         if get(config, "metadata.managedFields"):
             raise BadRequest("metadata.managedFields must be nil")
@@ -79,7 +83,8 @@ def update_outcome(
         new, warnings = decode_body(request, kind, sharing(current, body), current)
         check_patched_metadata(kind, new, current)
     elif not context.is_from_outside and kind.is_renewal(request.body, current):
-        return Write({**current, "spec": request.body["spec"]})
+        new = {**current, "spec": request.body["spec"]}
+        return renewal_outcome(request, kind, new, current, context)
     else:
         new, warnings = decode_body(request, kind, sharing(current, request.body), current)
         if context.is_from_outside:
@@ -89,23 +94,9 @@ def update_outcome(
     new = with_kept_parts(request, kind, new, current)
     if request.subresource in (None, "status", "approval", "ephemeralcontainers", "resize"):
         new = kind.defaulted(new)
-    attempt = Attempt(
-        "update",
-        kind,
-        request.subresource,
-        request.namespace,
-        request.name or "",
-        context.user,
-        new,
-        current,
-        new,
-        [],
-        [],
-        bool(request.options.get("dryRun")),
-    )
+    attempt = context.attempt("update", request, kind, new, current)
     new = admission.admit(attempt, context.objects)
-    warnings = (*warnings, *attempt.warnings)
-    if request.subresource in (None, "scale", "ephemeralcontainers", "resize"):
+    if request.subresource in (None, "ephemeralcontainers", "resize"):
         new = validated_update(kind, new, current, request.subresource == "resize")
     elif issubclass(kind, CustomResource):
         problems = kind(new).problems_of_update(kind(current))
@@ -113,6 +104,10 @@ def update_outcome(
             raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
     elif context.is_from_outside and (wrong := status_problems(kind, new)):
         raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
+    elif new["metadata"] is not current["metadata"]:
+        validated_update(kind, new, current)
+    admission.validate(attempt._replace(document=new), context.objects)
+    warnings = (*warnings, *attempt.warnings)
     if is_removable(kind, new):
         return Remove(new, kind.claims(current))
     if new == current:
@@ -135,6 +130,18 @@ def update_outcome(
         tuple(claim for claim in held if claim not in wanted),
         warnings,
     )
+
+
+def renewal_outcome(
+    request: Request, kind: type[Resource], new: Document, current: Document, context: Context
+) -> Write:
+    """The outcome of a component's renewal of its Lease. Only what admission changes needs validation."""
+    attempt = context.attempt("update", request, kind, new, current)
+    admitted = admission.admit(attempt, context.objects)
+    if admitted is not new:
+        attempt = attempt._replace(document=validated_update(kind, admitted, current))
+    admission.validate(attempt, context.objects)
+    return Write(attempt.document)
 
 
 def check_name(new: Document, current: Document) -> None:
@@ -189,11 +196,14 @@ def with_kept_parts(request: Request, kind: type[Resource], new: Document, curre
     the finalizers of a namespace."""
     match request.subresource:
         case "status" | "approval":
-            return (
-                {**current, "status": new.get("status", {})}
-                if new.get("status") is not current.get("status")
-                else current
-            )
+            if new.get("status") is not current.get("status"):
+                return {
+                    **current,
+                    "metadata": status_metadata(kind, new, current),
+                    "status": new.get("status", {}),
+                }
+            metadata = status_metadata(kind, new, current)
+            return current if metadata is current["metadata"] else {**current, "metadata": metadata}
         case "ephemeralcontainers":
             asked = (new.get("spec") or {}).get("ephemeralContainers") or []
             return {**current, "spec": {**current["spec"], "ephemeralContainers": asked}}
@@ -208,6 +218,17 @@ def with_kept_parts(request: Request, kind: type[Resource], new: Document, curre
         if "status" in current:
             new["status"] = current["status"]
     return kind.prepare_for_update(new, current)
+
+
+def status_metadata(kind: type[Resource], new: Document, current: Document) -> Document:
+    """The metadata after a write of /status. Built-in kinds accept changes of it, except for some fields."""
+    asked, kept = new["metadata"], current["metadata"]
+    if asked is kept or issubclass(kind, CustomResource):
+        return kept
+    fixed = KEPT_BY_STATUS.get(kind.plural, ())
+    metadata = {field: value for field, value in asked.items() if field not in fixed}
+    metadata |= {field: kept[field] for field in fixed if field in kept}
+    return kept if metadata == kept else metadata
 
 
 def with_resources(new: Document, current: Document) -> Document:
@@ -268,17 +289,32 @@ def is_removable(kind: type[Resource], document: Document) -> bool:
     return not kind.has_own_finalizers(document)
 
 
-def scaled(request: Request, kind: type[Resource], current: Document) -> Document:
-    """The workload with the replicas of a Scale, or of a patch of one."""
-    scale = scale_of(kind, current)
+def scale_outcome(request: Request, kind: type[Resource], current: Document, context: Context) -> Outcome:
+    """The outcome of a PUT or PATCH of /scale. Admission sees the Scale, not the workload."""
+    old, scale = scale_of(kind, current), request.body
     if request.verb == "patch":
-        scale = patched("Scale", scale, request.body, request.options.get("patchType", "merge"))
-    else:
-        scale = request.body
+        patch_type = "merge" if is_apply(request) else request.options.get("patchType", "merge")
+        scale = patched("Scale", old, request.body, patch_type)
     if not isinstance(scale, dict):
         raise BadRequest("the object provided is unrecognized (must be of type Scale)")
     scale, _ = conformed("Scale", scale)
-    return with_scale(kind, current, scale)
+    scale = {
+        **old,
+        "metadata": {**old["metadata"], **scale.get("metadata", {})},
+        "spec": scale.get("spec", {}),
+    }
+    attempt = context.attempt("update", request, kind, scale, old)
+    scale = admission.admit(attempt, context.objects)
+    new, now = with_scale(kind, current, scale), timestamp(context.now)
+    if is_apply(request):
+        new = applied(
+            request, kind, replaced({}, kind.scale_paths[0], get(new, kind.scale_paths[0])), current, now
+        )
+    new = validated_update(kind, new, current)
+    admission.validate(attempt._replace(document=scale), context.objects)
+    if new == current:
+        return Keep(current, tuple(attempt.warnings))
+    return Write(with_writer(request, kind, new, current, now), warnings=tuple(attempt.warnings))
 
 
 def binding_outcome(
@@ -290,9 +326,8 @@ def binding_outcome(
     """
     if current is None:
         raise NotFound(kind.qualified(), request.name or "")
-    if not isinstance(request.body, dict):
-        raise BadRequest("the object provided is unrecognized (must be of type Binding)")
-    binding, _ = conformed("Binding", request.body)
+    binding = subresource_body(request, "v1", "Binding")
+    binding = admission.review(context.attempt("create", request, kind, binding, current), context.objects)
     target = binding.get("target") or {}
     node = target.get("name") or ""
     if target.get("kind") not in (None, "", "Node") or not node:
@@ -309,6 +344,8 @@ def binding_outcome(
         raise Conflict("pods/binding", name, f"pod {name} is being deleted, cannot be assigned to a host")
     if pod.node_name:
         raise Conflict("pods/binding", name, f'pod {name} is already assigned to node "{pod.node_name}"')
+    if current["spec"].get("schedulingGates"):
+        raise Conflict("pods/binding", name, f"pod {name} has non-empty .spec.schedulingGates")
     others = [condition for condition in pod.conditions if condition.get("type") != "PodScheduled"]
     scheduled = {
         "type": "PodScheduled",

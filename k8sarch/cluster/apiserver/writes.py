@@ -2,7 +2,6 @@
 came first, compute it again from the newest object.
 
 Source: apiserver `pkg/storage/etcd3/store.go` (GuaranteedUpdate), `pkg/registry/generic/registry/store.go`.
-Simplified: expired events are deleted when another event is created; upstream uses etcd's leases.
 """
 
 from __future__ import annotations
@@ -24,9 +23,10 @@ from ..kernel.clock import Duration, Instant, minutes
 from ..kernel.component import Part
 from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes
-from . import storage
+from . import admission, storage
 from .authentication import APISERVER
-from .creation import creation_outcome, decode_body
+from .connections import CONNECTIONS, connection_outcome
+from .creation import creation_outcome, decode_body, subresource_body
 from .deletion import deletion_outcome
 from .limits import WORKSTATION, check_values
 from .messages import Request, Response
@@ -43,7 +43,6 @@ if TYPE_CHECKING:
 
 
 EVENT_TTL = minutes(60)  # --event-ttl
-EXPIRY_PERIOD = minutes(1)  # interval between searches for expired events
 ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
 NAME_ATTEMPTS_MAX = 8
 MUTATORS = ("mutatingadmissionpolicybindings", "mutatingwebhookconfigurations")
@@ -53,13 +52,12 @@ EXPIRY_COST = 50  # of deleting one event
 class Writes(Part):
     """The write requests of one API server."""
 
-    __slots__ = ("server", "done", "expiry_due", "objects")
+    __slots__ = ("server", "done", "objects")
 
     def __init__(self, server: APIServer) -> None:
         self.server = server
         # revision → operations that are answered when the cache has reached it
         self.done: dict[int, list[Operation]] = {}
-        self.expiry_due: Instant = EVENT_TTL
         self.objects = Lookup(self)
 
     def write(self, operation: Operation) -> None:
@@ -76,6 +74,11 @@ class Writes(Part):
             if not request.name:
                 raise MethodNotAllowed(kind.qualified(), request.verb)
             self.locate(operation)
+        self.attempt(operation)
+
+    def connect(self, operation: Operation) -> None:
+        """Start a request for a command or a port of a pod. It stores nothing, but passes admission."""
+        operation.is_fresh = True
         self.attempt(operation)
 
     def answer(self, operation: Operation) -> None:
@@ -119,6 +122,9 @@ class Writes(Part):
             objects.changes = []
         if objects.waited:  # then decide again, because other objects may have changed meanwhile
             self.server.after(objects.waited, self.webhooks_answered, (operation, objects.answers))
+            return
+        if request.subresource in CONNECTIONS:
+            self.server.kubelets.begin(operation)
             return
         if isinstance(outcome, Keep) and not operation.is_fresh:
             self.read_newest(operation)
@@ -210,7 +216,7 @@ class Writes(Part):
                 operation.current is None
                 and self.server.cache.find(kind.plural, key_of(document)) is not None
             ):
-                raise AlreadyExists(kind.qualified(), document["metadata"]["name"])
+                raise self.already_exists(kind, document)
             self.server.reply(operation, *response_of(request, kind, outcome, document), operation.because)
             return
         key = operation.key or storage.etcd_key(
@@ -275,11 +281,17 @@ class Writes(Part):
         """Retry a creation that etcd refused. If the name is taken, another is generated, unless the client
         chose it."""
         assert operation.outcome is not None, "a creation was decided before it was sent"
-        name = operation.outcome.document["metadata"]["name"]
         asked = operation.request.body.get("metadata", {}).get("name") or operation.request.name
         if is_taken and (asked or operation.attempts >= NAME_ATTEMPTS_MAX):
-            raise AlreadyExists(operation.kind.qualified(), name)
+            raise self.already_exists(operation.kind, operation.outcome.document)
         self.attempt(operation)
+
+    def already_exists(self, kind: type[Resource], new: Document) -> AlreadyExists:
+        """The error for a new object whose name is taken."""
+        error = AlreadyExists(kind.qualified(), new["metadata"]["name"])
+        if get(self.server.cache.find(kind.plural, key_of(new)) or {}, "metadata.deletionTimestamp"):
+            error.message = f"object is being deleted: {error.message}"
+        return error
 
     def finish(self, operation: Operation, because: Causes) -> None:
         """Send the response for a write that is stored."""
@@ -292,12 +304,12 @@ class Writes(Part):
         )
         self.server.definitions.written(operation.kind, stored)
         self.server.aggregation.written(operation.kind)
-        if operation.kind.plural == "events" and self.server.now >= self.expiry_due:
-            self.expiry_due = self.server.now + EXPIRY_PERIOD
-            self.expire_events()
 
     def expire_events(self) -> None:
-        """Delete the events that were not updated for an hour."""
+        """Delete the events that were not updated for an hour. Upstream's events share a lease of etcd for a
+        minute, so they too stay up to a minute longer."""
+        if self.server.now < EVENT_TTL:
+            return
         world, oldest = self.server.world, timestamp(self.server.now - EVENT_TTL)
         because, world.because = world.because, ()
         with budget(EVENT_COST_MAX):
@@ -373,6 +385,10 @@ class Lookup:
         self.answers: dict[str, str] = {}
         self.changes: list[tuple[str, Document, Document]] = []
 
+    @property
+    def now(self) -> Instant:
+        return self.writes.server.now
+
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""
         return self.writes.server.cache.find(plural, key)
@@ -416,9 +432,13 @@ class Lookup:
 def outcome_of(operation: Operation, context: Context) -> Outcome:
     """Compute the outcome of a write."""
     request, kind, current = operation.request, operation.kind, operation.current
+    if request.subresource in CONNECTIONS:
+        return connection_outcome(request, kind, context)
     if request.subresource == "token":
         if current is None:
             raise NotFound(kind.qualified(), request.name or "")
+        asked = subresource_body(request, "authentication.k8s.io/v1", "TokenRequest")
+        admission.review(context.attempt("create", request, kind, asked, current), context.objects)
         return Keep(issued(current, request.body, context.now))
     if request.subresource == "binding":
         return binding_outcome(request, kind, current, context)

@@ -14,13 +14,15 @@ from ..api.document import Document
 from ..api.pod_state import is_finished
 from ..api.quota_usage import counted_plural, used_by
 from ..api.resource import Resource
-from ..api.resources import BY_PLURAL, ResourceQuota
+from ..api.resources import BY_PLURAL, Pod, ResourceQuota
 from ..client.informer import Event
+from ..kernel.clock import minutes
 from .controller import DEFINITIONS, Cache, Controller, Watch
 from .garbage_collector import COLLECTED
-from .plan import Patch, Step, Why
+from .plan import Patch, Requeue, Step, Why
 
 QUOTAS = "resourcequotas"
+RESYNC_PERIOD = minutes(5)  # --resource-quota-sync-period
 
 
 def is_counted(resource: str) -> bool:
@@ -39,17 +41,20 @@ def changed_quota(event: Event, cache: Cache) -> Iterable[str]:
 
 
 def quotas_of_namespace(event: Event, cache: Cache) -> Iterable[str]:
-    """Return the quotas of the namespace in which an object was created or deleted, or a pod finished."""
+    """Return the quotas of the namespace in which an object was created or deleted, or has changed what
+    it uses."""
     if not cache.all(QUOTAS):
         return ()
-    if event.old and event.new and has_finished(event.old) == has_finished(event.new):
+    if event.old and event.new and counted_parts(event.old) == counted_parts(event.new):
         return ()
     return cache.group(QUOTAS, "namespace", event.key.partition("/")[0])
 
 
-def has_finished(document: Document) -> bool:
-    """Return whether the object is a finished pod. The status of a custom object can have any form."""
-    return document["apiVersion"] == "v1" and is_finished(document)
+def counted_parts(document: Document) -> object:
+    """Return the parts of an object on which its usage depends."""
+    if document["apiVersion"] != "v1" or document["kind"] not in ("Pod", "Service", "PersistentVolumeClaim"):
+        return None
+    return document["spec"], is_finished(document), "deletionTimestamp" in document["metadata"]
 
 
 def counted_kind(resource: str, cache: Cache) -> type[Resource] | None:
@@ -80,7 +85,9 @@ class ResourceQuotaController(Controller):
         for plural in dict.fromkeys(map(counted_plural, quota.hard)):
             if (kind := counted_kind(plural, cache)) is not None:
                 objects = cache.group(plural, "namespace", quota.namespace).values()
-                counted = total(counted, used_by(kind, objects, document))
+                counted = total(counted, used_by(kind, objects, document, cache.now))
+                if plural == "pods" and any(Pod(each).is_being_deleted for each in objects):
+                    yield Requeue(RESYNC_PERIOD)
         used = {name: str(counted.get(name, ZERO)) for name in quota.hard}
         if quota.status_hard == quota.hard and quota.used == used:
             return

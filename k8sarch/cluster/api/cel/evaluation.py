@@ -53,6 +53,7 @@ class Evaluation:
     def __init__(self) -> None:
         self.expressions: dict[str, Expression] = {}
         self.patterns = Patterns()
+        self.failed: dict[str, str] = {}  # the variables of a policy that have no value, and why
 
     def parsed(self, text: str) -> Expression:
         """Parse an expression. Raises CelError, TooExpensive."""
@@ -63,6 +64,19 @@ class Evaluation:
     def result(self, text: str, names: Names) -> Any:
         """Parse and evaluate an expression. Raises CelError, Failure, TooExpensive."""
         return self.value(self.parsed(text).root, names)
+
+    def define(self, variables: Iterable[Document], names: Names) -> None:
+        """Add the variables of a policy to `names`. One that fails is an error only where it is used. Raises
+        TooExpensive."""
+        self.failed = {}
+        for variable in variables:
+            name = variable["name"]
+            charge(len(names["variables"]) // 50)
+            try:
+                value = self.plain(self.result(variable["expression"], names))
+                names["variables"] = {**names["variables"], name: value}
+            except Failure as error:
+                self.failed[name] = f'composited variable "{name}" fails to evaluate: {error}'[:MESSAGE_MAX]
 
     def plain(self, value: Any, depth: int = 0) -> Any:
         """The value as JSON has it. Raises Failure, TooExpensive."""
@@ -137,6 +151,8 @@ class Evaluation:
         if not isinstance(target, dict):
             raise Failure(NO_OVERLOAD)
         key = node.value if node.value in target else unescaped(node.value)
+        if key in self.failed and target is names.get("variables"):
+            raise Failure(self.failed[key])
         if node.kind == "has":
             return key in target
         if is_optional:

@@ -24,7 +24,9 @@ REQUEST = Type(
     "object",
     None,
     {
-        **dict.fromkeys(("uid", "subResource", "name", "namespace", "operation"), STRING),
+        **dict.fromkeys(
+            ("uid", "subResource", "requestSubResource", "name", "namespace", "operation"), STRING
+        ),
         **dict.fromkeys(("kind", "resource", "requestKind", "requestResource"), PLACE),
         **dict.fromkeys(("userInfo", "object", "oldObject", "dryRun", "options"), DYN),
     },

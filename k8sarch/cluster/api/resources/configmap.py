@@ -42,5 +42,11 @@ class ConfigMap(Resource):
                 yield invalid(f"data[{key}]", key, "duplicate of key present in binaryData")
 
     def problems_of_update(self, old: "ConfigMap") -> Iterator[Problem]:
-        if old.immutable and (not self.immutable or self.data != old.data):
-            yield forbidden("data", "field is immutable when `immutable` is set")
+        if old.immutable:
+            changes = {
+                "immutable": not self.immutable,
+                "data": self.data != old.data,
+                "binaryData": self.binary_data != old.binary_data,
+            }
+            for field in filter(changes.get, changes):
+                yield forbidden(field, "field is immutable when `immutable` is set")

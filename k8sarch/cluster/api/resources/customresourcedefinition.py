@@ -44,7 +44,7 @@ class CustomResourceDefinition(Resource):
     short = ("crd", "crds")
     namespaced = False
     subresources = ("status",)
-    counts_generation = True
+    counts_generation = deletes_contents = True
     values_max = 35_000  # the largest definition of Argo CD has 24,000
 
     group_name = Field("spec.group", str, default="")
@@ -73,10 +73,7 @@ class CustomResourceDefinition(Resource):
     @classmethod
     def prepare_for_create(cls, document: Document) -> Document:
         """Accept the names and serve the kind."""
-        metadata = document["metadata"]
-        finalizers = [*(metadata.get("finalizers") or ()), CLEANUP]
-        document = {**document, "metadata": {**metadata, "finalizers": list(dict.fromkeys(finalizers))}}
-        since = metadata["creationTimestamp"]
+        since = document["metadata"]["creationTimestamp"]
         conditions = [
             condition("NamesAccepted", "NoConflicts", "no conflicts found", since),
             condition("Established", "InitialNamesAccepted", "the initial names have been accepted", since),
@@ -93,6 +90,16 @@ class CustomResourceDefinition(Resource):
         if status.get("acceptedNames") == names and status.get("storedVersions") == versions:
             return document
         return {**document, "status": {**status, "acceptedNames": names, "storedVersions": versions}}
+
+    @classmethod
+    def prepare_for_delete(cls, document: Document) -> Document:
+        """Add the finalizer that keeps the definition until its objects are gone."""
+        since = document["metadata"]["deletionTimestamp"]
+        terminating = condition(
+            "Terminating", "InstanceDeletionInProgress", "CustomResource deletion is in progress", since
+        )
+        document = cls.conditions.replaced(document, [*cls.conditions.of(document), terminating])
+        return cls.finalizers.replaced(document, list(dict.fromkeys([*cls.finalizers.of(document), CLEANUP])))
 
     def problems(self) -> Iterator[Problem]:
         spec, names = self.document["spec"], self.names

@@ -15,6 +15,7 @@ class Namespace(Resource):
     namespaced = False
     subresources = ("status", "finalize")
     verbs = tuple(verb for verb in ALL_VERBS if verb != "deletecollection")
+    deletes_contents = True
     name_rule = "label"
     selectable = ("status.phase",)
 

@@ -72,5 +72,7 @@ class Secret(Resource):
 
     def problems_of_update(self, old: "Secret") -> Iterator[Problem]:
         yield from immutable("type", self.type, old.type)
-        if old.immutable and (not self.immutable or self.data != old.data):
-            yield forbidden("data", "field is immutable when `immutable` is set")
+        if old.immutable:
+            changes = {"immutable": not self.immutable, "data": self.data != old.data}
+            for field in filter(changes.get, changes):
+                yield forbidden(field, "field is immutable when `immutable` is set")

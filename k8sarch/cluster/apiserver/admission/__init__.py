@@ -1,14 +1,19 @@
 """Admission plugins check and change an object before it is stored. One file per plugin; PLUGINS has them in
 order.
 
-A plugin module defines the VERBS and RESOURCES that it handles ("*" for all) and `admit(attempt, objects)`,
-which returns the document, changed or not, or raises a StatusError.
+A plugin module defines the VERBS and RESOURCES that it handles ("*" for all, "*/*" to include their
+subresources), and one or both of two functions, which refuse a write by raising a StatusError:
+`admit(attempt, objects)` runs before validation and returns the document, changed or not;
+`validate(attempt, objects)` runs after validation.
 Source: `pkg/kubeapiserver/options/plugins.go` for the order.
-Simplified: only the plugins that matter for our kinds.
+Simplified: the admission plugin PodTopologyLabels is missing, so a pod does not get the labels of its node's
+zone and region.
 """
 
 from collections.abc import Callable
+from functools import cache
 from types import ModuleType
+from typing import Any
 
 from ...api.document import Document
 from ...api.errors import StatusError
@@ -27,6 +32,7 @@ from . import (
     pod_security,
     priority,
     resource_quota,
+    runtime_class,
     service_account,
     storage_object_in_use_protection,
     validating_admission_policy,
@@ -34,7 +40,7 @@ from . import (
 )
 from .attempt import Attempt, Objects
 
-Plugin = Callable[[Attempt, Objects], Document]
+Plugin = Callable[[Attempt, Objects], Any]
 
 PLUGINS: tuple[ModuleType, ...] = (
     namespace_lifecycle,
@@ -47,6 +53,7 @@ PLUGINS: tuple[ModuleType, ...] = (
     default_storage_class,
     storage_object_in_use_protection,
     persistent_volume_claim_resize,
+    runtime_class,
     default_ingress_class,
     mutating_admission_policy,
     mutating_admission_webhook,
@@ -56,52 +63,63 @@ PLUGINS: tuple[ModuleType, ...] = (
     resource_quota,
 )
 
+REPEATING = (mutating_admission_policy.admit, mutating_admission_webhook.admit)
 OTHERWISE_NAMED = {"node_taint": "TaintNodesByCondition", "default_tolerations": "DefaultTolerationSeconds"}
 
 
-def plugins_for(verb: str, plural: str, subresource: str | None) -> tuple[Plugin, ...]:
-    """The plugins for a request, in order. Only plugins that name a subresource receive it."""
-    resource = f"{plural}/{subresource}" if subresource else plural
+@cache
+def plugins_for(phase: str, verb: str, plural: str, subresource: str | None) -> tuple[Plugin, ...]:
+    """The functions of a phase, "admit" or "validate", that handle a request, in order."""
+    names = (f"{plural}/{subresource}", "*/*") if subresource else (plural, "*", "*/*")
     return tuple(
-        plugin.admit
+        getattr(plugin, phase)
         for plugin in PLUGINS
-        if verb in plugin.VERBS
-        and (resource in plugin.RESOURCES or (not subresource and "*" in plugin.RESOURCES))
+        if hasattr(plugin, phase) and verb in plugin.VERBS and any(name in plugin.RESOURCES for name in names)
     )
 
 
-CHOSEN: dict[tuple[str, str, str | None], tuple[Plugin, ...]] = {}
+def chosen(phase: str, attempt: Attempt) -> tuple[Plugin, ...]:
+    """The functions of a phase for a write. All custom kinds have the same ones."""
+    plural = attempt.kind.plural
+    return plugins_for(phase, attempt.verb, plural if plural in BY_PLURAL else "", attempt.subresource)
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
-    """Run all plugins for a write, each with the document that the previous one returned."""
-    plural = attempt.kind.plural
-    asked = attempt.verb, plural if plural in BY_PLURAL else "", attempt.subresource
-    if asked not in CHOSEN:
-        CHOSEN[asked] = plugins_for(*asked)
-    return run(CHOSEN[asked], attempt, objects)
+    """Run the mutating phase, each plugin with the document that the previous one returned. If a policy or a
+    webhook has changed the object, all plugins run a second time."""
+    is_changed = False
+    for plugin in chosen("admit", attempt):
+        document = call(plugin, attempt, objects)
+        if document is not attempt.document:
+            objects.changes.append((plugin_name(plugin), attempt.document, document))
+            attempt = attempt._replace(document=document)
+            is_changed = is_changed or plugin in REPEATING
+    if is_changed and not attempt.is_repeated:
+        return admit(attempt._replace(is_repeated=True), objects)
+    return attempt.document
 
 
-def run(plugins: tuple[Plugin, ...], attempt: Attempt, objects: Objects) -> Document:
-    """Run plugins in order. If a webhook changes the object, run the plugins so far a second time."""
-    document = attempt.document
-    for place, plugin in enumerate(plugins, 1):
-        before = document
-        try:
-            document = plugin(
-                attempt if document is attempt.document else attempt._replace(document=document), objects
-            )
-        except StatusError as error:
-            error.stage = error.stage or f"admission: {plugin_name(plugin)}"
-            error.warnings = tuple(attempt.warnings)
-            raise
-        if document is not before:
-            objects.changes.append((plugin_name(plugin), before, document))
-        is_webhook = plugin is mutating_admission_webhook.admit
-        if is_webhook and document is not before and not attempt.is_repeated:
-            again = attempt._replace(document=document, is_repeated=True)
-            document = run(plugins[:place], again, objects)
+def validate(attempt: Attempt, objects: Objects) -> None:
+    """Run the validating phase, with the object as it will be stored."""
+    for plugin in chosen("validate", attempt):
+        call(plugin, attempt, objects)
+
+
+def review(attempt: Attempt, objects: Objects) -> Document:
+    """Run both phases, for a request that has no validation between them."""
+    document = admit(attempt, objects)
+    validate(attempt._replace(document=document), objects)
     return document
+
+
+def call(plugin: Plugin, attempt: Attempt, objects: Objects) -> Any:
+    """Call a plugin. Its error gets the name of the plugin, and the warnings so far."""
+    try:
+        return plugin(attempt, objects)
+    except StatusError as error:
+        error.stage = error.stage or f"admission: {plugin_name(plugin)}"
+        error.warnings = tuple(attempt.warnings)
+        raise
 
 
 def plugin_name(plugin: Plugin) -> str:
@@ -112,7 +130,11 @@ def plugin_name(plugin: Plugin) -> str:
 
 def plugin_names(verb: str, plural: str, subresource: str | None) -> tuple[str, ...]:
     """The names of the plugins for such a write, in order."""
-    return tuple(map(plugin_name, plugins_for(verb, plural, subresource)))
+    plural = plural if plural in BY_PLURAL else ""
+    plugins = [
+        each for phase in ("admit", "validate") for each in plugins_for(phase, verb, plural, subresource)
+    ]
+    return tuple(dict.fromkeys(map(plugin_name, plugins)))
 
 
-__all__ = ["PLUGINS", "Attempt", "Objects", "Plugin", "admit", "asked_of"]
+__all__ = ["PLUGINS", "Attempt", "Objects", "Plugin", "admit", "review", "validate"]

@@ -4,16 +4,18 @@ from typing import Any, NamedTuple, Protocol
 
 from ...api.document import Document
 from ...api.resource import Resource
-from ...kernel.clock import Duration
+from ...kernel.clock import Duration, Instant
 from ..authentication import User
 
 
 class Attempt(NamedTuple):
-    """A write that is being checked. `verb`: create, update or delete. `old` is None for a create. `document`
-    is the object that would be stored. Plugins can add `warnings` for the client.
+    """A request that is being checked. `verb`: create, update, delete or connect. `document` is the object
+    that would be stored, or the Scale, Eviction, Binding or options that a subresource receives. `old` is
+    None if the request creates the object. Plugins can add `warnings` for the client.
 
-    `is_repeated`: whether the plugins run for the second time, because a webhook changed the object.
-    `reinvoked`: the webhooks that are called again in that case.
+    `is_repeated`: whether the plugins run for the second time, because a policy or a webhook changed the
+    object. `reinvoked`: the policies and webhooks that are called again in that case. `reinvocable`: those
+    that have asked for it.
     """
 
     verb: str
@@ -24,11 +26,21 @@ class Attempt(NamedTuple):
     user: User
     document: Document
     old: Document | None
-    asked: Document  # the body of the request, which for a subresource is not the object
     warnings: list[str]
     reinvoked: list[str]
+    reinvocable: list[str]
     is_dry_run: bool
     is_repeated: bool = False
+    matched_version: str = ""  # the apiVersion in which a policy or a webhook sees it, if that is another
+
+    def record_call(self, key: str, caller: Document, has_changed: bool) -> None:
+        """Note that the policy or webhook `caller` was called. A change is shown to the earlier ones that
+        have the reinvocationPolicy IfNeeded."""
+        if has_changed:
+            self.reinvoked.extend(self.reinvocable)
+            self.reinvocable.clear()
+        if caller.get("reinvocationPolicy") == "IfNeeded":
+            self.reinvocable.append(key)
 
     @property
     def name_so_far(self) -> str:
@@ -46,6 +58,10 @@ class Objects(Protocol):
     answers: dict[str, str]
     waited: Duration
     changes: list[tuple[str, Document, Document]]
+
+    @property
+    def now(self) -> Instant:
+        """The time by the clock of the API server."""
 
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""

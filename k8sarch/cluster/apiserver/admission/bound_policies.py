@@ -1,7 +1,6 @@
 """What the two kinds of admission policies share: their bindings, parameters and variables.
 
 Source: apiserver `pkg/admission/plugin/policy/generic`.
-Simplified: the variables of a policy are evaluated before its rules, even if no rule uses them.
 """
 
 from collections.abc import Iterator
@@ -11,24 +10,22 @@ from ...api.cel import Evaluation
 from ...api.document import Document, get
 from ...api.resources import BY_KIND
 from ...api.selectors import from_label_selector, selects
-from ...kernel.cost import charge
+from ...kernel.cost import TooExpensive, charge
 from .attempt import Attempt, Objects
-from .request_matching import Broken, computed, conditions_hold, matches, variables_for
+from .request_matching import OUT_OF_BUDGET, Broken, conditions_hold, matching, variables_for
 
 
 def bound_policies(
     attempt: Attempt, objects: Objects, policies: str, bindings: str
-) -> Iterator[tuple[Document, Document]]:
-    """Yield the policies for a write, each with its binding. `policies` and `bindings`: their resources."""
+) -> Iterator[tuple[Document, Document, Attempt]]:
+    """Yield the policies for a write, each with its binding and the write as it sees it. `policies` and
+    `bindings`: their resources."""
     for binding in objects.all(bindings):
         spec = binding["spec"]
         policy = objects.find(policies, spec.get("policyName") or "")
-        if (
-            policy is not None
-            and matches(attempt, objects, policy["spec"].get("matchConstraints") or {})
-            and matches(attempt, objects, spec.get("matchResources") or {})
-        ):
-            yield policy, binding
+        matched = policy and matching(attempt, objects, policy["spec"].get("matchConstraints") or {})
+        if policy and matched and matching(attempt, objects, spec.get("matchResources") or {}):
+            yield policy, binding, matched
 
 
 def scopes(
@@ -40,10 +37,10 @@ def scopes(
         charge(10)
         names = {**variables_for(attempt, objects), "params": params, "variables": {}}
         if conditions_hold(policy, names, evaluation):
-            for variable in policy.get("variables") or ():
-                value = computed(variable["expression"], names, evaluation)
-                charge(len(names["variables"]) // 50)
-                names["variables"] = {**names["variables"], variable["name"]: value}
+            try:
+                evaluation.define(policy.get("variables") or (), names)
+            except TooExpensive as error:
+                raise Broken(OUT_OF_BUDGET) from error
             yield names
 
 

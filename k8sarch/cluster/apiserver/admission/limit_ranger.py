@@ -16,41 +16,47 @@ from ...kernel.cost import charge
 from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
-RESOURCES = ("pods", "persistentvolumeclaims")
+RESOURCES = ("pods", "pods/resize", "persistentvolumeclaims")
 ANNOTATION = "kubernetes.io/limit-ranger"
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
-    """Apply the defaults of all LimitRanges in the namespace, then check the object against them."""
-    document, is_pod = attempt.document, attempt.kind.plural == "pods"
-    if is_pod and attempt.verb == "update" or "deletionTimestamp" in document["metadata"]:
-        return document
-    ranges = [
+    """Apply the defaults of all LimitRanges in the namespace."""
+    document = attempt.document
+    if attempt.kind.plural == "pods":
+        for limit in limits_for(attempt, objects):
+            if limit["type"] == CONTAINER:
+                document = with_defaults(document, limit)
+    return document
+
+
+def validate(attempt: Attempt, objects: Objects) -> None:
+    """Check the object against all LimitRanges in the namespace."""
+    violations_in = pod_violations if attempt.kind.plural == "pods" else claim_violations
+    spec = attempt.document.get("spec") or {}
+    violations = [each for limit in limits_for(attempt, objects) for each in violations_in(spec, limit)]
+    if violations := list(dict.fromkeys(violations)):
+        message = violations[0] if len(violations) == 1 else f"[{', '.join(violations)}]"
+        raise Forbidden(attempt.kind.qualified(), attempt.name, message)
+
+
+def limits_for(attempt: Attempt, objects: Objects) -> list[Document]:
+    """The limits that apply to a write. Only a resize can change the resources of an existing pod."""
+    is_pod_update = attempt.kind.plural == "pods" and attempt.verb == "update" and not attempt.subresource
+    if is_pod_update or "deletionTimestamp" in attempt.document["metadata"]:
+        return []
+    limits = [
         limit
         for found in objects.all("limitranges")
         if found["metadata"]["namespace"] == attempt.namespace
         for limit in LimitRange(found).limits
     ]
-    if not ranges:
-        return document
-    spec = document.get("spec") or {}
+    spec = attempt.document.get("spec") or {}
     containers = max(1, len(spec.get("containers", ())) + len(spec.get("initContainers", ())))
-    for limit in ranges:
+    for limit in limits:
         bounds = [name for part in PARTS for name in limit.get(part, ())]
         charge(containers * (15 + 3 * len(bounds) + sum(map(len, bounds)) // 50))
-    if is_pod:
-        for limit in ranges:
-            if limit["type"] == CONTAINER:
-                document = with_defaults(document, limit)
-    violations = [
-        violation
-        for limit in ranges
-        for violation in (pod_violations if is_pod else claim_violations)(document.get("spec") or {}, limit)
-    ]
-    if violations:
-        message = violations[0] if len(violations) == 1 else f"[{', '.join(dict.fromkeys(violations))}]"
-        raise Forbidden(attempt.kind.qualified(), attempt.name, message)
-    return document
+    return limits
 
 
 def with_defaults(pod: Document, limit: Document) -> Document:

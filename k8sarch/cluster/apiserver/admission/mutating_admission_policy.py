@@ -3,8 +3,6 @@
 An expression returns either a partial object, which is merged as in a server-side apply, or the operations of
 a JSON patch.
 Source: apiserver `pkg/admission/plugin/policy/mutating`.
-Simplified: a policy with the reinvocationPolicy IfNeeded is applied again only after a webhook has changed
-the object.
 """
 
 from typing import Any
@@ -13,54 +11,51 @@ from ...api.cel import COST_MAX, Evaluation
 from ...api.document import Document
 from ...api.errors import DeniedByPolicy, StatusError
 from ...api.patches import json_patched
-from ...api.resource import Resource
 from ...kernel.cost import budget
 from ..managed_fields import merge, shape_for
 from .attempt import Attempt, Objects
 from .bound_policies import bound_policies, scopes
 from .mutation import accepted
-from .request_matching import Broken, computed
+from .request_matching import Broken, computed, shown
 
 VERBS = ("create", "update")
-RESOURCES = ("*",)
+RESOURCES = ("*/*",)
 KINDS = ("mutatingadmissionpolicies", "mutatingadmissionpolicybindings")
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
     """Apply the mutations of all policies with a binding, one after the other."""
-    for policy, binding in bound_policies(attempt, objects, *KINDS):
-        if attempt.is_repeated and policy["spec"].get("reinvocationPolicy") != "IfNeeded":
+    for policy, binding, matched in bound_policies(attempt, objects, *KINDS):
+        key, before = f"policy {binding['metadata']['name']}", attempt.document
+        if attempt.is_repeated and key not in attempt.reinvoked:
             continue
-        evaluation = Evaluation()
+        evaluation, matched = Evaluation(), matched._replace(document=before)
         try:
             with budget(COST_MAX):
-                for names in scopes(policy["spec"], binding["spec"], attempt, objects, evaluation):
+                for names in scopes(policy["spec"], binding["spec"], matched, objects, evaluation):
                     for mutation in policy["spec"].get("mutations") or ():
-                        document = mutated(attempt.kind, attempt.document, mutation, names, evaluation)
-                        attempt = attempt._replace(document=document)
-                        names["object"] = document
+                        matched = matched._replace(document=mutated(matched, mutation, names, evaluation))
+                        names["object"] = shown(matched)
         except (Broken, StatusError) as error:
             if policy["spec"].get("failurePolicy") != "Ignore":
                 named = f"'{policy['metadata']['name']}' with binding '{binding['metadata']['name']}'"
                 why = f"policy {named} denied request: {error}"
                 raise DeniedByPolicy(attempt.kind.qualified(), attempt.name, why, "Invalid") from error
+        attempt.record_call(key, policy["spec"], matched.document != before)
+        if matched.document != before:
+            attempt = attempt._replace(document=matched.document)
     return attempt.document
 
 
-def mutated(
-    kind: type[Resource],
-    document: Document,
-    mutation: Document,
-    names: dict[str, Any],
-    evaluation: Evaluation,
-) -> Document:
+def mutated(attempt: Attempt, mutation: Document, names: dict[str, Any], evaluation: Evaluation) -> Document:
     """The object after one mutation. Raises Broken and StatusError."""
+    document = shown(attempt)
     if mutation.get("patchType") == "JSONPatch":
         operations = computed(mutation["jsonPatch"]["expression"], names, evaluation)
-        new = json_patched(kind.kind, document, operations)
+        new = json_patched(document["kind"], document, operations)
     else:
         part = computed(mutation["applyConfiguration"]["expression"], names, evaluation)
         if not isinstance(part, dict):
             raise Broken("type mismatch: the expression must evaluate to an Object")
-        new = merge(shape_for(kind), document, part)
-    return accepted(kind, document, new)
+        new = merge(shape_for(attempt.kind), document, part)
+    return accepted(attempt, new)

@@ -14,38 +14,35 @@ from ...api.errors import InternalError, StatusError
 from ...api.patches import json_patched
 from .attempt import Attempt, Objects
 from .mutation import accepted
+from .request_matching import matching, shown
 from .webhooks import ask, webhooks_in
 
-VERBS = ("create", "update", "delete")
-RESOURCES = ("*",)
+VERBS = ("create", "update", "delete", "connect")
+RESOURCES = ("*/*",)
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
     """Ask one webhook after the other, each about the object that the previous one returned."""
-    called: list[str] = []
     for key, webhook in webhooks_in(objects, "mutatingwebhookconfigurations"):
         if attempt.is_repeated and key not in attempt.reinvoked:
             continue
-        response = ask(key, webhook, attempt, objects, may_patch=True)
-        if response is None:
+        matched = matching(attempt, objects, webhook, "rules")
+        response = matched and ask(key, webhook, matched, objects, may_patch=True)
+        if not matched or not response:
             continue
-        document = patched(webhook, attempt, response)
+        document = patched(matched, response)
+        attempt.record_call(key, webhook, document != attempt.document)
         if document != attempt.document:
             attempt = attempt._replace(document=document)
-            if not attempt.is_repeated:
-                attempt.reinvoked[:] = called
-        if webhook.get("reinvocationPolicy") == "IfNeeded":
-            called.append(key)
     return attempt.document
 
 
-def patched(webhook: Document, attempt: Attempt, response: Document) -> Document:
+def patched(attempt: Attempt, response: Document) -> Document:
     """The object with the patch of a webhook. Raises InternalError if it cannot be applied."""
-    if not response.get("patch") or attempt.verb == "delete":
+    if not response.get("patch") or attempt.verb in ("delete", "connect"):
         return attempt.document
     try:
         operations = orjson.loads(b64decode(response["patch"]))
-        new = json_patched(attempt.kind.kind, attempt.document, operations)
-        return accepted(attempt.kind, attempt.document, new)
+        return accepted(attempt, json_patched(attempt.document["kind"], shown(attempt), operations))
     except (StatusError, ValueError, TypeError) as error:
         raise InternalError(str(error)) from error

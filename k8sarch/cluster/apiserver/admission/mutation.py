@@ -2,17 +2,24 @@
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document
-from ...api.resource import Resource
+from ...api.other_versions import converters
 from ...api.schema import conformed
 from ...api.sizes import charge_document
 from ..managed_fields import UNOWNED, UNOWNED_METADATA
+from .attempt import Attempt
 
 
-def accepted(kind: type[Resource], document: Document, new: Document) -> Document:
+def accepted(attempt: Attempt, new: Document) -> Document:
     """The changed object with its default values. Fields that the server controls do not change. A removed
     struct becomes empty. Raises StatusError, TooExpensive."""
-    new = {**new, **{field: document[field] for field in UNOWNED if field in document}}
+    kind, document = attempt.kind, attempt.document
+    if other := converters(kind, attempt.matched_version):
+        new = other.converted(new)
+    kept = ("apiVersion", "kind") if attempt.subresource == "status" else UNOWNED
+    new = {**new, **{field: document[field] for field in kept if field in document}}
     charge_document(new, 3)
+    if document["kind"] != kind.kind:  # what a subresource receives, such as a Scale
+        return {**conformed(document["kind"], new)[0], "metadata": document["metadata"]}
     decoded = kind.decoded(new) if issubclass(kind, CustomResource) else conformed(kind.kind, new, document)
     kind.check_decoded(decoded[0])
     emptied: Document = {field: {} for field, value in document.items() if isinstance(value, dict)}

@@ -3,7 +3,6 @@
 Source: `plugin/pkg/admission/storage/persistentvolume/resize/admission.go`.
 """
 
-from ...api.document import Document
 from ...api.errors import Forbidden
 from ...api.resources import StorageClass
 from ...api.volumes import storage_of
@@ -14,7 +13,7 @@ RESOURCES = ("persistentvolumeclaims",)
 SIZE = "spec.resources.requests.storage"
 
 
-def admit(attempt: Attempt, objects: Objects) -> Document:
+def validate(attempt: Attempt, objects: Objects) -> None:
     """Refuse a larger request without such a class."""
     document = attempt.document
     assert attempt.old is not None, "an update has an old version"
@@ -27,4 +26,3 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
                 "only dynamically provisioned pvc can be resized and the storageclass that provisions the "
                 "pvc must support resize",
             )
-    return document

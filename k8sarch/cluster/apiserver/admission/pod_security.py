@@ -3,8 +3,8 @@
 The labels `pod-security.kubernetes.io/enforce` and `/warn` of a namespace name the levels. Only pods are
 refused. A workload whose pods would violate a level causes a warning.
 Source: `staging/src/k8s.io/pod-security-admission/admission/admission.go`.
-Simplified: there is no audit log, so the label `pod-security.kubernetes.io/audit` has no effect. There are no
-exemptions, as in a cluster without an AdmissionConfiguration.
+As in a cluster from kubeadm, there are no exemptions, and no audit policy that would log the findings for the
+label `pod-security.kubernetes.io/audit`.
 """
 
 from ...api.document import Document, get
@@ -29,22 +29,22 @@ WORKLOADS = (
 RESOURCES = ("namespaces", "pods", "pods/ephemeralcontainers", *WORKLOADS)
 
 
-def admit(attempt: Attempt, objects: Objects) -> Document:
-    """Check a pod, a workload, or the labels of a namespace. Changes nothing."""
+def validate(attempt: Attempt, objects: Objects) -> None:
+    """Check a pod, a workload, or the labels of a namespace."""
     document = attempt.document
     if attempt.kind is Namespace:
         check_labels(attempt, objects)
-        return document
+        return
     namespace = objects.find("namespaces", attempt.namespace or "")
     policy, _ = policy_of((namespace or {"metadata": {}})["metadata"].get("labels") or {})
     is_pod = attempt.kind is Pod
     if policy.warn.level == PRIVILEGED and (policy.enforce.level == PRIVILEGED or not is_pod):
-        return document
+        return
     if is_pod and attempt.old is not None and images(document) == images(attempt.old):
-        return document
+        return
     template = document if is_pod else template_of(attempt)
     if template is None:
-        return document
+        return
     metadata, spec = template.get("metadata") or {}, template.get("spec") or {}
     if is_pod:
         found = findings(policy.enforce, metadata, spec)
@@ -54,7 +54,6 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     found = findings(policy.warn, metadata, spec)
     if found:
         attempt.warnings.append(f'would violate PodSecurity "{policy.warn}": {details_of(found)}')
-    return document
 
 
 def images(pod: Document) -> list[tuple[str, str, str]]:

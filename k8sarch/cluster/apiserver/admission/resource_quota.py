@@ -1,32 +1,38 @@
-"""ResourceQuota: refuses new objects that would exceed a quota of their namespace.
+"""ResourceQuota: refuses new and changed objects that would exceed a quota of their namespace.
 
 Source: apiserver `pkg/admission/plugin/resourcequota/controller.go` (CheckRequest).
-
-Simplified: the objects are counted instead of reserved in the status of the quota, and updates are not
-checked.
 """
 
 from collections.abc import Iterable
 
-from ...api.amounts import ZERO, Amounts, amounts_of, total
+from ...api.amounts import ZERO, Amounts, amounts_of, largest, total
 from ...api.document import Document, get
 from ...api.errors import Forbidden
-from ...api.quota_usage import counted_plural, in_scope, missing_resources, usage, used_by
-from ...api.resources import ResourceQuota
+from ...api.quota_usage import SPECIAL, counted_plural, in_scope, missing_resources, usage, used_by
+from ...api.resources import Pod, ResourceQuota
 from ...kernel.cost import charge
 from .attempt import Attempt, Objects
 
-VERBS = ("create",)
-RESOURCES = ("*",)
+VERBS = ("create", "update")
+RESOURCES = ("*", "pods/resize")
 
 
-def admit(attempt: Attempt, objects: Objects) -> Document:
+def validate(attempt: Attempt, objects: Objects) -> None:
     """Check the object against all quotas of its namespace. A quota applies as soon as it has a status."""
+    if attempt.old is not None and not can_grow(attempt, attempt.old):
+        return
     counted: dict[str, Amounts] = {}
     for quota in objects.all("resourcequotas"):
         if quota["metadata"]["namespace"] == attempt.namespace:
             check(quota, attempt, objects, counted)
-    return attempt.document
+
+
+def can_grow(attempt: Attempt, old: Document) -> bool:
+    """Whether an update can change what an object uses, or move a pod into another scope."""
+    if attempt.kind is Pod:
+        deadlines = Pod.active_deadline.of(old), Pod.active_deadline.of(attempt.document)
+        return attempt.subresource == "resize" or deadlines.count(None) == 1
+    return attempt.kind.plural in SPECIAL
 
 
 def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str, Amounts]) -> None:
@@ -47,7 +53,13 @@ def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str
         if missing:
             details = "; ".join(f"{each} for: {','.join(sorted(missing[each]))}" for each in sorted(missing))
             raise Forbidden(kind.qualified(), attempt.name, f"failed quota: {name}: must specify {details}")
-    asked = {each: amount for each, amount in usage(kind, document).items() if each in hard and amount.size}
+    old = attempt.old
+    before = usage(kind, old) if old is not None and in_scope(quota, kind, old) else {}
+    asked = {
+        each: amount._replace(size=growth)
+        for each, amount in usage(kind, document).items()
+        if each in hard and (growth := amount.size - before.get(each, ZERO).size) > 0
+    }
     if not asked:
         return
     scopes = str([get(quota, "spec.scopes"), get(quota, "spec.scopeSelector")])
@@ -55,8 +67,9 @@ def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str
         there = objects.newest(kind.plural)
         there = [each for each in there if each["metadata"]["namespace"] == attempt.namespace]
         charge(len(there))
-        counted[scopes] = used_by(kind, there, quota)
-    used = counted[scopes]
+        counted[scopes] = used_by(kind, there, quota, objects.now)
+    # Only the controller frees what a deleted object has used. It may not have seen the newest objects yet.
+    used = largest(counted[scopes], amounts_of(ResourceQuota.used.of(quota)))
     after = total(used, asked)
     exceeded = [each for each in asked if after[each].size > hard[each].size]
     if exceeded:

@@ -3,7 +3,7 @@
 A policy applies where a ValidatingAdmissionPolicyBinding names it. The binding can pass parameters, and says
 whether a broken rule refuses the write or only warns.
 Source: apiserver `pkg/admission/plugin/policy/validating`.
-Simplified: there is no audit log, so the action Audit and `auditAnnotations` have no effect.
+As in a cluster from kubeadm, no audit policy logs the action Audit or `auditAnnotations`.
 """
 
 from typing import Any
@@ -16,23 +16,22 @@ from .attempt import Attempt, Objects
 from .bound_policies import bound_policies, scopes
 from .request_matching import Broken, computed
 
-VERBS = ("create", "update", "delete")
-RESOURCES = ("*",)
+VERBS = ("create", "update", "delete", "connect")
+RESOURCES = ("*/*",)
 KINDS = ("validatingadmissionpolicies", "validatingadmissionpolicybindings")
 
 
-def admit(attempt: Attempt, objects: Objects) -> Document:
-    """Check a write by all policies with a binding. Changes nothing."""
-    for policy, binding in bound_policies(attempt, objects, *KINDS):
+def validate(attempt: Attempt, objects: Objects) -> None:
+    """Check a write by all policies with a binding."""
+    for policy, binding, matched in bound_policies(attempt, objects, *KINDS):
         name, actions = policy["metadata"]["name"], binding["spec"].get("validationActions") or ()
-        for why, reason in broken(policy["spec"], binding["spec"], attempt, objects):
+        for why, reason in broken(policy["spec"], binding["spec"], matched, objects):
             named = f"'{name}' with binding '{binding['metadata']['name']}'"
             if "Warn" in actions:
                 attempt.warnings.append(f"Validation failed for ValidatingAdmissionPolicy {named}: {why}")
             if "Deny" in actions:
                 why = f"ValidatingAdmissionPolicy {named} denied request: {why}"
                 raise DeniedByPolicy(attempt.kind.qualified(), attempt.name, why, reason)
-    return attempt.document
 
 
 def broken(policy: Document, binding: Document, attempt: Attempt, objects: Objects) -> list[tuple[str, str]]:

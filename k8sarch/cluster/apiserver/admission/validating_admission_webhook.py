@@ -4,22 +4,22 @@ A write fails if a webhook denies it, or does not answer and has the failurePoli
 Source: apiserver `pkg/admission/plugin/webhook/validating/dispatcher.go`.
 """
 
-from ...api.document import Document
 from .attempt import Attempt, Objects
+from .request_matching import matching
 from .webhooks import ask, webhooks_in
 
-VERBS = ("create", "update", "delete")
-RESOURCES = ("*",)
+VERBS = ("create", "update", "delete", "connect")
+RESOURCES = ("*/*",)
 
 
-def admit(attempt: Attempt, objects: Objects) -> Document:
-    """Ask all webhooks at the same time. Changes nothing."""
+def validate(attempt: Attempt, objects: Objects) -> None:
+    """Ask all webhooks at the same time."""
     began = longest = objects.waited
     try:
         for key, webhook in webhooks_in(objects, "validatingwebhookconfigurations"):
             objects.waited = began
-            ask(key, webhook, attempt, objects)
+            if matched := matching(attempt, objects, webhook, "rules"):
+                ask(key, webhook, matched, objects)
             longest = max(longest, objects.waited)
     finally:
         objects.waited = max(longest, objects.waited)
-    return attempt.document

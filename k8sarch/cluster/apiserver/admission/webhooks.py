@@ -20,7 +20,7 @@ from ...kernel.clock import seconds
 from ...kernel.cost import budget, charge
 from ..proxied import pod_behind
 from .attempt import Attempt, Objects
-from .request_matching import Broken, conditions_hold, matches, variables_for
+from .request_matching import Broken, conditions_hold, variables_for
 
 VERSION = "admission.k8s.io/v1"
 HOST = re.compile(r"\w+://([^/:?#]*)")
@@ -65,10 +65,8 @@ def ask(
 
 
 def applies(webhook: Document, attempt: Attempt, objects: Objects) -> bool:
-    """Whether a webhook is asked about a write. Raises CallFailed."""
+    """Whether the `matchConditions` of a webhook hold. Raises CallFailed."""
     try:
-        if not matches(attempt, objects, webhook, "rules"):
-            return False
         with budget(COST_MAX):
             return conditions_hold(webhook, variables_for(attempt, objects), Evaluation())
     except Broken as error:
@@ -97,7 +95,6 @@ def posted(webhook: Document, attempt: Attempt, objects: Objects) -> str:
         raise CallFailed(f"{failed}dial tcp: lookup {host and host[1]}: no such host")
     pod, port = backend_of(service, objects, failed)
     request = {**variables_for(attempt, objects)["request"], "uid": objects.new_uid()}
-    request["dryRun"] = attempt.is_dry_run
     charge(100)
     for document in (attempt.document, attempt.old):
         charge(charge_document(document).bytes // 200)

@@ -16,6 +16,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from k8sarch.cluster import NoSuchPath, Unauthorized
+from k8sarch.gateway.kubernetes_api import bearer_token
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import CLIENT_KEY_HOURS, CLIENT_KEYS_MAX
@@ -59,7 +60,7 @@ async def authenticate(scope: Scope) -> tuple[UUID, Scope]:
     match = URL.fullmatch(scope["path"])
     if match is None:
         raise NoSuchPath
-    sandbox_id, key = UUID(match[1]), match[2] or _bearer_token(scope["headers"])
+    sandbox_id, key = UUID(match[1]), match[2] or bearer_token(scope["headers"])
     if not key or not await sync_to_async(_is_valid)(sandbox_id, key):
         raise Unauthorized
     skipped = len(scope["path"]) - len(match[3] or "")  # ASCII, so the raw path has as many bytes
@@ -68,11 +69,6 @@ async def authenticate(scope: Scope) -> tuple[UUID, Scope]:
     if "raw_path" in scope:
         inner["raw_path"] = scope["raw_path"][skipped:] or b"/"
     return sandbox_id, inner
-
-
-def _bearer_token(headers: list[tuple[bytes, bytes]]) -> str:
-    value = dict(headers).get(b"authorization", b"").decode("latin-1")
-    return value[7:].strip() if value[:7].lower() == "bearer " else ""
 
 
 def _is_valid(sandbox_id: UUID, key: str) -> bool:

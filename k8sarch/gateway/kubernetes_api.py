@@ -157,7 +157,7 @@ class Gateway:
             return
         self.sockets += 1
         try:
-            _check_sender(dict(scope["headers"]))
+            check_sender(dict(scope["headers"]))
             who = "&".join(_identity(scope["headers"]))
             if path.endswith("/portforward"):
                 await self._forward(scope, f"{path}?{who}", receive, send)
@@ -198,7 +198,7 @@ class Gateway:
     async def serve(self, scope: Scope, path: str, query: str, receive: Receive, send: Send) -> None:
         """Answer from the discovery documents, or ask the cluster. Raises StatusError."""
         headers = dict(scope["headers"])
-        _check_sender(headers)
+        check_sender(headers)
         if path in HEALTH:
             text = health_text(path, query)
             await respond(send, 200, None, text.encode(), b"text/plain; charset=utf-8")
@@ -231,7 +231,7 @@ class Gateway:
                 await respond(send, 200, None, schemas, JSON)
                 return
         kind = _media_type(headers)
-        document = await self.parsed(await _whole_body(receive), method, kind)
+        document = await self.parsed(await whole_body(receive), method, kind)
         if kind == protobuf.MEDIA_TYPE:
             kind = "application/json"
         other = other_version(path)
@@ -309,7 +309,7 @@ class Gateway:
         self, scope: Scope, target: str, path: str, query: str, receive: Receive, send: Send
     ) -> None:
         """Proxy a request for `path` to a program in the cluster. Raises StatusError."""
-        body = (await _whole_body(receive)).decode("latin-1")
+        body = (await whole_body(receive)).decode("latin-1")
         line = f"{scope['method']} {path}{f'?{query}' if query else ''} HTTP/1.1"
         target = f"{target}?{'&'.join(_identity(scope['headers']))}"
         code, answer = await self.ask("GET", target, {"request": f"{line}\r\n\r\n{body}"})
@@ -511,7 +511,7 @@ async def _hung_up(receive: Receive) -> None:
         pass
 
 
-def _check_sender(headers: dict[bytes, bytes]) -> None:
+def check_sender(headers: dict[bytes, bytes]) -> None:
     """Refuse requests of web pages in a browser on this machine, also from a host name that its owner points
     at the loopback address (DNS rebinding). kubectl and libraries send neither `Origin` nor `Sec-Fetch-Site`.
 
@@ -532,14 +532,18 @@ def _media_type(headers: dict[bytes, bytes]) -> str:
     return named or "application/json"
 
 
+def bearer_token(headers: list[tuple[bytes, bytes]]) -> str:
+    """Return the token in the header `Authorization`, or an empty string."""
+    value = dict(headers).get(b"authorization", b"").decode("latin-1")
+    return value[7:].strip() if value[:7].lower() == "bearer " else ""
+
+
 def _identity(headers: list[tuple[bytes, bytes]]) -> list[str]:
     """Return the sender's identity as query parameters: its bearer token, and whom it impersonates."""
-    parameters: dict[str, str] = {}
+    parameters = {"token": token} if (token := bearer_token(headers)) else {}
     for name, value in headers:
         text = value.decode("latin-1")
-        if name == b"authorization" and text[:7].lower() == "bearer ":
-            parameters["token"] = text[7:].strip()
-        elif name == b"impersonate-user":
+        if name == b"impersonate-user":
             parameters["impersonateUser"] = text
         elif name == b"impersonate-group":
             parameters["impersonateGroups"] = f"{parameters.get('impersonateGroups', '')},{text}"
@@ -576,7 +580,7 @@ def _asked_form(accept: str) -> str:
     return ""
 
 
-async def _whole_body(receive: Receive) -> bytes:
+async def whole_body(receive: Receive) -> bytes:
     """Read the body of a request. The server has already checked its size (web_server.py)."""
     body = bytearray()
     while True:

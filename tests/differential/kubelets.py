@@ -1,8 +1,8 @@
 """Stands in for the kubelets and the local-path provisioner beside a real control plane. It runs nothing.
 
 A container starts after a second. If its command is `[sleep N;] exit CODE` it ends so; CODE may be
-$JOB_COMPLETION_INDEX. A readiness probe that executes `false` never succeeds. The tag `doesnotexist` cannot be
-pulled. A deleted pod ends at once, or after the `sleep` of its preStop hook.
+$JOB_COMPLETION_INDEX. A readiness probe that executes `false` never succeeds. The tag `doesnotexist` cannot
+be pulled. A deleted pod ends at once, or after the `sleep` of its preStop hook.
 """
 
 import re

@@ -81,7 +81,7 @@ class Remote(Target):
     def call(
         self, method: str, path: str, body: Any = None, media_type: str = "application/json"
     ) -> tuple[int, Document]:
-        data = None if body is None else json.dumps(body)
+        data = json.dumps(body) if isinstance(body, dict) else body
         for _ in range(3):  # the server may have closed an idle connection
             try:
                 connection = self._local.connection = (
@@ -143,7 +143,7 @@ class Runcluster(Remote):
         super().start()
 
     def set_power(self, node: str, is_on: bool) -> None:
-        self.call("POST", "/k8sarch/faults", {"command": power_command(node, is_on)})
+        self.call("POST", "/k8sarch/faults", power_command(node, is_on))
 
 
 class ControlPlane(Remote):

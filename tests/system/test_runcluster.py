@@ -5,14 +5,18 @@ import json
 import os
 import select
 import socket
+import ssl
 import subprocess
 import sys
-from contextlib import ExitStack
+from base64 import b64decode
+from contextlib import ExitStack, closing, contextmanager
 from datetime import UTC, datetime, timedelta
+from http.client import HTTPConnection
 from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
 import pytest
+import yaml
 from kubernetes import client, config, watch
 
 from k8sarch.cli.programs import find_kubectl
@@ -26,30 +30,32 @@ pytestmark = pytest.mark.server
 STARTED = datetime.now(UTC).replace(microsecond=0) - timedelta(minutes=1)
 
 
+@contextmanager
+def runcluster(kubeconfig, *options):
+    """Yield the URL of a running cluster and the path of its kubeconfig."""
+    command = [sys.executable, ROOT / "manage.py", "runcluster", "--speed", "max", "--kubeconfig", kubeconfig]
+    environment = {**os.environ, "K8SARCH_NO_VENV": "1"}
+    with subprocess.Popen(
+        [*command, *options], env=environment, stdout=subprocess.PIPE, text=True
+    ) as process:
+        try:
+            line = next((line for line in process.stdout if line.startswith("Ready ")), None)
+            assert line, "runcluster ended without saying Ready"
+            yield line.split()[1], kubeconfig
+        finally:
+            process.terminate()
+
+
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
-    """The URL of a running cluster and the path of its kubeconfig."""
-    kubeconfig = tmp_path_factory.mktemp("kube") / "config"
-    process = subprocess.Popen(
-        [
-            sys.executable,
-            str(ROOT / "manage.py"),
-            "runcluster",
-            "--speed",
-            "max",
-            "--kubeconfig",
-            str(kubeconfig),
-        ],
-        env={**os.environ, "K8SARCH_NO_VENV": "1"},
-        stdout=subprocess.PIPE,
-        text=True,
-    )
-    line = next((line for line in process.stdout if line.startswith("Ready ")), None)
-    assert line, "runcluster ended without saying Ready"
-    yield line.split()[1], kubeconfig
-    process.terminate()
-    process.wait(timeout=PATIENCE)
-    process.stdout.close()
+    with runcluster(tmp_path_factory.mktemp("kube") / "config", "--plain-http") as started:
+        yield started
+
+
+@pytest.fixture(scope="module")
+def tls_cluster(tmp_path_factory):
+    with runcluster(tmp_path_factory.mktemp("kube") / "config") as started:
+        yield started
 
 
 def deployment(name, replicas=3):
@@ -69,8 +75,8 @@ def deployment(name, replicas=3):
     }
 
 
-def test_official_client_creates_watches_and_deletes(cluster):
-    _, kubeconfig = cluster
+def test_official_client_creates_watches_and_deletes(tls_cluster):
+    _, kubeconfig = tls_cluster
     api_client = config.new_client_from_config(str(kubeconfig))
     apps, core = client.AppsV1Api(api_client), client.CoreV1Api(api_client)
 
@@ -124,6 +130,7 @@ def ask(address, path, body=None, method=None, content_type="application/json"):
 
 
 PODS = "/api/v1/namespaces/default/pods"
+FAULTS, POWER_OFF = "/k8sarch/faults", b"fault power_off machine=worker-3"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
 
 
@@ -328,8 +335,8 @@ def test_web_page_cannot_change_the_cluster(cluster, headers, code):
 
 
 @pytest.mark.needs("kubectl")
-def test_real_kubectl_changes_the_cluster(cluster, tmp_path):
-    _, kubeconfig = cluster
+def test_real_kubectl_changes_the_cluster(tls_cluster, tmp_path):
+    _, kubeconfig = tls_cluster
     (tmp_path / "web.json").write_text(json.dumps(deployment("by-kubectl", 1)))
 
     program = find_kubectl()
@@ -371,3 +378,63 @@ def test_real_kubectl_changes_the_cluster(cluster, tmp_path):
     wrong["spec"]["replcas"] = wrong["spec"].pop("replicas")
     (tmp_path / "web.json").write_text(json.dumps(wrong))
     assert 'unknown field "spec.replcas"' in kubectl("apply", "-f", web).stderr
+
+
+def ask_over_tls(tls_cluster, path, body=None, token=None):
+    """(code, text) of one request, by default with the administrator's token."""
+    address, kubeconfig = tls_cluster
+    written = yaml.safe_load(kubeconfig.read_text())
+    authority = b64decode(written["clusters"][0]["cluster"]["certificate-authority-data"]).decode()
+    token = written["users"][0]["user"]["token"] if token is None else token
+    headers = {"Content-Type": "application/json", **({"Authorization": f"Bearer {token}"} if token else {})}
+    context = ssl.create_default_context(cadata=authority)
+    try:
+        answer = urlopen(Request(address + path, body, headers), timeout=PATIENCE, context=context)
+    except HTTPError as error:
+        answer = error
+    with answer:
+        return answer.status, answer.read().decode()
+
+
+def test_each_token_has_its_own_rights(tls_cluster):
+    _, issued = ask_over_tls(tls_cluster, "/api/v1/namespaces/default/serviceaccounts/default/token", b"{}")
+    tokens = (None, json.loads(issued)["status"]["token"], "guessed", "")
+
+    assert [ask_over_tls(tls_cluster, PODS, token=token)[0] for token in tokens] == [200, 403, 401, 401]
+    assert [ask_over_tls(tls_cluster, FAULTS, POWER_OFF, token)[0] for token in tokens[1:]] == [401] * 3
+    assert ask_over_tls(tls_cluster, "/readyz", token="") == (200, "ok")
+    assert tls_cluster[1].stat().st_mode & 0o077 == 0
+
+
+def test_fragment_does_not_hide_a_wrong_token(cluster):
+    with closing(HTTPConnection(cluster[0].removeprefix("http://"), timeout=PATIENCE)) as connection:
+        connection.request("GET", f"{PODS}?limit=1&a=#", headers={"Authorization": "Bearer guessed"})
+
+        assert connection.getresponse().status == 401
+
+
+def test_fault_starts_and_ends(tls_cluster):
+    core = client.CoreV1Api(config.new_client_from_config(str(tls_cluster[1])))
+
+    def ready_becomes(status):
+        events = watch.Watch().stream(
+            core.list_node, field_selector="metadata.name=worker-3", timeout_seconds=300
+        )
+        return any(
+            (each.type, each.status) == ("Ready", status)
+            for event in events
+            for each in event["object"].status.conditions
+        )
+
+    assert ask_over_tls(tls_cluster, FAULTS, POWER_OFF)[0] == 200
+    assert ready_becomes("Unknown")
+    assert ask_over_tls(tls_cluster, FAULTS, POWER_OFF.replace(b"fault", b"heal"))[0] == 200
+    assert ready_becomes("True")
+
+
+@pytest.mark.parametrize(
+    "body",
+    [None, b"kubectl delete nodes --all", b"fault flood", b"fault power_off machine=absent", b"fault \xff"],
+)
+def test_wrong_fault_is_a_bad_request(tls_cluster, body):
+    assert ask_over_tls(tls_cluster, FAULTS, body)[0] == 400

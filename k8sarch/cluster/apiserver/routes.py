@@ -83,7 +83,7 @@ def parse(
     """Parse an HTTP method and target ("/apis/apps/v1/namespaces/shop/deployments/web?…"). Raises
     StatusError."""
     try:
-        split = urlsplit(target)
+        split = urlsplit(target, allow_fragments=False)  # a "#" must not hide the token that follows
     except ValueError as error:  # "//[" has an invalid host
         raise NoSuchPath() from error
     parts = [unquote(part) for part in split.path.split("/") if part]

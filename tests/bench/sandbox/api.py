@@ -69,7 +69,7 @@ class Client:
 @contextmanager
 def gateway() -> Iterator[Client]:
     """A cluster behind the gateway."""
-    command = [sys.executable, str(ROOT / "manage.py"), "runcluster"]
+    command = [sys.executable, str(ROOT / "manage.py"), "runcluster", "--plain-http"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None, "it was asked for a pipe"
         address = urlsplit(process.stdout.readline().removeprefix("Ready ").strip())

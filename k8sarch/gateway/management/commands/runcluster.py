@@ -1,8 +1,10 @@
-"""`manage.py runcluster --nodes 3 --control-planes 3 --seed 1 --speed 1 --port 0 --kubeconfig FILE`: runs one
-cluster without the site."""
+"""`manage.py runcluster --kubeconfig FILE`: runs one cluster without the site."""
 
+import os
+import secrets
 import sys
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
@@ -20,7 +22,7 @@ QUOTA_WORKERS_MIN = 8  # a small cluster may have as many pods and objects as on
 class Command(BaseCommand):
     """Serves the Kubernetes API of one simulated cluster on the loopback interface."""
 
-    help = "Run one cluster without the site and serve its Kubernetes API over HTTP on 127.0.0.1."
+    help = "Run one cluster without the site and serve its Kubernetes API on 127.0.0.1."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("--nodes", type=int, default=3, help="how many workers (3)")
@@ -33,8 +35,15 @@ class Command(BaseCommand):
         parser.add_argument("--speed", default="1", help="cluster seconds a second, or max (1)")
         parser.add_argument("--port", type=int, default=0, help="0 picks a free port (0)")
         parser.add_argument("--kubeconfig", help="write a kubeconfig to this file")
+        parser.add_argument(
+            "--plain-http",
+            action="store_true",
+            help="serve HTTP instead of HTTPS; every local program can then act as the administrator",
+        )
 
     def handle(self, *args: str, **options: Any) -> None:
+        if not (options["kubeconfig"] or options["plain_http"]):
+            raise CommandError("give --kubeconfig FILE to get the token, or --plain-http to need none")
         speed = options["speed"]
         if speed != "max" and not (
             speed.replace(".", "", 1).isascii()
@@ -58,26 +67,42 @@ class Command(BaseCommand):
             raise CommandError(str(error)) from error
         cluster = Cluster(spec, max(spec.workers, QUOTA_WORKERS_MIN), keeps_history=False)
         cluster.run(WARM_UP)
-        _serve(cluster, speed, options["port"], options["kubeconfig"])
+        _serve(cluster, speed, options["port"], options["kubeconfig"], uses_tls=not options["plain_http"])
 
 
-def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None) -> None:
-    """Serve until the process ends. Prints `Ready` and the URL once the server listens."""
-    from k8sarch.gateway.kubernetes_api import Gateway, too_large_status
+def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None, *, uses_tls: bool) -> None:
+    """Serve until the process ends. Prints `Ready` and the URL once the server listens.
+
+    kubectl sends tokens only over TLS. Without it, `kubectl --token` would act as the administrator.
+    """
+    from twisted.internet.endpoints import quoteStringArgument
+
+    from k8sarch.gateway.kubernetes_api import too_large_status
+    from k8sarch.gateway.standalone import StandaloneGateway, self_signed_certificate
     from k8sarch.site.limits import OPEN_FILES
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server  # installs Twisted's reactor, which other commands do not need
 
+    token, certificate, endpoint = "", b"", f"tcp:port={port}:interface=127.0.0.1"
+    folder = TemporaryDirectory()  # Twisted reads the key from a file when it begins to listen
+    if uses_tls:
+        token, (certificate, key) = secrets.token_urlsafe(32), self_signed_certificate()
+        pem = Path(folder.name, "server.pem")
+        pem.write_bytes(certificate + key)
+        endpoint = f"ssl:port={port}:interface=127.0.0.1:privateKey={quoteStringArgument(str(pem))}"
+
     def ready() -> None:
-        address = f"http://127.0.0.1:{server.listening_addresses[0][1]}"
+        folder.cleanup()
+        address = f"{'https' if uses_tls else 'http'}://127.0.0.1:{server.listening_addresses[0][1]}"
         if kubeconfig:
-            Path(kubeconfig).write_text(kubeconfig_for(address))
+            with open(kubeconfig, "w", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+                file.write(kubeconfig_for(address, token, certificate))
         sys.stdout.write(f"Ready {address}\n")
         sys.stdout.flush()
 
     server = Server(
-        application=Gateway(cluster, speed),
-        endpoints=[f"tcp:port={port}:interface=127.0.0.1"],
+        application=StandaloneGateway(cluster, speed, token),
+        endpoints=[endpoint],
         ready_callable=ready,
         signal_handlers=True,
         verbosity=0,

@@ -102,6 +102,9 @@ class Stage:
         if not self.root.locator("[data-part='panel']").is_visible():
             self.press("details")
             expect(self.root.locator("[data-part='panel']")).to_be_visible()
+        # After a change of size, the tabs move into or out of their menu with the next frame.
+        is_phone = self.page.evaluate("innerWidth < 720")
+        expect(self.root.locator(".more-tabs")).to_have_count(0 if is_phone else 1)
         if tab.get_attribute("aria-pressed") != "true":
             self.press(f"tab:{name}")
         expect(tab).to_have_attribute("aria-pressed", "true")

@@ -159,5 +159,5 @@ def handout(request: HttpRequest, module: str, slug: str = "") -> HttpResponse:
 
 @require_safe
 def not_simulated(request: HttpRequest) -> HttpResponse:
-    context = {"packages": simplifications.package_notes(), "stored": KINDS_WITHOUT_EFFECT}
+    context = {"activities": simplifications.notes_by_activity(), "stored": KINDS_WITHOUT_EFFECT}
     return render(request, "courses/catalogue/not_simulated.html", context)

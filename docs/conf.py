@@ -32,10 +32,10 @@ def escape(text: str) -> str:
 
 
 def simplification_lines() -> Iterator[str]:
-    for package in simplifications.package_notes():
-        yield f"\n## {package.name}"
-        for module, note in package.notes:
-            yield f"\n`{module}`\n: {escape(note)}"
+    for activity, notes in simplifications.notes_by_activity().items():
+        yield f"\n## {activity.title}\n"
+        for module, note in notes:
+            yield f"- {escape(note)} (`{module}`)"
 
 
 def glossary_lines() -> Iterator[str]:

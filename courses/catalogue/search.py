@@ -193,6 +193,6 @@ def _not_simulated() -> Iterator[Passage]:
     url = reverse("courses:not_simulated")
     for kind in KINDS_WITHOUT_EFFECT:
         yield Passage(kind, "Objects of this kind are stored, but nothing acts on them.", f"{url}#stored")
-    for package in simplifications.package_notes():
-        for module, note in package.notes:
-            yield Passage(module, note, f"{url}#package-{package.name}")
+    for activity, notes in simplifications.notes_by_activity().items():
+        for module, note in notes:
+            yield Passage(module, note, f"{url}#{activity.slug}")

@@ -5,9 +5,12 @@ are parsed, not imported.
 """
 
 import ast
+import re
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+
+from django.utils.translation import gettext_noop
 
 import k8sarch
 
@@ -16,26 +19,65 @@ WORD = "Simplified:"
 
 
 @dataclass(frozen=True, slots=True)
-class PackageNotes:
-    """A package of the simulation, with a (module, sentence) pair for each simplification."""
+class Activity:
+    """Something that a learner does. `modules` matches the paths of the modules that take part in it."""
 
-    name: str
-    notes: tuple[tuple[str, str], ...]
+    slug: str
+    title: str
+    modules: str
+
+
+# In the order of the page. A module belongs to the last activity that matches it.
+ACTIVITIES = (
+    Activity("manifests", gettext_noop("Creating and changing objects"), "api/|apiserver/"),
+    Activity("kubectl", gettext_noop("Using kubectl"), "kubectl/|jsonpath|openapi"),
+    Activity("workloads", gettext_noop("Running and scaling workloads"), "controllers/|disruption|metrics"),
+    Activity(
+        "containers", gettext_noop("Starting and inspecting containers"), "kubelet|runtime/|image_registry"
+    ),
+    Activity("shell", gettext_noop("Working in a shell"), "runtime/shell/|kubectl/script"),
+    Activity(
+        "scheduling", gettext_noop("Placing pods on nodes"), "scheduler/|kubelet/admission|resource_?claim"
+    ),
+    Activity(
+        "network",
+        gettext_noop("Reaching a Service"),
+        "cni/|^proxy/|endpoint|ingress|service_addresses|resolvers|load_balancer|outside/users|/network$",
+    ),
+    Activity("storage", gettext_noop("Storing data in volumes"), "volume|attach_detach|provisioner|disks"),
+    Activity(
+        "access",
+        gettext_noop("Granting and limiting access"),
+        "auth|rbac|roles|token|certificate|service_account|quota|pod_security",
+    ),
+    Activity(
+        "extensions",
+        gettext_noop("Extending the API"),
+        "cel/|custom|definition|structural|webhook|admission/.*polic|request_matching|api_?service",
+    ),
+    Activity(
+        "nodes",
+        gettext_noop("Breaking and repairing machines"),
+        "faults/|kernel/|node_lifecycle|node_status|eviction|ipmitool|kubeadm|ssh|systemctl",
+    ),
+    Activity("control-plane", gettext_noop("Studying etcd and watches"), "etcd|client/|watch"),
+)
 
 
 @cache
-def package_notes(folder: Path = CLUSTER) -> tuple[PackageNotes, ...]:
-    """The packages that leave something out, sorted by name."""
-    found: dict[str, list[tuple[str, str]]] = {}
+def notes_by_activity(folder: Path = CLUSTER) -> dict[Activity, list[tuple[str, str]]]:
+    """The activities that have simplifications, each with (module, sentence) pairs.
+
+    A module that no activity matches belongs to the first.
+    """
+    found: dict[Activity, list[tuple[str, str]]] = {activity: [] for activity in ACTIVITIES}
     for path in sorted(folder.rglob("*.py")):
-        relative = path.relative_to(folder)
+        module = path.relative_to(folder).with_suffix("").as_posix()
+        matching = (each for each in reversed(ACTIVITIES) if re.search(each.modules, module))
         docstring = ast.get_docstring(ast.parse(path.read_text(encoding="utf-8"))) or ""
-        for note in notes_in(docstring):
-            package = relative.parts[0].removesuffix(".py") if len(relative.parts) > 1 else "cluster"
-            found.setdefault(package, []).append(
-                (str(relative.with_suffix("")).removesuffix("/__init__"), note)
-            )
-    return tuple(PackageNotes(name, tuple(notes)) for name, notes in sorted(found.items()))
+        notes = [(module.removesuffix("/__init__"), note) for note in notes_in(docstring)]
+        found[next(matching, ACTIVITIES[0])] += notes
+    return {activity: notes for activity, notes in found.items() if notes}
 
 
 def notes_in(docstring: str) -> list[str]:

@@ -66,7 +66,7 @@ def test_every_synonym_leads_somewhere():
         ("ingress", 'href="/what-next/#ingress"'),
         ("helm", "Use the Helm package manager"),
         ("autoscaling", 'href="/what-next/#autoscaler"'),
-        ("scheduler", 'href="/not-simulated/#package-scheduler"'),
+        ("scheduler", 'href="/not-simulated/#scheduling"'),
         ("docker compose", "as with Docker Compose."),
     ],
 )

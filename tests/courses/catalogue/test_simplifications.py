@@ -1,6 +1,6 @@
 """What is not simulated is read from the docstrings of the simulation."""
 
-from courses.catalogue.simplifications import notes_in, package_notes
+from courses.catalogue.simplifications import notes_by_activity, notes_in
 
 
 def test_a_note_runs_to_the_end_of_its_paragraph():
@@ -11,11 +11,15 @@ def test_a_note_runs_to_the_end_of_its_paragraph():
     assert notes_in(docstring) == ["No joint membership.", "One disk.", "No TLS."]
 
 
-def test_notes_are_gathered_by_package(tmp_path):
-    (tmp_path / "etcd").mkdir()
-    (tmp_path / "etcd" / "raft.py").write_text('"""Raft.\n\nSimplified: no snapshots.\n"""\n')
+def test_notes_are_sorted_by_what_a_learner_does(tmp_path):
+    for module in ("etcd/raft", "kubelet/volumes", "controllers/volume_binder", "controllers/job"):
+        path = tmp_path / f"{module}.py"
+        path.parent.mkdir(exist_ok=True)
+        path.write_text('"""A module.\n\nSimplified: less.\n"""\n')
     (tmp_path / "spec.py").write_text('"""A spec."""\n')
 
-    assert [(room.name, room.notes) for room in package_notes(tmp_path)] == [
-        ("etcd", (("etcd/raft", "No snapshots."),))
+    assert [(activity.slug, notes) for activity, notes in notes_by_activity(tmp_path).items()] == [
+        ("workloads", [("controllers/job", "Less.")]),
+        ("storage", [("controllers/volume_binder", "Less."), ("kubelet/volumes", "Less.")]),
+        ("control-plane", [("etcd/raft", "Less.")]),
     ]

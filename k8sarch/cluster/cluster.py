@@ -82,7 +82,7 @@ class Cluster:
             machine = self.world.add_machine(name, "control-plane", spec.zone_of_control_plane(number))
             machine.programs = {
                 "etcd": (EtcdMember, {"peers": members, "content": content, "quota": spec.etcd_quota << 20}),
-                "api-server": (APIServer, {"quota": self.quota}),
+                "api-server": (APIServer, {"quota": self.quota, "originals": content}),
                 "scheduler": (Scheduler, {}),
                 "controller-manager": (ControllerManager, {}),
             }

@@ -16,6 +16,7 @@ from typing import Any
 
 import brotli
 
+from .apiserver.binding_index import BindingIndex
 from .apiserver.watch_cache import Cached, CachedEvent, WatchCache
 from .client.cache import Index
 from .client.informer import Informer
@@ -41,6 +42,7 @@ DOCUMENTS: dict[type, tuple[str, ...]] = {
 # Attributes whose container is copied while its content is shared. DEEP_CONTAINERS: containers of containers.
 CONTAINERS: dict[type, tuple[str, ...]] = {
     Store: ("history", "live", "keys"),
+    BindingIndex: ("keys",),
     RaftLog: ("entries",),
     File: ("synced",),
     Informer: ("cache",),

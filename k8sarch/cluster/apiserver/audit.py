@@ -17,9 +17,10 @@ from ..kernel.cost import TooExpensive, budget, unmetered
 from ..kernel.world import World
 from .admission.attempt import Objects
 from .authentication import User
-from .authorization import READ, is_in_table
+from .authorization import asked_by, decide
 from .messages import Request
-from .rbac import Asked, rules_for
+from .node_authorizer import READ
+from .rbac import Asked
 from .stages import stage_of
 
 KUBECTL = "workstation/kubectl"
@@ -47,7 +48,7 @@ class Entry:
     impersonates: bool
     user: str
     groups: tuple[str, ...] = ()
-    grant: str = ""  # "built in", or the reason that RBAC gives
+    grant: str = ""  # the reason that RBAC gives, or "built in" for system:masters and nodes
     rule: Document | None = None  # of the role that allows it
     changes: tuple[tuple[str, str], ...] = ()  # admission plugin, and a field that it changed
     webhooks: tuple[str, ...] = ()
@@ -81,7 +82,7 @@ class Audit:
         is_new_pod = request.verb == "create" and request.resource == "pods" and not request.subresource
         if (self.world.traces.command and client in PEOPLE) or (is_new_pod and request.agent):
             entry = self.open[client, request.id] = entry_for(self.world, request, client, self.server)
-            authorize(entry, user, objects)
+            authorize(entry, request, user, objects)
             if len(self.open) > OPEN_MAX:
                 del self.open[next(iter(self.open))]
             if entry.verb not in READ:
@@ -140,15 +141,15 @@ def entry_for(world: World, request: Request, client: str, server: str) -> Entry
     )
 
 
-def authorize(entry: Entry, user: User, objects: Objects) -> None:
+def authorize(entry: Entry, request: Request, user: User, objects: Objects) -> None:
     """Record who sent a request, and what allows it."""
     entry.user, entry.groups = user.name[:TEXT_MAX], user.groups[:CHANGES_MAX]
-    if is_in_table(user, entry.verb, entry.resource):
-        entry.grant = "built in"
-        return
     with unmetered(), suppress(TooExpensive), budget(SEARCH_COST_MAX):
-        rules = rules_for(user, entry.namespace, objects)
-        entry.rule, entry.grant = next((each for each in rules if entry.asked.is_in(each[0])), (None, ""))
+        is_allowed, _, grant = decide(user, asked_by(request), objects)
+        if grant is not None:
+            entry.rule, entry.grant = grant.rule, grant.reason(user)
+        elif is_allowed:
+            entry.grant = "built in"
 
 
 def keep(world: World, entry: Entry) -> None:

@@ -1,11 +1,13 @@
 """Authentication: the user of a request and their groups.
 
-Simplified: of client certificates, only the expiry is simulated (certificates.py). The user name is trusted
-as if it were the common name of one. The groups are derived from the name, and are those in the
-certificates that kubeadm issues.
+The name that a component sends stands for the common name in its certificate. The groups follow from the
+name, and are those in the certificates that kubeadm issues.
+
+Simplified: you cannot sign in with a client certificate that the cluster has issued; use `--as` or a token.
+The network plugin, the ingress controller and the storage drivers have all rights, and no service accounts.
 """
 
-from functools import cache
+from functools import lru_cache
 from typing import NamedTuple
 
 from ..api.errors import Unauthorized
@@ -16,6 +18,14 @@ ANONYMOUS = "system:anonymous"
 APISERVER = "system:apiserver"  # the API server itself, over loopback
 NODE_PREFIX = "system:node:"
 ACCOUNT_PREFIX = "system:serviceaccount:"
+SYSTEM_ACCOUNT_PREFIX = f"{ACCOUNT_PREFIX}kube-system:"
+CONTROLLER_MANAGER = "system:kube-controller-manager"
+ADD_ON_PREFIX = "system:addon:"
+
+
+def is_controller(user: str) -> bool:
+    """Whether a user is the controller manager, or one of the controllers in it."""
+    return user == CONTROLLER_MANAGER or user.startswith((SYSTEM_ACCOUNT_PREFIX, ADD_ON_PREFIX))
 
 
 class User(NamedTuple):
@@ -27,17 +37,18 @@ class User(NamedTuple):
     @property
     def node(self) -> str:
         """The node name if the user is a kubelet, else empty."""
-        return self.name.removeprefix(NODE_PREFIX) if NODES in self.groups else ""
+        is_node = NODES in self.groups and self.name.startswith(NODE_PREFIX)
+        return self.name.removeprefix(NODE_PREFIX) if is_node else ""
 
 
-@cache
+@lru_cache(maxsize=1_024)
 def authenticated(name: str) -> User:
     """The user of that name. Raises Unauthorized when the name is empty."""
     if not name:
         raise Unauthorized()
     if name == ANONYMOUS:
         return User(name, (UNAUTHENTICATED,))
-    if name in ("kubernetes-admin", APISERVER):
+    if name in ("kubernetes-admin", APISERVER) or name.startswith(ADD_ON_PREFIX):
         return User(name, (MASTERS, AUTHENTICATED))
     if name.startswith(NODE_PREFIX):
         return User(name, (NODES, AUTHENTICATED))

@@ -1,126 +1,95 @@
-"""Authorization: a table for the components of the system, and RBAC for everybody else (rbac.py).
+"""Authorization: the group system:masters may do everything. For all others, the node authorizer
+(node_authorizer.py) or RBAC (rbac.py) must allow a request.
 
-Source: `plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go`, the rules of the built-in cluster roles
-for the kinds we have. The admission plugin node_restriction checks later which objects a node may write,
-because it sees the object.
-Simplified: the rights of the components come from a fixed table, not from roles. A node may read all pods,
-services, ConfigMaps and Secrets; upstream's node authorizer only lets it read what its own pods need.
+Source: k8s `pkg/kubeapiserver/authorizer/reload.go`; apiserver `pkg/endpoints/filters/authorization.go` and
+`impersonation.go`, `pkg/endpoints/request/requestinfo.go`.
 """
 
+from contextlib import suppress
 from typing import NamedTuple
 
-from ..api.errors import Forbidden
+from ..api.errors import BadRequest, Forbidden
 from ..api.resources import BY_PLURAL
+from ..api.selectors import parse_fields
 from .admission.attempt import Objects
-from .authentication import ACCOUNT_PREFIX, AUTHENTICATED, MASTERS, NODES, User, authenticated
+from .authentication import (
+    ACCOUNT_PREFIX,
+    ANONYMOUS,
+    AUTHENTICATED,
+    MASTERS,
+    UNAUTHENTICATED,
+    User,
+    authenticated,
+)
 from .messages import Request
-from .rbac import Asked, allowed_by
+from .node_authorizer import node_refusal
+from .rbac import Asked, Grant, grant_for, joined_errors, missing_roles
 
-READ = ("get", "list", "watch")
-WRITE = ("create", "update", "patch", "delete", "deletecollection")
-ALL = READ + WRITE
-ANY = ("*",)
+GROUPS = {plural: kind.group() for plural, kind in BY_PLURAL.items()}
 
 
-class Rule(NamedTuple):
-    """Allows these verbs on these resources ("pods", "pods/status", "*")."""
+class Decision(NamedTuple):
+    """`reason` explains a refusal, and can be empty. `grant`: the rule that allows it, if RBAC decided."""
 
-    verbs: tuple[str, ...]
-    resources: tuple[str, ...]
-
-
-LEADER = Rule(("get", "create", "update", "patch", "list", "watch"), ("leases",))
-EVENTS = Rule(("create", "patch", "update"), ("events",))
-
-RULES: dict[str, tuple[Rule, ...]] = {
-    MASTERS: (Rule(ALL, ANY),),
-    "system:kube-scheduler": (
-        Rule(READ, ("nodes", "pods", "services", "replicasets", "namespaces", "storageclasses")),
-        Rule(READ, ("poddisruptionbudgets",)),
-        Rule((*READ, "patch", "update"), ("persistentvolumeclaims", "persistentvolumes")),
-        LEADER,
-        EVENTS,
-        Rule(("create",), ("pods/binding",)),
-        Rule(("patch", "update"), ("pods/status",)),
-        Rule(("delete",), ("pods",)),
-    ),
-    "system:kube-controller-manager": (Rule(ALL, ANY),),
-    "system:kube-proxy": (
-        Rule(READ, ("nodes", "services", "endpointslices")),
-        # for the agent of the network plugin, and for ingress controllers
-        Rule(READ, ("networkpolicies", "pods", "namespaces", "ingresses")),
-        EVENTS,
-    ),
-    NODES: (
-        Rule(READ, ("nodes", "pods", "services", "endpointslices", "serviceaccounts", "leases")),
-        Rule(READ, ("configmaps", "secrets", "persistentvolumeclaims", "persistentvolumes")),
-        Rule(("create",), ("serviceaccounts/token",)),
-        EVENTS,
-        Rule(("create", "update", "patch"), ("nodes", "nodes/status")),
-        Rule(("update", "patch"), ("pods/status",)),
-        Rule(("create", "delete"), ("pods",)),
-        Rule(("create",), ("pods/eviction",)),
-        Rule(("create", "update", "patch", "delete"), ("leases",)),
-    ),
-}
+    is_allowed: bool
+    reason: str = ""
+    grant: Grant | None = None
 
 
-def table() -> dict[tuple[str, str, str], bool]:
-    """The rules as a lookup table: (user or group, verb, resource) → True."""
-    return {
-        (who, verb, resource): True
-        for who, rules in RULES.items()
-        for rule in rules
-        for verb in rule.verbs
-        for resource in rule.resources
-    }
+ALLOWED = Decision(True)
 
 
-ALLOWED = table()
+def decide(user: User, asked: Asked, objects: Objects) -> Decision:
+    """Ask the authorizers in turn, until one allows the action."""
+    if MASTERS in user.groups:
+        return ALLOWED
+    refusal = node_refusal(user.node, asked, objects) if user.node else ""
+    if refusal is None:
+        return ALLOWED
+    if grant := grant_for(user, asked, objects):
+        return Decision(True, "", grant)
+    missing = joined_errors(missing_roles(user, asked.namespace, objects))
+    return Decision(False, "\n".join(filter(None, (refusal, missing and f"RBAC: {missing}"))))
 
 
-def is_in_table(user: User, verb: str, resource: str) -> bool:
-    """Whether the table allows the verb for the user or one of their groups."""
-    for who in (user.name, *user.groups):
-        if (who, verb, resource) in ALLOWED or (who, verb, "*") in ALLOWED:
-            return True
-    return False
-
-
-def reason_for(user: User, asked: Asked, objects: Objects) -> str:
-    """Why the request is allowed; empty if it is not."""
-    why = allowed_by(user, asked, objects)
-    return why or ("RBAC: allowed to the system" if is_in_table(user, asked.verb, asked.resource) else "")
+def asked_by(request: Request) -> Asked:
+    """What the authorizers see of a request. They do not see its body, and so not the name of a new
+    object."""
+    verb, options = request.verb, request.options
+    plural, _, group = request.resource.partition(".")
+    name, node = request.name or "", ""
+    if verb == "create" and not request.subresource:
+        name = ""
+    elif verb == "patch" and options.get("isUpdate") is True:
+        verb = "update"
+    elif verb in ("list", "watch") and options.get("fieldSelector"):
+        with suppress(BadRequest):  # reported after authorization
+            selected = {path: value for path, value, equal in parse_fields(options["fieldSelector"]) if equal}
+            name, node = name or selected.get("metadata.name", ""), selected.get("spec.nodeName", "")
+    # A RoleBinding can give rights to its own namespace.
+    namespace = (request.name or "") if plural == "namespaces" and name == request.name else request.namespace
+    resource = f"{plural}/{request.subresource}" if request.subresource else plural
+    return Asked(verb, GROUPS.get(request.resource, group), resource, namespace or "", name, "", node)
 
 
 def authorize(user: User, request: Request, objects: Objects) -> None:
-    """Raise Forbidden unless a rule allows the request for the user or one of their groups. Does not check
-    whether the resource exists."""
-    resource = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
-    if is_in_table(user, request.verb, resource):
-        return
-    kind = BY_PLURAL.get(request.resource)
-    plural, _, group = request.resource.partition(".")
-    name, group = (kind.qualified(), kind.group()) if kind else (request.resource, group)
-    resource = f"{plural}/{request.subresource}" if request.subresource else plural
-    demand(
-        user,
-        Asked(request.verb, group, resource, request.namespace or "", request.name or ""),
-        name,
-        objects,
-    )
+    """Raise Forbidden unless the user may send the request. Does not check whether the resource exists."""
+    if MASTERS not in user.groups:
+        demand(user, asked_by(request), objects)
 
 
-def demand(user: User, asked: Asked, qualified: str, objects: Objects) -> None:
-    """Raise Forbidden unless a role allows the request."""
-    if allowed_by(user, asked, objects):
+def demand(user: User, asked: Asked, objects: Objects) -> None:
+    """Raise Forbidden unless the user may do this."""
+    is_allowed, reason, _ = decide(user, asked, objects)
+    if is_allowed:
         return
+    plural = asked.resource.partition("/")[0]
     where = f'in the namespace "{asked.namespace}"' if asked.namespace else "at the cluster scope"
     raise Forbidden(
-        qualified,
+        f"{plural}.{asked.group}" if asked.group else plural,
         asked.name,
         f'User "{user.name}" cannot {asked.verb} resource "{asked.resource}" in API group "{asked.group}" '
-        f"{where}",
+        f"{where}{reason and ': '}{reason}",
     )
 
 
@@ -129,15 +98,14 @@ def impersonated(user: User, request: Request, objects: Objects) -> User:
     name = str(request.options.get("impersonateUser") or "")
     if not name:
         return user
-    groups = tuple(filter(None, str(request.options.get("impersonateGroups") or "").split(",")))
-    if name.startswith(ACCOUNT_PREFIX):
-        namespace, _, account = name.removeprefix(ACCOUNT_PREFIX).partition(":")
-        demand(
-            user, Asked("impersonate", "", "serviceaccounts", namespace, account), "serviceaccounts", objects
-        )
-        groups = groups or authenticated(name).groups
+    groups = given = tuple(filter(None, str(request.options.get("impersonateGroups") or "").split(",")))
+    namespace, colon, account = name.removeprefix(ACCOUNT_PREFIX).partition(":")
+    if name.startswith(ACCOUNT_PREFIX) and colon:
+        demand(user, Asked("impersonate", "", "serviceaccounts", namespace, account), objects)
+        groups = given or authenticated(name).groups
     else:
-        demand(user, Asked("impersonate", "", "users", name=name), "users", objects)
-    for group in groups if request.options.get("impersonateGroups") else ():
-        demand(user, Asked("impersonate", "", "groups", name=group), "groups", objects)
-    return User(name, tuple(dict.fromkeys((*groups, AUTHENTICATED))))
+        demand(user, Asked("impersonate", "", "users", name=name), objects)
+    for group in given:
+        demand(user, Asked("impersonate", "", "groups", name=group), objects)
+    everybody = UNAUTHENTICATED if name == ANONYMOUS or UNAUTHENTICATED in groups else AUTHENTICATED
+    return User(name, tuple(dict.fromkeys((*groups, everybody))))

@@ -15,15 +15,15 @@ from ..kernel.cost import charge_bytes
 from ..kernel.world import World
 from . import routes
 from .authentication import ANONYMOUS, User, authenticated
-from .authorization import authorize
+from .authorization import authorize, decide
 from .discovery import discovered
+from .health import HEALTH
 from .limits import request_budget
 from .messages import Request
+from .rbac import Asked
 from .reads import list_document, selection_of
 from .server import APIServer
 from .tokens import bearer
-
-FOR_ALL = ("/version", "/healthz", "/livez", "/readyz")
 
 
 class ForbiddenPath(StatusError):
@@ -58,14 +58,13 @@ def indented(document: Document) -> str:
 def answer_of(server: APIServer, target: str, user: User, method: str) -> Document | str:
     """Return what the user reads at a path. Raises StatusError."""
     path, _, query = target.partition("?")
-    if path in FOR_ALL[1:]:
-        return "ok"
     try:
         request = routes.parse(0, method, target, None, user=user.name)
     except NoSuchPath as error:  # not the path of a kind
-        if path not in FOR_ALL and user.name == ANONYMOUS:
-            raise ForbiddenPath(path, user) from error
-        return discovered(path)
+        with request_budget(Request(0, "get", "")):
+            if not decide(user, Asked("get", "", "", path=path), server.writes.objects).is_allowed:
+                raise ForbiddenPath(path, user) from error
+        return "ok" if path in HEALTH else discovered(path)
     with request_budget(request):
         return objects_for(server, request, user, query)
 

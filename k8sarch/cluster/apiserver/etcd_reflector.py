@@ -28,6 +28,7 @@ from .change_descriptions import describe_change, is_routine
 from .facts import CacheFilled, ObjectStored, RoutineStored
 from .messages import Request
 from .operation import Operation
+from .restoration import ALWAYS
 
 if TYPE_CHECKING:
     from .server import APIServer
@@ -90,6 +91,7 @@ class EtcdReflector(Part):
         """The watch has started. The next read shows whether etcd answers."""
         self.is_following = True
         self.do_housekeeping(None)
+        self.server.restoration.start()
 
     def do_housekeeping(self, _: None) -> None:
         """Run the controllers that are part of the API server. This repeats every minute."""
@@ -143,6 +145,8 @@ class EtcdReflector(Part):
                 value = event.key_value.value
                 cached_event = cache.stored(plural, key, revision, document, causes, value, world.now)
             server.watches.notify(plural, cached_event)
+            if place in ALWAYS:
+                server.restoration.changed(causes)
         if not is_known:
             cache.revision = revision
         for operation in server.writes.done.pop(revision, ()):

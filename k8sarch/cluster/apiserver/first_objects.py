@@ -1,12 +1,12 @@
-"""The objects of every new cluster. etcd contains them before the first API server starts.
+"""The objects of every new cluster. etcd contains them before the first API server starts; upstream, the
+components create them in the first second. restoration.py restores those that belong to the API server.
 
 All clusters share these documents.
 
-Simplified: upstream, the components create these objects in the first second. The CA certificate is a
-placeholder, because connections are not encrypted. The Service `kubernetes` always lists all API servers, and
-nothing restores it or the default roles after a deletion.
+Simplified: the Service `kubernetes` always lists all API servers, also those that are down.
 """
 
+from dataclasses import replace
 from functools import cache
 
 from ..api.document import Document
@@ -14,16 +14,17 @@ from ..api.resources import BY_KIND
 from ..api.resources.endpointslice import SERVICE_NAME
 from ..api.resources.priorityclass import SYSTEM_CLASSES
 from ..api.resources.service import API_ADDRESS, API_PORT, api_server_address
-from ..api.resources.serviceaccount import namespace_objects
+from ..api.resources.serviceaccount import CERTIFICATE, root_certificate, service_account
 from ..api.resources.storageclass import WAIT
 from ..api.times import timestamp
 from ..api.volumes import IS_DEFAULT, LOCAL_PATH, NETWORK_DISK
 from ..etcd.messages import KeyValue
 from ..kernel.rng import Rng
 from .authentication import APISERVER
-from .default_roles import DEFAULT_ROLES
+from .bootstrap_policy import CONTROLLER_ACCOUNTS, SYSTEM, policy_objects
 from .etcd_reflector import SYSTEM_NAMESPACES
-from .storage import encoded, etcd_key
+from .shared_objects import FIRST_REVISION, share
+from .storage import decoded, encoded, etcd_key
 
 DEFAULT_STORAGE = {
     "apiVersion": "storage.k8s.io/v1",
@@ -98,15 +99,21 @@ def api_endpoints(control_planes: int) -> Document:
     }
 
 
+def config_map(name: str, data: dict[str, str]) -> Document:
+    metadata = {"name": name, "namespace": SYSTEM}
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}
+
+
+def namespace_objects(namespace: str) -> list[Document]:
+    return [service_account(namespace), root_certificate(namespace)]
+
+
 @cache
 def first_objects(namespaces: tuple[str, ...], control_planes: int = 1) -> tuple[KeyValue, ...]:
     """The entries in etcd. `namespaces`: those that exist from the start, besides the system's."""
-    documents = [priority_class(name, value) for name, value in SYSTEM_CLASSES.items()]
-    documents += [DEFAULT_STORAGE, NETWORK_STORAGE, *DEFAULT_ROLES, API_SERVICE, api_slice(control_planes)]
-    documents.append(api_endpoints(control_planes))
-    for namespace in (*SYSTEM_NAMESPACES, *namespaces):
-        documents += namespace_objects(namespace)
-    return tuple(map(stored, documents))
+    documents = [API_SERVICE, api_slice(control_planes), api_endpoints(control_planes)]
+    documents += [each for namespace in namespaces for each in namespace_objects(namespace)]
+    return (*POLICY, *SYSTEM_OBJECTS, *map(stored, documents))
 
 
 def stored(document: Document) -> KeyValue:
@@ -114,4 +121,26 @@ def stored(document: Document) -> KeyValue:
     kind, metadata = BY_KIND[document["kind"]], document["metadata"]
     key = etcd_key(kind, metadata.get("namespace"), metadata["name"])
     known = {**metadata, "uid": Rng(0, key).uuid(), "creationTimestamp": timestamp(0)}
-    return KeyValue(key, encoded(kind.defaulted({**document, "metadata": known}), APISERVER), 1, 1, 1)
+    value = encoded(kind.defaulted({**document, "metadata": known}), APISERVER)
+    return KeyValue(key, value, FIRST_REVISION, FIRST_REVISION, 1)
+
+
+def shared(document: Document) -> KeyValue:
+    """The entry in etcd for an object that is the same in all clusters."""
+    entry = stored(document)
+    return replace(entry, value=share(entry.key, entry.value, decoded(entry)))
+
+
+POLICY = tuple(map(shared, policy_objects()))
+SYSTEM_OBJECTS = tuple(
+    shared(document)
+    for document in (
+        *(priority_class(name, value) for name, value in SYSTEM_CLASSES.items()),
+        DEFAULT_STORAGE,
+        NETWORK_STORAGE,
+        config_map("extension-apiserver-authentication", {"client-ca-file": CERTIFICATE}),
+        config_map("kube-apiserver-legacy-service-account-token-tracking", {"since": timestamp(0)[:10]}),
+        *(service_account(SYSTEM, name) for name in CONTROLLER_ACCOUNTS),
+        *(each for namespace in SYSTEM_NAMESPACES for each in namespace_objects(namespace)),
+    )
+)

@@ -28,8 +28,8 @@ WRITTEN = "size of large writes"
 
 
 class Quota(NamedTuple):
-    """The limits of a cluster. `objects` includes pods but not events. People may also create events until
-    there are that many."""
+    """The limits of a cluster. `objects` includes pods, but neither events nor the objects that every
+    cluster has. People may also create events until there are that many."""
 
     pods: int
     containers: int
@@ -57,7 +57,7 @@ class Quota(NamedTuple):
             if asked > CONTAINERS_A_WORKER // PODS_A_WORKER:  # pods with few containers cannot exceed it
                 used = containers_of(there.all("pods")) + containers_of(pods)
                 self.demand(kind, new, "containers", asked, used)
-        objects = there.count() - len(there.of_kind("events"))
+        objects = there.count() - there.originals - len(there.of_kind("events"))
         self.demand(kind, new, "objects", 1, objects + sum(each["kind"] != "Event" for each in coming))
 
     def count_written(self, kind: type[Resource], new: Document, size: int, world: World) -> None:

@@ -1,56 +1,66 @@
 """Role-based access control: what Role, ClusterRole and their bindings allow.
 
-Source: k8s `plugin/pkg/auth/authorizer/rbac/rbac.go`, `pkg/registry/rbac/validation/rule.go`,
-`pkg/controller/clusterroleaggregation`.
-Simplified: users who may write roles can grant rights that they do not have. The API server updates
-aggregated cluster roles itself; upstream, a controller does.
+Source: k8s `plugin/pkg/auth/authorizer/rbac/rbac.go`, `pkg/registry/rbac/validation/rule.go`.
 """
 
-from __future__ import annotations
-
-from collections.abc import Iterator
-from dataclasses import replace
-from typing import TYPE_CHECKING, NamedTuple
-
-import orjson
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from ..api.document import Document
-from ..api.resource import Resource
-from ..api.selectors import from_label_selector, selects
-from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge, meter
+from ..api.role_validation import RBAC
+from ..kernel.cost import charge
 from .admission.attempt import Objects
-from .authentication import ACCOUNT_PREFIX, APISERVER, User
-from .messages import Request
-
-if TYPE_CHECKING:
-    from .server import APIServer
-
+from .authentication import ACCOUNT_PREFIX, User
 
 ANY = "*"
-ROLES = "clusterroles"
-BINDINGS = (("clusterrolebindings", "ClusterRoleBinding"), ("rolebindings", "RoleBinding"))
 
 
 class Asked(NamedTuple):
-    """What a user wants to do. `resource` includes the subresource: "pods/log"."""
+    """What a user wants to do. `resource` includes the subresource: "pods/log". A request outside the
+    resources has a `path` instead. `node`: the node whose pods a list or a watch selects."""
 
     verb: str
     group: str
     resource: str
     namespace: str = ""
     name: str = ""
+    path: str = ""
+    node: str = ""
 
     def is_in(self, rule: Document) -> bool:
         """Whether a rule of a role allows the action."""
         charge(1 + sum(map(len, rule.values())) // 20 + len(self.resource) // 100)
-        verbs, groups = rule.get("verbs") or (), rule.get("apiGroups") or ()
-        if not (self.verb in verbs or ANY in verbs) or not (self.group in groups or ANY in groups):
+        verbs = rule.get("verbs") or ()
+        if self.verb not in verbs and ANY not in verbs:
             return False
-        names, resources = rule.get("resourceNames") or (), rule.get("resources") or ()
-        if names and self.name not in names:
+        if self.path:
+            return any(
+                self.path == url or (url.endswith(ANY) and self.path.startswith(url.rstrip(ANY)))
+                for url in rule.get("nonResourceURLs") or ()
+            )
+        groups, names = rule.get("apiGroups") or (), rule.get("resourceNames")
+        if (self.group not in groups and ANY not in groups) or (names and self.name not in names):
             return False
-        part = self.resource.partition("/")[2]
-        return self.resource in resources or ANY in resources or (bool(part) and f"*/{part}" in resources)
+        resources = rule.get("resources") or ()
+        if self.resource in resources or ANY in resources:
+            return True
+        return "/" in self.resource and f"*/{self.resource.partition('/')[2]}" in resources
+
+
+class Grant(NamedTuple):
+    """A rule that applies to a user, and the binding by which it does."""
+
+    rule: Document
+    binding: Document
+
+    def reason(self, user: User) -> str:
+        """The reason that an access review reports."""
+        metadata, role = self.binding["metadata"], self.binding["roleRef"]
+        name = "/".join(metadata[key] for key in ("name", "namespace") if key in metadata)
+        return (
+            f'RBAC: allowed by {self.binding["kind"]} "{name}" of {role["kind"]} "{role["name"]}" '
+            f"to {subject_of(self.binding, user)}"
+        )
 
 
 def subject_of(binding: Document, user: User) -> str | None:
@@ -68,68 +78,48 @@ def subject_of(binding: Document, user: User) -> str | None:
     return None
 
 
-def rules_for(user: User, namespace: str, objects: Objects) -> Iterator[tuple[Document, str]]:
-    """Yield the rules that apply to a user in a namespace ("" for the whole cluster), each with the
-    reason."""
-    for plural, kind in BINDINGS if namespace else BINDINGS[:1]:
-        for binding in objects.all(plural):
-            metadata, role = binding["metadata"], binding.get("roleRef") or {}
-            if metadata.get("namespace", namespace) != namespace:
-                continue
-            subject = subject_of(binding, user)
-            if subject is None:
-                continue
-            if role.get("kind") == "Role":
-                found = objects.find("roles", f"{namespace}/{role.get('name')}")
-            else:
-                found = objects.find(ROLES, role.get("name", ""))
-            name = f"{metadata['name']}/{namespace}" if kind == "RoleBinding" else metadata["name"]
-            why = f'RBAC: allowed by {kind} "{name}" of {role.get("kind")} "{role.get("name")}" to {subject}'
-            for rule in (found or {}).get("rules") or ():
-                yield rule, why
+def bindings_for(user: User, namespace: str, objects: Objects) -> Iterator[Document]:
+    """Yield the bindings that apply to a user in a namespace ("" for the whole cluster), each once."""
+    seen = set()
+    for scope in ("", namespace) if namespace else ("",):
+        for place, name in enumerate((user.name, *user.groups)):
+            for binding in objects.bindings(scope, "Group" if place else "User", name):
+                if id(binding) not in seen:
+                    seen.add(id(binding))
+                    yield binding
 
 
-def allowed_by(user: User, asked: Asked, objects: Objects) -> str:
-    """The reason why a role allows the action; empty if none does."""
-    return next((why for rule, why in rules_for(user, asked.namespace, objects) if asked.is_in(rule)), "")
+def role_of(binding: Document, objects: Objects) -> Document | None:
+    """The role that a binding refers to, if it exists."""
+    role = binding["roleRef"]
+    if role["kind"] == "Role":
+        return objects.find("roles", f"{binding['metadata'].get('namespace')}/{role['name']}")
+    return objects.find("clusterroles", role["name"])
 
 
-class Aggregation:
-    """Keeps the rules of aggregated cluster roles up to date."""
-
-    def __init__(self, server: APIServer) -> None:
-        self.server = server
-
-    def written(self, kind: type[Resource]) -> None:
-        """Update the aggregated roles after this server has written or deleted a cluster role."""
-        if kind.plural != ROLES:
-            return
-        roles = sorted(self.server.cache.all(ROLES), key=lambda role: role["metadata"]["name"])
-        limit = meter.spent + EVENT_COST_MAX // 2
-        for role in roles:
-            if not role.get("aggregationRule"):
-                continue
-            try:
-                with budget(max(0, limit - meter.spent)):
-                    rules = gathered(role, roles)
-            except TooExpensive:
-                return  # the remaining roles keep their rules
-            if rules != (role.get("rules") or []):
-                request = Request(0, "update", ROLES, None, role["metadata"]["name"], user=APISERVER)
-                self.server.handle(replace(request, body={**role, "rules": rules}), "")
-                return  # the next one follows when this is stored
+def rules_for(user: User, namespace: str, objects: Objects) -> Iterator[Document]:
+    """Yield the rules that apply to a user in a namespace."""
+    for binding in bindings_for(user, namespace, objects):
+        yield from (role_of(binding, objects) or {}).get("rules") or ()
 
 
-def gathered(role: Document, roles: list[Document]) -> list[Document]:
-    """The rules of all roles that an aggregated role selects, without duplicates. Raises TooExpensive."""
-    rules: dict[bytes, Document] = {}
-    for selector in role["aggregationRule"].get("clusterRoleSelectors") or ():
-        wanted = from_label_selector(selector)
-        charge(len(roles))
-        for other in roles:
-            if other is not role and selects(wanted, other["metadata"].get("labels")):
-                for rule in other.get("rules") or ():
-                    text = orjson.dumps(rule, option=orjson.OPT_SORT_KEYS)
-                    charge(1 + len(text) // 50)
-                    rules.setdefault(text, rule)
-    return list(rules.values())
+def grant_for(user: User, asked: Asked, objects: Objects) -> Grant | None:
+    """The first rule that allows the action, or None."""
+    for binding in bindings_for(user, asked.namespace, objects):
+        for rule in (role_of(binding, objects) or {}).get("rules") or ():
+            if asked.is_in(rule):
+                return Grant(rule, binding)
+    return None
+
+
+def missing_roles(user: User, namespace: str, objects: Objects) -> list[str]:
+    """An error for each role that is bound to the user and does not exist."""
+    bindings = bindings_for(user, namespace, objects)
+    roles = (binding["roleRef"] for binding in bindings if role_of(binding, objects) is None)
+    return [f'{role["kind"].lower()}.{RBAC} "{role["name"]}" not found' for role in roles]
+
+
+def joined_errors(errors: Iterable[str]) -> str:
+    """Several errors as one, as Go's Aggregate prints them."""
+    unique = list(dict.fromkeys(errors))
+    return f"[{', '.join(unique)}]" if len(unique) > 1 else "".join(unique)

@@ -7,16 +7,16 @@ from collections.abc import Callable
 from typing import Any
 
 from ..api.document import Document, get
-from ..api.errors import Invalid, Unauthorized, invalid
+from ..api.errors import BadRequest, Invalid, Unauthorized, invalid
 from ..api.sizes import charge_document
 from ..kernel.clock import Instant
 from .admission.attempt import Objects
-from .authentication import User, authenticated
-from .authorization import reason_for
-from .rbac import Asked, rules_for
+from .authentication import User
+from .authorization import decide
+from .rbac import Asked, joined_errors, missing_roles, rules_for
 from .tokens import bearer
 
-NO_PATHS = "this cluster has no rules for paths"
+NO_NODE_RULES = "node authorizer does not support user rule resolution"
 
 
 def user_info(user: User) -> Document:
@@ -24,33 +24,31 @@ def user_info(user: User) -> Document:
     return {"username": user.name, "groups": list(user.groups)}
 
 
+def refused(review: Document, field: str, value: object, why: str) -> Invalid:
+    return Invalid(f"{review['kind']}.authorization.k8s.io", "", [invalid(field, value, why)])
+
+
+def asked_in(review: Document) -> Asked:
+    """The action that an access review asks about. Raises Invalid."""
+    asked, path = get(review, "spec.resourceAttributes"), get(review, "spec.nonResourceAttributes")
+    if asked is None and path is None:
+        why = "exactly one of nonResourceAttributes or resourceAttributes must be specified"
+        raise refused(review, "spec.resourceAttributes", None, why)
+    if asked is None:
+        return Asked(path.get("verb", ""), "", "", path=path.get("path", ""))
+    if path is not None:
+        why = "cannot be specified in combination with resourceAttributes"
+        raise refused(review, "spec.nonResourceAttributes", path, why)
+    resource = "/".join(filter(None, (asked.get("resource"), asked.get("subresource"))))
+    verb, group, namespace, name = (asked.get(key, "") for key in ("verb", "group", "namespace", "name"))
+    return Asked(verb, group, resource, namespace, name)
+
+
 def access(review: Document, user: User, objects: Objects) -> Document:
     """The status of an access review for a user."""
-    asked = get(review, "spec.resourceAttributes")
-    if asked is None:
-        path = get(review, "spec.nonResourceAttributes")
-        if path is None:
-            problem = invalid(
-                "spec.resourceAttributes",
-                None,
-                "exactly one of nonResourceAttributes or resourceAttributes must be specified",
-            )
-            raise Invalid(f"{review['kind']}.authorization.k8s.io", "", [problem])
-        return {"allowed": path.get("verb") == "get", "reason": NO_PATHS}
-    resource = asked.get("resource", "")
-    part = asked.get("subresource")
-    why = reason_for(
-        user,
-        Asked(
-            asked.get("verb", ""),
-            asked.get("group", ""),
-            f"{resource}/{part}" if part else resource,
-            asked.get("namespace", ""),
-            asked.get("name", ""),
-        ),
-        objects,
-    )
-    return {"allowed": True, "reason": why} if why else {"allowed": False}
+    is_allowed, reason, grant = decide(user, asked_in(review), objects)
+    reason = grant.reason(user) if grant else reason
+    return {"allowed": is_allowed, **({"reason": reason} if reason else {})}
 
 
 def own_access(review: Document, user: User, objects: Objects, now: Instant) -> Document:
@@ -58,22 +56,29 @@ def own_access(review: Document, user: User, objects: Objects, now: Instant) -> 
 
 
 def other_access(review: Document, user: User, objects: Objects, now: Instant) -> Document:
-    spec = review.get("spec") or {}
-    name = spec.get("user") or ""
-    groups = tuple(spec.get("groups") or ())
-    return access(review, User(name, groups or (authenticated(name).groups if name else ())), objects)
+    user = User(get(review, "spec.user", ""), tuple(get(review, "spec.groups", ())))
+    if not user.name and not user.groups:
+        raise refused(review, "spec.user", "", "at least one of user or group must be specified")
+    return access(review, user, objects)
 
 
 def own_rules(review: Document, user: User, objects: Objects, now: Instant) -> Document:
     """The rules that apply to the user in a namespace."""
+    namespace = get(review, "spec.namespace")
+    if not namespace:
+        raise BadRequest("no namespace on request")
+    errors = joined_errors(
+        [*([NO_NODE_RULES] if user.node else ()), *missing_roles(user, namespace, objects)]
+    )
     rules = []
-    for rule, _ in rules_for(user, get(review, "spec.namespace", ""), objects):
+    for rule in rules_for(user, namespace, objects):
         charge_document(rule)
         rules.append(rule)
     return {
         "resourceRules": [rule for rule in rules if "resources" in rule],
         "nonResourceRules": [rule for rule in rules if "nonResourceURLs" in rule],
-        "incomplete": False,
+        "incomplete": bool(user.node),
+        **({"evaluationError": errors} if errors else {}),
     }
 
 

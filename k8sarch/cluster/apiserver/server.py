@@ -22,6 +22,7 @@ from ..api.sizes import charge_document, size_of
 from ..etcd.messages import (
     COMPACTED,
     CancelWatch,
+    KeyValue,
     Range,
     RangeReply,
     Refused,
@@ -53,8 +54,8 @@ from .messages import Ping, Pong, Readiness, ReadyCheck, Request, Response, Stop
 from .metrics import METRICS, Metrics
 from .operation import Operation
 from .quota import Quota
-from .rbac import Aggregation
 from .reads import Reads
+from .restoration import Restoration
 from .routes import kind_of
 from .stages import stage_of
 from .tokens import bearer
@@ -89,7 +90,7 @@ class APIServer(Component):
         "watches",
         "writes",
         "definitions",
-        "aggregation",
+        "restoration",
         "kubelets",
         "metrics",
         "handlers",
@@ -100,7 +101,9 @@ class APIServer(Component):
         "checks",
     )
 
-    def __init__(self, machine: Machine, name: str, quota: Quota | None = None) -> None:
+    def __init__(
+        self, machine: Machine, name: str, quota: Quota | None = None, originals: tuple[KeyValue, ...] = ()
+    ) -> None:
         super().__init__(machine, name)
         self.quota = quota or Quota.for_workers(WORKERS_MAX)
         self.etcd = f"{machine.name}/etcd"
@@ -112,7 +115,7 @@ class APIServer(Component):
             Watches(self),
             Writes(self),
         )
-        self.definitions, self.aggregation = Definitions(self), Aggregation(self)
+        self.definitions, self.restoration = Definitions(self), Restoration(self, originals)
         self.kubelets, self.metrics = Kubelets(self), Metrics(self)
         self.handlers = {
             "get": self.reads.read_one,
@@ -214,7 +217,10 @@ class APIServer(Component):
                     user = impersonated(user, request, objects)
                     request = replace(request, user=user.name)
                 self.audit.identified(request, client, user, objects)
-                authorize(user, request, objects)
+                # A real server takes no requests before it has read the roles. Here its components wait in
+                # it.
+                if self.cache.revision or is_from_outside:
+                    authorize(user, request, objects)
                 stage = "routing"
                 kind = METRICS.get(request.resource) or kind_of(request, self.cache)
                 stage = ""

@@ -14,6 +14,7 @@ from ..api.resource import Resource
 from ..api.resources import RESOURCES
 from ..etcd.messages import KeyValue, prefix_end
 from ..kernel.structs import struct
+from .shared_objects import FIRST_REVISION, SharedDocument
 from .watch_cache import Cached
 
 ROOT = "/registry/"
@@ -86,6 +87,8 @@ DECODED: dict[tuple[int, int], Decoded] = {}
 def decoded(key_value: KeyValue, revision: int = 0) -> Document:
     """The document of a key. For a deleted object, `revision` is the revision of its deletion."""
     value, version = key_value.value, revision or key_value.mod_revision
+    if type(value) is SharedDocument and version == FIRST_REVISION:
+        return value.decoded
     known = DECODED.get((id(value), version))
     if known is not None and known.value is value:
         return known.document

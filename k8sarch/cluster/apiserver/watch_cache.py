@@ -20,7 +20,9 @@ from ..kernel.clock import Instant, seconds
 from ..kernel.cost import charge
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
+from .binding_index import BINDINGS, BindingIndex
 from .change_descriptions import is_routine
+from .shared_objects import is_original
 
 HISTORY_MIN = 100  # events of a kind: defaultLowerBoundCapacity
 EVENT_FRESH = seconds(75)  # the history grows to keep younger events: DefaultEventFreshDuration
@@ -159,7 +161,17 @@ class FirstWatcher(Watcher):
 class WatchCache:
     """All objects, the recent history of each kind, and the watchers."""
 
-    __slots__ = ("revision", "objects", "watchers", "history", "filled_at", "horizon", "is_filled")
+    __slots__ = (
+        "revision",
+        "objects",
+        "watchers",
+        "history",
+        "filled_at",
+        "horizon",
+        "is_filled",
+        "bindings",
+        "originals",
+    )
 
     def __init__(self) -> None:
         self.revision = 0  # the cache is complete up to this revision
@@ -170,6 +182,8 @@ class WatchCache:
         self.filled_at = 0  # the revision at which the history begins
         self.horizon: dict[str, int] = {}  # first revision, for kinds whose history begins later
         self.is_filled = False
+        self.bindings = BindingIndex()
+        self.originals = 0  # the number of objects for which `is_original` holds
 
     # Objects
 
@@ -228,7 +242,11 @@ class WatchCache:
         The history starts there."""
         self.revision = revision
         self.objects, self.history, self.horizon, self.filled_at = {}, {}, {}, revision
+        self.bindings, self.originals = BindingIndex(), 0
         for plural, key, document, because in objects:
+            self.originals += is_original(document)
+            if plural in BINDINGS:
+                self.bindings.replace(key, None, document)
             self.objects.setdefault(plural, {})[key] = Cached(document, because)
         for plural in [plural for plural in self.objects if not self.knows(plural)]:
             del self.objects[plural]
@@ -256,6 +274,7 @@ class WatchCache:
             # A heartbeat has no news, so also keep the causes of the last change that had some.
             because = merge(because, was.because[1:] or was.because)
         objects[key] = Cached(document, because, value)
+        self.replaced(plural, key, old, document)
         return self.remember(
             plural, CachedEvent(revision, ADDED if old is None else MODIFIED, document, old, because, now)
         )
@@ -269,7 +288,15 @@ class WatchCache:
             for table in (self.objects, self.history, self.horizon):
                 table.pop(key, None)
         old = document if was is None else was.document
+        self.replaced(plural, key, None if was is None else old, None)
         return self.remember(plural, CachedEvent(revision, DELETED, document, old, because, now))
+
+    def replaced(self, plural: str, key: str, old: Document | None, new: Document | None) -> None:
+        """Update what is derived from the objects."""
+        if old is not None and is_original(old):
+            self.originals -= 1
+        if plural in BINDINGS:
+            self.bindings.replace(key, old, new)
 
     def remember(self, plural: str, cached_event: CachedEvent) -> CachedEvent:
         """Add a change to the history, for later watchers."""

@@ -22,6 +22,7 @@ from .limits import WORKSTATION
 from .messages import Response, WatchEnded, WatchEvent, WatchEvents
 from .operation import Operation
 from .reads import request_version, selection_of
+from .shared_objects import is_original
 from .tables import check_form, event_in_form
 from .watch_cache import ADDED, BOOKMARK, CachedEvent, FirstWatcher, Selection, Watcher
 
@@ -130,9 +131,11 @@ class Watches(Part):
                     break
 
     def announce_first(self, watcher: Watcher, kind: type[Resource]) -> None:
-        """Send the first object of another kind over this watch, as soon as one exists."""
+        """Send the first object of another kind over this watch, as soon as one is written. The objects that
+        every cluster has do not count."""
         cache = self.server.cache
-        first = next(iter(cache.of_kind(kind.plural).values()), None)
+        written = (each for each in cache.of_kind(kind.plural).values() if not is_original(each.document))
+        first = next(written, None)
         if first is not None:
             self.send(watcher, ((ADDED, first.document, first.because),), ())
         else:

@@ -28,6 +28,7 @@ from .authentication import APISERVER
 from .connections import CONNECTIONS, connection_outcome
 from .creation import creation_outcome, decode_body, subresource_body
 from .deletion import deletion_outcome
+from .escalation import PROTECTED, check_escalation
 from .limits import WORKSTATION, check_values
 from .messages import Request, Response
 from .names import series_of
@@ -111,6 +112,8 @@ class Writes(Part):
         objects.answers, objects.waited, objects.changes = answers or {}, 0, []
         try:
             outcome = outcome_of(operation, context)
+            if operation.kind.plural in PROTECTED and request.verb != "delete":
+                check_escalation(request, operation.user, outcome.document, operation.current, objects)
         except StatusError as error:
             if objects.waited:
                 self.server.after(objects.waited, self.refused_by_webhook, (operation, error))
@@ -303,7 +306,6 @@ class Writes(Part):
             operation, *response_of(operation.request, operation.kind, outcome, stored), because
         )
         self.server.definitions.written(operation.kind, stored)
-        self.server.aggregation.written(operation.kind)
 
     def expire_events(self) -> None:
         """Delete the events that were not updated for an hour. Upstream's events share a lease of etcd for a
@@ -399,6 +401,14 @@ class Lookup:
         if found:
             charge(len(found) // 2)
         return found
+
+    def bindings(self, namespace: str, kind: str, name: str) -> list[Document]:
+        """The bindings of a subject. Raises TooExpensive."""
+        cache = self.writes.server.cache
+        keys = cache.bindings.keys.get((namespace, kind, name), ())
+        charge(1 + len(keys))
+        found = cache.of_kind("rolebindings" if namespace else "clusterrolebindings")
+        return [found[key].document for key in keys]
 
     def newest(self, plural: str) -> list[Document]:
         """All objects of a kind, including the writes of this server that are not committed yet."""

@@ -10,7 +10,8 @@ Simplified: the load balancer chooses a server with one message each way. The cl
 1, 2, 4 and 8 s without an answer.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import field
 from typing import Any, Protocol
 
@@ -117,6 +118,7 @@ class Client(Part):
         "user",
         "is_trusting",
         "agent",
+        "users",
         "balancer",
         "server",
         "given_up",
@@ -137,6 +139,7 @@ class Client(Part):
         self.user = user
         self.is_trusting = False  # whether it accepts the expired certificate of a server
         self.agent = ""  # the part of the program that sends requests now
+        self.users: dict[str, str] = {}  # agent → its user, for parts that have an identity of their own
         self.balancer = balancer
         self.server: str | None = None  # the address of the connected API server
         self.given_up = ""  # the address of the previous one
@@ -348,6 +351,15 @@ class Client(Part):
 
     # Calls
 
+    @contextmanager
+    def acting_for(self, agent: str) -> Iterator[None]:
+        """Send the requests of the block in the name of a part of the program."""
+        outer, self.agent = self.agent, agent
+        try:
+            yield
+        finally:
+            self.agent = outer
+
     def get(
         self,
         resource: str,
@@ -496,8 +508,9 @@ class Client(Part):
         if because is None:
             because = world.because
         self.last_id = number = self.last_id + 1
+        user = self.users.get(self.agent, self.user)
         request = Request(
-            number, verb, resource, namespace, name, subresource, body, options or {}, self.user, self.agent
+            number, verb, resource, namespace, name, subresource, body, options or {}, user, self.agent
         )
         deadline = world.now + timeout
         self.calls[number] = Call(request, deadline, then or self.ignore_reply, argument, because)
@@ -586,8 +599,9 @@ class Client(Part):
         """
         self.last_id = number = self.last_id + 1
         self.watches[number] = informer
+        user = self.users.get(self.agent, self.user)
         request = Request(
-            number, verb, informer.resource, informer.namespace, name, subresource, None, options, self.user
+            number, verb, informer.resource, informer.namespace, name, subresource, None, options, user
         )
         assert self.server is not None, "informers watch only while there is a connection"
         self.component.send(self.server, request, (), self.balancer)

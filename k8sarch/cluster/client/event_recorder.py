@@ -23,7 +23,8 @@ REMEMBERED_MAX = 512
 class EventRecorder:
     """Records the events of one component (`source`: "default-scheduler", …)."""
 
-    def __init__(self, client: Client, source: str) -> None:
+    def __init__(self, client: Client, source: str, agent: str = "") -> None:
+        self.agent = agent  # see Client.users
         self.client = client
         self.source = source
         # (uid, type, reason, message) → (event name, count)
@@ -48,9 +49,10 @@ class EventRecorder:
         name, count = self.recorded.pop(fingerprint, ("", 0))
         if count:
             self.recorded[fingerprint] = (name, count + 1)
-            self.client.patch(
-                "events", name, namespace, {"count": count + 1, "lastTimestamp": now}, because=because
-            )
+            with self.client.acting_for(self.agent):
+                self.client.patch(
+                    "events", name, namespace, {"count": count + 1, "lastTimestamp": now}, because=because
+                )
             return
         instant = WALL_EPOCH + component.now * 1_000 + component.rng.bits() % 1_000
         self.named_at = max(instant, self.named_at + 1)
@@ -80,7 +82,8 @@ class EventRecorder:
             "reportingComponent": self.source,
             "reportingInstance": "",
         }
-        self.client.create("events", event, because=because)
+        with self.client.acting_for(self.agent):
+            self.client.create("events", event, because=because)
 
     def take_allowance(self, uid: str) -> bool:
         """Whether the object may get one more event. If so, counts it."""

@@ -89,6 +89,7 @@ class Informer(Part):
         "companions",
         "linked",
         "then_linked",
+        "agent",
     )
 
     def __init__(
@@ -102,8 +103,10 @@ class Informer(Part):
         then_synced: Callable[["Informer"], None] | None = None,
         woken_by: "Informer | None" = None,
         begins_with: "Informer | None" = None,
+        agent: str = "",
     ) -> None:
         self.client = client
+        self.agent = agent  # see Client.users
         self.resource = resource
         self.namespace = namespace
         self.selection: dict[str, str] = {}
@@ -204,6 +207,10 @@ class Informer(Part):
         """Send the next list or watch request."""
         if attempt != self.attempt or self.client.server is None:
             return
+        with self.client.acting_for(self.agent):
+            self.request(attempt)
+
+    def request(self, attempt: int) -> None:
         if self.must_list:
             options = {**self.selection, "resourceVersion": "0" if self.version is None else self.version}
             if self.version == "":

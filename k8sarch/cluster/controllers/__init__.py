@@ -1,6 +1,7 @@
 """The list of controllers, and what their shared informers read and index."""
 
 from .attach_detach import AttachDetachController
+from .clusterrole_aggregation import ClusterRoleAggregationController
 from .controller import (
     DEFINITIONS,
     OWNED,
@@ -31,6 +32,7 @@ from .node_lifecycle import NodeLifecycleController
 from .pod_garbage_collector import PodGarbageCollector
 from .replicaset import ReplicaSetController, ReplicationControllerController
 from .resource_quota import ResourceQuotaController
+from .root_ca_publisher import RootCAPublisher
 from .service_account import ServiceAccountController
 from .statefulset import StatefulSetController
 from .taint_eviction import TaintEvictionController
@@ -59,6 +61,8 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     NamespaceController,
     PodGarbageCollector,
     ServiceAccountController,
+    RootCAPublisher,
+    ClusterRoleAggregationController,
     DisruptionController,
     ResourceQuotaController,
     VolumeBinder,
@@ -81,6 +85,8 @@ WATCHED: dict[str, str | None] = {
     "endpoints": None,
     "deployments": None,
     "replicasets": None,
+    "serviceaccounts": None,
+    "configmaps": None,
 }
 
 # resources that most clusters do not use; their informers start when the first object is created
@@ -88,6 +94,7 @@ RARE = (
     "ingresses",
     *(resource for resource in OWNED if resource not in WATCHED),
     "poddisruptionbudgets",
+    "clusterroles",
     "resourcequotas",
     "persistentvolumes",
     "volumeattachments",
@@ -95,7 +102,6 @@ RARE = (
 )
 # resource → the resource without which it is not needed; their informers start together
 COMPANIONS = {
-    "configmaps": "resourcequotas",
     "secrets": "resourcequotas",
     "storageclasses": "persistentvolumeclaims",
 }
@@ -108,6 +114,8 @@ INDICES = {
     "namespaces": {"owners": owner_uids},
     "nodes": {"owners": owner_uids},
     "leases": {"owners": owner_uids},
+    "serviceaccounts": {"owners": owner_uids, "namespace": namespace_of},
+    "configmaps": {"owners": owner_uids, "namespace": namespace_of},
     "pods": {
         "owners": owner_uids,
         "orphans": orphan_namespace,

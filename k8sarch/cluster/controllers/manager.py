@@ -9,6 +9,7 @@ Source: cmd/kube-controller-manager.
 from typing import Any
 
 from ..api.resources import BY_PLURAL
+from ..apiserver.authentication import CONTROLLER_MANAGER
 from ..client.client import BALANCER, Client
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
@@ -16,11 +17,13 @@ from ..client.leader_election import LeaderElection
 from ..kernel.component import Component
 from ..kernel.machine import Machine
 from . import COMPANIONS, CONTROLLERS, INDICES, ON_DEMAND, RARE, RARE_INDICES, WATCHED
+from .accounts import user_of
 from .controller import DEFINITIONS, Cache
 from .pod_tally import PodTally
 from .runner import Runner
 
 LEASE = "kube-controller-manager"
+USERS = {controller.name: user_of(controller.name) for controller in CONTROLLERS}
 
 
 class ControllerManager(Component):
@@ -33,7 +36,8 @@ class ControllerManager(Component):
     ) -> None:
         super().__init__(machine, name)
         self.controllers_off = controllers_off  # as in --controllers=*,-NAME
-        self.client = Client(self, "system:kube-controller-manager", balancer)
+        self.client = Client(self, CONTROLLER_MANAGER, balancer)
+        self.client.users = USERS
         self.election = LeaderElection(self.client, LEASE, self.begin, self.end)
         self.informers: dict[str, Informer] = {}
         self.runners: dict[str, Runner] = {}
@@ -67,7 +71,7 @@ class ControllerManager(Component):
         for controller in CONTROLLERS:
             if controller.name in self.controllers_off:
                 continue
-            events = EventRecorder(self.client, controller.source)
+            events = EventRecorder(self.client, controller.source, controller.name)
             runner = self.runners[controller.name] = Runner(self, self.client, events, cache, controller())
             for resource in self.informers:
                 runner.follow(runner.controller.watch_of(resource))

@@ -25,6 +25,7 @@ from ..kernel.clock import Instant, minutes, seconds
 from ..kernel.component import Component
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge
 from ..kernel.journal import Causes, merge
+from .accounts import only_updates
 from .controller import Cache, Controller, Watch
 from .facts import PlanMade, PlanRefused
 from .plan import (
@@ -244,7 +245,7 @@ class Runner:
             elif isinstance(step, Update | Requeue) and plan.kept:
                 report = self.controller.on_kept(plan.key, plan.kept, self.cache)
                 if report is not None:
-                    self.client.update(report.resource, report.document, "status", because=plan.because)
+                    self.send_status(report, plan.because)
                 self.queue.add_after(plan.key, KEPT_PAUSE, merge(plan.because, plan.base))
                 self.queue.done(plan.key)
                 return
@@ -345,6 +346,7 @@ class Runner:
                     namespace,
                     changes,
                     subresource,
+                    options={"isUpdate": only_updates(self.controller.name, resource, subresource)},
                     then=self.handle_reply,
                     argument=argument,
                     because=because,
@@ -439,7 +441,12 @@ class Runner:
         refuse pods for hours, and the status must be up to date meanwhile."""
         for step in plan.steps[plan.place + 1 :]:
             if isinstance(step, Update) and step.subresource == "status":
-                self.client.update(step.resource, step.document, "status", because=plan.because)
+                self.send_status(step, plan.because)
+
+    def send_status(self, step: Update, because: Causes) -> None:
+        """Write a status without waiting for the reply."""
+        with self.client.acting_for(self.controller.name):
+            self.client.update(step.resource, step.document, "status", because=because)
 
     def retry_later(self, plan: Plan) -> None:
         """Drop the rest of the plan after a refusal, and retry the key with the same causes."""

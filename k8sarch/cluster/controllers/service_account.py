@@ -1,23 +1,26 @@
-"""Gives every new namespace the ServiceAccount `default` and the ConfigMap `kube-root-ca.crt`.
+"""Keeps the ServiceAccount `default` in every namespace, and the accounts of the controllers in kube-system.
 
-Source: pkg/controller/serviceaccount/serviceaccounts_controller.go,
-pkg/controller/certificates/rootcacertpublisher.
-
-Simplified: one controller creates both. If somebody deletes them, only the next leader creates them again.
+Source: pkg/controller/serviceaccount/serviceaccounts_controller.go. Upstream, each controller creates its own
+account again when its token is refused (controller-manager `pkg/clientbuilder/client_builder_dynamic.go`).
 """
 
 from collections.abc import Iterator
 
-from ..api.resources import BY_KIND
-from ..api.resources.serviceaccount import DEFAULT_ACCOUNT, namespace_objects
+from ..api.resources.serviceaccount import DEFAULT_ACCOUNT, service_account
+from ..apiserver.bootstrap_policy import CONTROLLER_ACCOUNTS, SYSTEM
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch
-from .plan import Create, Step, VerifyGone, Why
+from .controller import Cache, Controller, Watch, itself
+from .plan import Create, Step, Why
 
 
-def new_namespace(event: Event, cache: Cache) -> tuple[str, ...]:
-    """Return the key of a namespace that was created."""
-    return (event.key,) if event.old is None else ()
+def namespace_of_deleted(event: Event, cache: Cache) -> tuple[str, ...]:
+    return (event.document["metadata"]["namespace"],) if event.new is None else ()
+
+
+def is_active(namespace: str, cache: Cache) -> bool:
+    """Return whether a namespace exists and is not being deleted."""
+    found = cache.find("namespaces", namespace)
+    return found is not None and "deletionTimestamp" not in found["metadata"]
 
 
 class ServiceAccountController(Controller):
@@ -26,13 +29,12 @@ class ServiceAccountController(Controller):
     name = "serviceaccount"
     source = "service-account-controller"
     workers = 1
-    watches = (Watch("namespaces", new_namespace),)
+    watches = (Watch("namespaces", itself), Watch("serviceaccounts", namespace_of_deleted))
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
-        namespace = cache.find("namespaces", key)
-        if namespace is None or "deletionTimestamp" in namespace["metadata"]:
+        if not is_active(key, cache):
             return
-        yield VerifyGone("serviceaccounts", f"{key}/{DEFAULT_ACCOUNT}", "")
-        yield Why(f"Namespace {key} needs the ServiceAccount default and the cluster's certificate")
-        for document in namespace_objects(key):
-            yield Create(BY_KIND[document["kind"]].plural, document)
+        for name in (DEFAULT_ACCOUNT, *(CONTROLLER_ACCOUNTS if key == SYSTEM else ())):
+            if cache.find("serviceaccounts", f"{key}/{name}") is None:
+                yield Why(f"Namespace {key} needs the ServiceAccount {name}")
+                yield Create("serviceaccounts", service_account(key, name))

@@ -3,10 +3,13 @@
 Simplified: a real ingress controller watches the API itself, with the service account of its pod.
 """
 
+from ..apiserver.authentication import ADD_ON_PREFIX
 from ..client.client import Client
 from ..client.informer import Event, Informer
 from ..cni.dataplane import Dataplane
 from ..kernel.component import Component
+
+AGENT = "ingress-controller"
 
 
 class IngressAgent:
@@ -15,7 +18,10 @@ class IngressAgent:
     def __init__(self, process: Component, client: Client, dataplane: Dataplane, woken_by: Informer) -> None:
         self.process = process  # makes this a part of kube-proxy, see `Component.die`
         self.dataplane = dataplane
-        self.informer = Informer(client, "ingresses", then=self.ingress_changed, woken_by=woken_by)
+        client.users[AGENT] = ADD_ON_PREFIX + AGENT
+        self.informer = Informer(
+            client, "ingresses", then=self.ingress_changed, woken_by=woken_by, agent=AGENT
+        )
 
     def ingress_changed(self, event: Event) -> None:
         """Keep the newest version of an Ingress."""

@@ -4,11 +4,14 @@ Simplified: in a real cluster this is the agent of a network plugin, such as Cal
 part of kube-proxy, as in kube-router. It watches pods and namespaces only once there is a policy.
 """
 
+from ..apiserver.authentication import ADD_ON_PREFIX
 from ..client.client import Client
 from ..client.informer import Event, Informer
 from ..cni.dataplane import Dataplane
 from ..cni.policies import Policies
 from ..kernel.component import Component
+
+AGENT = "network-plugin"
 
 
 class PolicyAgent:
@@ -18,14 +21,17 @@ class PolicyAgent:
         self.process = process  # makes this a part of kube-proxy, see `Component.die`
         self.client = client
         self.dataplane = dataplane
-        self.informers = [Informer(client, "networkpolicies", then=self.policy_changed, woken_by=woken_by)]
+        client.users[AGENT] = ADD_ON_PREFIX + AGENT
+        self.informers = [
+            Informer(client, "networkpolicies", then=self.policy_changed, woken_by=woken_by, agent=AGENT)
+        ]
 
     def policy_changed(self, event: Event) -> None:
         """Keep the newest version of a policy."""
         if len(self.informers) == 1:
             self.informers += [
-                Informer(self.client, "pods", then=self.pod_changed),
-                Informer(self.client, "namespaces", then=self.namespace_changed),
+                Informer(self.client, "pods", then=self.pod_changed, agent=AGENT),
+                Informer(self.client, "namespaces", then=self.namespace_changed, agent=AGENT),
             ]
         known = self.known()
         if event.new is None:

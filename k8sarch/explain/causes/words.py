@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
+from k8sarch.cluster.apiserver.authentication import CONTROLLER_MANAGER, is_controller
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 
 WRITERS = {
@@ -31,6 +32,8 @@ CONTROLLERS = {
     "garbage-collector": "the garbage collector",
     "pod-garbage-collector": "the pod garbage collector",
     "serviceaccount": "the service account controller",
+    "root-ca-certificate-publisher": "the publisher of the cluster's certificate",
+    "clusterrole-aggregation": "the ClusterRole aggregation controller",
     "disruption": "the disruption controller",
     "resourcequota": "the quota controller",
     "persistentvolume-binder": "the volume binder",
@@ -102,7 +105,8 @@ def author(user: str, client: str = "", agent: str = "") -> str:
     where = "" if machine in ("", "workstation", "users") else f" on {machine}"
     if client.endswith("/installer"):
         return PROGRAMS["installer"]
-    return f"{CONTROLLERS.get(agent) or WRITERS.get(user, user.removeprefix('system:'))}{where}"
+    unnamed = WRITERS[CONTROLLER_MANAGER] if is_controller(user) and agent else user.removeprefix("system:")
+    return f"{CONTROLLERS.get(agent) or WRITERS.get(user, unnamed)}{where}"
 
 
 def author_of(fact: ObjectStored | RequestRefused) -> str:

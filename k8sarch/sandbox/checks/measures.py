@@ -134,7 +134,7 @@ def writer_of_replacement(evidence: Evidence, workload: str) -> Measured | None:
         ),
         None,
     )
-    if created.fact.by != "system:kube-controller-manager" or leader is None:
+    if not created.fact.by.startswith("system:serviceaccount:kube-system:") or leader is None:
         return None
     return Measured(
         f"components/{leader}/controller-manager",

@@ -6,6 +6,7 @@ import pytest
 
 from k8sarch.cluster.api.document import replaced, thawed
 from k8sarch.cluster.apiserver.admission import plugin_names
+from k8sarch.cluster.apiserver.first_objects import POLICY
 from k8sarch.cluster.apiserver.messages import Ping, Pong
 from k8sarch.cluster.apiserver.quota import Quota
 from k8sarch.cluster.kernel.clock import minutes, ms, seconds
@@ -652,7 +653,7 @@ def test_a_pod_has_twenty_containers_and_32_kib_at_most():
 def test_a_full_cluster_refuses_pods_and_objects_as_a_quota_does():
     """All are sent at once: what is not stored yet counts."""
     context = Context(quota=Quota(pods=3, containers=6, objects=12)).open_shop()
-    there = context.world.process("cp-1/api-server").cache.count()
+    there = context.world.process("cp-1/api-server").cache.count() - len(POLICY)  # those do not count
 
     numbers = [context.send("create", "pods", "shop", body=pod(f"web-{each}")) for each in range(5)]
     context.run(MOMENT)

@@ -1,6 +1,7 @@
 """Small worlds that tests of the API server begin with: machines, a load balancer, and somebody who asks."""
 
 from k8sarch.cluster.api.document import guard_documents
+from k8sarch.cluster.apiserver.first_objects import POLICY
 from k8sarch.cluster.apiserver.messages import Request, Response, WatchEvents
 from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.etcd.member import EtcdMember
@@ -31,7 +32,7 @@ class Asker(Component):
 class Context:
     """A world with an API, and shorthands to ask it."""
 
-    def __init__(self, control_planes=1, seed=1, warm_up=WARM_UP, quota=None, content=()):
+    def __init__(self, control_planes=1, seed=1, warm_up=WARM_UP, quota=None, content=POLICY):
         self.world = world = World(seed)
         guard_documents(world)
         names = [f"cp-{number}" for number in range(1, control_planes + 1)]

@@ -1,5 +1,6 @@
 """Small real clusters, with somebody at the workstation who speaks to the API server."""
 
+from k8sarch.cluster.apiserver.first_objects import POLICY
 from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.client.client import Client
 from k8sarch.cluster.client.informer import Informer
@@ -112,7 +113,7 @@ def cluster(control_planes: int = 1, workers: int = 3, zones: int = 1, seed: int
     for number, name in enumerate(names):
         machine = world.add_machine(name, "control-plane", "abc"[number % zones])
         machine.programs = {
-            "etcd": (EtcdMember, {"peers": tuple(f"{each}/etcd" for each in names)}),
+            "etcd": (EtcdMember, {"peers": tuple(f"{each}/etcd" for each in names), "content": POLICY}),
             "api-server": (APIServer, {}),
             "scheduler": (Scheduler, {}),
             "controller-manager": (ControllerManager, {}),

@@ -10,9 +10,8 @@ run 5s
 
 kubectl annotate node worker-2 seized=yes --as=system:node:worker-1
 run 1s
-    The API server on cp-1 refused system:node:worker-1 to patch nodes: nodes "worker-2" is forbidden: node "worker-1" is not allowed to modify node "worker-2"
-    Error from server (Forbidden): nodes "worker-2" is forbidden: node "worker-1" is not allowed to modify node "worker-2"
-must Error from server (Forbidden): nodes "worker-2" is forbidden: node "worker-1" is not allowed to modify node "worker-2"
+    Error from server (Forbidden): nodes "worker-2" is forbidden: User "system:node:worker-1" cannot get resource "nodes" in API group "" at the cluster scope: node 'worker-1' cannot read 'worker-2', only its own Node object
+must *nodes "worker-2" is forbidden: * cannot read ?worker-2?, only its own Node object
 must not The API server stored node worker-2: *
 
 kubectl annotate node worker-1 seen=yes --as=system:node:worker-1

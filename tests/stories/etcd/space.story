@@ -4,7 +4,7 @@
 
 cluster control_planes=3 workers=1 zones=1 seed=31 app=none etcd_quota=1
 run 10s
-shell "seq 1 20000 > log; for n in 1 2 3 4 5 6 7 8; do kubectl create configmap build-$n --from-file=log; done"
+shell "seq 1 17500 > log; for n in 1 2 3 4 5 6 7 8; do kubectl create configmap build-$n --from-file=log; done"
 run 5s
     The database of etcd on cp-3 has reached its limit of 1.0 MB: etcd raised the alarm NOSPACE, and now allows only reading and deleting
     configmap/build-1 created
@@ -59,8 +59,8 @@ run 1s
     "RaftTerm" : 1
     "Version" : "3.7.0"
     "StorageVersion" : "3.7.0"
-    "DBSize" : 971958
-    "DBSizeInUse" : 971958
+    "DBSize" : 979099
+    "DBSizeInUse" : 979099
     "DBSizeQuota" : 1048576
     "Leader" : 12927814411518517487
     "IsLearner" : false
@@ -77,18 +77,18 @@ must compacted revision 33
 
 etcdctl endpoint status
 run 1s
-    cp-1:2379, 9c5ac0e20acd218, 3.7.0, 3.7.0, 972 kB, 53 kB, 95%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-2:2379, b368d2b678bca0ef, 3.7.0, 3.7.0, 972 kB, 53 kB, 95%, 1.0 MB, true, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-3:2379, 670366b43c2c994a, 3.7.0, 3.7.0, 972 kB, 53 kB, 95%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-1:2379, 9c5ac0e20acd218, 3.7.0, 3.7.0, 979 kB, 183 kB, 82%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-2:2379, b368d2b678bca0ef, 3.7.0, 3.7.0, 979 kB, 183 kB, 82%, 1.0 MB, true, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-3:2379, 670366b43c2c994a, 3.7.0, 3.7.0, 979 kB, 183 kB, 82%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
 
 etcdctl defrag
 run 1s
-    etcd on cp-1 defragmented its database: the file had 972 kB and now has 53 kB
-    etcd on cp-2 defragmented its database: the file had 972 kB and now has 53 kB
-    etcd on cp-3 defragmented its database: the file had 972 kB and now has 53 kB
-    Finished defragmenting etcd member[cp-1:2379]. took 1.009ms
-    Finished defragmenting etcd member[cp-2:2379]. took 1.009ms
-    Finished defragmenting etcd member[cp-3:2379]. took 1.009ms
+    etcd on cp-1 defragmented its database: the file had 979 kB and now has 183 kB
+    etcd on cp-2 defragmented its database: the file had 979 kB and now has 183 kB
+    etcd on cp-3 defragmented its database: the file had 979 kB and now has 183 kB
+    Finished defragmenting etcd member[cp-1:2379]. took 2.245ms
+    Finished defragmenting etcd member[cp-2:2379]. took 2.245ms
+    Finished defragmenting etcd member[cp-3:2379]. took 2.245ms
 must Finished defragmenting etcd member?cp-1:2379?. took *
 must Finished defragmenting etcd member?cp-3:2379?. took *
 
@@ -106,8 +106,8 @@ fault isolate machine=cp-1
 run 1s
 etcdctl defrag --endpoints=cp-1:2379,cp-2:2379
 run 6s
-    etcd on cp-2 defragmented its database: the file had 187 kB and now has 187 kB
+    etcd on cp-2 defragmented its database: the file had 299 kB and now has 299 kB
     Failed to defragment etcd member[cp-1:2379]. took 5000ms. (context deadline exceeded)
-    Finished defragmenting etcd member[cp-2:2379]. took 2.28ms
+    Finished defragmenting etcd member[cp-2:2379]. took 3.349ms
 must Failed to defragment etcd member?cp-1:2379?. took 5000ms. (context deadline exceeded)
 must Finished defragmenting etcd member?cp-2:2379?. took *

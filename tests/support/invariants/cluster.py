@@ -16,6 +16,7 @@ from typing import Any
 from k8sarch.cluster.api.document import get
 from k8sarch.cluster.api.quantity import thousandths, units
 from k8sarch.cluster.api.selectors import parse_fields, parse_labels, selects, selects_fields
+from k8sarch.cluster.apiserver.authentication import is_controller
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.apiserver.messages import Request, Response
 from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
@@ -45,7 +46,6 @@ PATIENCE = seconds(5)  # for what the controllers and kube-proxy do within 2 s w
 # grace, the last renewal's age, the monitor's period, and the writes after it
 SILENCE_MAX = seconds(50 + 10 + 5 + 5)
 TOLERATION = seconds(300)
-CONTROLLERS = "system:kube-controller-manager"
 FINISHED = ("Succeeded", "Failed")
 OPENING = "open "  # the command by which the application of a new cluster is opened
 START, COMMAND = 1, 2  # what a change goes back to
@@ -327,7 +327,7 @@ def no_creation_storm(known: Known, change: Change) -> Violations:
             count["created"] += fact.verb == "created"
             if fact.uid not in known.ended and (fact.verb == "deleted" or not is_active(fact.document)):
                 known.ended[fact.uid] = True
-                count["ended"] += fact.by != CONTROLLERS or is_disrupted(fact.document)
+                count["ended"] += not is_controller(fact.by) or is_disrupted(fact.document)
             if count["created"] > 2 * count["raised"] + count["ended"]:
                 yield (
                     f"replicaset {owner['name']} was asked for {count['raised']} pods in all, others ended "

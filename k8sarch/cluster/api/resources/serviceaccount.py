@@ -8,6 +8,12 @@ ROOT_CERTIFICATE = "kube-root-ca.crt"
 TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"  # where pods find the token of their account
 TOKEN_SECONDS = 3607  # the lifetime that pods request for it; the API server extends it
 CERTIFICATE = "-----BEGIN CERTIFICATE-----\nc2ltdWxhdGVkIGNsdXN0ZXI=\n-----END CERTIFICATE-----\n"
+DESCRIPTION = "kubernetes.io/description"
+ROOT_ANNOTATIONS = {
+    DESCRIPTION: "Contains a CA bundle that can be used to verify the kube-apiserver when using internal "
+    "endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed "
+    "across distributions of Kubernetes clusters."
+}
 
 
 class ServiceAccount(Resource):
@@ -28,20 +34,11 @@ class ServiceAccount(Resource):
     columns = (NAME, AGE)
 
 
-def namespace_objects(namespace: str) -> list[Document]:
-    """The objects that every namespace has: the account `default`, and the ConfigMap with the CA certificate
-    with which pods verify the API server."""
-    account: Document = {"name": DEFAULT_ACCOUNT, "namespace": namespace}
-    authority: Document = {
-        "name": ROOT_CERTIFICATE,
-        "namespace": namespace,
-        "annotations": {
-            "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver "
-            "when using internal endpoints such as the internal service IP or kubernetes.default.svc. No "
-            "other usage is guaranteed across distributions of Kubernetes clusters."
-        },
-    }
-    return [
-        {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": account},
-        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": authority, "data": {"ca.crt": CERTIFICATE}},
-    ]
+def service_account(namespace: str, name: str = DEFAULT_ACCOUNT) -> Document:
+    return {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": namespace}}
+
+
+def root_certificate(namespace: str) -> Document:
+    """The ConfigMap with the CA certificate, with which pods verify the API server."""
+    metadata = {"name": ROOT_CERTIFICATE, "namespace": namespace, "annotations": ROOT_ANNOTATIONS}
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"ca.crt": CERTIFICATE}}

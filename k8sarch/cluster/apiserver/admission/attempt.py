@@ -69,6 +69,9 @@ class Objects(Protocol):
     def all(self, plural: str) -> list[Document]:
         """All objects of a kind."""
 
+    def bindings(self, namespace: str, kind: str, name: str) -> list[Document]:
+        """The RoleBindings in a namespace, or the ClusterRoleBindings for "", of a "User" or a "Group"."""
+
     def newest(self, plural: str) -> list[Document]:
         """All objects of a kind, including the writes of this server that are not committed yet."""
 

@@ -15,7 +15,7 @@ const WRITERS = {
 export const writer = (user) =>
   user.startsWith('system:node:')
     ? t('the kubelet of {machine}', { machine: user.slice(12) })
-    : (WRITERS[user] ?? user.replace(/^system:/, ''));
+    : (WRITERS[user] ?? user.replace(/^system:(serviceaccount:kube-system:|addon:)?/, ''));
 
 /** A time as a button that moves the timeline there. */
 export const when = (at) =>

@@ -79,8 +79,11 @@ class CustomResource(Resource):
 
     def all_problems(self, old: Document | None) -> Iterator[Problem]:
         """Validate the object against the schema and then, if it has no serious errors, against the rules."""
-        body = {key: value for key, value in self.document.items() if key != "metadata"}
-        found = first_problems(problems_in(self.schema(), body))
+        names = {
+            key: value for key, value in self.document["metadata"].items() if key in ("name", "generateName")
+        }
+        body = {**self.document, "metadata": names}
+        found = first_problems(problems_in(self.schema(), body, old))
         yield from found
         if self.rules is not None:
             if any(map(is_blocking, found)):
@@ -215,6 +218,7 @@ def make_kind(definition: Document, version: Document) -> type[CustomResource]:
             str(scale.get("statusReplicasPath", "")).removeprefix("."),
         ),
         "converts": len(spec["versions"]) > 1,
+        "deprecations": deprecations_of(spec, version),
         "columns": Lazy(columns_of),
         "selectable": tuple(
             str(field["jsonPath"]).removeprefix(".") for field in version.get("selectableFields") or ()
@@ -226,6 +230,16 @@ def make_kind(definition: Document, version: Document) -> type[CustomResource]:
     }
     kind: Any = CustomKind(names["kind"], (CustomResource,), attributes)
     return kind
+
+
+def deprecations_of(spec: Document, version: Document) -> tuple[str, ...]:
+    """The warning about a deprecated version. It recommends the last one that is not."""
+    if not version.get("deprecated"):
+        return ()
+    group, kind = spec["group"], spec["names"]["kind"]
+    newer = [each["name"] for each in spec["versions"] if each.get("served") and not each.get("deprecated")]
+    advice = f"; use {group}/{newer[-1]} {kind}" if newer else ""
+    return (version.get("deprecationWarning") or f"{group}/{version['name']} {kind} is deprecated{advice}",)
 
 
 def reduce_kind(kind: Any) -> tuple[Any, ...]:

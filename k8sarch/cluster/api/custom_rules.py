@@ -3,22 +3,19 @@
 `self` is the value of the part of the schema that has the rule, and `oldSelf` its value before an update.
 Source: apiextensions-apiserver `pkg/apiserver/schema/cel/validation.go`,
 `pkg/apis/apiextensions/validation/validation.go`.
-Simplified: rules inside `allOf` are not checked. There is no ratcheting: after a rule was added, every update
-must obey it, even if it does not change the value.
+An update may keep a value that breaks a newer rule, unless the rule uses `oldSelf` (ratcheting).
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 from itertools import islice
 from typing import Any, NamedTuple
-
-import orjson
 
 from ..kernel.cost import TooExpensive, budget, charge, charge_bytes, units_left
 from .cel import COST_MAX, CelError, Evaluation, Failure, Maybe
 from .cel.checker import BOOL, Type, Types, checked, type_of
 from .cel.library import to_duration, to_timestamp
-from .document import Document
+from .document import Document, get
 from .errors import (
     OMITTED,
     PROBLEMS_MAX,
@@ -30,7 +27,7 @@ from .errors import (
     shortened,
     unsupported,
 )
-from .structural import EMBEDDED, LIST_KEYS, LIST_TYPE
+from .structural import EMBEDDED, LIST_TYPE, correlated, is_unchanged, mark_of
 
 RULES = "x-kubernetes-validations"
 OUT_OF_BUDGET = (
@@ -58,17 +55,28 @@ class Rules(NamedTuple):
     items: "Rules | None"
 
 
-def rules_in(schema: Any) -> Rules | None:
-    """The rules in a schema, or None if it has none."""
+def rules_in(schema: Any, branches: Sequence[Any] = ()) -> Rules | None:
+    """The rules in a schema and its `allOf`, or None if it has none. `branches`: the parts of outer `allOf`
+    that describe the same value."""
     if not isinstance(schema, dict):
         return None
-    inner = {name: rules_in(each) for name, each in (schema.get("properties") or {}).items()}
+    parts = [schema, *(each for each in branches if isinstance(each, dict))]
+    for part in parts:
+        parts += part.get("allOf") or ()
+
+    if len(parts) > 1:
+        charge(len(parts) * (3 + len(schema.get("properties") or ())) // 4)
+
+    def inside(*path: str) -> Rules | None:
+        return rules_in(get(schema, path), [get(part, path) for part in parts[1:]])
+
+    inner = {name: inside("properties", name) for name in schema.get("properties") or ()}
     found = Rules(
         schema,
-        tuple(schema.get(RULES) or ()),
+        tuple(rule for part in parts for rule in part.get(RULES) or ()),
         {name: each for name, each in inner.items() if each is not None},
-        rules_in(schema.get("additionalProperties")),
-        rules_in(schema.get("items")),
+        inside("additionalProperties"),
+        inside("items"),
     )
     return found if any(found[1:]) else None
 
@@ -103,6 +111,8 @@ def rules_broken_by(
     if rules.own:
         self, old_self = (typed(rules.schema, each, not path) for each in (value, old))
         for rule in rules.own:
+            if is_unchanged(value, old) and "oldSelf" not in evaluation.parsed(rule["rule"]).names:
+                continue
             yield from broken_rule(rule, rules.schema, (value, self, old_self), path, evaluation)
     if isinstance(value, list) and rules.items:
         known = correlated(rules.schema, old)
@@ -153,23 +163,6 @@ def broken_rule(
             yield duplicate(where, OMITTED if isinstance(value, list | dict) else value)
         case _:
             yield invalid(where, OMITTED if isinstance(value, list | dict) else value, detail)
-
-
-def correlated(schema: Document, old: Any) -> dict[bytes, Any]:
-    """The items of an old list by their keys. Empty for lists whose type is not `map`."""
-    if schema.get(LIST_TYPE) != "map" or not isinstance(old, list):
-        return {}
-    return {mark_of(schema, each): each for each in old}
-
-
-def mark_of(schema: Document, item: Any) -> bytes:
-    """The key fields of an item."""
-    names = schema.get(LIST_KEYS) or ()
-    charge(1 + len(names))
-    fields = item if isinstance(item, dict) else {}
-    mark = orjson.dumps([fields.get(name) for name in dict.fromkeys(names)])
-    charge_bytes(len(mark))
-    return mark
 
 
 def typed(schema: Document, value: Any, is_root: bool = False) -> Any:

@@ -278,7 +278,9 @@ class Invalid(StatusError):
     def __init__(self, kind: str, name: str, problems: Iterable[Problem]) -> None:
         causes, messages, room = [], [], MESSAGE_MAX
         for problem in first_problems(problems):
-            causes.append(cause := problem.cause())
+            if (cause := problem.cause()) in causes:
+                continue
+            causes.append(cause)
             messages.append(f"{cause['field']}: {cause['message']}")
             room -= len(messages[-1])
             if room < 0:

@@ -8,6 +8,7 @@ tolerations, 10 terms of pod affinity, 10 of anti-affinity, 200 values in its af
 constraints, and 32 KiB, because hundreds of pods can share one template.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 from operator import is_not
 from typing import Any
@@ -58,6 +59,8 @@ INNER_DEFAULTS: dict[str, Document] = {  # by the name of the field that holds t
     "resourceFieldRef": {"divisor": "0"},
     "serviceAccountToken": {"expirationSeconds": 3600},
 }
+MIRROR = "kubernetes.io/config.mirror"
+DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 NOT_FOR_INIT = "may not be set for init containers without restartPolicy=Always"
 SYSTEM_CRITICAL = 2_000_000_000  # the lowest priority of pods that belong to the system
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
@@ -182,6 +185,13 @@ def quality_of_service(spec: Document) -> str:
     return "Guaranteed" if guaranteed else "Burstable"
 
 
+def containers_in(spec: Document, path: str) -> Iterator[tuple[Document, str]]:
+    """Yield the containers of all three kinds, each with its path."""
+    for field in ("initContainers", "containers", "ephemeralContainers"):
+        for number, container in enumerate(spec.get(field) or ()):
+            yield container, f"{path}.{field}[{number}]"
+
+
 def is_critical(pod: Document) -> bool:
     """Whether the pod has a system-critical priority. The kubelet never evicts such pods."""
     return (pod["spec"].get("priority") or 0) >= SYSTEM_CRITICAL
@@ -235,6 +245,19 @@ def pod_spec_problems(spec: Document, path: str) -> Iterator[Problem]:
     for field in ("affinity", "topologySpreadConstraints"):
         if field in spec and (values := values_in(spec[field])) > PLACEMENT_VALUES_MAX:
             yield too_many(f"{path}.{field}", values, PLACEMENT_VALUES_MAX)
+
+
+def pod_annotation_problems(metadata: Document, spec: Document, path: str) -> Iterator[Problem]:
+    """Validate the annotations of a pod that components act on."""
+    annotations = metadata.get("annotations") or {}
+    if MIRROR in annotations and not spec.get("nodeName"):
+        detail = "must set spec.nodeName if mirror pod annotation is set"
+        yield invalid(f"{path}[{MIRROR}]", annotations[MIRROR], detail)
+    cost = annotations.get(DELETION_COST)
+    if cost is not None and not (
+        re.fullmatch(r"0|-?[1-9][0-9]{0,9}", cost) and -(2**31) <= int(cost) < 2**31
+    ):
+        yield invalid(f"{path}[{DELETION_COST}]", cost, "must be a 32bit integer")
 
 
 def values_in(value: Any) -> int:

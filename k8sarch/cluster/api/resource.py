@@ -253,6 +253,15 @@ class Resource:
         """Validate the change from `old` to this object: some fields may not change."""
         return iter(())
 
+    def problems_of_metadata(self, old: Any) -> Iterator[Problem]:
+        """Validate the labels and annotations that have a meaning for this kind. `old` is None for a new
+        object."""
+        return iter(())
+
+    def warnings(self) -> Iterator[str]:
+        """Describe what is valid, but deprecated or probably a mistake."""
+        return iter(())
+
     def problems_of_resize(self, old: Any) -> Iterator[Problem]:
         """Validate a change of `old` through the subresource `resize`."""
         return iter(())

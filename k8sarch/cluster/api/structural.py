@@ -2,8 +2,8 @@
 
 Source: apiextensions-apiserver `pkg/apis/apiextensions/validation/validation.go`, `pkg/apiserver/schema`
 (validation.go, defaulting), kube-openapi `pkg/validation/errors`. Patterns are RE2, as in Go.
-Simplified: `format` is not checked. A schema may have at most 200 branches of `oneOf`, `anyOf`, `allOf` and
-`not`, because every object is validated against all of them.
+Simplified: a schema may have at most 200 branches of `oneOf`, `anyOf`, `allOf` and `not`, because
+every object is validated against all of them.
 """
 
 from collections.abc import Iterator
@@ -13,8 +13,9 @@ from typing import Any
 import orjson
 
 from ..kernel.cost import charge, charge_bytes
-from .document import Document
+from .document import Document, get
 from .errors import Problem, duplicate, forbidden, invalid, required, too_many, unsupported
+from .formats import has_format
 from .patterns import Patterns
 from .sizes import charge_document
 
@@ -23,6 +24,7 @@ MAP_TYPE = "x-kubernetes-map-type"
 EMBEDDED = "x-kubernetes-embedded-resource"
 LIST_TYPE, LIST_KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
 TYPES = ("array", "boolean", "integer", "number", "object", "string")
+LIST_TYPES = ("atomic", "set", "map")
 JUNCTORS = ("allOf", "anyOf", "oneOf")
 # Keywords of JSON Schema that Kubernetes refuses.
 UNSUPPORTED = ("$ref", "additionalItems", "definitions", "dependencies", "id", "patternProperties")
@@ -49,6 +51,10 @@ def schema_problems(schema: Document, path: str) -> Iterator[Problem]:
         yield Problem("Too many", path, branches, f"must have at most {BRANCHES_MAX} branches")
     if not wrong:
         yield from structure_problems(schema, path, is_root=True)
+        for inner, here in schemas_in(schema, path):
+            if "default" in inner:
+                for problem in value_problems(inner, inner["default"], "", patterns):
+                    yield problem._replace(field=f"{here}.default.{problem.field}".removesuffix("."))
 
 
 def schemas_in(schema: Document, path: str) -> Iterator[tuple[Document, str]]:
@@ -82,6 +88,10 @@ def keyword_problems(schema: Document, path: str, patterns: Patterns) -> Iterato
         yield invalid(f"{path}.pattern", schema["pattern"], "must be a valid regular expression")
     if schema.get("multipleOf", 1) <= 0:
         yield invalid(f"{path}.multipleOf", schema["multipleOf"], "must be greater than 0")
+    if schema.get(LIST_TYPE) not in (None, *LIST_TYPES):
+        yield unsupported(f"{path}.{LIST_TYPE}", schema[LIST_TYPE], LIST_TYPES)
+    if schema.get(LIST_TYPE) == "map" and not schema.get(LIST_KEYS):
+        yield required(f"{path}.{LIST_KEYS}", f"must not be empty if {LIST_TYPE} is map")
 
 
 def structure_problems(schema: Document, path: str, is_root: bool = False) -> Iterator[Problem]:
@@ -100,6 +110,11 @@ def structure_problems(schema: Document, path: str, is_root: bool = False) -> It
         yield forbidden(
             f"{path}.additionalProperties", "additionalProperties and properties are mutual exclusive"
         )
+    if is_root and get(properties, "metadata.properties", {}).keys() - {"name", "generateName"}:
+        why = (
+            "must not specify anything other than name and generateName, but metadata is implicitly specified"
+        )
+        yield forbidden(f"{path}.properties[metadata]", why)
     for name, inner in properties.items():
         if not (is_root and name in ("metadata", "apiVersion", "kind")):
             yield from structure_problems(inner, f"{path}.properties[{name}]")
@@ -144,32 +159,63 @@ def with_defaults(schema: Document, value: Any) -> Any:
 # The errors of an object
 
 
-def problems_in(schema: Document, document: Document) -> Iterator[Problem]:
-    """Validate a document. Raises TooExpensive."""
-    return value_problems(schema, document, "", Patterns())
+def problems_in(schema: Document, document: Document, old: Document | None = None) -> Iterator[Problem]:
+    """Validate a document. A value that an update leaves as it is in `old` is not validated again, so an
+    object outlives a stricter schema (ratcheting). Raises TooExpensive."""
+    return value_problems(schema, document, "", Patterns(), old)
 
 
-def value_problems(schema: Document, value: Any, path: str, patterns: Patterns) -> Iterator[Problem]:
+def value_problems(
+    schema: Document, value: Any, path: str, patterns: Patterns, old: Any = None
+) -> Iterator[Problem]:
     """Validate a value and all values in it. The library jsonschema would take ten times as long, and cannot
     charge for its work."""
     charge(2 + len(path) // 1_000)
+    if is_unchanged(value, old):
+        return
     found, wanted = type_name(value), schema.get("type")
     is_allowed = (value is None and schema.get("nullable")) or (found, wanted) == ("integer", "number")
     if wanted and found != wanted and not is_allowed:
         yield broken(path, found, f'must be of type {wanted}: "{found}"')
+    if schema.get(INT_OR_STRING) and found not in ("integer", "string") and not is_allowed:
+        yield broken(path, found, f'must be of type integer,string: "{found}"')
     if (choices := schema.get("enum")) and not is_among(value, choices):
         charge_document(choices)
         yield unsupported(path, value, choices)
     if found == "string":
         yield from string_problems(schema, value, path, patterns)
     elif found == "object":
-        yield from object_problems(schema, value, path, patterns)
+        yield from object_problems(schema, value, path, patterns, old)
     elif found == "array":
-        yield from array_problems(schema, value, path, patterns)
+        yield from array_problems(schema, value, path, patterns, old)
     elif found in ("integer", "number"):
         yield from number_problems(schema, value, path)
     if "allOf" in schema or "anyOf" in schema or "oneOf" in schema or "not" in schema:
         yield from junctor_problems(schema, value, path, patterns)
+
+
+def is_unchanged(value: Any, old: Any) -> bool:
+    """Whether an update keeps a value. It shares the unchanged parts with the old object (`sharing`)."""
+    return old is not None and (
+        value is old or (type(value) in (str, int) and type(old) is type(value) and value == old)
+    )
+
+
+def correlated(schema: Document, old: Any) -> dict[bytes, Any]:
+    """The items of an old list by their keys. Empty for lists whose type is not `map`."""
+    if schema.get(LIST_TYPE) != "map" or not isinstance(old, list):
+        return {}
+    return {mark_of(schema, each): each for each in old}
+
+
+def mark_of(schema: Document, item: Any) -> bytes:
+    """The key fields of an item."""
+    names = schema.get(LIST_KEYS) or ()
+    charge(1 + len(names))
+    fields = item if isinstance(item, dict) else {}
+    mark = orjson.dumps([fields.get(name) for name in dict.fromkeys(names)])
+    charge_bytes(len(mark))
+    return mark
 
 
 def type_name(value: Any) -> str:
@@ -198,6 +244,8 @@ def string_problems(schema: Document, text: str, path: str, patterns: Patterns) 
         yield broken(path, text, f"should be at least {schema['minLength']} chars long")
     if schema.get("pattern") and (pattern := patterns[schema["pattern"]]) and not pattern.matches(text):
         yield broken(path, text, f"should match '{schema['pattern']}'")
+    if "format" in schema and not has_format(text, schema["format"]):
+        yield broken(path, text, f'must be of type {schema["format"]}: "{text}"')
 
 
 def number_problems(schema: Document, number: float, path: str) -> Iterator[Problem]:
@@ -212,7 +260,9 @@ def number_problems(schema: Document, number: float, path: str) -> Iterator[Prob
             yield broken(path, number, f"should be a multiple of {factor}")
 
 
-def object_problems(schema: Document, fields: Document, path: str, patterns: Patterns) -> Iterator[Problem]:
+def object_problems(
+    schema: Document, fields: Document, path: str, patterns: Patterns, old: Any
+) -> Iterator[Problem]:
     prefix, names = f"{path}." if path else "", schema.get("required", ())
     properties, others = schema.get("properties") or {}, schema.get("additionalProperties")
     charge(1 + (len(names) + len(fields)) // 8)
@@ -227,17 +277,21 @@ def object_problems(schema: Document, fields: Document, path: str, patterns: Pat
     for name, each in fields.items():
         inner = properties.get(name, others)
         if isinstance(inner, dict):
-            yield from value_problems(inner, each, prefix + name, patterns)
+            yield from value_problems(inner, each, prefix + name, patterns, get(old, (name,)))
 
 
-def array_problems(schema: Document, items: list[Any], path: str, patterns: Patterns) -> Iterator[Problem]:
+def array_problems(
+    schema: Document, items: list[Any], path: str, patterns: Patterns, old: Any
+) -> Iterator[Problem]:
     if len(items) > schema.get("maxItems", len(items)):
         yield too_many(path, len(items), schema["maxItems"])
     if len(items) < schema.get("minItems", 0):
         yield broken(path, items, f"should have at least {schema['minItems']} items")
     if "items" in schema:
+        known = correlated(schema, old)
         for place, each in enumerate(items):
-            yield from value_problems(schema["items"], each, f"{path}[{place}]", patterns)
+            before = known.get(mark_of(schema, each)) if known else None
+            yield from value_problems(schema["items"], each, f"{path}[{place}]", patterns, before)
     if schema.get(LIST_TYPE) in ("set", "map"):
         names, seen = schema.get(LIST_KEYS) or (), set()
         for place, each in enumerate(items):

@@ -55,6 +55,8 @@ def name_problem(name: str, rule: str, path: str) -> Problem | None:
     pattern, length_max, sentence = NAME_RULES[rule]
     if len(name) > length_max:
         return invalid(path, name, f"must be no more than {length_max} characters")
+    if rule == "label" and "." in name and SUBDOMAIN.match(name):
+        return invalid(path, name, "must not contain dots")
     if not pattern.match(name):
         return invalid(path, name, sentence)
     return None
@@ -189,11 +191,9 @@ def owner_problems(references: list[Document]) -> Iterator[Problem]:
     for number, reference in enumerate(references):
         for field in ("apiVersion", "kind", "name", "uid"):
             if not reference.get(field):
-                yield invalid(
-                    f"{path}[{number}].{field}",
-                    reference.get(field) or "",
-                    f"{field} must not be empty" if field != "apiVersion" else "version must not be empty",
-                )
+                yield required(f"{path}[{number}].{field}", "must not be empty")
+        if (reference.get("apiVersion"), reference.get("kind")) == ("v1", "Event"):
+            yield invalid(f"{path}[{number}]", reference, "/v1, Kind=Event is disallowed from being an owner")
     controllers = [reference for reference in references if reference.get("controller")]
     if len(controllers) > 1:
         first, second = controllers[:2]

@@ -5,17 +5,17 @@ Source: apiserver `pkg/registry/rest/create.go`, and the strategies in `pkg/regi
 
 from typing import Any, NamedTuple
 
+from ..api.accepted_names import with_accepted_names
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get
 from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, first_problems
-from ..api.field_rules import field_problems
-from ..api.ignored_fields import ignored_warnings
+from ..api.field_rules import field_problems, object_metadata_problems
 from ..api.resource import Resource
 from ..api.resources import Secret
 from ..api.schema import conformed, strict_decoding_error
 from ..api.sizes import charge_document
 from ..api.times import timestamp
-from ..api.validation import metadata_problems
+from ..api.warnings import name_warnings, object_warnings
 from . import admission
 from .managed_fields import with_creator
 from .messages import Request
@@ -143,7 +143,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     as_defaulted = document
     attempt = context.attempt("create", request, kind, document, None)._replace(name=name)
     document = admission.admit(attempt, context.objects)
-    problems = first_problems(metadata_problems(document["metadata"], kind.name_rule))
+    problems = first_problems(object_metadata_problems(kind, document, None))
     if known is None or not is_as_known(document, known):
         problems += field_problems(kind, document)
         problems += first_problems(kind(document).problems_of_creation())
@@ -153,11 +153,13 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         remember_spec(body, as_defaulted, document)
     if kind.needs_addresses:
         document = with_addresses(document, context.objects.all("services"), context.taken)
+    if kind.plural == DEFINITIONS:
+        document = with_accepted_names(document, context.objects.newest(DEFINITIONS), timestamp(context.now))
     admission.validate(attempt._replace(document=document), context.objects)
     if kind is Secret:
         document = with_token(document, context.objects, context.now)
-    if known is None:
-        warnings = (*warnings, *ignored_warnings(kind.plural, document))
+    if context.is_from_outside:
+        warnings = (*warnings, *name_warnings(kind, name), *object_warnings(kind, document))
     if not kind.has_effect:
         warnings = (*warnings, f"this cluster stores a {kind.kind}, but no component acts on it")
     document = with_creator(request, kind, document, config, timestamp(context.now))

@@ -2,19 +2,20 @@
 
 Source: apiextensions-apiserver `pkg/apiserver/customresource_handler.go`,
 `pkg/controller/finalizer/crd_finalizer.go`.
-Simplified: the server that handled the deletion cleans up. If it fails, another one does so within a minute.
-Simplified: if you remove the finalizer of a definition by hand, its remaining objects stay in etcd. They are
-not listed when the kind is defined again, until the API server restarts.
+All API servers are alike, so the one that stored a change continues the work. If it fails, another one does
+so within a minute.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, cast
 
+from ..api.accepted_names import with_accepted_names
 from ..api.custom_kinds import CustomResource, custom_kind
 from ..api.document import Document
 from ..api.resource import Resource
 from ..api.resources.customresourcedefinition import CLEANUP, CustomResourceDefinition
+from ..api.times import timestamp
 from ..kernel.cost import EVENT_COST_MAX, budget
 from ..kernel.world import World
 from .authentication import APISERVER
@@ -28,14 +29,21 @@ if TYPE_CHECKING:
 def defined_kind(request: Request, cache: WatchCache) -> type[Resource] | None:
     """The custom kind of a request, or None if it is not defined."""
     definition = cache.find(DEFINITIONS, request.resource)
-    return None if definition is None else custom_kind(definition, request.options.get("apiVersion", ""))
+    if definition is None or not is_established(definition):
+        return None
+    return custom_kind(definition, request.options.get("apiVersion", ""))
+
+
+def is_established(definition: Document) -> bool:
+    """Whether the kind of a definition is served."""
+    return CustomResourceDefinition(definition).is_true("Established")
 
 
 def custom_kinds(cache: WatchCache) -> tuple[type[CustomResource], ...]:
     """All custom kinds, in every version that is served."""
     kinds = [
         custom_kind(definition, version["name"])
-        for definition in cache.all(DEFINITIONS)
+        for definition in filter(is_established, cache.all(DEFINITIONS))
         for version in definition["spec"]["versions"]
     ]
     return tuple(kind for kind in kinds if kind is not None)
@@ -61,6 +69,23 @@ class Definitions:
         if kind is not CustomResourceDefinition and not issubclass(kind, CustomResource):
             return
         self.clean_up(document["metadata"]["name"] if kind is CustomResourceDefinition else kind.plural)
+        if kind is CustomResourceDefinition:
+            self.accept_names()
+
+    def accept_names(self) -> None:
+        """Give the definitions that wait for a name another try. Every write decides about the names."""
+        definitions = self.server.cache.all(DEFINITIONS)
+        for definition in map(CustomResourceDefinition, definitions):
+            if definition.is_true("NamesAccepted"):
+                continue
+            now = timestamp(self.server.now)
+            if with_accepted_names(definition.document, definitions, now) is not definition.document:
+                self.patch(definition.name, {})
+
+    def patch(self, name: str, body: Document) -> None:
+        """Change a definition."""
+        options = {"patchType": "merge"}
+        self.ask(Request(0, "patch", DEFINITIONS, None, name, body=body, options=options, user=APISERVER))
 
     def resume(self) -> None:
         """Continue all deletions, in case a failure has interrupted one."""
@@ -78,17 +103,13 @@ class Definitions:
         if any(each.parent and each.kind.plural == name for each in self.server.writes.under_way()):
             return  # or each deleted object would start another deletion of all the others
         left = [each for each in self.server.cache.all(name) if "deletionTimestamp" not in each["metadata"]]
-        if left:
+        if left and is_established(definition):
             self.ask(Request(0, "deletecollection", name, user=APISERVER))
-        elif not self.server.cache.of_kind(name):
+        elif not self.server.cache.of_kind(name) or not is_established(definition):
             finalizers = CustomResourceDefinition.finalizers.of(definition)
             if CLEANUP in finalizers:
                 others = [each for each in finalizers if each != CLEANUP]
-                body = {"metadata": {"finalizers": others or None}}
-                options = {"patchType": "merge"}
-                self.ask(
-                    Request(0, "patch", DEFINITIONS, None, name, body=body, options=options, user=APISERVER)
-                )
+                self.patch(name, {"metadata": {"finalizers": others or None}})
 
     def ask(self, request: Request) -> None:
         """Have the server handle a request of its own."""

@@ -131,8 +131,6 @@ class EtcdReflector(Part):
             if place is None:
                 continue
             plural, key = place
-            if not cache.knows(plural):
-                continue  # its definition is gone
             document = self.document_of(event)
             if is_new:
                 number = self.record_revision(plural, revision, event, document, because)

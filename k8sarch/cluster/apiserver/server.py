@@ -17,6 +17,7 @@ from dataclasses import replace
 from ..api.document import Document
 from ..api.errors import Expired, StatusError, StoreError, Timeout, Unauthorized
 from ..api.resource import Resource
+from ..api.resources import BY_PLURAL
 from ..api.resources.reviews import ComponentStatus
 from ..api.sizes import charge_document, size_of
 from ..etcd.messages import (
@@ -44,7 +45,7 @@ from .authentication import authenticated
 from .authorization import authorize, impersonated
 from .certificates import LOG, LOG_LINES, refusal, unreachable_etcd
 from .connections import CONNECTIONS
-from .definitions import Definitions
+from .definitions import Definitions, defined_kind
 from .etcd_reflector import EtcdReflector
 from .facts import RequestRefused, RoutineRefused, StoreLost
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
@@ -296,9 +297,11 @@ class APIServer(Component):
             )
             number = self.record(refused, because)
             because = (number,)
+        kind = BY_PLURAL.get(request.resource) or defined_kind(request, self.cache)
+        warnings = limited_warnings((*(kind.deprecations if kind else ()), *error.warnings))
         self.answer(
             client,
-            Response(request.id, error.code, error.status(), {}, limited_warnings(error.warnings)),
+            Response(request.id, error.code, error.status(), {}, warnings),
             because,
         )
 

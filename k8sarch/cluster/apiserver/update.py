@@ -6,6 +6,7 @@ Source: apiserver `pkg/registry/rest/update.go`, `pkg/registry/generic/registry/
 in `pkg/registry`.
 """
 
+from ..api.accepted_names import with_accepted_names
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get, replaced, sharing, without
 from ..api.errors import (
@@ -16,16 +17,18 @@ from ..api.errors import (
     Problem,
     UnsupportedMediaType,
     first_problems,
+    forbidden,
     invalid,
 )
-from ..api.field_rules import field_problems, status_problems
-from ..api.ignored_fields import ignored_warnings
+from ..api.field_rules import field_problems, object_metadata_problems, status_problems
 from ..api.patches import patched
 from ..api.resource import Resource
 from ..api.resources import Pod
+from ..api.resources.pod import UPDATES_ALLOWED
 from ..api.schema import conformed
 from ..api.times import timestamp
-from ..api.validation import IMMUTABLE, metadata_problems, metadata_update_problems
+from ..api.validation import IMMUTABLE, metadata_update_problems
+from ..api.warnings import object_warnings
 from . import admission
 from .creation import check_path, creation_outcome, decode_body, subresource_body
 from .managed_fields import applied, is_apply, with_writer
@@ -33,12 +36,14 @@ from .messages import Request
 from .outcome import Context, Keep, Outcome, Remove, Write
 from .scale import scale_of, with_scale
 from .service_addresses import with_addresses
+from .watch_cache import DEFINITIONS
 
 # A PUT creates a missing object of these kinds (AllowCreateOnUpdate).
 CREATED_ON_UPDATE = (
     *("endpoints", "events", "leases", "limitranges", "services"),
     *("clusterrolebindings", "clusterroles", "rolebindings", "roles"),
 )
+EPHEMERAL = "spec.ephemeralContainers"
 NOT_WANTED = ("kind", "apiVersion", "metadata", "status")
 KEPT_BY_STATUS = {"deployments": ("labels",), "pods": ("ownerReferences",)}
 KEPT_METADATA = (
@@ -97,23 +102,25 @@ def update_outcome(
     attempt = context.attempt("update", request, kind, new, current)
     new = admission.admit(attempt, context.objects)
     if request.subresource in (None, "ephemeralcontainers", "resize"):
-        new = validated_update(kind, new, current, request.subresource == "resize")
+        new = validated_update(kind, new, current, request.subresource)
     elif issubclass(kind, CustomResource):
         problems = kind(new).problems_of_update(kind(current))
         if wrong := [problem for problem in problems if problem.field.startswith("status")]:
             raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
-    elif context.is_from_outside and (wrong := status_problems(kind, new)):
+    elif context.is_from_outside and (wrong := status_problems(kind, new, current)):
         raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
     elif new["metadata"] is not current["metadata"]:
         validated_update(kind, new, current)
+    if kind.plural == DEFINITIONS:
+        new = with_accepted_names(new, context.objects.newest(DEFINITIONS), timestamp(context.now))
     admission.validate(attempt._replace(document=new), context.objects)
     warnings = (*warnings, *attempt.warnings)
     if is_removable(kind, new):
         return Remove(new, kind.claims(current))
     if new == current:
         return Keep(current, warnings)
-    if not request.subresource and new.get("spec") is not current.get("spec"):
-        warnings = (*warnings, *ignored_warnings(kind.plural, new))
+    if context.is_from_outside and not request.subresource and new.get("spec") is not current.get("spec"):
+        warnings = (*warnings, *object_warnings(kind, new))
     new = with_writer(request, kind, new, current, timestamp(context.now))
     if not kind.needs_addresses or new["spec"] is current["spec"]:
         return Write(new, (), (), warnings)
@@ -154,11 +161,14 @@ def check_name(new: Document, current: Document) -> None:
 
 
 def check_patched_metadata(kind: type[Resource], new: Document, current: Document) -> None:
-    """Raise BadRequest if a patch removes the name, and Invalid if it marks the object as deleted."""
+    """Raise BadRequest if a patch removes the name, and Invalid if it changes the uid or marks the object as
+    deleted."""
     asked, kept = new.get("metadata"), current["metadata"]
     if asked is kept:
         return
     check_name(new, current)
+    if (uid := get(new, "metadata.uid")) and uid != kept["uid"]:
+        raise Invalid(kind.qualified_kind(), kept["name"], [invalid("metadata.uid", uid, IMMUTABLE)])
     if "deletionTimestamp" not in kept:
         for field in ("deletionTimestamp", "deletionGracePeriodSeconds"):
             if (value := get(new, ("metadata", field))) is not None:
@@ -244,20 +254,27 @@ def with_resources(new: Document, current: Document) -> Document:
 
 
 def validated_update(
-    kind: type[Resource], new: Document, current: Document, is_resize: bool = False
+    kind: type[Resource], new: Document, current: Document, subresource: str | None = None
 ) -> Document:
     """The new object with its generation. Raises Invalid when it breaks a rule or changes an
-    immutable field. `is_resize`: the update is only to change the resources of a pod."""
+    immutable field."""
     problems: list[Problem] = []
     if new["metadata"] is not current["metadata"]:
         problems += metadata_update_problems(new["metadata"], current["metadata"])
-        problems += first_problems(metadata_problems(new["metadata"], kind.name_rule))
+        problems += first_problems(object_metadata_problems(kind, new, current))
     if without_meta(new) != without_meta(current):
         view = kind(new)
         old = kind(current)
         problems += first_problems(
-            view.problems_of_resize(old) if is_resize else view.problems_of_update(old)
+            view.problems_of_resize(old) if subresource == "resize" else view.problems_of_update(old)
         )
+        if (
+            kind is Pod
+            and not subresource
+            and not problems
+            and get(new, EPHEMERAL) != get(current, EPHEMERAL)
+        ):
+            problems.append(forbidden("spec", UPDATES_ALLOWED))
         problems += field_problems(kind, new, current)
         problems += first_problems(view.problems())
         if kind.counts_generation:

@@ -191,10 +191,6 @@ class WatchCache:
         """The objects of a kind by their keys."""
         return self.objects.get(plural, NOTHING)
 
-    def knows(self, plural: str) -> bool:
-        """Whether this is a built-in kind, or a custom kind that is still defined."""
-        return plural in BY_PLURAL or plural in self.of_kind(DEFINITIONS)
-
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""
         cached = self.objects.get(plural, NOTHING).get(key)
@@ -248,8 +244,6 @@ class WatchCache:
             if plural in BINDINGS:
                 self.bindings.replace(key, None, document)
             self.objects.setdefault(plural, {})[key] = Cached(document, because)
-        for plural in [plural for plural in self.objects if not self.knows(plural)]:
-            del self.objects[plural]
         self.is_filled = True
 
     def stored(
@@ -285,8 +279,10 @@ class WatchCache:
         """Remove a deleted object. `document` is its last state, at the revision of the deletion."""
         was = self.objects.get(plural, {}).pop(key, None)
         if plural == DEFINITIONS:
-            for table in (self.objects, self.history, self.horizon):
-                table.pop(key, None)
+            self.history.pop(key, None)
+            self.horizon.pop(key, None)
+            if not self.objects.get(key):  # objects that stay in etcd return when the kind is defined again
+                self.objects.pop(key, None)
         old = document if was is None else was.document
         self.replaced(plural, key, None if was is None else old, None)
         return self.remember(plural, CachedEvent(revision, DELETED, document, old, because, now))

@@ -11,13 +11,20 @@ from typing import Any
 
 from ..custom_kinds import CustomResource
 from ..document import Document
-from ..errors import Problem, first_problems, required
+from ..errors import Problem, first_problems, invalid, required
 from ..resource import Resource
 from ..schema import Shape, shapes
+from ..validation import metadata_problems
 from . import cluster, network, pods, storage
 from .rule import WHOLE, Implied, Required, Rules, not_negative
 
 RULES: dict[str, Rules] = pods.RULES | storage.RULES | network.RULES | cluster.RULES
+EXTENSIONS = ("admissionregistration.k8s.io", "apiextensions.k8s.io", "apiregistration.k8s.io")
+STANDARD_FINALIZERS = ("kubernetes", "orphan", "foregroundDeletion")
+REPLICA_BOUNDS = (
+    *((field, "status.replicas") for field in ("updatedReplicas", "readyReplicas", "availableReplicas")),
+    ("availableReplicas", "readyReplicas"),
+)
 EMPTY: tuple[object, ...] = ("", [], None)
 
 
@@ -30,15 +37,37 @@ def field_problems(kind: type[Resource], document: Document, old: Document | Non
     return first_problems(struct_problems(shapes()[kind.kind], wanted, old, ""))
 
 
-def status_problems(kind: type[Resource], document: Document) -> list[Problem]:
+def object_metadata_problems(
+    kind: type[Resource], document: Document, old: Document | None
+) -> Iterator[Problem]:
+    """Validate the metadata of an object. Only the kinds in k8s.io/api demand a domain in a finalizer."""
+    metadata = document["metadata"]
+    yield from metadata_problems(metadata, kind.name_rule)
+    yield from kind(document).problems_of_metadata(old and kind(old))
+    if metadata.get("finalizers") and not issubclass(kind, CustomResource) and kind.group() not in EXTENSIONS:
+        for number, name in enumerate(metadata["finalizers"]):
+            if "/" not in name and name not in STANDARD_FINALIZERS:
+                detail = "name is neither a standard finalizer name nor is it fully qualified"
+                yield invalid(f"metadata.finalizers[{number}]", name, detail)
+
+
+def status_problems(kind: type[Resource], document: Document, old: Document) -> list[Problem]:
     """Validate the status of an object of a built-in kind: no counter is negative, and addresses are
     valid."""
     status = document.get("status") or {}
     counters = [(f"status.{field}", value) for field, value in status.items() if type(value) is int]
     return first_problems(
         (problem for path, value in counters for problem in not_negative(value, path)),
-        pods.status_problems(status) if kind.plural == "pods" else (),
+        pods.status_problems(status, old["status"]) if kind.plural == "pods" else (),
+        replica_problems(status) if "scale" in kind.subresources else (),
     )
+
+
+def replica_problems(status: Document) -> Iterator[Problem]:
+    """Check that a workload reports no more pods in some state than it has."""
+    for field, bound in REPLICA_BOUNDS:
+        if status.get(field, 0) > status.get(bound.removeprefix("status."), 0):
+            yield invalid(f"status.{field}", status[field], f"cannot be greater than {bound}")
 
 
 def struct_problems(shape: Shape, struct: Document, old: Any, path: str) -> Iterator[Problem]:

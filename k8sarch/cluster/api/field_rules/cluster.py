@@ -7,17 +7,20 @@ Simplified: a StatefulSet has at most 20 claim templates, and an autoscaler at m
 from collections.abc import Iterator
 
 from ..document import Document
-from ..errors import Problem, invalid, required, unsupported
+from ..errors import Problem, forbidden, invalid, required, unsupported
 from ..role_validation import RBAC
+from .pods import resource_name
 from .rule import (
     IMPLIED,
     REQUIRED,
     WHOLE,
     Required,
+    Rule,
     Rules,
     at_most,
     between,
     check,
+    domain_prefixed,
     each,
     label,
     label_value,
@@ -77,11 +80,57 @@ def limit_type(name: str, path: str) -> Iterator[Problem]:
         yield invalid(path, name, "must be a standard limit type or fully qualified")
 
 
+def star_alone(noun: str) -> Rule:
+    detail = f"if '*' is present, must not specify other {noun}"
+    return check(lambda names: "*" not in names or len(names) == 1, detail)
+
+
+def webhook_url(url: str, path: str) -> Iterator[Problem]:
+    if (scheme := url.partition("://")[0] if "://" in url else "") != "https":
+        yield invalid(
+            path, scheme, "'https' is the only allowed URL scheme; desired format: https://host[/path]"
+        )
+
+
+def one_target(metric: Document, path: str) -> Iterator[Problem]:
+    if {"averageUtilization", "averageValue"} <= metric.get("target", {}).keys():
+        yield forbidden(
+            f"{path}.target.averageValue", "may not set both a target raw value and a target utilization"
+        )
+
+
+def rolling_only(strategy: Document, path: str) -> Iterator[Problem]:
+    if strategy.get("type") == "OnDelete" and "rollingUpdate" in strategy:
+        yield invalid(
+            f"{path}.rollingUpdate",
+            strategy["rollingUpdate"],
+            "only allowed for updateStrategy 'RollingUpdate'",
+        )
+
+
+def limited_resources(limit: Document, path: str) -> Iterator[Problem]:
+    if limit["type"] in ("Pod", "Container"):
+        for part in ("max", "min", "default", "defaultRequest", "maxLimitRequestRatio"):
+            for name in limit.get(part) or ():
+                yield from resource_name(name, f"{path}.{part}[{name}]")
+
+
+all_resources = check(
+    lambda names: "*" not in names or sum("/" not in name for name in names) == 1,
+    "if '*' is present, must not specify other resources without subresources",
+)
+known_review = check(
+    lambda names: not names or "v1" in names or "v1beta1" in names, "must include at least one of v1, v1beta1"
+)
 MATCH: Rules = {
-    "operations": (REQUIRED, each(one_of("*", "CONNECT", "CREATE", "DELETE", "UPDATE"))),
-    "apiGroups": (REQUIRED,),
-    "apiVersions": (REQUIRED, each(not_empty)),
-    "resources": (REQUIRED, each(not_empty)),
+    "operations": (
+        REQUIRED,
+        star_alone("operations"),
+        each(one_of("*", "CONNECT", "CREATE", "DELETE", "UPDATE")),
+    ),
+    "apiGroups": (REQUIRED, star_alone("API groups")),
+    "apiVersions": (REQUIRED, star_alone("API versions"), each(not_empty)),
+    "resources": (REQUIRED, all_resources, each(not_empty)),
     "scope": (one_of("*", "Cluster", "Namespaced"),),
 }
 BINDING: Rules = {"subjects": (each(subject),)}
@@ -90,10 +139,12 @@ WEBHOOK: Rules = {
     "failurePolicy": (one_of("Fail", "Ignore"),),
     "matchPolicy": (one_of("Equivalent", "Exact"),),
     "timeoutSeconds": (between(1, 30, "the timeout value must be between 1 and 30 seconds"),),
-    "admissionReviewVersions": (unique(), each(word)),
+    "admissionReviewVersions": (unique(), each(word), known_review),
 }
 RULES: dict[str, Rules] = {
     "StatefulSetSpec": {"serviceName": (optional(label),), "volumeClaimTemplates": (at_most(20),)},
+    "StatefulSetUpdateStrategy": {WHOLE: (rolling_only,)},
+    "JobSpec": {"managedBy": (domain_prefixed,)},
     "PodFailurePolicy": {"rules": (at_most(20),)},
     "SuccessPolicy": {"rules": (at_most(20),)},
     "PodFailurePolicyOnExitCodesRequirement": {"values": (unique(),)},
@@ -106,11 +157,11 @@ RULES: dict[str, Rules] = {
     "RuntimeClass": {"handler": (REQUIRED, label)},
     "PriorityClass": {"preemptionPolicy": (REQUIRED, one_of("PreemptLowerPriority", "Never"))},
     "ScopedResourceSelectorRequirement": {WHOLE: (scope_values,)},
-    "LimitRangeItem": {"type": (limit_type,)},
+    "LimitRangeItem": {"type": (limit_type,), WHOLE: (limited_resources,)},
     # Autoscalers
     "HorizontalPodAutoscalerSpec": {"scaleTargetRef": (IMPLIED, scale_target), "metrics": (at_most(20),)},
     "CrossVersionObjectReference": dict.fromkeys(("kind", "name"), (REQUIRED, path_segment)),
-    "ResourceMetricSource": {"name": (Required("must specify a resource name"),)},
+    "ResourceMetricSource": {"name": (Required("must specify a resource name"),), WHOLE: (one_target,)},
     "PodsMetricSource": {"metric": (IMPLIED,)},
     "MetricIdentifier": {"name": (Required("must specify a metric name"), path_segment)},
     "MetricTarget": {
@@ -138,6 +189,8 @@ RULES: dict[str, Rules] = {
     "MutatingWebhookConfiguration": {"webhooks": (unique("name"),)},
     "ValidatingWebhook": WEBHOOK,
     "MutatingWebhook": WEBHOOK,
+    "WebhookClientConfig": {"url": (webhook_url,)},
+    "ParamRef": {"parameterNotFoundAction": (REQUIRED, one_of("Allow", "Deny"))},
     "RuleWithOperations": MATCH,
     "NamedRuleWithOperations": MATCH,
     "ServiceReference": {

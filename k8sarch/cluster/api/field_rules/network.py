@@ -5,7 +5,7 @@ Simplified: an Endpoints object has at most 100 subsets.
 """
 
 from collections.abc import Iterator
-from ipaddress import ip_network
+from ipaddress import ip_address, ip_network
 
 from ..document import Document
 from ..errors import Problem, forbidden, invalid, required
@@ -20,12 +20,14 @@ from .rule import (
     at_most,
     between,
     check,
+    domain_prefixed,
     each,
     is_network,
     label,
     network,
     one_of,
     optional,
+    parses,
     port_name,
     port_number,
     port_or_name,
@@ -35,6 +37,12 @@ from .rule import (
     unique,
 )
 
+OF_LOAD_BALANCERS = {  # field → its name in errors
+    "loadBalancerSourceRanges": "LoadBalancerSourceRanges",
+    "allocateLoadBalancerNodePorts": "allocateLoadBalancerNodePorts",
+    "loadBalancerClass": "loadBalancerClass",
+}
+
 traffic_policy = one_of("Cluster", "Local")
 
 
@@ -43,10 +51,20 @@ def host(name: str, path: str) -> Iterator[Problem]:
     yield from subdomain(name.removeprefix("*."), path)
 
 
+def rule_host(name: str, path: str) -> Iterator[Problem]:
+    if parses(ip_address)(name):
+        yield invalid(path, name, "must be a DNS name, not an IP address")
+
+
 def route_path(route: Document, path: str) -> Iterator[Problem]:
     wanted = route.get("path", "")
     if not wanted.startswith("/") and (wanted or route["pathType"] in ("Exact", "Prefix")):
         yield invalid(f"{path}.path", wanted, "must be an absolute path")
+    if route.get("pathType") in ("Exact", "Prefix"):
+        for part in filter(wanted.__contains__, ("//", "/./", "/../", "%2f", "%2F")):
+            yield invalid(f"{path}.path", wanted, f"must not contain '{part}'")
+        for part in filter(wanted.endswith, ("/..", "/.")):
+            yield invalid(f"{path}.path", wanted, f"cannot end with '{part}'")
 
 
 def backend(backend: Document, path: str) -> Iterator[Problem]:
@@ -62,12 +80,31 @@ def backend(backend: Document, path: str) -> Iterator[Problem]:
         yield required(path, "port name or number is required")
 
 
-def controller_name(name: str, path: str) -> Iterator[Problem]:
-    domain, _, rest = name.partition("/")
-    if not domain or not rest:
-        yield invalid(path, name, 'must be a domain-prefixed path (such as "acme.io/foo")')
-    else:
-        yield from subdomain(domain, path)
+def routable(text: str, path: str) -> Iterator[Problem]:
+    """Refuse the addresses that mean something else on every machine."""
+    if not parses(ip_address)(text):
+        return
+    found = ip_address(text)
+    for is_special, detail in (
+        (found.is_unspecified, f"may not be unspecified ({text})"),
+        (found.is_loopback, "may not be in the loopback range (127.0.0.0/8, ::1/128)"),
+        (found.is_link_local, "may not be in the link-local range (169.254.0.0/16, fe80::/10)"),
+    ):
+        if is_special:
+            yield invalid(path, text, detail)
+
+
+def type_fields(spec: Document, path: str) -> Iterator[Problem]:
+    """Refuse the fields of a Service that belong to another type."""
+    is_balancer = spec.get("type") == "LoadBalancer"
+    if spec.get("type") == "ExternalName" and spec.get("clusterIP"):
+        yield forbidden(f"{path}.clusterIPs", "may not be set for ExternalName services")
+    for field, shown in OF_LOAD_BALANCERS.items():
+        if spec.get(field) not in (None, []) and not is_balancer:
+            yield forbidden(f"{path}.{shown}", "may only be used when `type` is 'LoadBalancer'")
+    if spec.get("healthCheckNodePort") and not (is_balancer and spec.get("externalTrafficPolicy") == "Local"):
+        detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"
+        yield invalid(f"{path}.healthCheckNodePort", spec["healthCheckNodePort"], detail)
 
 
 def peer(peer: Document, path: str) -> Iterator[Problem]:
@@ -106,7 +143,8 @@ RULES: dict[str, Rules] = {
         "ports": (unique("name"),),
         "selector": (label_problems,),
         "sessionAffinity": (one_of("ClientIP", "None"),),
-        "externalIPs": (each(address),),
+        WHOLE: (type_fields,),
+        "externalIPs": (each(address, routable),),
         "loadBalancerSourceRanges": (each(lambda text, path: network(text.strip(), path)),),
         "externalTrafficPolicy": (traffic_policy,),
         "internalTrafficPolicy": (traffic_policy,),
@@ -122,7 +160,7 @@ RULES: dict[str, Rules] = {
         "appProtocol": (qualified_name,),
     },
     "ClientIPConfig": {"timeoutSeconds": (between(1, 86400, "must be greater than 0 and less than 86400"),)},
-    "EndpointAddress": ENDPOINT,
+    "EndpointAddress": {**ENDPOINT, "ip": (routable,)},
     "Endpoint": ENDPOINT,
     "EndpointSlice": {"ports": (unique("name"),)},
     "Endpoints": {"subsets": (at_most(100),)},
@@ -134,7 +172,7 @@ RULES: dict[str, Rules] = {
     },
     # Ingress
     "IngressSpec": {"ingressClassName": (subdomain,)},
-    "IngressRule": {"host": (host,)},
+    "IngressRule": {"host": (rule_host, host)},
     "IngressTLS": {"hosts": (each(host),), "secretName": (subdomain,)},
     "HTTPIngressRuleValue": {"paths": (REQUIRED,)},
     "HTTPIngressPath": {
@@ -149,7 +187,7 @@ RULES: dict[str, Rules] = {
     "IngressServiceBackend": {"name": (REQUIRED, label)},
     "ServiceBackendPort": {"name": (port_name,), "number": (port_number,)},
     "IngressClass": {"spec": (IMPLIED,)},
-    "IngressClassSpec": {"controller": (REQUIRED, controller_name)},
+    "IngressClassSpec": {"controller": (REQUIRED, domain_prefixed)},
     # NetworkPolicy
     "NetworkPolicySpec": {
         "policyTypes": (

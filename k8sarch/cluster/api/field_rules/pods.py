@@ -8,11 +8,12 @@ ports and 30 entries in `envFrom`, and a selector at most 30 expressions. Upstre
 import re
 from collections.abc import Iterator
 
-from ..document import Document
+from ..document import Document, get
 from ..errors import Problem, duplicate, forbidden, invalid, required, unsupported
-from ..pod_spec import EFFECTS
+from ..pod_spec import EFFECTS, pod_annotation_problems
 from ..quantity import thousandths
-from ..validation import annotation_problems, label_problems
+from ..validation import annotation_problems, immutable, label_problems
+from .pod_combinations import COMBINATIONS, mounts
 from .rule import (
     IMPLIED,
     REQUIRED,
@@ -44,6 +45,7 @@ from .rule import (
 
 INT32_MAX = 2**31 - 1
 STANDARD_RESOURCES = ("cpu", "ephemeral-storage", "memory")
+BYTE_UNITS = ("1", *(f"1{unit}" for unit in "kMGTPE"), *(f"1{unit}i" for unit in "KMGTPE"))
 RESOURCE_FIELDS = tuple(f"{part}.{name}" for part in ("limits", "requests") for name in STANDARD_RESOURCES)
 VARIABLE_FIELDS = (
     *("metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName", "spec.serviceAccountName"),
@@ -130,6 +132,13 @@ def key_reference(reference: Document, path: str) -> Iterator[Problem]:
     yield from subdomain(reference.get("name", ""), f"{path}.name")
 
 
+def resource_name(name: str, path: str) -> Iterator[Problem]:
+    yield from qualified_name(name, path)
+    if "/" not in name and name not in STANDARD_RESOURCES and not name.startswith("hugepages-"):
+        yield invalid(path, name, "must be a standard resource type or fully qualified")
+        yield invalid(path, name, "must be a standard resource for containers")
+
+
 def resources(resources: Document, path: str) -> Iterator[Problem]:
     """Validate requests and limits. A request cannot exceed its limit. For an extended resource, both must be
     the same integer."""
@@ -137,10 +146,7 @@ def resources(resources: Document, path: str) -> Iterator[Problem]:
     for part in ("limits", "requests"):
         for name, quantity in (resources.get(part) or {}).items():
             here, amount = f"{path}.{part}[{name}]", thousandths(quantity)
-            yield from qualified_name(name, here)
-            if "/" not in name and name not in STANDARD_RESOURCES and not name.startswith("hugepages-"):
-                yield invalid(here, name, "must be a standard resource type or fully qualified")
-                yield invalid(here, name, "must be a standard resource for containers")
+            yield from resource_name(name, here)
             if amount < 0:
                 yield invalid(here, quantity, "must be greater than or equal to 0")
             if amount % 1000 and "/" in name:
@@ -155,6 +161,9 @@ def resources(resources: Document, path: str) -> Iterator[Problem]:
         if excess > 0 or (excess and is_exact):
             relation = "equal to" if is_exact else "less than or equal to"
             yield invalid(f"{path}.requests", quantity, f"must be {relation} {name} limit of {limits[name]}")
+    names = [*limits, *(resources.get("requests") or ())]
+    if any(name.startswith("hugepages-") for name in names) and "cpu" not in names and "memory" not in names:
+        yield forbidden(path, "HugePages require cpu or memory")
 
 
 def one_success(probe: Document, path: str) -> Iterator[Problem]:
@@ -162,11 +171,37 @@ def one_success(probe: Document, path: str) -> Iterator[Problem]:
         yield invalid(f"{path}.successThreshold", probe["successThreshold"], "must be 1")
 
 
+def no_grace_period(probe: Document, path: str) -> Iterator[Problem]:
+    if (grace := probe.get("terminationGracePeriodSeconds")) is not None:
+        yield invalid(f"{path}.terminationGracePeriodSeconds", grace, "must not be set for readinessProbes")
+
+
+def divisor(selector: Document, path: str) -> Iterator[Problem]:
+    """Check that the divisor of a `resourceFieldRef` is a unit of its resource."""
+    name = selector["resource"].partition(".")[2]
+    units = ("1m", "1") if name == "cpu" else BYTE_UNITS
+    if name in STANDARD_RESOURCES and str(selector.get("divisor", "0")) not in ("0", *units):
+        listed = " and ".join(units) if name == "cpu" else ", ".join(units)
+        noun = "local ephemeral storage" if name == "ephemeral-storage" else name
+        detail = f"only divisor's values {listed} are supported with the {noun} resource"
+        yield invalid(f"{path}.divisor", selector["resource"], detail)
+
+
+def min_domains(constraint: Document, path: str) -> Iterator[Problem]:
+    if "minDomains" in constraint and (action := constraint["whenUnsatisfiable"]) != "DoNotSchedule":
+        detail = f"can only use minDomains if whenUnsatisfiable=DoNotSchedule, not {action}"
+        yield invalid(f"{path}.minDomains", constraint["minDomains"], detail)
+
+
 def privileges(context: Document, path: str) -> Iterator[Problem]:
     if context.get("allowPrivilegeEscalation") is False and context.get("privileged"):
         yield invalid(
             path, context, "cannot set `allowPrivilegeEscalation` to false and `privileged` to true"
         )
+    added = get(context, "capabilities.add", ())
+    if context.get("allowPrivilegeEscalation") is False and "CAP_SYS_ADMIN" in added:
+        detail = "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN"
+        yield invalid(path, context, detail)
 
 
 def profile(field: str, system: str) -> Rules:
@@ -271,10 +306,16 @@ def template(template: Document, path: str) -> Iterator[Problem]:
     metadata = template.get("metadata") or {}
     yield from label_problems(metadata.get("labels") or {}, f"{path}.labels")
     yield from annotation_problems(metadata.get("annotations") or {}, f"{path}.annotations")
+    yield from pod_annotation_problems(metadata, template.get("spec") or {}, f"{path}.annotations")
+    if get(template, "spec.ephemeralContainers"):
+        yield forbidden(
+            f"{path}.spec.ephemeralContainers", "ephemeral containers not allowed in pod template"
+        )
 
 
-def status_problems(status: Document) -> Iterator[Problem]:
+def status_problems(status: Document, old: Document) -> Iterator[Problem]:
     """Validate the fields in the status of a pod that other components rely on."""
+    yield from immutable("status.qosClass", status.get("qosClass"), old.get("qosClass"))
     if status.get("podIP"):
         yield from address(status["podIP"], "status.podIP")
     yield from each(address)([entry["ip"] for entry in status.get("podIPs") or ()], "status.podIPs")
@@ -283,6 +324,8 @@ def status_problems(status: Document) -> Iterator[Problem]:
 
 
 CONTAINER: Rules = {
+    WHOLE: (mounts,),
+    "readinessProbe": (no_grace_period,),
     "image": (REQUIRED,),
     "imagePullPolicy": (one_of(*PULL_POLICIES),),
     "terminationMessagePolicy": (one_of("File", "FallbackToLogsOnError"),),
@@ -297,6 +340,7 @@ KEY_REFERENCE: Rules = {WHOLE: (key_reference,), "key": (REQUIRED, config_key)}
 RULES: dict[str, Rules] = {
     "PodTemplateSpec": {WHOLE: (template,)},
     "PodSpec": {
+        WHOLE: COMBINATIONS,
         "restartPolicy": (one_of(*RESTART_POLICIES),),
         "dnsPolicy": (one_of("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"),),
         "nodeSelector": (label_problems,),
@@ -312,7 +356,16 @@ RULES: dict[str, Rules] = {
     },
     "PodOS": {"name": (REQUIRED, one_of("linux", "windows"))},
     "HostAlias": {"ip": (address,), "hostnames": (each(subdomain),)},
-    "PodDNSConfig": {"nameservers": (each(address),), "searches": (each(search_domain),)},
+    "PodDNSConfig": {
+        "nameservers": (
+            check(lambda servers: len(servers) <= 3, "must not have more than 3 nameservers"),
+            each(address),
+        ),
+        "searches": (
+            check(lambda domains: len(domains) <= 32, "must not have more than 32 search paths"),
+            each(search_domain),
+        ),
+    },
     "PodDNSConfigOption": {"name": (Required("must not be empty"),)},
     "PodReadinessGate": {"conditionType": (qualified_name,)},
     "PodSchedulingGate": {"name": (qualified_name,)},
@@ -338,7 +391,7 @@ RULES: dict[str, Rules] = {
     "SecretEnvSource": {"name": (REQUIRED, subdomain)},
     "ConfigMapKeySelector": KEY_REFERENCE,
     "SecretKeySelector": KEY_REFERENCE,
-    "ResourceFieldSelector": {"resource": (REQUIRED, resource_field)},
+    "ResourceFieldSelector": {"resource": (REQUIRED, resource_field), WHOLE: (divisor,)},
     # Probes and hooks
     "Probe": {
         WHOLE: (one_handler("exec", "httpGet", "tcpSocket", "grpc"),),
@@ -353,11 +406,17 @@ RULES: dict[str, Rules] = {
     "TCPSocketAction": {"port": (port_or_name,)},
     "GRPCAction": {"port": (port_number,)},
     # Security
-    "SecurityContext": {"runAsUser": (user_id,), "runAsGroup": (user_id,), WHOLE: (privileges,)},
+    "SecurityContext": {
+        "runAsUser": (user_id,),
+        "runAsGroup": (user_id,),
+        "procMount": (one_of("Default", "Unmasked"),),
+        WHOLE: (privileges,),
+    },
     "PodSecurityContext": {
         **dict.fromkeys(("fsGroup", "runAsUser", "runAsGroup"), (user_id,)),
         "supplementalGroups": (each(user_id),),
         "fsGroupChangePolicy": (one_of("Always", "OnRootMismatch"),),
+        "supplementalGroupsPolicy": (one_of("Merge", "Strict"),),
         "sysctls": (unique("name"),),
     },
     "Sysctl": {
@@ -402,7 +461,7 @@ RULES: dict[str, Rules] = {
         "whenUnsatisfiable": (one_of("DoNotSchedule", "ScheduleAnyway"),),
         "minDomains": (above_zero,),
         "matchLabelKeys": (each(qualified_name),),
-        WHOLE: (label_keys,),
+        WHOLE: (label_keys, min_domains),
         **dict.fromkeys(("nodeAffinityPolicy", "nodeTaintsPolicy"), (one_of("Honor", "Ignore"),)),
     },
 }

@@ -125,6 +125,15 @@ def port_name(name: str, path: str) -> Iterator[Problem]:
             yield invalid(path, name, detail)
 
 
+def domain_prefixed(name: str, path: str) -> Iterator[Problem]:
+    """Validate the name of a controller."""
+    domain, _, rest = name.partition("/")
+    if not domain or not rest:
+        yield invalid(path, name, 'must be a domain-prefixed path (such as "acme.io/foo")')
+    else:
+        yield from subdomain(domain, path)
+
+
 def port_or_name(port: int | str, path: str) -> Iterable[Problem]:
     """Validate a port number or name. A quoted number is treated as a name."""
     return port_name(port, path) if isinstance(port, str) else port_number(port, path)

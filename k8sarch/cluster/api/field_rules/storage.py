@@ -39,7 +39,10 @@ HOST_PATH_TYPES = (
 mode = between(0, 0o777, "must be a number between 0 and 0777 (octal), both inclusive")
 volume_mode = one_of("Block", "Filesystem")
 some_storage = check(lambda quantity: thousandths(quantity) > 0, "must be greater than zero")
-FILE_PATH = (REQUIRED, relative, no_backsteps)
+not_reserved = check(
+    lambda path: not path.startswith("..") or ".." in path.split("/"), "must not start with '..'"
+)
+FILE_PATH = (REQUIRED, relative, no_backsteps, not_reserved)
 
 
 def one_source(volume: Document, path: str) -> Iterator[Problem]:
@@ -77,6 +80,29 @@ def projected_paths(volume: Document, path: str) -> Iterator[Problem]:
                 if item["path"] in seen:
                     yield invalid(path, projection.get("name", item["path"]), "conflicting duplicate paths")
                 seen.add(item["path"])
+
+
+def one_projection(source: Document, path: str) -> Iterator[Problem]:
+    if len(source) > 1:
+        yield forbidden(path, "may not specify more than 1 volume type per source")
+
+
+def data_source(source: Document, path: str) -> Iterator[Problem]:
+    if not source.get("apiGroup") and source["kind"] not in ("", "PersistentVolumeClaim"):
+        yield invalid(
+            path, source["kind"], "must be 'PersistentVolumeClaim' when referencing the default apiGroup"
+        )
+
+
+def recycled_root(volume: Document, path: str) -> Iterator[Problem]:
+    if get(volume, "hostPath.path") == "/" and volume.get("persistentVolumeReclaimPolicy") == "Recycle":
+        yield forbidden(
+            f"{path}.persistentVolumeReclaimPolicy", "may not be 'recycle' for a hostPath mount of '/'"
+        )
+
+
+def requires(*fields: str) -> Rules:
+    return dict.fromkeys(fields, (REQUIRED,))
 
 
 def access_modes(modes: list[str], path: str) -> Iterator[Problem]:
@@ -132,6 +158,7 @@ RULES: dict[str, Rules] = {
         WHOLE: (downward_file,),
     },
     "ProjectedVolumeSource": {"defaultMode": (mode,), WHOLE: (projected_paths,)},
+    "VolumeProjection": {WHOLE: (one_projection,)},
     "ConfigMapProjection": {"name": (REQUIRED,)},
     "SecretProjection": {"name": (REQUIRED,)},
     "ServiceAccountTokenProjection": {
@@ -146,14 +173,31 @@ RULES: dict[str, Rules] = {
     },
     "CSIVolumeSource": {"driver": (REQUIRED, any_case(subdomain))},
     "EphemeralVolumeSource": {"volumeClaimTemplate": (REQUIRED,)},
+    **dict.fromkeys(
+        ("ISCSIVolumeSource", "ISCSIPersistentVolumeSource"),
+        {**requires("targetPortal", "iqn"), "lun": (between(0, 255),)},
+    ),
+    **dict.fromkeys(("CephFSVolumeSource", "CephFSPersistentVolumeSource"), requires("monitors")),
+    **dict.fromkeys(("RBDVolumeSource", "RBDPersistentVolumeSource"), requires("monitors", "image")),
+    **dict.fromkeys(("FlexVolumeSource", "FlexPersistentVolumeSource"), requires("driver")),
+    **dict.fromkeys(
+        ("AzureFileVolumeSource", "AzureFilePersistentVolumeSource"), requires("secretName", "shareName")
+    ),
+    "AzureDiskVolumeSource": requires("diskName", "diskURI"),
+    "AWSElasticBlockStoreVolumeSource": requires("volumeID"),
+    "GCEPersistentDiskVolumeSource": requires("pdName"),
+    "GitRepoVolumeSource": requires("repository"),
     # Persistent volumes
+    "CSIPersistentVolumeSource": {"driver": (REQUIRED, any_case(subdomain)), "volumeHandle": (REQUIRED,)},
     "PersistentVolumeClaimSpec": {
         "accessModes": (Required("at least 1 access mode is required"), access_modes),
         WHOLE: (requested_storage,),
+        "dataSourceRef": (data_source,),
         "storageClassName": (optional(subdomain),),
         "volumeMode": (volume_mode,),
     },
     "PersistentVolumeSpec": {
+        WHOLE: (recycled_root,),
         "accessModes": (REQUIRED, access_modes),
         "capacity": (REQUIRED, capacity),
         "persistentVolumeReclaimPolicy": (one_of("Delete", "Recycle", "Retain"),),

@@ -79,6 +79,10 @@ class CronJob(Resource):
             filled["jobTemplate"] = {**replaced(job, "spec.template", template), "metadata": metadata}
         return document if filled == spec else {**document, "spec": filled}
 
+    @classmethod
+    def prepare_for_create(cls, document: Document) -> Document:
+        return {**document, "status": {}}
+
     def problems(self) -> Iterator[Problem]:
         if not self.schedule:
             yield required("spec.schedule")
@@ -93,7 +97,10 @@ class CronJob(Resource):
                 schedule_from(self.schedule)
             except ValueError as error:
                 yield invalid("spec.schedule", self.schedule, str(error))
-        if self.time_zone is not None and not is_time_zone(self.time_zone):
+        if (self.time_zone or "").lower() == "local":
+            detail = "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones"
+            yield invalid("spec.timeZone", self.time_zone, detail)
+        elif self.time_zone is not None and not is_time_zone(self.time_zone):
             yield invalid("spec.timeZone", self.time_zone, f"unknown time zone {self.time_zone}")
         if self.concurrency_policy not in POLICIES:
             yield unsupported("spec.concurrencyPolicy", self.concurrency_policy, POLICIES)

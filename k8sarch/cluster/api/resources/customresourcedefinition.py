@@ -2,11 +2,11 @@
 
 Source: apiextensions-apiserver `pkg/apis/apiextensions/v1/defaults.go`, `validation/validation.go`,
 `pkg/controller/status/naming_controller.go`, `establish`.
-Simplified: names are accepted at once, even if another definition of the same group uses them. Conversion
-between versions changes only the apiVersion; conversion webhooks are refused. A definition has at most 16
-versions, each with at most 50 columns.
+Simplified: a conversion webhook is not called; conversion between versions changes only the apiVersion. A
+definition has at most 16 versions, each with at most 50 columns.
 """
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -14,14 +14,19 @@ from ...kernel.clock import Instant
 from ...kernel.cost import charge
 from ..cel import Evaluation
 from ..custom_rules import rule_problems
-from ..document import Document, get
-from ..errors import Problem, first_problems, forbidden, invalid, required, too_many, unsupported
+from ..document import Document, get, replaced
+from ..errors import OMITTED, Problem, first_problems, forbidden, invalid, required, too_many, unsupported
 from ..jsonpath import Invalid, steps_of
 from ..resource import NAME, Column, Field, Resource
-from ..structural import schema_problems
-from ..validation import name_problem
+from ..structural import PRESERVES, schema_problems
+from ..validation import immutable, name_problem
 
 CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
+PROTECTED = re.compile(r"(^|\.)(k8s|kubernetes)\.io$")  # groups that belong to the Kubernetes project
+APPROVAL, APPROVAL_POLICY = (
+    "api-approved.kubernetes.io",
+    "https://github.com/kubernetes/enhancements/pull/1111",
+)
 VERSIONS_MAX = 16
 COLUMNS_MAX = 50
 PATH_MAX = 1_000  # characters of the JSONPath of a column
@@ -72,24 +77,16 @@ class CustomResourceDefinition(Resource):
 
     @classmethod
     def prepare_for_create(cls, document: Document) -> Document:
-        """Accept the names and serve the kind."""
-        since = document["metadata"]["creationTimestamp"]
-        conditions = [
-            condition("NamesAccepted", "NoConflicts", "no conflicts found", since),
-            condition("Established", "InitialNamesAccepted", "the initial names have been accepted", since),
-        ]
-        status = {"conditions": conditions, "storedVersions": [stored_version(document)]}
-        return {**document, "status": {"acceptedNames": cls.names.of(cls.defaulted(document)), **status}}
+        """The API server adds the conditions when it has compared the names with those of other kinds."""
+        return {**document, "status": {"storedVersions": [stored_version(document)]}}
 
     @classmethod
     def prepare_for_update(cls, document: Document, current: Document) -> Document:
-        """Accept changed names, and remember each version in which objects may be stored."""
-        status = current.get("status") or {}
-        versions = list(dict.fromkeys([*(status.get("storedVersions") or ()), stored_version(document)]))
-        names = cls.names.of(cls.defaulted(document))
-        if status.get("acceptedNames") == names and status.get("storedVersions") == versions:
+        """Remember each version in which objects may be stored."""
+        known = get(current, "status.storedVersions", [])
+        if stored_version(document) in known:
             return document
-        return {**document, "status": {**status, "acceptedNames": names, "storedVersions": versions}}
+        return replaced(document, "status.storedVersions", [*known, stored_version(document)])
 
     @classmethod
     def prepare_for_delete(cls, document: Document) -> Document:
@@ -118,8 +115,17 @@ class CustomResourceDefinition(Resource):
         if sum(bool(version.get("storage")) for version in self.versions) != 1:
             marked = [version.get("name") for version in self.versions]
             yield invalid("spec.versions", marked, "must have exactly one version marked as storage version")
-        if (spec.get("conversion") or {}).get("strategy") != "None":
-            yield forbidden("spec.conversion.strategy", "this cluster converts nothing; use None")
+        if len({version["name"] for version in self.versions}) < len(self.versions):
+            yield invalid("spec.versions", OMITTED, "must contain unique version names")
+        if names.get("kind") and names.get("listKind") == names["kind"]:
+            yield invalid("spec.names.listKind", names["kind"], "kind and listKind may not be the same")
+        if spec.get("preserveUnknownFields"):
+            why = f"cannot set to true, set {PRESERVES} to true in spec.versions[*].schema instead"
+            yield invalid("spec.preserveUnknownFields", True, why)
+        if PROTECTED.search(self.group_name) and APPROVAL not in self.annotations:
+            why = f'protected groups must have approval annotation "{APPROVAL}", see {APPROVAL_POLICY}'
+            yield required(f"metadata.annotations[{APPROVAL}]", why)
+        yield from conversion_problems(spec["conversion"])
         if len(self.versions) > VERSIONS_MAX:
             yield too_many("spec.versions", len(self.versions), VERSIONS_MAX)
             return
@@ -150,6 +156,37 @@ class CustomResourceDefinition(Resource):
         for field in ("group", "scope"):
             if self.document["spec"].get(field) != old.document["spec"].get(field):
                 yield invalid(f"spec.{field}", self.document["spec"].get(field), "field is immutable")
+        if old.is_true("Established"):
+            yield from immutable("spec.names.kind", self.names.get("kind"), old.names["kind"])
+        defined = [version["name"] for version in self.versions]
+        for number, name in enumerate(get(old.document, "status.storedVersions", ())):
+            if name not in defined:
+                why = (
+                    f"missing from spec.versions; {name} was previously a storage version, and must "
+                    f"remain in spec.versions until a storage migration ensures no data remains persisted "
+                    f"in {name} and removes {name} from status.storedVersions"
+                )
+                yield invalid(f"status.storedVersions[{number}]", name, why)
+
+    def warnings(self) -> Iterator[str]:
+        if get(self.document, "spec.conversion.strategy") == "Webhook":
+            yield "this cluster stores spec.conversion.webhook, but no component acts on it"
+
+
+def conversion_problems(conversion: Document) -> Iterator[Problem]:
+    """Check that a definition has a webhook exactly if its strategy needs one."""
+    strategy, path = conversion.get("strategy", ""), "spec.conversion"
+    if strategy == "Webhook":
+        if not get(conversion, "webhook.clientConfig"):
+            yield required(f"{path}.webhookClientConfig", "required when strategy is set to Webhook")
+        if not get(conversion, "webhook.conversionReviewVersions"):
+            yield required(f"{path}.conversionReviewVersions")
+    elif strategy != "None":
+        yield unsupported(f"{path}.strategy", strategy, ("None", "Webhook"))
+    elif get(conversion, "webhook.clientConfig"):
+        yield forbidden(
+            f"{path}.webhookClientConfig", "should not be set when strategy is not set to Webhook"
+        )
 
 
 def word_problems(name: str, path: str) -> Iterator[Problem]:
@@ -174,11 +211,11 @@ def path_problems(text: str, path: str) -> Iterator[Problem]:
         yield invalid(path, text, str(error))
 
 
-def condition(type: str, reason: str, message: str, since: str) -> Document:
-    """A condition that is true."""
+def condition(type: str, reason: str, message: str, since: str, status: str = "True") -> Document:
+    """A condition of a definition."""
     return {
         "type": type,
-        "status": "True",
+        "status": status,
         "lastTransitionTime": since,
         "reason": reason,
         "message": message,

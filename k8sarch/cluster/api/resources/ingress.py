@@ -7,7 +7,9 @@ from ...kernel.clock import Instant
 from ..document import Document, get
 from ..errors import Problem, invalid
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
+from ..validation import immutable
 
+CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 GROUP = "networking.k8s.io/v1"
 # the images of ingress controllers
 CONTROLLERS = re.compile(r"ingress-nginx/controller|nginx-ingress|kubernetes-ingress|(^|/)traefik($|[:@])")
@@ -62,6 +64,18 @@ class Ingress(Resource):
         if not self.rules and "defaultBackend" not in spec:
             yield invalid("spec", None, "either `defaultBackend` or `rules` must be specified")
 
+    def problems_of_creation(self) -> Iterator[Problem]:
+        yield from self.problems()
+        annotated = self.annotations.get(CLASS_ANNOTATION)
+        if annotated is not None and get(self.document, "spec.ingressClassName", annotated) != annotated:
+            detail = "must match `ingressClassName` when both are specified"
+            yield invalid(f"annotations.{CLASS_ANNOTATION}", annotated, detail)
+
+    def warnings(self) -> Iterator[str]:
+        if CLASS_ANNOTATION in self.annotations and get(self.document, "spec.ingressClassName") is None:
+            advice = "please use 'spec.ingressClassName' instead"
+            yield f'annotation "{CLASS_ANNOTATION}" is deprecated, {advice}'
+
 
 class IngressClass(Resource):
     """Names the controller of a class of Ingresses."""
@@ -84,3 +98,6 @@ class IngressClass(Resource):
     def is_default(self) -> bool:
         """Whether an Ingress without a class gets this one."""
         return self.annotations.get("ingressclass.kubernetes.io/is-default-class") == "true"
+
+    def problems_of_update(self, old: "IngressClass") -> Iterator[Problem]:
+        return immutable("spec.controller", self.controller_name, old.controller_name)

@@ -211,7 +211,7 @@ class Job(Resource):
 
     def problems_of_failure_policy(self) -> Iterator[Problem]:
         """Validate the rules for failed pods."""
-        if self.failure_rules and self.pod_replacement_policy != "Failed":
+        if "podFailurePolicy" in self.document["spec"] and self.pod_replacement_policy != "Failed":
             yield unsupported("spec.podReplacementPolicy", self.pod_replacement_policy, ("Failed",))
         for number, rule in enumerate(self.failure_rules):
             path, codes = f"spec.podFailurePolicy.rules[{number}]", rule.get("onExitCodes")

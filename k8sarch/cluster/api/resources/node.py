@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
-from ..document import Document
-from ..errors import Problem, required, too_many, unsupported
+from ..document import Document, get
+from ..errors import Problem, forbidden, required, too_many, unsupported
 from ..pod_spec import EFFECTS
 from ..resource import AGE, NAME, Column, Field, Resource
 from ..validation import qualified_name_problems
@@ -108,4 +108,13 @@ class Node(Resource):
                     f"spec.taints[{number}]",
                     self.taints[number],
                     "taints must be unique by key and effect pair",
+                )
+
+    def problems_of_update(self, old: "Node") -> Iterator[Problem]:
+        for field, shown in (("podCIDR", "podCIDRs"), ("providerID", "providerID")):
+            if (before := get(old.document, ("spec", field))) and get(
+                self.document, ("spec", field)
+            ) != before:
+                yield forbidden(
+                    f"spec.{shown}", f'node updates may not change {field} except from "" to valid'
                 )

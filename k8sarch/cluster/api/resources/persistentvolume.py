@@ -105,6 +105,7 @@ class PersistentVolume(Resource):
         new_spec, old_spec = self.document["spec"], old.document["spec"]
         if "nodeAffinity" in old_spec:
             yield from immutable("nodeAffinity", new_spec.get("nodeAffinity"), old_spec["nodeAffinity"])
+        yield from immutable("volumeMode", new_spec.get("volumeMode"), old_spec.get("volumeMode"))
         for field in old_spec:
             if field not in NO_SOURCES and new_spec.get(field) != old_spec[field]:
                 yield forbidden(

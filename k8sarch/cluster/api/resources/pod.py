@@ -7,7 +7,13 @@ from ...kernel.clock import Instant
 from ..conditions import condition_status
 from ..document import Document, get, replaced, without
 from ..errors import Problem, forbidden, invalid
-from ..pod_spec import defaulted_pod_spec, pod_spec_problems, quality_of_service
+from ..pod_spec import (
+    MIRROR,
+    defaulted_pod_spec,
+    pod_annotation_problems,
+    pod_spec_problems,
+    quality_of_service,
+)
 from ..pod_state import is_active, is_finished, is_ready
 from ..resource import AGE, NAME, Column, Field, Resource, human_age
 
@@ -232,13 +238,25 @@ class Pod(Resource):
                     detail = "must not have leading or trailing whitespace"
                     yield invalid(f"spec.{field}[{number}].image", image, detail)
 
+    def problems_of_creation(self) -> Iterator[Problem]:
+        yield from self.problems()
+        if self.document["spec"].get("ephemeralContainers"):
+            yield forbidden("spec.ephemeralContainers", "cannot be set on create")
+
+    def problems_of_metadata(self, old: "Pod | None") -> Iterator[Problem]:
+        path = "metadata.annotations"
+        yield from pod_annotation_problems(self.document["metadata"], self.document["spec"], path)
+        if old is not None and self.annotations.get(MIRROR) != old.annotations.get(MIRROR):
+            change = "remove or update" if MIRROR in old.annotations else "add"
+            yield forbidden(f"{path}[{MIRROR}]", f"may not {change} mirror pod annotation")
+
     def problems_of_resize(self, old: "Pod") -> Iterator[Problem]:
         """Validate new resources of a pod, which may be running.
 
         Source: `pkg/apis/core/validation/validation.go`, ValidatePodResize.
         """
-        quality = quality_of_service(self.document["spec"])
-        if quality != quality_of_service(old.document["spec"]):
+        quality = quality_of_service(old.document["spec"])
+        if quality != quality_of_service(self.document["spec"]):
             yield invalid("spec", quality, "Pod QOS Class may not change as a result of resizing")
         for number, (new, before) in enumerate(zip(self.containers, old.containers, strict=True)):
             for part in ("requests", "limits"):

@@ -32,6 +32,7 @@ EXISTS_ONLY = (
     "ResourceQuotaScopeBestEffort",
     "ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity",
 )
+DIVISIBLE = re.compile(r"cpu|memory|storage$|hugepages-")
 OPERATORS = ("DoesNotExist", "Exists", "In", "NotIn")
 # the resources that a quota can name without a prefix such as count/
 STANDARD = re.compile(
@@ -90,7 +91,7 @@ class ResourceQuota(Resource):
             amount = thousandths(quantity)
             if amount < 0:
                 yield invalid(path, quantity, "must be greater than or equal to 0")
-            if amount % 1000 and "cpu" not in name:
+            if amount % 1000 and not DIVISIBLE.search(name):
                 yield invalid(path, quantity, "must be an integer")
         yield from self.scope_problems(list(self.scopes), "spec.scopes", list(self.scopes))
         selector, path = get(self.document, "spec.scopeSelector", {}), "spec.scopeSelector.matchExpressions"

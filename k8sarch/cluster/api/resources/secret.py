@@ -11,6 +11,7 @@ from ..errors import Problem, forbidden, invalid, required
 from ..resource import AGE, NAME, Column, Field, Resource
 from ..validation import config_key_problems, data_size_problems, immutable
 
+ACCOUNT_ANNOTATION = "kubernetes.io/service-account.name"
 REQUIRED_KEYS = {
     "kubernetes.io/dockercfg": (".dockercfg",),
     "kubernetes.io/dockerconfigjson": (".dockerconfigjson",),
@@ -69,6 +70,17 @@ class Secret(Resource):
                 yield invalid(f"data[{key}]", "<secret contents redacted>", "must be a JSON object")
         if self.type == "kubernetes.io/basic-auth" and not self.data.keys() & {"username", "password"}:
             yield from (required("data[username]"), required("data[password]"))
+        if self.type == "kubernetes.io/service-account-token" and not self.annotations.get(
+            ACCOUNT_ANNOTATION
+        ):
+            yield required(f"metadata.annotations[{ACCOUNT_ANNOTATION}]")
+
+    def warnings(self) -> Iterator[str]:
+        if self.type == "kubernetes.io/tls":
+            for key, noun in (("tls.crt", "certificate"), ("tls.key", "key")):
+                if b"-----BEGIN " not in b64decode(self.data[key]):
+                    yield f"tls: failed to find any PEM data in {noun} input"
+                    return
 
     def problems_of_update(self, old: "Secret") -> Iterator[Problem]:
         yield from immutable("type", self.type, old.type)

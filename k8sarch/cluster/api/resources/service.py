@@ -134,6 +134,7 @@ class Service(Resource):
             "internalTrafficPolicy": has_address,
             "externalTrafficPolicy": is_reached_from_outside(new),
             "allocateLoadBalancerNodePorts": type_ == "LoadBalancer",
+            "loadBalancerClass": type_ == "LoadBalancer",
             "healthCheckNodePort": type_ == "LoadBalancer" and new.get("externalTrafficPolicy") == "Local",
         }
         for field, is_needed in assigned.items():

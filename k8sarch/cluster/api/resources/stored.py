@@ -15,6 +15,7 @@ from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Resource
 from ..role_validation import binding_problems, binding_update_problems, defaulted_binding, role_problems
 from ..selectors import format_selector, from_map
+from ..validation import immutable
 
 Cell = Callable[[Any, Instant], str | int]
 
@@ -159,7 +160,15 @@ ClusterRoleBinding = kind(
     **BINDS,
 )
 RuntimeClass = kind(
-    "node.k8s.io/v1", "RuntimeClass", "runtimeclasses", (), (text("Handler", "handler"),), namespaced=False
+    "node.k8s.io/v1",
+    "RuntimeClass",
+    "runtimeclasses",
+    (),
+    (text("Handler", "handler"),),
+    namespaced=False,
+    problems_of_update=lambda new, old: immutable(
+        "handler", new.document.get("handler"), old.document["handler"]
+    ),
 )
 
 STORED = (

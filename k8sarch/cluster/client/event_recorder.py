@@ -1,23 +1,46 @@
 """Records Events: messages about objects for people. Nothing depends on their delivery.
 
-A repeated message about the same object is one Event whose count grows. An object gets at most 25 events in a
-burst, then one every five minutes. The name of an Event ends with its time in nanoseconds, so that Events of
-the same second are listed in their order.
-Source: client-go, tools/record/event.go and events_correlator.go.
-Simplified: similar events (same reason, different message) are not aggregated. When the memory of past events
-is full, the oldest is dropped.
+A repeated message about the same object is one Event whose count grows. From the tenth different message with
+the same reason on, they are combined into one Event, until there is none for ten minutes. An object gets at
+most 25 events of each type in a burst, then one every five minutes. The name of an Event ends with its time
+in nanoseconds, so that Events of the same second are listed in their order.
+Source: client-go, tools/record/event.go and events_cache.go.
 """
+
+from dataclasses import dataclass
+from typing import Any
 
 from ..api.document import Document
 from ..api.times import EPOCH, timestamp
-from ..kernel.clock import minutes
+from ..kernel.clock import Instant, minutes
 from ..kernel.journal import Causes
-from .client import Client
+from .client import Client, Reply
 
 WALL_EPOCH = int(EPOCH.timestamp()) * 1_000_000_000
 BURST = 25
 REFILL_PERIOD = minutes(5)
-REMEMBERED_MAX = 512
+SIMILAR_MAX = 10
+SIMILAR_PERIOD = minutes(10)
+COMBINED = "(combined from similar events): "
+REMEMBERED_MAX = 512  # of each cache; upstream's are larger, and so are its clusters
+
+
+@dataclass(slots=True)
+class Series:
+    """The occurrences that share one Event."""
+
+    name: str
+    first: Instant
+    count: int = 0
+    is_sent: bool = False
+
+
+def remember(cache: dict[Any, Any], key: object, value: object) -> None:
+    """Store the newest entry of a cache, and drop the one that was used least recently."""
+    cache.pop(key, None)
+    cache[key] = value
+    if len(cache) > REMEMBERED_MAX:
+        del cache[next(iter(cache))]
 
 
 class EventRecorder:
@@ -27,10 +50,12 @@ class EventRecorder:
         self.agent = agent  # see Client.users
         self.client = client
         self.source = source
-        # (uid, type, reason, message) → (event name, count)
-        self.recorded: dict[tuple[str, str, str, str], tuple[str, int]] = {}
-        # uid → (number of events, instant of the last refill)
-        self.spent: dict[str, tuple[int, int]] = {}
+        # by (uid, type, reason, message); combined events have no message here
+        self.recorded: dict[tuple[str, str, str, str | None], Series] = {}
+        # (uid, type, reason) → the last different messages, and when the last one was recorded
+        self.similar: dict[tuple[str, str, str], tuple[tuple[str, ...], Instant]] = {}
+        # (uid, type) → number of events, instant of the last refill
+        self.spent: dict[tuple[str, str], tuple[int, Instant]] = {}
         self.named_at = 0  # the instant in the name of the last event
 
     def record(
@@ -40,30 +65,18 @@ class EventRecorder:
         `type_`: Normal, Warning."""
         metadata = about["metadata"]
         uid = metadata.get("uid", "")
-        if not self.take_allowance(uid):
+        now, namespace = self.client.component.now, metadata.get("namespace") or "default"
+        is_combined = self.is_one_of_many((uid, type_, reason), message)
+        fingerprint = (uid, type_, reason, None if is_combined else message)
+        series = self.recorded.get(fingerprint) or Series(self.new_name(metadata["name"]), now)
+        series.count += 1
+        remember(self.recorded, fingerprint, series)
+        if not self.take_allowance((uid, type_)):
             return
-        namespace = metadata.get("namespace") or "default"
-        component = self.client.component
-        now = timestamp(component.now)
-        fingerprint = (uid, type_, reason, message)
-        name, count = self.recorded.pop(fingerprint, ("", 0))
-        if count:
-            self.recorded[fingerprint] = (name, count + 1)
-            with self.client.acting_for(self.agent):
-                self.client.patch(
-                    "events", name, namespace, {"count": count + 1, "lastTimestamp": now}, because=because
-                )
-            return
-        instant = WALL_EPOCH + component.now * 1_000 + component.rng.bits() % 1_000
-        self.named_at = max(instant, self.named_at + 1)
-        name = f"{metadata['name']}.{self.named_at:x}"
-        self.recorded[fingerprint] = (name, 1)
-        if len(self.recorded) > REMEMBERED_MAX:
-            del self.recorded[next(iter(self.recorded))]
         event = {
             "apiVersion": "v1",
             "kind": "Event",
-            "metadata": {"name": name, "namespace": namespace},
+            "metadata": {"name": series.name, "namespace": namespace},
             "involvedObject": {
                 "kind": about["kind"],
                 "apiVersion": about["apiVersion"],
@@ -73,26 +86,57 @@ class EventRecorder:
                 "resourceVersion": metadata.get("resourceVersion", ""),
             },
             "reason": reason,
-            "message": message,
+            "message": COMBINED + message if is_combined else message,
             "type": type_,
-            "count": 1,
-            "firstTimestamp": now,
-            "lastTimestamp": now,
+            "count": series.count,
+            "firstTimestamp": timestamp(series.first),
+            "lastTimestamp": timestamp(now),
             "source": {"component": self.source},
             "reportingComponent": self.source,
             "reportingInstance": "",
         }
+        if not series.is_sent:
+            series.is_sent = True
+            self.create(event, because)
+            return
+        changes = {field: event[field] for field in ("count", "lastTimestamp", "message")}
+        with self.client.acting_for(self.agent):
+            self.client.patch(
+                "events", series.name, namespace, changes, then=self.patched, argument=event, because=because
+            )
+
+    def create(self, event: Document, because: Causes | None = None) -> None:
         with self.client.acting_for(self.agent):
             self.client.create("events", event, because=because)
 
-    def take_allowance(self, uid: str) -> bool:
+    def patched(self, reply: Reply, event: Document) -> None:
+        """Create an Event again that has expired or was deleted."""
+        if reply.reason == "NotFound":
+            self.create(event)
+
+    def new_name(self, about: str) -> str:
+        component = self.client.component
+        instant = WALL_EPOCH + component.now * 1_000 + component.rng.bits() % 1_000
+        self.named_at = max(instant, self.named_at + 1)
+        return f"{about}.{self.named_at:x}"
+
+    def is_one_of_many(self, key: tuple[str, str, str], message: str) -> bool:
+        """Whether the message is combined with similar ones. Remembers it."""
+        now = self.client.component.world.now
+        messages, last = self.similar.get(key, ((), now))
+        if now - last > SIMILAR_PERIOD:
+            messages = ()
+        if message not in messages:
+            messages = (*messages, message)
+        remember(self.similar, key, (messages[1 - SIMILAR_MAX :], now))
+        return len(messages) >= SIMILAR_MAX
+
+    def take_allowance(self, key: tuple[str, str]) -> bool:
         """Whether the object may get one more event. If so, counts it."""
         now = self.client.component.world.now
-        spent, refilled = self.spent.pop(uid, (0, now))
+        spent, refilled = self.spent.get(key, (0, now))
         back = (now - refilled) // REFILL_PERIOD
         spent, refilled = max(spent - back, 0), refilled + back * REFILL_PERIOD
         may = spent < BURST
-        self.spent[uid] = (spent + may, refilled)
-        if len(self.spent) > REMEMBERED_MAX:
-            del self.spent[next(iter(self.spent))]
+        remember(self.spent, key, (spent + may, refilled))
         return may

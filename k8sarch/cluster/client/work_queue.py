@@ -1,9 +1,9 @@
 """The work queue of a controller: keys to process, each with the changes that caused it.
 
 A key is never processed twice at the same time. If it is added while it is being processed, it is handed out
-again after `done`. A key that fails is retried after 5 ms, 10 ms, … up to 1000 s.
+again after `done`. A key that fails is retried after 5 ms, 10 ms, … up to 1000 s. After a burst of 100,
+all keys together are retried at most ten times a second.
 Source: client-go, util/workqueue (queue.go, delaying_queue.go, default_rate_limiters.go).
-Simplified: there is no overall limit of ten retries per second.
 """
 
 from collections.abc import Callable
@@ -15,6 +15,7 @@ from ..kernel.journal import Causes, merge
 
 BACK_OFF_FIRST = ms(5)
 BACK_OFF_MAX = seconds(1000)
+RETRY_INTERVAL, RETRY_BURST = ms(100), 100
 WORKERS = 5
 KEY_COST = 100
 HAND_OUT_COST_MAX = 20_000  # after this much work in one event, the remaining keys get an event of their own
@@ -36,6 +37,8 @@ class WorkQueue:
         "working",
         "failures",
         "later",
+        "collected",
+        "refilled_at",
         "is_woken",
         "is_stopped",
     )
@@ -52,19 +55,27 @@ class WorkQueue:
         self.working: dict[str, bool] = {}
         self.failures: dict[str, int] = {}
         self.later: dict[str, tuple[Instant, Causes]] = {}
+        # like `pending`, for changes that are collected until the key's delay is over
+        self.collected: dict[str, dict[str, tuple[Causes, bool]]] = {}
+        self.refilled_at: Instant = 0  # when the token bucket of the retries is full again
         self.is_woken = False
         self.is_stopped = False
 
-    def add(self, key: str, because: Causes, source: str = "", is_important: bool = True) -> None:
+    def add(
+        self, key: str, because: Causes, source: str = "", is_important: bool = True, delay: Duration = 0
+    ) -> None:
         """Add `key`. `source` names the object whose change `because` refers to. For each source, the latest
         change is kept, and before it the latest one with `is_important`, which is a change that decisions
-        depend on."""
-        sources = self.pending.setdefault(key, {})
+        depend on. With a `delay`, the changes during that time are processed together."""
+        sources = (self.collected if delay else self.pending).setdefault(key, {})
         known = sources.pop(source, None)
         if known is not None and known[1] and not is_important:
             because, is_important = merge(known[0], because), True
         sources[source] = because, is_important
-        self.wake()
+        if delay:
+            self.add_after(key, delay)
+        else:
+            self.wake()
 
     def add_cause(self, because: Causes, only_if_none: bool = False) -> None:
         """Add `because` to the causes of every waiting key, after the most important one. With
@@ -110,7 +121,10 @@ class WorkQueue:
         """Add `key` again after its back-off, which doubles with each failure until `forget`."""
         failures = self.failures.get(key, 0)
         self.failures[key] = failures + 1
-        self.add_after(key, min(BACK_OFF_FIRST << min(failures, 30), BACK_OFF_MAX), because)
+        now = self.component.world.now
+        self.refilled_at = max(self.refilled_at, now) + RETRY_INTERVAL
+        throttle = self.refilled_at - RETRY_BURST * RETRY_INTERVAL - now
+        self.add_after(key, max(min(BACK_OFF_FIRST << min(failures, 30), BACK_OFF_MAX), throttle), because)
 
     def forget(self, key: str) -> None:
         """Reset the back-off of `key` after a success."""
@@ -127,6 +141,7 @@ class WorkQueue:
         self.is_stopped = True
         self.work = None  # breaks a reference cycle
         self.pending.clear()
+        self.collected.clear()
         for key in self.later:
             self.component.disarm(self.timer(key))
         self.later.clear()
@@ -156,7 +171,7 @@ class WorkQueue:
                 self.wake()
                 return
             if key not in self.working and key in self.pending:
-                sources = self.pending.pop(key)
+                sources = self.collected.pop(key, {}) | self.pending.pop(key)
                 self.working[key] = True
                 world.because = causes_of(sources)
                 charge(KEY_COST)

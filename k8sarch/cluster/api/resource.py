@@ -82,6 +82,7 @@ class Resource:
     subresources: ClassVar[tuple[str, ...]] = ()  # "status", "scale", …
     verbs: ClassVar[tuple[str, ...]] = ALL_VERBS
     counts_generation: ClassVar[bool] = False  # whether a changed spec increments metadata.generation
+    counts_annotations: ClassVar[bool] = False  # whether changed annotations do so, too
     name_rule: ClassVar[str] = "subdomain"  # subdomain, label, label-1035 or path
     stored_as: ClassVar[str] = ""  # the folder in etcd, if it is not the plural
     selectable: ClassVar[tuple[str, ...]] = ()  # field selectors besides metadata.name and metadata.namespace

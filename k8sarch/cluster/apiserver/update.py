@@ -220,8 +220,8 @@ def with_kept_parts(request: Request, kind: type[Resource], new: Document, curre
         case "resize":
             return with_resources(new, current)
         case "finalize":
-            spec = {**current["spec"], "finalizers": (new.get("spec") or {}).get("finalizers") or []}
-            return {**current, "spec": spec}
+            finalizers = get(new, "spec.finalizers")
+            return {**current, "spec": {"finalizers": finalizers} if finalizers else {}}
     if "status" in kind.subresources and new.get("status") is not current.get("status"):
         new = dict(new)
         new.pop("status", None)
@@ -262,7 +262,8 @@ def validated_update(
     if new["metadata"] is not current["metadata"]:
         problems += metadata_update_problems(new["metadata"], current["metadata"])
         problems += first_problems(object_metadata_problems(kind, new, current))
-    if without_meta(new) != without_meta(current):
+    is_changed = without_meta(new) != without_meta(current)
+    if is_changed:
         view = kind(new)
         old = kind(current)
         problems += first_problems(
@@ -277,9 +278,11 @@ def validated_update(
             problems.append(forbidden("spec", UPDATES_ALLOWED))
         problems += field_problems(kind, new, current)
         problems += first_problems(view.problems())
-        if kind.counts_generation:
-            generation = current["metadata"].get("generation", 0) + 1
-            new = {**new, "metadata": {**new["metadata"], "generation": generation}}
+    elif kind.counts_annotations:
+        is_changed = kind(new).annotations != kind(current).annotations
+    if is_changed and kind.counts_generation:
+        generation = current["metadata"].get("generation", 0) + 1
+        new = {**new, "metadata": {**new["metadata"], "generation": generation}}
     if problems:
         raise Invalid(kind.qualified_kind(), new["metadata"]["name"], problems)
     return new

@@ -74,11 +74,12 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     EphemeralVolumeController,
 )
 
-# resource → the namespace that is watched, or None for all
+# resource → the field selector of its informer, or None for all objects
 WATCHED: dict[str, str | None] = {
     "namespaces": None,
     "nodes": None,
-    "leases": "kube-node-lease",
+    # The Leases of leader election change every two seconds, and no controller needs them.
+    "leases": "metadata.name!=kube-controller-manager,metadata.name!=kube-scheduler",
     "pods": None,
     "services": None,
     "endpointslices": None,

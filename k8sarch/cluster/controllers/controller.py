@@ -167,10 +167,11 @@ def transition_time(old: Document, status: str, now: Instant) -> str:
 
 class Watch(NamedTuple):
     """Changes of `resource` enqueue the keys that `keys(event, cache)` returns. `keys` must be a
-    module-level function or a picklable object."""
+    module-level function or a picklable object. `delay`: for how long changes are collected first."""
 
     resource: str
     keys: Callable[[Event, Cache], Iterable[str]]
+    delay: Duration = 0
 
 
 def itself(event: Event, cache: Cache) -> Iterable[str]:
@@ -214,6 +215,10 @@ class Controller:
         """Return an update of a status after finalizers have kept objects that a plan deleted, or None.
         `kept`: pairs of resource and object."""
         return None
+
+    def status_after_denial(self, planned: Update, step: Step, message: str, cache: Cache) -> Update:
+        """Return the status to write in place of `planned`, which expected that `step` would succeed."""
+        return planned
 
     def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         """Return an event to write after the API server refused a step, or None."""

@@ -2,7 +2,7 @@
 
 Source: pkg/controller/cronjob (cronjob_controllerv2.go, utils.go), v1.34.
 
-Simplified: schedules follow the clock of the simulated cluster, which starts on 2026-01-01 at 00:00 UTC.
+Simplified: CronJobs follow the clock of the simulated cluster, which starts on 2026-01-01 at 00:00 UTC.
 """
 
 from collections.abc import Iterable, Iterator
@@ -19,6 +19,7 @@ from ..kernel.clock import Instant, ms
 from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, controller_of, itself
 from .facts import counted_in_words
+from .ownership import controlled
 from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Why, WriteEvent
 
 SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp"
@@ -66,10 +67,10 @@ class CronJobController(Controller):
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find("cronjobs", key)
-        if document is None or "deletionTimestamp" in document["metadata"]:
+        if document is None:
             return
         cron_job = CronJob(document)
-        owned = cache.group("jobs", "owners", cron_job.uid).values()
+        owned = controlled("jobs", cron_job.uid, cache)
         jobs = sorted(map(Job, owned), key=lambda job: (job.created, job.name))
         status: Document = {"active": []}
         known = {reference.get("uid"): True for reference in cron_job.active}
@@ -84,11 +85,16 @@ class CronJobController(Controller):
             else:
                 message = f"Saw a job that the controller did not create or forgot: {job.name}"
                 yield WriteEvent(document, "Warning", "UnexpectedJob", message)
+        present = {job.uid for job in jobs}
+        for reference in cron_job.active:
+            if reference.get("uid") not in present:
+                message = f"Active job went missing: {reference.get('name')}"
+                yield WriteEvent(document, "Normal", "MissingJob", message)
         ends = [job.completion_time for job in jobs if job.completion_time]
         if ends and max(ends) > (cron_job.last_successful_time or ""):
             status["lastSuccessfulTime"] = max(ends)
         yield from delete_old_jobs(cron_job, jobs)
-        if not cron_job.suspend:
+        if not cron_job.suspend and not cron_job.is_being_deleted:
             yield from self.start(cron_job, jobs, status, cache)
         old = document.get("status") or {}
         changes = {field: value for field, value in status.items() if old.get(field, []) != value}

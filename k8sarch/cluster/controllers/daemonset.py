@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from ..api.document import Document, get, replaced
 from ..api.node_selector import matches
-from ..api.pod_state import is_ready
+from ..api.pod_state import is_finished, is_ready
 from ..api.resources import DaemonSet, Node
 from ..api.resources.daemonset import ROLLING
 from ..api.resources.deployment import resolve_int_or_percent
@@ -20,20 +20,18 @@ from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
 from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, itself
-from .deployment import template_hash
 from .facts import counted_in_words
 from .ownership import (
     OwnerOf,
-    adopt_pods,
-    is_selected,
+    claims,
+    controlled,
     new_pod,
     pod_event,
     refused_pod_event,
-    release_pods,
 )
-from .plan import Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent
-from .replicaset import is_available
-from .revisions import REVISION_HASH, adopt_revisions, delete_old_revisions, keep_revision
+from .plan import AGAIN, Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent
+from .replicaset import count_available, is_available
+from .revisions import REVISION_HASH, REVISIONS, NewestRevision, delete_old_revisions
 
 BURST_MAX = 250
 BACK_OFF_FIRST, BACK_OFF_MAX = seconds(1), seconds(15 * 60)
@@ -130,7 +128,7 @@ class Daemons:
     def __init__(self, daemon_set: Document, cache: Cache) -> None:
         self.document = daemon_set
         self.view = DaemonSet(daemon_set)
-        self.revision = template_hash(self.view.template, 0)
+        self.revision = NewestRevision(self.view, cache)
         self.template = pod_template(self.view)
         self.now = cache.now
         self.fits = {
@@ -138,15 +136,15 @@ class Daemons:
         }
         # node → its pods, oldest first
         self.pods: dict[str, list[Document]] = {}
-        for pod in cache.group("pods", "owners", self.view.uid).values():
-            if is_selected(daemon_set, pod):
+        for pod in controlled("pods", self.view.uid, cache):
+            if not (is_finished(pod) and "deletionTimestamp" in pod["metadata"]):
                 self.pods.setdefault(node_of_pod(pod), []).append(pod)
         for pods in self.pods.values():
             pods.sort(key=lambda pod: (pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]))
 
     def is_new(self, pod: Document) -> bool:
         """Return whether the pod has the newest template."""
-        return (pod["metadata"].get("labels") or {}).get(REVISION_HASH) == self.revision
+        return (pod["metadata"].get("labels") or {}).get(REVISION_HASH) == self.revision.hash
 
     def is_available(self, pod: Document) -> bool:
         """Return whether the pod has been ready for long enough."""
@@ -194,24 +192,23 @@ class DaemonSetController(Controller):
         view = DaemonSet(document)
         if view.is_being_deleted:
             return
-        adoptions = [*adopt_revisions(view, cache), *adopt_pods(document, view, cache)]
-        if adoptions:  # everything else depends on what it owns
-            yield from (*adoptions, Requeue(0, keeps_causes=True))
+        claimed = claims(REVISIONS, view, cache) + claims("pods", view, cache)
+        if claimed:
+            yield from (*claimed, AGAIN)
             return
         daemons = Daemons(document, cache)
-        yield from keep_revision(view, view.template, REVISION_HASH, cache)
-        yield from release_pods(document, view, cache)
+        yield from daemons.revision.keep(REVISION_HASH)
         nodes, surplus = yield from self.missing_and_surplus(daemons)
         if not nodes and not surplus and view.strategy == ROLLING:
             nodes, surplus = self.next_of_update(daemons)
         yield from self.change_pods(daemons, nodes, surplus)
         used = {
-            pod["metadata"]["labels"].get(REVISION_HASH, ""): True
+            (pod["metadata"].get("labels") or {}).get(REVISION_HASH, ""): True
             for pods in daemons.pods.values()
             for pod in pods
         }
         yield from delete_old_revisions(
-            view, {**used, daemons.revision: True}, view.revision_history_limit, cache
+            view, {**used, daemons.revision.hash: True}, view.revision_history_limit, cache
         )
         yield from self.write_status(daemons)
 
@@ -241,12 +238,15 @@ class DaemonSetController(Controller):
             if may_surge:
                 old, new = daemons.old_and_new(running)
                 surplus += [*old[1:], *new[1:]]
+                if old and new and not is_ready(old[0]):
+                    surplus.append(old[0])
                 nodes += [node] if fit.starts and not alive else []
             else:
                 surplus += running[1:]
         for node, pods in daemons.pods.items():
-            if node not in daemons.fits:
-                surplus += [pod for pod in pods if "deletionTimestamp" not in pod["metadata"]]
+            if node not in daemons.fits:  # bound pods are left to the pod garbage collector
+                unbound = [pod for pod in pods if not pod["spec"].get("nodeName")]
+                surplus += [pod for pod in unbound if "deletionTimestamp" not in pod["metadata"]]
         return nodes, surplus
 
     def gives_up(self, daemons: Daemons, node: str, pod: Document, phase: str) -> Generator[Step, None, bool]:
@@ -285,6 +285,8 @@ class DaemonSetController(Controller):
                     replaced_pods += old
                 else:
                     used += 1
+            elif surge and old and not daemons.fits.get(node, Fit(False, False)).starts:
+                replaced_pods += filter(daemons.is_available, old)
             elif old and not new:
                 (may if daemons.is_available(old[0]) else must).append(node if surge else old[0])
             elif not surge and (not new or not daemons.is_available(new[0])):
@@ -304,7 +306,8 @@ class DaemonSetController(Controller):
             )
             yield InParallel(
                 tuple(
-                    Create("pods", pod_for(view, daemons.template, node, daemons.revision)) for node in nodes
+                    Create("pods", pod_for(view, daemons.template, node, daemons.revision.hash))
+                    for node in nodes
                 )
             )
         if surplus:
@@ -343,13 +346,16 @@ class DaemonSetController(Controller):
             ("updatedNumberScheduled", updated),
             ("numberAvailable", available),
             ("numberUnavailable", desired - available),
+            ("collisionCount", daemons.revision.collisions),
         ):
             if count:
                 status[field] = count
         if daemons.document.get("status") != status:
             yield Update("daemonsets", {**daemons.document, "status": status}, "status")
-        if ready > available:
-            yield Requeue(seconds(view.min_ready_seconds), keeps_causes=True)
+        everywhere = (pod for pods in daemons.pods.values() for pod in pods)
+        _, recheck_after = count_available(everywhere, seconds(view.min_ready_seconds), daemons.now)
+        if recheck_after is not None:
+            yield Requeue(recheck_after, keeps_causes=True)
 
     def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return pod_event("daemonsets", step, document, cache)

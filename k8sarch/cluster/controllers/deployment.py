@@ -4,8 +4,7 @@ the newest.
 Source: pkg/controller/deployment (sync.go, rolling.go, recreate.go, progress.go, util/deployment_util.go),
 v1.34.
 
-Simplified: the template hash is FNV-1a of the template's JSON, not of Go's dump, so names differ from those
-of a real cluster.
+Simplified: the hashes in the names of ReplicaSets and their pods differ from those of a real cluster.
 """
 
 from collections.abc import Iterable, Iterator
@@ -14,7 +13,7 @@ from typing import Any
 import orjson
 
 from ..api.conditions import find_condition
-from ..api.document import Document, get, replaced, without
+from ..api.document import Document, get, key_of, replaced, without
 from ..api.pod_state import is_finished
 from ..api.resource import owner_reference
 from ..api.resources import Deployment, ReplicaSet
@@ -25,8 +24,8 @@ from ..kernel.clock import Instant, seconds
 from .annotations import annotated_number
 from .controller import Cache, Controller, Watch, controller_of, itself, transition_time
 from .facts import counted_in_words
-from .ownership import is_selected
-from .plan import Create, Delete, Patch, Requeue, Step, Update, Why, WriteEvent
+from .ownership import OwnerOf, claims, controlled, is_selected
+from .plan import AGAIN, Create, Delete, Patch, Requeue, Step, Update, Why, WriteEvent
 from .rolling_update import Size, new_size, old_sizes, proportional_sizes, resolved_limits
 
 HASH_LABEL = "pod-template-hash"
@@ -36,28 +35,13 @@ MAX = "deployment.kubernetes.io/max-replicas"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 NOT_COPIED = (LAST_APPLIED, REVISION, HISTORY, DESIRED, MAX, "deprecated.deployment.rollback.to")
 ALPHABET = "bcdfghjklmnpqrstvwxz2456789"
+NO_DEADLINE = 2**31 - 1  # as progressDeadlineSeconds
 
 
-def owner_of_replica_set(event: Event, cache: Cache) -> Iterable[str]:
-    """Return the Deployment that owns or owned the changed ReplicaSet, or else those that could adopt it."""
-    keys: dict[str, bool] = {}
-    for document in (event.old, event.new):
-        if document is not None:
-            owner = controller_of(document, "Deployment")
-            if owner is not None:
-                keys[owner] = True
-            elif document is event.new:
-                for key, deployment in cache.group(
-                    "deployments", "namespace", document["metadata"]["namespace"]
-                ).items():
-                    if is_selected(deployment, document):
-                        keys[key] = True
-    return keys
-
-
-def owner_of_deleted_pod(event: Event, cache: Cache) -> Iterable[str]:
-    """Return the Deployment of a deleted pod if its strategy is Recreate: it waits for the last old pod."""
-    if event.new is not None or event.old is None:
+def owner_of_ended_pod(event: Event, cache: Cache) -> Iterable[str]:
+    """Return the Deployment of a pod that has ended if its strategy is Recreate: it waits for the last old
+    pod."""
+    if event.old is None or (event.new is not None and not is_finished(event.new)):
         return ()
     replica_set_key = controller_of(event.old, "ReplicaSet")
     replica_set = cache.find("replicasets", replica_set_key) if replica_set_key else None
@@ -136,54 +120,39 @@ class DeploymentController(Controller):
     source = "deployment-controller"
     watches = (
         Watch("deployments", itself),
-        Watch("replicasets", owner_of_replica_set),
-        Watch("pods", owner_of_deleted_pod),
+        Watch("replicasets", OwnerOf("deployments")),
+        Watch("pods", owner_of_ended_pod),
     )
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         deployment = cache.find("deployments", key)
-        if deployment is None or "deletionTimestamp" in deployment["metadata"]:
+        if deployment is None:
             return
         view = Deployment(deployment)
-        owned = [
-            each
-            for each in cache.group("replicasets", "owners", view.uid).values()
-            if is_selected(deployment, each)
-        ]
+        if claimed := claims("replicasets", view, cache):
+            yield from (*claimed, AGAIN)
+            return
+        owned = [each for each in controlled("replicasets", view.uid, cache) if is_selected(deployment, each)]
         rollout = Rollout(deployment, owned)
-        yield from self.adopt(rollout, cache)
-        if view.paused or any(is_resized(each, view.replicas) for each in rollout.all):
+        if view.is_being_deleted:
+            yield from self.write_status(rollout, cache.now, is_rolling=False)
+            return
+        if revised := list(self.update_revision(rollout)):
+            yield from (*revised, AGAIN)
+            return
+        is_rolling = not view.paused and not any(is_resized(each, view.replicas) for each in rollout.all)
+        if not is_rolling:
             yield from self.scale(rollout)
+        elif view.strategy == RECREATE and has_pods(rollout.old, cache):
+            yield from self.resize(rollout, {each["metadata"]["name"]: 0 for each in rollout.old})
         elif rollout.newest is None:
-            if view.strategy == RECREATE and has_pods(rollout.old, cache):
-                yield from self.resize(
-                    rollout,
-                    {each["metadata"]["name"]: 0 for each in rollout.old if ReplicaSet(each).replicas},
-                )
-            else:
-                yield from self.create_replica_set(rollout, cache)
-                return
+            yield from self.create_replica_set(rollout, cache)
+            return
         else:
-            yield from self.update_revision(rollout)
-            yield from self.roll(rollout)
-        yield from self.write_status(rollout, cache.now)
-        if not view.paused and rollout.newest is not None and is_complete(view):
+            yield from self.roll(rollout, rollout.newest)
+        yield from self.write_status(rollout, cache.now, is_rolling)
+        if view.paused or (is_rolling and is_complete(view)):
             yield from self.delete_old_revisions(rollout)
-
-    def adopt(self, rollout: Rollout, cache: Cache) -> Iterator[Step]:
-        """Adopt matching ReplicaSets that have no controller."""
-        view = rollout.view
-        for key, replica_set in cache.group("replicasets", "orphans", view.namespace or "").items():
-            if "deletionTimestamp" not in replica_set["metadata"] and is_selected(
-                rollout.deployment, replica_set
-            ):
-                references = [*(replica_set["metadata"].get("ownerReferences") or ()), owner_reference(view)]
-                yield Why(f"{key} has no controller and matches {view.name}, which adopts it")
-                yield Patch(
-                    "replicasets",
-                    key,
-                    {"metadata": {"uid": replica_set["metadata"]["uid"], "ownerReferences": references}},
-                )
 
     # Revisions
 
@@ -238,18 +207,33 @@ class DeploymentController(Controller):
             message = f"Scaled up replica set {name} from 0 to {replicas}"
             yield WriteEvent(deployment, "Normal", "ScalingReplicaSet", message)
         condition = progressing_condition("True", "NewReplicaSetCreated", f'Created new replica set "{name}"')
-        status = {
-            **(deployment.get("status") or {}),
-            "conditions": updated_conditions(deployment, condition, cache.now, renew_times=True),
-        }
-        yield Update("deployments", {**deployment, "status": status}, "status")
-        yield Patch("deployments", view.key, {"metadata": {"annotations": {REVISION: str(revision)}}})
+        if view.progress_deadline_seconds != NO_DEADLINE:
+            conditions = updated_conditions(deployment, condition, cache.now, renew_times=True)
+            deployment = replaced(deployment, "status.conditions", conditions)
+        yield Update("deployments", with_revision(deployment, revision), "status")
+
+    def status_after_denial(self, planned: Update, step: Step, message: str, cache: Cache) -> Update:
+        deployment = cache.find("deployments", key_of(planned.document))
+        if deployment is None or not isinstance(step, Create):
+            return planned
+        condition = progressing_condition("False", "ReplicaSetCreateError", creation_error(step, message))
+        conditions = updated_conditions(deployment, condition, cache.now)
+        return Update("deployments", replaced(deployment, "status.conditions", conditions), "status")
+
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
+        if not isinstance(step, Create):
+            return None
+        deployment = cache.find("deployments", controller_of(step.document, "Deployment") or "")
+        if deployment is None:
+            return None
+        return WriteEvent(deployment, "Warning", "ReplicaSetCreateError", creation_error(step, message))
 
     def update_revision(self, rollout: Rollout) -> Iterator[Step]:
         """Give the newest ReplicaSet the highest revision, and write it to the Deployment. After a
         rollback, an old ReplicaSet becomes the newest and gets a new number."""
         view, newest = rollout.view, rollout.newest
-        assert newest is not None, "only a Deployment with a ReplicaSet of its template is annotated"
+        if newest is None:
+            return
         own, highest = revision_of(newest), max((revision_of(each) for each in rollout.old), default=0)
         revision = max(own, highest + 1)
         present = newest["metadata"].get("annotations") or {}
@@ -274,26 +258,19 @@ class DeploymentController(Controller):
                 f"{view.namespace}/{newest['metadata']['name']}",
                 {"metadata": {"annotations": annotations}},
             )
+        if ReplicaSet(newest).min_ready_seconds != view.min_ready_seconds:
+            yield Why(f"{newest['metadata']['name']} gets the minReadySeconds of {view.key}")
+            changes = {"spec": {"minReadySeconds": view.min_ready_seconds or None}}
+            yield Patch("replicasets", key_of(newest), changes)
         if revision_of(rollout.deployment) != revision:
-            yield Patch("deployments", view.key, {"metadata": {"annotations": {REVISION: str(revision)}}})
+            yield Update("deployments", with_revision(rollout.deployment, revision), "status")
 
     # Scaling
 
-    def roll(self, rollout: Rollout) -> Iterator[Step]:
+    def roll(self, rollout: Rollout, newest: Document) -> Iterator[Step]:
         """Do the next step of a rollout: first scale up the newest ReplicaSet, then scale down the old
         ones."""
-        view, newest = rollout.view, rollout.newest
-        assert newest is not None, "only a Deployment with a ReplicaSet of its template rolls"
-        size = size_of(newest)
-        if view.strategy == RECREATE:
-            old = {each["metadata"]["name"]: 0 for each in rollout.old if ReplicaSet(each).replicas}
-            if old:
-                yield from self.resize(rollout, old)
-            elif size.replicas != view.replicas and not any(
-                ReplicaSet(each).status_replicas for each in rollout.old
-            ):
-                yield from self.resize(rollout, {size.name: view.replicas})
-            return
+        view, size = rollout.view, size_of(newest)
         wanted = (
             view.replicas
             if size.replicas > view.replicas
@@ -322,7 +299,7 @@ class DeploymentController(Controller):
             if only is not None:
                 yield from self.resize(rollout, {only["metadata"]["name"]: view.replicas}, is_scaling=True)
             return
-        if newest is not None and is_saturated(ReplicaSet(newest), view.replicas):
+        if newest is not None and is_saturated(newest, view.replicas):
             yield from self.resize(
                 rollout,
                 {each["metadata"]["name"]: 0 for each in active if each is not newest},
@@ -344,20 +321,14 @@ class DeploymentController(Controller):
             is_stale = is_scaling and before > 0 and annotations != replica_set["metadata"].get("annotations")
             if after == before and not is_stale:
                 continue
+            direction = "up" if after > before else "down"
             if after != before:
-                direction = "up" if after > before else "down"
                 yield Why(
                     f"Deployment {view.key} scales ReplicaSet {name} {direction} from {before} to {after}",
                     compared=(
                         ("replicas of all", str(view.replicas), str(rollout.total())),
                         (f"replicas of {name}", str(after), str(before)),
                     ),
-                )
-                yield WriteEvent(
-                    rollout.deployment,
-                    "Normal",
-                    "ScalingReplicaSet",
-                    f"Scaled {direction} replica set {name} from {before} to {after}",
                 )
             yield Update(
                 "replicasets",
@@ -367,6 +338,9 @@ class DeploymentController(Controller):
                     "spec": {**replica_set["spec"], "replicas": after},
                 },
             )
+            if after != before:
+                message = f"Scaled {direction} replica set {name} from {before} to {after}"
+                yield WriteEvent(rollout.deployment, "Normal", "ScalingReplicaSet", message)
 
     def delete_old_revisions(self, rollout: Rollout) -> Iterator[Step]:
         """Delete the oldest empty ReplicaSets beyond the revision history limit."""
@@ -384,18 +358,17 @@ class DeploymentController(Controller):
 
     # Status
 
-    def write_status(self, rollout: Rollout, now: Instant) -> Iterator[Step]:
-        """Write the status if it changed. Check the Deployment again at the end of its progress deadline."""
+    def write_status(self, rollout: Rollout, now: Instant, is_rolling: bool) -> Iterator[Step]:
+        """Write the status if it changed. Check the Deployment again at the end of its progress deadline.
+
+        `is_rolling`: false while it is paused, scaled or deleted. Its progress is not judged then.
+        """
         view, deployment = rollout.view, rollout.deployment
-        status = status_of(rollout, now)
+        status = status_of(rollout, now, is_rolling)
         if status != (deployment.get("status") or {}):
             yield Update("deployments", {**deployment, "status": status}, "status")
         for condition in status["conditions"]:
-            if (
-                condition["type"] == "Progressing"
-                and condition["status"] == "True"
-                and (condition.get("reason") != "NewReplicaSetAvailable" and not view.paused)
-            ):
+            if is_rolling and condition["type"] == "Progressing" and can_time_out(condition):
                 since = instant_of(condition.get("lastUpdateTime")) or 0
                 left = max(since + seconds(view.progress_deadline_seconds) - now, 0)
                 yield Requeue(left + seconds(1), keeps_causes=True)
@@ -407,9 +380,20 @@ def is_resized(replica_set: Document, replicas: int) -> bool:
     return ReplicaSet(replica_set).replicas > 0 and desired is not None and desired != str(replicas)
 
 
-def is_saturated(replica_set: ReplicaSet, replicas: int) -> bool:
-    """Return whether the ReplicaSet has all replicas of the Deployment, and all are available."""
-    return replica_set.available_replicas == replicas == replica_set.replicas
+def is_saturated(replica_set: Document, replicas: int) -> bool:
+    """Return whether the ReplicaSet was scaled to all replicas of the Deployment, and all are available."""
+    view = ReplicaSet(replica_set)
+    return view.available_replicas == view.replicas == annotated_number(replica_set, DESIRED, -1) == replicas
+
+
+def with_revision(deployment: Document, revision: int) -> Document:
+    """Return the Deployment with the number of its newest revision. It is written with the status, because
+    other changes of the annotations start a new generation."""
+    return replaced(deployment, ("metadata", "annotations", REVISION), str(revision))
+
+
+def creation_error(step: Create, message: str) -> str:
+    return f'Failed to create new replica set "{step.document["metadata"]["name"]}": {message}'
 
 
 def copied_annotations(deployment: Deployment) -> dict[str, str]:
@@ -424,9 +408,11 @@ def size_annotations(rollout: Rollout) -> dict[str, str]:
 
 
 def has_pods(replica_sets: list[Document], cache: Cache) -> bool:
-    """Return whether any pod of these ReplicaSets has not finished."""
+    """Return whether these ReplicaSets want a pod, or have one that has not finished."""
     for replica_set in replica_sets:
-        for pod in cache.group("pods", "owners", replica_set["metadata"]["uid"]).values():
+        if ReplicaSet(replica_set).replicas or ReplicaSet(replica_set).status_replicas:
+            return True
+        for pod in controlled("pods", replica_set["metadata"]["uid"], cache):
             if not is_finished(pod):
                 return True
     return False
@@ -440,7 +426,7 @@ def is_complete(view: Deployment) -> bool:
     )
 
 
-def status_of(rollout: Rollout, now: Instant) -> Document:
+def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
     """Return the status that the Deployment should have."""
     view, old = rollout.view, rollout.deployment.get("status") or {}
     sets = [ReplicaSet(each) for each in rollout.all]
@@ -473,7 +459,7 @@ def status_of(rollout: Rollout, now: Instant) -> Document:
         **rollout.deployment,
         "status": {**old, "conditions": updated_conditions(rollout.deployment, availability, now)},
     }
-    progress = progress_of(rollout, counts, now)
+    progress = progress_of(rollout, counts, now, is_rolling)
     if progress is not None:
         condition, renew_times = progress
         document["status"]["conditions"] = updated_conditions(document, condition, now, renew_times)
@@ -482,57 +468,55 @@ def status_of(rollout: Rollout, now: Instant) -> Document:
     if failure is not None:
         known = {key: failure[key] for key in ("type", "status", "reason", "message")}
         document["status"]["conditions"] = updated_conditions(document, known, now)
+    dropped = {
+        "ReplicaFailure": failure is None,
+        "Progressing": view.progress_deadline_seconds == NO_DEADLINE,
+    }
     status["conditions"] = [
-        each
-        for each in document["status"]["conditions"]
-        if failure is not None or each["type"] != "ReplicaFailure"
+        each for each in document["status"]["conditions"] if not dropped.get(each["type"])
     ]
     return status
 
 
-def progress_of(rollout: Rollout, counts: dict[str, int], now: Instant) -> tuple[Document, bool] | None:
+def can_time_out(progressing: Document) -> bool:
+    """Return whether the progress deadline runs while a Deployment has this condition."""
+    return progressing.get("reason") not in ("NewReplicaSetAvailable", "ProgressDeadlineExceeded")
+
+
+def progress_of(
+    rollout: Rollout, counts: dict[str, int], now: Instant, is_rolling: bool
+) -> tuple[Document, bool] | None:
     """Return the Progressing condition, and whether its times must be renewed even if it is otherwise
     unchanged. Return None to keep the current condition."""
     view = rollout.view
     current = view.condition("Progressing")
-    if view.paused:
-        if current is not None and current.get("reason") == "DeploymentPaused":
-            return None
+    reason = (current or {}).get("reason")
+    if view.paused and reason != "ProgressDeadlineExceeded":
         return progressing_condition("Unknown", "DeploymentPaused", "Deployment is paused"), False
-    if current is not None and current.get("reason") == "DeploymentPaused":
+    if reason == "DeploymentPaused":
         return progressing_condition("Unknown", "DeploymentResumed", "Deployment is resumed"), False
-    if rollout.newest is None:
-        return None
-    name = rollout.newest["metadata"]["name"]
-    was_complete = current is not None and current.get("reason") == "NewReplicaSetAvailable"
-    if was_complete and counts["replicas"] == counts["updatedReplicas"]:
-        # The rollout has completed before. Pods that fail afterwards do not start a new one.
-        return None
-    if counts["updatedReplicas"] == counts["replicas"] == counts["availableReplicas"] == view.replicas:
-        return progressing_condition(
-            "True", "NewReplicaSetAvailable", f'ReplicaSet "{name}" has successfully progressed.'
-        ), False
-    if current is None:
+    name = rollout.newest["metadata"]["name"] if rollout.newest else ""
+    subject = f'ReplicaSet "{name}"' if name else f'Deployment "{view.name}"'
+    if reason == "NewReplicaSetAvailable" and counts["replicas"] == counts["updatedReplicas"]:
+        return None  # the rollout has completed before; pods that fail afterwards do not start a new one
+    if is_rolling:
+        if counts["updatedReplicas"] == counts["replicas"] == counts["availableReplicas"] == view.replicas:
+            message = f"{subject} has successfully progressed."
+            return progressing_condition("True", "NewReplicaSetAvailable", message), False
+        if (
+            counts["updatedReplicas"] > view.updated_replicas
+            or counts["replicas"] - counts["updatedReplicas"] < view.status_replicas - view.updated_replicas
+            or counts["readyReplicas"] > view.ready_replicas
+            or counts["availableReplicas"] > view.available_replicas
+        ):
+            return progressing_condition("True", "ReplicaSetUpdated", f"{subject} is progressing."), True
+        if current is not None and can_time_out(current):
+            updated = instant_of(current.get("lastUpdateTime")) or 0
+            if updated + seconds(view.progress_deadline_seconds) < now:
+                message = f"{subject} has timed out progressing."
+                return progressing_condition("False", "ProgressDeadlineExceeded", message), False
+    if current is None and name:
         return progressing_condition("True", "FoundNewReplicaSet", f'Found new replica set "{name}"'), False
-    before_old = view.status_replicas - view.updated_replicas
-    if (
-        counts["updatedReplicas"] > view.updated_replicas
-        or counts["replicas"] - counts["updatedReplicas"] < before_old
-        or counts["readyReplicas"] > view.ready_replicas
-        or counts["availableReplicas"] > view.available_replicas
-    ):
-        return progressing_condition(
-            "True", "ReplicaSetUpdated", f'ReplicaSet "{name}" is progressing.'
-        ), True
-    updated = instant_of(current.get("lastUpdateTime")) or 0
-    if (
-        current["status"] == "True"
-        and current.get("reason") != "NewReplicaSetAvailable"
-        and (updated + seconds(view.progress_deadline_seconds) < now)
-    ):
-        return progressing_condition(
-            "False", "ProgressDeadlineExceeded", f'ReplicaSet "{name}" has timed out progressing.'
-        ), False
     return None
 
 

@@ -1,9 +1,6 @@
 """Updates the status of PodDisruptionBudgets: how many pods may be evicted now.
 
 Source: pkg/controller/disruption/disruption.go, v1.34.
-
-Simplified: pods whose controller is a custom resource, or cannot be scaled, count as pods without a
-controller.
 """
 
 from collections.abc import Iterable, Iterator
@@ -12,13 +9,14 @@ from ..api.conditions import find_condition, with_condition
 from ..api.document import Document
 from ..api.pod_state import is_active, is_ready
 from ..api.resource import Resource
-from ..api.resources import BY_KIND, PodDisruptionBudget
+from ..api.resources import PodDisruptionBudget
 from ..api.resources.deployment import resolve_int_or_percent
-from ..api.selectors import document_selects, format_selector, from_label_selector, selects
+from ..api.selectors import document_selects, from_label_selector, selects
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch, itself, transition_time
+from .controller import Cache, Controller, Watch, controller_of, controller_uid, itself, transition_time
 from .facts import counted_in_words
 from .plan import Patch, Step, Why, WriteEvent
+from .scales import NoObject, NoScale, NotScalable, Scale, find_scale
 
 BUDGETS = "poddisruptionbudgets"
 UNMANAGED = (
@@ -58,14 +56,16 @@ class DisruptionController(Controller):
             for pod in cache.group("pods", "namespace", budget.namespace).values()
             if selects(selector, pod["metadata"].get("labels"))
         ]
-        expected, desired, unmanaged = expectation(budget, pods, cache)
+        if not pods:
+            yield WriteEvent(document, "Normal", "NoPods", "No matching pods found")
+        try:
+            expected, desired, unmanaged = expectation(budget, pods, cache)
+        except NoScale as error:
+            yield from forbid_evictions(budget, str(error), cache)
+            return
         if unmanaged:
-            yield WriteEvent(
-                document,
-                "Warning",
-                "UnmanagedPods",
-                UNMANAGED.format(format_selector(selector)),
-            )
+            message = UNMANAGED.format(go_text(budget.selector or {}))
+            yield WriteEvent(document, "Warning", "UnmanagedPods", message)
         healthy = sum(is_active(pod) and is_ready(pod) for pod in pods)
         allowed = max(healthy - desired, 0) if expected > 0 else 0
         status = {
@@ -76,19 +76,50 @@ class DisruptionController(Controller):
             "expectedPods": expected,
         }
         known = document.get("status") or {}
-        if {field: known.get(field) for field in status} == status:
+        reason = "SufficientPods" if allowed else "InsufficientPods"
+        condition = {**allowance(document, reason, "", cache), "observedGeneration": budget.generation}
+        if {field: known.get(field) for field in status} == status and condition in budget.conditions:
             return
         yield Why(f"PodDisruptionBudget {key} allows {counted_in_words(allowed, 'eviction')} now")
-        conditions = with_condition(document, allowance(document, allowed, cache))
+        conditions = with_condition(document, condition)
         yield Patch(BUDGETS, key, {"status": {**status, "conditions": conditions}}, "status")
+
+
+def forbid_evictions(budget: PodDisruptionBudget, error: str, cache: Cache) -> Iterator[Step]:
+    """Allow no eviction while it is unknown how many pods there should be."""
+    message = f"Failed to calculate the number of expected pods: {error}"
+    yield WriteEvent(budget.document, "Warning", "CalculateExpectedPodCountFailed", message)
+    condition = allowance(budget.document, "SyncFailed", error, cache)
+    if budget.observed_generation:
+        condition["observedGeneration"] = budget.observed_generation
+    if condition not in budget.conditions:
+        yield Why(f"PodDisruptionBudget {budget.key} allows no eviction: {error}")
+        status = {"disruptionsAllowed": 0, "conditions": with_condition(budget.document, condition)}
+        yield Patch(BUDGETS, budget.key, {"status": status}, "status")
+
+
+def go_text(selector: Document) -> str:
+    """Return a label selector as Go prints it."""
+    labels = "".join(f"{key}: {value}," for key, value in sorted((selector.get("matchLabels") or {}).items()))
+    expressions = "".join(
+        f"LabelSelectorRequirement{{Key:{each['key']},Operator:{each['operator']},"
+        f"Values:[{' '.join(each.get('values') or ())}],}},"
+        for each in selector.get("matchExpressions") or ()
+    )
+    return (
+        f"&LabelSelector{{MatchLabels:map[string]string{{{labels}}},"
+        f"MatchExpressions:[]LabelSelectorRequirement{{{expressions}}},}}"
+    )
 
 
 def expectation(budget: PodDisruptionBudget, pods: list[Document], cache: Cache) -> tuple[int, int, bool]:
     """Return how many pods are expected, how many of them must be healthy, and whether pods without a
-    controller make these numbers unreliable."""
+    controller make these numbers unreliable. Raises NoScale."""
     least, most = budget.min_available, budget.max_unavailable
-    if isinstance(least, int) or least is most is None:
-        return len(pods), least or 0, False
+    if least is most is None:
+        return 0, 0, False
+    if isinstance(least, int):
+        return len(pods), least, False
     expected, unmanaged = wanted_replicas(pods, cache)
     if least is not None:
         return expected, resolve_int_or_percent(least, expected, rounded_up=True) or 0, unmanaged
@@ -102,35 +133,37 @@ def expectation(budget: PodDisruptionBudget, pods: list[Document], cache: Cache)
 def wanted_replicas(pods: list[Document], cache: Cache) -> tuple[int, bool]:
     """Return how many replicas the controllers of these pods want together, and whether a pod has none."""
     scales: dict[str, int] = {}
-    unmanaged = False
-    for pod in pods:
-        owner = workload_of(pod, cache)
-        if owner is not None and owner["metadata"]["uid"] not in scales:
-            above = workload_of(owner, cache) or owner
-            scales[above["metadata"]["uid"]] = above["spec"].get("replicas", 1)
-        unmanaged = unmanaged or owner is None
-    return sum(scales.values()), unmanaged
+    for pod in map(Resource, pods):
+        if pod.controller is not None:
+            scale = workload_of(pod, cache)
+            scales[scale.document["metadata"]["uid"]] = scale.replicas
+    return sum(scales.values()), not all(map(controller_uid, pods))
 
 
-def workload_of(document: Document, cache: Cache) -> Document | None:
-    """Return the workload that controls a pod or a ReplicaSet, or None."""
-    reference = Resource(document).controller or {}
-    kind = BY_KIND.get(reference.get("kind", ""))
-    if kind is None or "scale" not in kind.subresources:
-        return None
-    owner = cache.find(kind.plural, f"{document['metadata']['namespace']}/{reference['name']}")
-    return owner if owner is not None and owner["metadata"]["uid"] == reference["uid"] else None
+def workload_of(pod: Resource, cache: Cache) -> Scale:
+    """Return the Scale of the controller of a pod, or of that one's Deployment. Raises NoScale."""
+    reference, missing = pod.controller or {}, NoScale(f'found no controllers for pod "{pod.name}"')
+    try:
+        scale = find_scale(reference, pod.namespace or "", cache)
+        if scale.document["metadata"]["uid"] != reference["uid"]:
+            raise missing
+        if scale.resource == "replicasets" and controller_of(scale.document, "Deployment"):
+            scale = find_scale(Resource(scale.document).controller or {}, pod.namespace or "", cache)
+    except NotScalable as error:
+        raise NoScale(f"{error.resource} does not implement the scale subresource") from None
+    except NoObject:
+        raise missing from None
+    return scale
 
 
-def allowance(budget: Document, allowed: int, cache: Cache) -> Document:
+def allowance(budget: Document, reason: str, message: str, cache: Cache) -> Document:
     """Return the condition DisruptionAllowed."""
-    status = "True" if allowed else "False"
+    status = "True" if reason == "SufficientPods" else "False"
     known = find_condition(budget, "DisruptionAllowed") or {}
     return {
         "type": "DisruptionAllowed",
         "status": status,
-        "reason": "SufficientPods" if allowed else "InsufficientPods",
-        "message": "",
-        "observedGeneration": budget["metadata"].get("generation", 1),
+        "reason": reason,
+        "message": message,
         "lastTransitionTime": transition_time(known, status, cache.now),
     }

@@ -3,12 +3,10 @@
 An object is deleted when all its owners are gone. If some owners still exist, only the references to the
 missing ones are removed.
 
-Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go, v1.34.
+The dependency graph consists of the informer caches of the controller manager. An owner of an unknown kind is
+assumed to exist, as upstream, which keeps trying to find it.
 
-Simplified: the dependency graph consists of the informer caches of the controller manager. Most kinds are
-watched only from the moment when one of their objects has an owner, is one, or is being deleted. Of the
-Leases, only those of nodes are watched; others are always deleted in the background, and are not deleted with
-their owners. Owners of unknown kinds are assumed to exist.
+Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go, v1.34.
 """
 
 from collections.abc import Iterable, Iterator
@@ -20,7 +18,7 @@ from ..kernel.clock import seconds
 from ..kernel.cost import charge
 from .controller import DEFINITIONS, Cache, Controller, Watch
 from .facts import counted_in_words
-from .plan import Delete, InParallel, Patch, Requeue, Step, VerifyGone, Why
+from .plan import Delete, InParallel, Patch, Requeue, Step, VerifyGone, Why, WriteEvent
 
 # the built-in resources in the graph; upstream ignores events, too
 COLLECTED = tuple(
@@ -59,7 +57,7 @@ class AffectedKeys:
             if (place := owner_key(reference, new, cache)) is not None:
                 cache.require(place[0])
         states = [owner_state(reference, new, cache) for reference in references or ()]
-        is_concerned = is_deleted or any(state != "lives" for state in states)
+        is_concerned = is_deleted or any(state != "lives" for state in states) or bool(namespaced_owners(new))
         keys = [f"{self.resource} {event.key}"] if is_concerned else []
         if is_deleted or (before and before.get("ownerReferences") != references):
             keys.extend(waiting_owners(old or new, cache))
@@ -99,6 +97,30 @@ def owner_state(reference: Document, document: Document, cache: Cache) -> str:
         return "gone"
     finalizers = owner["metadata"].get("finalizers") or ()
     return "waits" if "deletionTimestamp" in owner["metadata"] and FOREGROUND in finalizers else "lives"
+
+
+def namespaced_owners(document: Document) -> list[Document]:
+    """Return the references of an object without a namespace to kinds that have one."""
+    metadata = document["metadata"]
+    references = () if "namespace" in metadata else metadata.get("ownerReferences") or ()
+    return [each for each in references if getattr(BY_KIND.get(each["kind"]), "namespaced", False)]
+
+
+def is_elsewhere(resource: str, uid: str, cache: Cache) -> bool:
+    """Return whether an owner that is missing from the namespace of its dependent exists in another."""
+    objects = cache.all(resource) if resource in cache.informers else {}
+    charge(len(objects) // 10)
+    return any(each["metadata"]["uid"] == uid for each in objects.values())
+
+
+def invalid_namespace_event(document: Document, reference: Document) -> WriteEvent:
+    namespace = document["metadata"].get("namespace", "")
+    owner = (
+        f"{reference['apiVersion']}/{reference['kind']}, namespace: {namespace}, name: {reference['name']}, "
+        f"uid: {reference['uid']}"
+    )
+    message = f'ownerRef [{owner}] does not exist in namespace "{namespace}"'
+    return WriteEvent(document, "Warning", "OwnerRefInvalidNamespace", message)
 
 
 def defined(cache: Cache) -> list[str]:
@@ -186,35 +208,38 @@ class GarbageCollector(Controller):
         yield Patch(resource, key, without_finalizer(owner, ORPHAN))
 
     def delete_dependents(self, resource: str, key: str, owner: Document, cache: Cache) -> Iterator[Step]:
-        """Delete the dependents that block the owner's deletion. Remove its finalizer when none is left."""
+        """Delete the dependents, or detach those that have another owner. Remove the owner's finalizer when
+        none is left that blocks its deletion."""
         uid = owner["metadata"]["uid"]
-        blocking = []
+        steps: list[Delete | Patch] = []
+        is_blocked = False
         for dependent in dependents(owner, cache):
             kind, _, dependent_key = dependent.partition(" ")
             found = cache.find(kind, dependent_key)
             assert found is not None, "an index holds only what the cache holds"
             references = found["metadata"]["ownerReferences"]
-            if any(each["uid"] == uid and each.get("blockOwnerDeletion") for each in references):
-                blocking.append((kind, found))
-        if not blocking:
+            is_blocked |= any(each["uid"] == uid and each.get("blockOwnerDeletion") for each in references)
+            if "deletionTimestamp" in found["metadata"]:
+                continue
+            if any(owner_state(each, found, cache) == "lives" for each in references):
+                steps.append(Patch(kind, dependent_key, without_owners(found, (uid,))))
+            else:
+                steps.append(Delete(kind, found, deletion_options(found, True, cache)))
+        if steps:
+            yield Why(
+                f"{key} waits until its dependents are deleted: {counted_in_words(len(steps), 'object')}"
+            )
+            yield InParallel(tuple(steps))
+        if not is_blocked:
             yield Why(f"All dependents of {key} are gone, so it can be deleted")
             yield Patch(resource, key, without_finalizer(owner, FOREGROUND))
-            return
-        deletions = tuple(
-            Delete(kind, found, deletion_options(found, cache))
-            for kind, found in blocking
-            if "deletionTimestamp" not in found["metadata"]
-        )
-        if deletions:
-            yield Why(
-                f"{key} waits until its dependents are deleted: {counted_in_words(len(deletions), 'object')}"
-            )
-            yield InParallel(deletions)
 
     def collect(self, resource: str, key: str, document: Document, cache: Cache) -> Iterator[Step]:
         """Delete an object without owners, or remove references to owners that are gone."""
         references = document["metadata"].get("ownerReferences") or ()
         states = [owner_state(reference, document, cache) for reference in references]
+        for reference in namespaced_owners(document):
+            yield invalid_namespace_event(document, reference)
         if all(state == "lives" for state in states):
             return
         for reference, state in zip(references, states, strict=True):
@@ -222,6 +247,8 @@ class GarbageCollector(Controller):
                 place = owner_key(reference, document, cache)
                 assert place is not None, "only owners in the graph can be gone"
                 yield VerifyGone(*place, reference["uid"])
+                if is_elsewhere(place[0], reference["uid"], cache):
+                    yield invalid_namespace_event(document, reference)
         if "lives" in states:
             lost = tuple(
                 reference["uid"]
@@ -233,11 +260,7 @@ class GarbageCollector(Controller):
             return
         kind = BY_PLURAL[resource].kind if resource in BY_PLURAL else resource
         yield Why(f"The owner of {kind} {key} is gone, so the garbage collector deletes it")
-        yield Delete(
-            resource,
-            document,
-            deletion_options(document, cache) if "waits" in states else {"propagationPolicy": "Background"},
-        )
+        yield Delete(resource, document, deletion_options(document, "waits" in states, cache))
 
 
 def without_owners(document: Document, uids: tuple[str, ...]) -> Document:
@@ -246,9 +269,16 @@ def without_owners(document: Document, uids: tuple[str, ...]) -> Document:
     return {"metadata": {"uid": document["metadata"]["uid"], "ownerReferences": left or None}}
 
 
-def deletion_options(document: Document, cache: Cache) -> dict[str, str]:
-    """Use foreground deletion for an object with dependents, so that the last in the chain is deleted
-    first. If one of them already waits for its own dependents, the chain may be a cycle that never ends."""
-    owned = [cache.find(*dependent.split(" ", 1)) or {} for dependent in dependents(document, cache)]
-    may_wait = owned and not any(FOREGROUND in get(each, "metadata.finalizers", ()) for each in owned)
-    return {"propagationPolicy": "Foreground" if may_wait else "Background"}
+def deletion_options(document: Document, is_awaited: bool, cache: Cache) -> dict[str, str]:
+    """Return the policy for a dependent. Its own finalizers can ask for one.
+
+    If an owner waits for it, its dependents are deleted in the foreground, so that the last in the chain goes
+    first. But if one of them already waits for its own dependents, the chain may be a cycle that never ends.
+    """
+    if is_awaited and (keys := list(dependents(document, cache))):
+        owned = [cache.find(*dependent.split(" ", 1)) or {} for dependent in keys]
+        may_be_cycle = any(FOREGROUND in get(each, "metadata.finalizers", ()) for each in owned)
+        return {"propagationPolicy": "Background" if may_be_cycle else "Foreground"}
+    finalizers = get(document, "metadata.finalizers", ())
+    policy = "Orphan" if ORPHAN in finalizers else "Foreground" if FOREGROUND in finalizers else "Background"
+    return {"propagationPolicy": policy}

@@ -4,8 +4,6 @@ Each pod is counted exactly once, even if the leader changes: first the Job's st
 finalizer is removed, and then the counters include it.
 
 Source: pkg/controller/job (job_controller.go, backoff_utils.go), v1.34.
-
-Simplified: finished pods are counted at once, not after a second. A Job neither adopts nor releases pods.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,7 +13,6 @@ from ..api.conditions import find_condition
 from ..api.document import Document, get
 from ..api.pod_state import is_active, is_finished, is_ready
 from ..api.resources import Job, Pod
-from ..api.resources.job import JOB_NAME
 from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, minutes, seconds
@@ -24,31 +21,28 @@ from .controller import Cache, Controller, Watch, controller_of, itself
 from .facts import counted_in_words
 from .job_indexes import Indexes
 from .job_policies import failure_action, met_success_rule
-from .ownership import new_pod, pod_event, refused_pod_event
-from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Update, VerifyGone, Why, WriteEvent
+from .ownership import OwnerOf, claims, controlled, is_selected, new_pod, pod_event, refused_pod_event
+from .plan import AGAIN, Create, Delete, InParallel, Patch, Requeue, Step, Update, VerifyGone, Why, WriteEvent
 from .replicaset import deletion_rank
 
 BURST_MAX = 500
+BATCH_PERIOD = seconds(1)  # SyncJobBatchPeriod: changes of pods are collected for so long
+MANAGER = "kubernetes.io/job-controller"  # as spec.managedBy
 BACK_OFF_FIRST, BACK_OFF_MAX = seconds(10), minutes(10)
 TRACKING = "batch.kubernetes.io/job-tracking"
 INDEX = "batch.kubernetes.io/job-completion-index"
 FAILURES = "batch.kubernetes.io/job-index-failure-count"
 
 
-def job_of_pod(event: Event, cache: Cache) -> Iterable[str]:
-    """Return the Job of a pod. If the Job no longer exists, the pod's finalizer must still be removed."""
-    pod = event.document
-    key = job_key(pod)
-    return () if key is None else (key,)
+def after_orphaning(event: Event, cache: Cache) -> Iterable[str]:
+    """Return the key for the pods of no Job, if the pod is one and still has the finalizer."""
+    pod = event.new
+    return (job_key(pod),) if pod and is_tracked(pod) and not controller_of(pod, "Job") else ()
 
 
-def job_key(pod: Document) -> str | None:
-    """Return the key of the Job that owns a pod, or that owned it and has not counted it."""
-    key, metadata = controller_of(pod, "Job"), pod["metadata"]
-    if key is not None:
-        return key
-    name = (metadata.get("labels") or {}).get(JOB_NAME)
-    return f"{metadata['namespace']}/{name}" if name and is_tracked(pod) else None
+def job_key(pod: Document) -> str:
+    """Return the key of the Job that owns a pod. For a pod of no Job, it has no name: "shop/"."""
+    return controller_of(pod, "Job") or f"{pod['metadata']['namespace']}/"
 
 
 def is_tracked(pod: Document) -> bool:
@@ -91,6 +85,12 @@ def ended_at(pod: Document) -> Instant:
     return instant_of(metadata["creationTimestamp"]) or 0
 
 
+def progress_of(pod: Document) -> tuple[object, ...]:
+    """Return the facts about a pod that its Job decides by."""
+    restarts = sum(status.get("restartCount", 0) for status in Pod.container_statuses.of(pod))
+    return is_active(pod), is_finished(pod), restarts, pod["metadata"].get("labels")
+
+
 def back_off(failures: int) -> Duration:
     """Return the back-off after this number of consecutive failures."""
     return min(BACK_OFF_FIRST << min(failures - 1, 10), BACK_OFF_MAX) if failures else 0
@@ -118,7 +118,7 @@ class Run:
     def __init__(self, job: Job, cache: Cache, failures: tuple[int, Instant]) -> None:
         self.job = job
         self.now = cache.now
-        self.pods = list(cache.group("pods", "owners", job.uid).values())
+        self.pods = [pod for pod in controlled("pods", job.uid, cache) if is_selected(job.document, pod)]
         self.active = [pod for pod in self.pods if is_active(pod)]
         self.terminating = sum(
             "deletionTimestamp" in pod["metadata"] and not is_finished(pod) for pod in self.pods
@@ -335,7 +335,11 @@ class JobController(Controller):
 
     name = "job"
     source = "job-controller"
-    watches = Watch("jobs", itself), Watch("pods", job_of_pod)
+    watches = (
+        Watch("jobs", itself),
+        Watch("pods", OwnerOf("jobs"), BATCH_PERIOD),
+        Watch("pods", after_orphaning),
+    )
 
     def __init__(self) -> None:
         # Job → how many pods have failed since the last success, and when the last one failed
@@ -349,7 +353,13 @@ class JobController(Controller):
             return
         job = Job(document)
         yield from release_orphans(key, cache, job.uid)
-        if job.is_finished or get(document, "spec.managedBy"):
+        if get(document, "spec.managedBy", MANAGER) != MANAGER:
+            return
+        if job.is_finished:
+            yield from map(without_tracking, filter(is_tracked, controlled("pods", job.uid, cache)))
+            return
+        if claimed := claims("pods", job, cache, finalizer=TRACKING):
+            yield from (*claimed, AGAIN)
             return
         run = Run(job, cache, self.failures.get(key, (0, 0)))
         self.failures[key] = run.in_a_row
@@ -392,6 +402,15 @@ class JobController(Controller):
                     "Reached expected number of succeeded pods",
                 )
         yield from self.track(run, verdict, deleted, created)
+
+    def is_important(self, event: Event) -> bool:
+        """Ignore changes of a Job's status, and those of a pod that neither end nor restart it."""
+        old, new = event.old, event.new
+        if event.document["kind"] == "Job":
+            return old is None or new is None or old["spec"] != new["spec"]
+        if old is None or new is None:
+            return old is not None and is_tracked(old)
+        return progress_of(old) != progress_of(new)
 
     def delete_surplus(self, run: Run, pods: list[Document]) -> Iterator[Step]:
         """Delete surplus pods. They do not count as failed."""
@@ -461,7 +480,8 @@ class JobController(Controller):
             status["uncountedTerminatedPods"] = {part: uids for part, uids in uncounted.items() if uids}
             yield from status_update(document, without_zero_counters(status))
             yield InParallel(tuple(map(without_tracking, tracked)))
-            return  # the changed pods bring the Job back, with its new resourceVersion
+            yield AGAIN
+            return
         for part, uids in uncounted.items():
             status[part] += len(uids)
         status["uncountedTerminatedPods"] = {}
@@ -477,6 +497,12 @@ class JobController(Controller):
         elif ended and verdict is not None:
             yield WriteEvent(document, "Warning", *verdict[1:])
 
+    def status_after_denial(self, planned: Update, step: Step, message: str, cache: Cache) -> Update:
+        job = planned.document
+        active = sum(map(is_active, controlled("pods", job["metadata"]["uid"], cache)))
+        status = without_zero_counters({**job["status"], "active": active})
+        return Update("jobs", {**job, "status": status}, "status")
+
     def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return pod_event("jobs", step, document, cache)
 
@@ -485,18 +511,24 @@ class JobController(Controller):
 
 
 def release_orphans(key: str, cache: Cache, uid: str = "") -> Iterator[Step]:
-    """Remove the finalizers from the pods of a deleted Job. If a new Job has the same name, `uid` is its
-    uid."""
+    """Remove the finalizers from the pods of a deleted Job, or of no Job. If a new Job has the same name,
+    `uid` is its uid."""
+    namespace, _, name = key.partition("/")
     left = [
         pod
-        for pod in cache.group("pods", "namespace", key.partition("/")[0]).values()
-        if is_tracked(pod) and job_key(pod) == key and not (uid and owner_uid(pod) in ("", uid))
+        for pod in cache.group("pods", "namespace", namespace).values()
+        if is_tracked(pod) and job_key(pod) == key and not (uid and owner_uid(pod) == uid)
     ]
-    if left:
-        for gone in dict.fromkeys(map(owner_uid, left)) if uid else ("",):
+    if not left:
+        return
+    pods = counted_in_words(len(left), "pod")
+    if name:
+        for gone in dict.fromkeys(map(owner_uid, left)):
             yield VerifyGone("jobs", key, gone)
-        yield Why(f"Job {key} is gone: its controller releases {counted_in_words(len(left), 'pod')}")
-        yield InParallel(tuple(map(without_tracking, left)))
+        yield Why(f"Job {key} is gone: its controller releases {pods}")
+    else:
+        yield Why(f"No Job owns {pods} in {namespace} any more: the Job controller removes its finalizer")
+    yield InParallel(tuple(map(without_tracking, left)))
 
 
 def owner_uid(pod: Document) -> str:

@@ -54,9 +54,9 @@ class ControllerManager(Component):
     def begin(self) -> None:
         """Start to lead: create the informers and a runner for each controller."""
         self.began = self.world.because
-        for resource, namespace in WATCHED.items():
+        for resource, selector in WATCHED.items():
             informer = self.informers[resource] = Informer(
-                self.client, resource, namespace, then_synced=self.synced
+                self.client, resource, field_selector=selector, then_synced=self.synced
             )
             for name, values_of in INDICES.get(resource, {}).items():
                 informer.index(name, values_of)

@@ -4,16 +4,19 @@ Source: pkg/controller/namespace/deletion/namespaced_resources_deleter.go, v1.34
 """
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
-from ..api.document import Document, get, replaced
+from ..api.conditions import find_condition
+from ..api.document import Document, get, replaced, without
 from ..api.resources import BY_PLURAL, RESOURCES
-from ..api.times import timestamp
-from ..kernel.clock import seconds
-from .controller import DEFINITIONS, OWNED, Cache, Controller, Watch, itself
+from ..client.informer import Event
+from ..kernel.clock import Instant, seconds
+from .controller import DEFINITIONS, OWNED, Cache, Controller, Watch, transition_time
 from .facts import counted_in_words
 from .plan import Empty, Requeue, Step, Update, Why
 
+# namespaceDeletionGracePeriod: until then, every API server should refuse new objects in the namespace
+GRACE_PERIOD = seconds(5)
 NAMESPACED = tuple(
     resource.plural
     for resource in RESOURCES
@@ -50,53 +53,56 @@ def with_group(resource: str) -> str:
     return resource if known is None else f"{resource}.{group}"
 
 
+def if_terminating(event: Event, cache: Cache) -> Iterable[str]:
+    return (event.key,) if event.new and "deletionTimestamp" in event.new["metadata"] else ()
+
+
+def verdicts_on(kept: list[tuple[str, Document]]) -> Iterator[tuple[str, str, str, str]]:
+    """Yield type, status, reason and message of the conditions. `kept`: what finalizers keep."""
+    yield from SUCCEEDED
+    content, waiting = "NamespaceContentRemaining", "NamespaceFinalizersRemaining"
+    if not kept:
+        yield content, "False", "ContentRemoved", "All content successfully removed"
+        yield waiting, "False", "ContentHasNoFinalizers", "All content-preserving finalizers finished"
+        return
+    resources = Counter(with_group(resource) for resource, _ in kept)
+    left = ", ".join(f"{name} has {count} resource instances" for name, count in sorted(resources.items()))
+    yield content, "True", "SomeResourcesRemain", f"Some resources are remaining: {left}"
+    finalizers = Counter(finalizer for _, each in kept for finalizer in each["metadata"]["finalizers"])
+    left = ", ".join(f"{name} in {count} resource instances" for name, count in sorted(finalizers.items()))
+    message = f"Some content in the namespace has finalizers remaining: {left}"
+    yield waiting, "True", "SomeFinalizersRemain", message
+
+
+def report(namespace: Document, kept: list[tuple[str, Document]], now: Instant) -> Iterator[Update]:
+    """Write the conditions if they have changed."""
+    conditions = [
+        {
+            "type": type_,
+            "status": status,
+            "lastTransitionTime": transition_time(find_condition(namespace, type_) or {}, status, now),
+            "reason": reason,
+            "message": message,
+        }
+        for type_, status, reason, message in verdicts_on(kept)
+    ]
+    if conditions != get(namespace, "status.conditions"):
+        yield Update("namespaces", replaced(namespace, "status.conditions", conditions), "status")
+
+
 class NamespaceController(Controller):
     """The keys are names of namespaces."""
 
     name = "namespace"
     source = "namespace-controller"
     workers = 10
-    watches = (Watch("namespaces", itself),)
+    watches = (Watch("namespaces", if_terminating, GRACE_PERIOD),)
 
     def on_kept(self, key: str, kept: list[tuple[str, Document]], cache: Cache) -> Update | None:
         namespace = cache.find("namespaces", key)
-        if namespace is None:
-            return None
-        resources = Counter(resource for resource, _ in kept)
-        finalizers = Counter(finalizer for _, each in kept for finalizer in each["metadata"]["finalizers"])
-        left = [
-            f"{with_group(resource)} has {count} resource instances" for resource, count in resources.items()
-        ]
-        waits = [f"{finalizer} in {count} resource instances" for finalizer, count in finalizers.items()]
-        verdicts = (
-            *SUCCEEDED,
-            (
-                "NamespaceContentRemaining",
-                "True",
-                "SomeResourcesRemain",
-                f"Some resources are remaining: {', '.join(sorted(left))}",
-            ),
-            (
-                "NamespaceFinalizersRemaining",
-                "True",
-                "SomeFinalizersRemain",
-                f"Some content in the namespace has finalizers remaining: {', '.join(sorted(waits))}",
-            ),
-        )
-        conditions = [
-            {
-                "type": type_,
-                "status": status,
-                "lastTransitionTime": timestamp(cache.now),
-                "reason": reason,
-                "message": message,
-            }
-            for type_, status, reason, message in verdicts
-        ]
-        known = get(namespace, "status.conditions", [])
-        if [each.get("message") for each in known] == [each["message"] for each in conditions]:
-            return None
-        return Update("namespaces", replaced(namespace, "status.conditions", conditions), "status")
+        # While pods remain, upstream reports no remaining content.
+        others = [(resource, each) for resource, each in kept if resource != "pods"]
+        return None if namespace is None else next(report(namespace, others, cache.now), None)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         namespace = cache.find("namespaces", key)
@@ -110,6 +116,7 @@ class NamespaceController(Controller):
             graces = [remaining_grace(pod) for pod in pods.values()]
             yield Why(f"Namespace {key} is being deleted: first its {counted_in_words(len(pods), 'pod')}")
             yield Empty("pods", key)
+            yield from report(namespace, [], cache.now)
             yield Requeue(seconds(max(graces) // 2 + 1))
             return
         yield Why(f"Namespace {key} is being deleted: everything in it goes")
@@ -121,7 +128,9 @@ class NamespaceController(Controller):
             yield Requeue(seconds(1))
             return
         left = [finalizer for finalizer in finalizers if finalizer != "kubernetes"]
-        yield Update("namespaces", replaced(namespace, "spec.finalizers", left), "finalize")
+        yield from report(namespace, [], cache.now)
+        finalized = without(replaced(namespace, "spec.finalizers", left), "metadata.resourceVersion")
+        yield Update("namespaces", finalized, "finalize")
 
 
 def remaining_grace(pod: Document) -> int:

@@ -10,11 +10,7 @@ NoSchedule taints follow the conditions immediately. NoExecute taints are added 
 per zone every ten seconds.
 
 Source: pkg/controller/nodelifecycle/node_lifecycle_controller.go, scheduler/rate_limited_queue.go (v1.34).
-
-Simplified: a node whose kubelet never posted a status does not count for its zone, one with the label
-node.kubernetes.io/exclude-disruption does; a zone is identified by its zone label alone; the events
-RegisteredNode and RemovingNode are not written. Before it sets the conditions to Unknown, upstream reads the
-Lease from the API server, in case its cache is behind; this controller trusts its cache.
+Before it gives a node up, it reads the Lease from the API server (NodeControllerLeaseCircuitBreaker, v1.37).
 """
 
 from collections.abc import Iterable, Iterator
@@ -30,7 +26,19 @@ from ..kernel.clock import Duration, Instant, seconds
 from ..kernel.journal import Causes, merge
 from .controller import Cache, Controller, Watch
 from .facts import EvictionsHalted, NodeHeardAgain, NodeSilent, ZoneStateChanged
-from .plan import InParallel, Patch, Record, Requeue, StartTimer, Step, StopTimer, Update, Why, WriteEvent
+from .plan import (
+    InParallel,
+    Patch,
+    Record,
+    Requeue,
+    StartTimer,
+    Step,
+    StopTimer,
+    Update,
+    VerifyCurrent,
+    Why,
+    WriteEvent,
+)
 
 MONITOR_PERIOD = seconds(5)  # --node-monitor-period
 MONITOR_GRACE_PERIOD = seconds(50)  # --node-monitor-grace-period
@@ -42,7 +50,7 @@ LARGE_ZONE = 50
 # a zone counts as disrupted only if at least this many nodes fail
 UNHEALTHY_NODES_MIN = 3
 UNHEALTHY_THRESHOLD = (55, 100)  # --unhealthy-zone-threshold
-ZONE_LABEL = "topology.kubernetes.io/zone"
+EXCLUDED = "node.kubernetes.io/exclude-disruption"  # a label: the node does not count for its zone
 ZONES_KEY = ":zones"  # not a valid node name
 
 NOT_READY = "node.kubernetes.io/not-ready"
@@ -59,6 +67,7 @@ PRESSURE_TAINTS = {
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 MANAGED = (NOT_READY, UNREACHABLE, UNSCHEDULABLE, *PRESSURE_TAINTS.values())
 
+ZoneKey = tuple[str, str]  # region and zone
 NORMAL, PARTIAL, FULL = "Normal", "PartialDisruption", "FullDisruption"
 
 
@@ -66,6 +75,7 @@ NORMAL, PARTIAL, FULL = "Normal", "PartialDisruption", "FullDisruption"
 class Health:
     """What the controller remembers about one node."""
 
+    reference: Document  # what an event needs to refer to the node
     last_heard: Instant  # time of the check that found the last heartbeat
     heartbeat: str = ""  # last known lastHeartbeatTime of the Ready condition
     renewed: str = ""  # last known renewTime of the Lease
@@ -75,6 +85,7 @@ class Health:
     ready: str = ""
     # whether the node was not ready at that check, or its grace period had ended
     is_failing: bool = False
+    is_registered: bool = False  # whether the event RegisteredNode was written
     has_posted: bool = False  # whether the kubelet has posted a Ready condition
     # the value of `last_heard` for which NodeSilent was recorded
     announced: Instant = -1
@@ -99,10 +110,11 @@ class Memory:
     """The state of the controller. A new leader starts without it."""
 
     nodes: dict[str, Health] = field(default_factory=dict)
-    zones: dict[str, Zone] = field(default_factory=dict)
+    zones: dict[ZoneKey, Zone] = field(default_factory=dict)
     is_halted: bool = False  # all nodes of all zones fail, so evictions are halted
     # zones whose change of state must still be recorded
-    changed_zones: list[str] = field(default_factory=list)
+    changed_zones: list[ZoneKey] = field(default_factory=list)
+    must_record_halt: bool = False
 
 
 def node_changed(event: Event, cache: Cache) -> Iterable[str]:
@@ -118,9 +130,20 @@ def statuses(node: Document) -> list[tuple[str, str]]:
     return [(condition["type"], condition["status"]) for condition in get(node, "status.conditions", ())]
 
 
-def zone_of(node: Document) -> str:
-    """Return the value of the zone label, or "" if there is none."""
-    return (node["metadata"].get("labels") or {}).get(ZONE_LABEL, "")
+def zone_of(node: Document) -> ZoneKey:
+    """Return the region and the zone from the labels. The deprecated labels take precedence."""
+    labels = node["metadata"].get("labels") or {}
+    region, zone = (
+        labels.get(
+            f"failure-domain.beta.kubernetes.io/{name}", labels.get(f"topology.kubernetes.io/{name}", "")
+        )
+        for name in ("region", "zone")
+    )
+    return region, zone
+
+
+def node_event(reference: Document, reason: str, message: str) -> WriteEvent:
+    return WriteEvent(reference, "Normal", reason, f"Node {reference['metadata']['name']} event: {message}")
 
 
 def zone_state(not_ready: int, size: int) -> str:
@@ -170,7 +193,7 @@ class NodeLifecycleController(Controller):
             if is_heard or health.is_failing or has_no_execute(node):
                 due.append(name)
         self.update_zones(nodes, now)
-        if memory.changed_zones:
+        if memory.changed_zones or memory.must_record_halt:
             due.append(ZONES_KEY)
         return due
 
@@ -185,8 +208,11 @@ class NodeLifecycleController(Controller):
         is_heard = False
         if health is None:
             created = instant_of(node["metadata"].get("creationTimestamp")) or now
+            metadata = {"name": name, "uid": node["metadata"]["uid"]}
             health = self.memory.nodes[name] = Health(
-                last_heard=created if ready is None else now, change=main_cause(cache.because("nodes", name))
+                {"apiVersion": "v1", "kind": "Node", "metadata": metadata},
+                last_heard=created if ready is None else now,
+                change=main_cause(cache.because("nodes", name)),
             )
             is_heard = True
         elif heartbeat != health.heartbeat:
@@ -209,23 +235,24 @@ class NodeLifecycleController(Controller):
         for zone in memory.zones.values():
             zone.size = zone.not_ready = 0
         for name, node in nodes.items():
-            if memory.nodes[name].ready:
+            if EXCLUDED not in (node["metadata"].get("labels") or {}):
                 zone = memory.zones.setdefault(zone_of(node), Zone())
                 zone.size += 1
                 zone.not_ready += memory.nodes[name].is_failing
-        for name in [name for name, zone in memory.zones.items() if not zone.size]:
-            del memory.zones[name]
-        for name, zone in memory.zones.items():
+        inhabited = {zone_of(node) for node in nodes.values()}
+        memory.zones = {key: zone for key, zone in memory.zones.items() if key in inhabited}
+        for key, zone in memory.zones.items():
             state = zone_state(zone.not_ready, zone.size)
             if state != zone.state:
                 zone.state = state
-                memory.changed_zones.append(name)
+                memory.changed_zones.append(key)
         for zone in stopped:  # wait one interval before the first taint after a halt
             zone.next_taint_at = max(zone.next_taint_at, now + (eviction_pause(zone) or EVICTION_PAUSE))
         was_halted = memory.is_halted
-        memory.is_halted = bool(memory.zones) and all(zone.state == FULL for zone in memory.zones.values())
+        states = [zone.state for zone in memory.zones.values() if zone.size]
+        memory.is_halted = bool(states) and all(state == FULL for state in states)
         if memory.is_halted and not was_halted:
-            memory.changed_zones.append(ZONES_KEY)
+            memory.must_record_halt = True
             for zone in memory.zones.values():
                 zone.waiting.clear()
         if was_halted and not memory.is_halted:
@@ -242,10 +269,15 @@ class NodeLifecycleController(Controller):
         node = cache.find("nodes", key)
         health = self.memory.nodes.get(key)
         if node is None:
-            if self.memory.nodes.pop(key, None) is not None:
+            if health is not None:
+                del self.memory.nodes[key]
                 yield StopTimer(timer_of(key))
+                yield node_event(health.reference, "RemovingNode", f"Removing Node {key} from Controller")
             return
         if health is not None:
+            if not health.is_registered:
+                health.is_registered = True
+                yield node_event(health.reference, "RegisteredNode", f"Registered Node {key} in Controller")
             if get_ready(node) != health.status:
                 if health.status == "Unknown" and health.ready and get_ready(node) == "True":
                     yield Record(NodeHeardAgain(key), cache.because("nodes", key))
@@ -298,6 +330,8 @@ class NodeLifecycleController(Controller):
                     "lastTransitionTime": now,
                 }
         health.has_posted = True
+        if (lease := cache.find("leases", f"kube-node-lease/{name}")) is not None:
+            yield VerifyCurrent("leases", lease)
         yield Update("nodes", replaced(node, "status.conditions", list(known.values())), "status")
         if get_ready(node) == "True":
             health.must_mark_pods = True
@@ -444,13 +478,13 @@ class NodeLifecycleController(Controller):
             for name, health in self.memory.nodes.items()
             if health.is_failing
         ]
-        for name in changed_zones:
-            if name == ZONES_KEY:
-                yield Record(EvictionsHalted(), merge(*failing))
-            elif name in self.memory.zones:
-                zone = self.memory.zones[name]
-                changed = ZoneStateChanged(name, zone.state, zone.not_ready, zone.size)
+        for key in changed_zones:
+            if (zone := self.memory.zones.get(key)) is not None:
+                changed = ZoneStateChanged(key[1], zone.state, zone.not_ready, zone.size)
                 yield Record(changed, merge(*failing) or self.latest_ready_causes())
+        if self.memory.must_record_halt:
+            self.memory.must_record_halt = False
+            yield Record(EvictionsHalted(), merge(*failing))
 
     def latest_ready_causes(self) -> tuple[int, ...]:
         """Return the causes of the most recent change of any node's Ready condition."""

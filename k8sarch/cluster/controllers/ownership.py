@@ -1,4 +1,4 @@
-"""The pods of workloads: creation from a template, selectors, adoption and release.
+"""What workloads own: the creation of pods from a template, selectors, adoption and release.
 
 Source: pkg/controller/controller_ref_manager.go, v1.34.
 """
@@ -6,13 +6,12 @@ Source: pkg/controller/controller_ref_manager.go, v1.34.
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from ..api.document import Document
-from ..api.pod_state import is_active
+from ..api.document import Document, key_of
 from ..api.resource import Resource, owner_reference
 from ..api.resources import BY_PLURAL
 from ..api.selectors import document_selects, has_labels
 from ..client.informer import Event
-from .controller import Cache, controller_of
+from .controller import Cache, controller_of, controller_uid
 from .plan import Create, Delete, Patch, Step, Why, WriteEvent
 
 
@@ -67,30 +66,76 @@ class OwnerOf:
         return keys
 
 
-def adopt_pods(
-    owner: Document, view: Resource, cache: Cache, may_adopt: Callable[[Document], bool] = is_active
+def controlled(resource: str, uid: str, cache: Cache) -> list[Document]:
+    """Return the objects whose controller has this uid. Other owners do not manage an object."""
+    return [each for each in cache.group(resource, "owners", uid).values() if uid in controller_uid(each)]
+
+
+def is_anything(document: Document) -> bool:
+    return True
+
+
+def claims(
+    resource: str,
+    owner: Resource,
+    cache: Cache,
+    is_member: Callable[[Document], bool] = is_anything,
+    finalizer: str = "",
+) -> list[Step]:
+    """Return the steps that adopt matching objects and release those that no longer match.
+
+    If there are any, a controller does nothing else, because all its decisions depend on what it owns.
+    `is_member`: a condition besides the selector. `finalizer`: is added and removed with the ownership.
+    """
+    return [
+        *adoptions(resource, owner, cache, is_member, finalizer),
+        *releases(resource, owner, controlled(resource, owner.uid, cache), is_member, finalizer),
+    ]
+
+
+def adoptions(
+    resource: str, owner: Resource, cache: Cache, is_member: Callable[[Document], bool], finalizer: str = ""
 ) -> Iterator[Step]:
-    """Adopt matching pods that have no controller."""
-    for key, pod in cache.group("pods", "orphans", view.namespace or "").items():
-        if is_active(pod) and is_selected(owner, pod) and may_adopt(pod):
-            references = [*(pod["metadata"].get("ownerReferences") or ()), owner_reference(view)]
-            yield Why(f"{key} has no controller and matches {view.name}, which adopts it")
-            yield Patch(
-                "pods", key, {"metadata": {"uid": pod["metadata"]["uid"], "ownerReferences": references}}
-            )
+    """Adopt matching objects that have no controller."""
+    if owner.is_being_deleted:
+        return
+    for key, orphan in cache.group(resource, "orphans", owner.namespace or "").items():
+        is_deleted = "deletionTimestamp" in orphan["metadata"]
+        if not is_deleted and is_selected(owner.document, orphan) and is_member(orphan):
+            yield Why(f"{key} has no controller and matches {owner.name}, which adopts it")
+            yield ownership_patch(resource, orphan, owner, True, finalizer)
 
 
-def release_pods(owner: Document, view: Resource, cache: Cache) -> Iterator[Step]:
-    """Release own pods that no longer match."""
-    for key, pod in cache.group("pods", "owners", view.uid).items():
-        if "deletionTimestamp" not in pod["metadata"] and not is_selected(owner, pod):
-            references = [each for each in pod["metadata"]["ownerReferences"] if each["uid"] != view.uid]
-            yield Why(f"{key} no longer matches {view.name}, which releases it")
-            yield Patch(
-                "pods",
-                key,
-                {"metadata": {"uid": pod["metadata"]["uid"], "ownerReferences": references or None}},
-            )
+def releases(
+    resource: str,
+    owner: Resource,
+    owned: Iterable[Document],
+    is_member: Callable[[Document], bool] = is_anything,
+    finalizer: str = "",
+) -> Iterator[Step]:
+    """Release those of the `owned` objects that no longer match."""
+    if owner.is_being_deleted:
+        return
+    for document in owned:
+        if not (is_selected(owner.document, document) and is_member(document)):
+            yield Why(f"{key_of(document)} no longer matches {owner.name}, which releases it")
+            yield ownership_patch(resource, document, owner, False, finalizer)
+
+
+def ownership_patch(
+    resource: str, document: Document, owner: Resource, is_owned: bool, finalizer: str
+) -> Patch:
+    """Return the step that makes `owner` the controller of an object, or removes it as an owner."""
+    metadata = document["metadata"]
+    references = [each for each in metadata.get("ownerReferences") or () if each["uid"] != owner.uid]
+    finalizers = [each for each in metadata.get("finalizers") or () if each != finalizer]
+    if is_owned:
+        references.append(owner_reference(owner))
+        finalizers.append(finalizer)
+    changes = {"uid": metadata["uid"], "ownerReferences": references or None}
+    if finalizer:
+        changes["finalizers"] = finalizers or None
+    return Patch(resource, key_of(document), {"metadata": changes})
 
 
 def owner_of_step(resource: str, step: Step, cache: Cache) -> Document | None:

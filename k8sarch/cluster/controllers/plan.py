@@ -77,6 +77,14 @@ class VerifyGone(NamedTuple):
     uid: str
 
 
+class VerifyCurrent(NamedTuple):
+    """Read an object from the API server. If it is newer than `document` from the cache, drop the rest of the
+    plan."""
+
+    resource: str
+    document: Document
+
+
 class Read(NamedTuple):
     """List the objects of `namespace` that match `selector`, for a resource without an informer.
 
@@ -136,18 +144,23 @@ class StopTimer(NamedTuple):
 
 class Requeue(NamedTuple):
     """Enqueue the key again after `delay`, without a named timer. `keeps_causes`: whether the causes of this
-    plan are also causes of the next one."""
+    plan are also causes of the next one. Without a delay, it has an effect only after a request."""
 
     delay: Duration
     keeps_causes: bool = False
 
 
+# the last step of a plan whose requests change what the next decision depends on
+AGAIN = Requeue(0, keeps_causes=True)
+
+
 # steps that send requests to the API server
-RequestStep = Create | Delete | Update | Patch | Empty | VerifyGone | Read | InParallel
+RequestStep = Create | Delete | Update | Patch | Empty | VerifyGone | VerifyCurrent | Read | InParallel
 Step = RequestStep | Why | WriteEvent | Record | StartTimer | StopTimer | Requeue
 
 
 def is_denial(message: str) -> bool:
-    """Return whether an error comes from admission or validation. Unlike a lost connection, these can refuse
-    a step for hours while all other requests succeed."""
-    return any(words in message for words in (" is forbidden: ", " is invalid: ", ' webhook "'))
+    """Return whether an error comes from admission, from validation, or from a name that is taken. Unlike a
+    lost connection, these can refuse a step for hours while all other requests succeed."""
+    reasons = (" is forbidden: ", " is invalid: ", ' webhook "', '" already exists')
+    return any(words in message for words in reasons)

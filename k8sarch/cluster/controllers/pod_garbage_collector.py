@@ -81,7 +81,7 @@ class PodGarbageCollector(Controller):
                 return
             yield VerifyGone("nodes", name, "")
             yield Why(f"{name} is no longer a node of this cluster, so its pod {key} is removed")
-            yield from remove(key, pod, conditions=with_condition(pod, disruption(cache.now)))
+            yield from remove(key, pod, conditions=with_condition(pod, disruption(pod, cache.now)))
         elif "deletionTimestamp" in pod["metadata"] and node is None:
             yield Why(f"{key} was deleted before it had a node, so it is removed", cache.because("pods", key))
             yield from remove(key, pod)
@@ -111,7 +111,7 @@ def remove(key: str, pod: Document, **status: object) -> Iterator[Step]:
     yield Delete("pods", pod, {"gracePeriodSeconds": 0})
 
 
-def disruption(now: Instant) -> Document:
+def disruption(pod: Document, now: Instant) -> Document:
     """Return the condition of a pod whose node is gone."""
     return {
         "type": "DisruptionTarget",
@@ -119,4 +119,5 @@ def disruption(now: Instant) -> Document:
         "reason": "DeletionByPodGC",
         "message": "PodGC: node no longer exists",
         "lastTransitionTime": timestamp(now),
+        "observedGeneration": pod["metadata"].get("generation", 1),
     }

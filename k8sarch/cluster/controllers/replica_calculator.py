@@ -18,6 +18,9 @@ POD_COST = 20  # of one pod, for one metric
 START_OF_CPU = minutes(5)  # --horizontal-pod-autoscaler-cpu-initialization-period
 FIRST_READY = seconds(30)  # --horizontal-pod-autoscaler-initial-readiness-delay
 WINDOW = seconds(15)
+NO_ADAPTER = (
+    "unable to fetch metrics from {api} metrics API: no {api} metrics API ({api}.metrics.k8s.io) registered"
+)
 
 
 class Unknown(Exception):
@@ -44,7 +47,7 @@ def proposal_for(
     charge(POD_COST * len(pods))
     source = source_of(metric)
     if metric["type"] not in ("Resource", "ContainerResource"):
-        raise Unknown("unable to fetch metrics from custom metrics API: no custom metrics API is installed")
+        raise Unknown(NO_ADAPTER.format(api="external" if metric["type"] == "External" else "custom"))
     resource, only, target = source["name"], source.get("container"), source["target"]
     if not measured:
         raise Unknown(
@@ -92,6 +95,18 @@ def proposal_for(
     ):
         size = current
     return Proposal(size, status, name)
+
+
+def failure_messages(metric: Document, unknown: Unknown) -> tuple[str, str]:
+    """Return the message about a metric without a value, and the longer one that summaries quote."""
+    source, type_ = source_of(metric), metric["type"]
+    if type_ not in ("Resource", "ContainerResource"):
+        message = f"unable to get metric {get(source, 'metric.name')}: {unknown}"
+        return message, f"failed to get {type_.lower()} metric value: {message}"
+    measure = "utilization" if "averageUtilization" in source["target"] else "usage"
+    message = f"failed to get {source['name']} {measure}: {unknown}"
+    scope = "resource" if type_ == "Resource" else "container"
+    return message, f"failed to get {source['name']} {scope} metric value: {message}"
 
 
 def is_near(value: int, wanted: int, behavior: Document) -> bool:

@@ -3,11 +3,11 @@
 Source: pkg/controller/replicaset/replica_set.go, pkg/controller/controller_utils.go (ActivePodsWithRanks),
 v1.34.
 
-Simplified: when pods are ranked for deletion, pods of related ReplicaSets on the same node are ignored; the
-event SuccessfulCreate is not written, and terminatingReplicas is not counted.
+Simplified: ReplicaSets and Deployments do not count their terminating pods in `status.terminatingReplicas`.
 """
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from typing import Any, cast
 
 from ..api.conditions import find_condition
@@ -20,18 +20,20 @@ from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, seconds
 from .annotations import annotated_number
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, controller_uid, itself
 from .facts import counted_in_words
 from .ownership import (
     OwnerOf,
-    adopt_pods,
+    adoptions,
+    controlled,
     is_selected,
     new_pod,
     owner_of_step,
+    pod_event,
     refused_pod_event,
-    release_pods,
+    releases,
 )
-from .plan import Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent, is_denial
+from .plan import AGAIN, Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent, is_denial
 
 BURST_MAX = 500
 PHASE_RANK = {"Pending": 0, "Unknown": 1, "Running": 2}
@@ -62,8 +64,10 @@ def whole_log2(age: int) -> int:
     return max(age * 1000, 0).bit_length()
 
 
-def deletion_rank(pod: Document, now: Instant) -> tuple[bool, int, bool, int, int, int, int, str]:
-    """Sort key: the first pod is deleted first."""
+def deletion_rank(
+    pod: Document, now: Instant, neighbours: int = 0
+) -> tuple[bool, int, bool, int, int, int, int, int, str]:
+    """Sort key: the first pod is deleted first. `neighbours`: the number of related pods on its node."""
     view = Pod(pod)
     since = ready_since(pod)
     return (
@@ -71,6 +75,7 @@ def deletion_rank(pod: Document, now: Instant) -> tuple[bool, int, bool, int, in
         PHASE_RANK.get(view.phase, 1),
         since is not None,
         annotated_number(pod, DELETION_COST, 0),
+        -neighbours,
         0 if since is None else whole_log2(now - since),
         -max((status.get("restartCount", 0) for status in view.container_statuses), default=0),
         whole_log2(now - view.created),
@@ -82,12 +87,24 @@ def pods_of(replica_set: Document, cache: Cache) -> list[Document]:
     """Return the active pods that belong to the ReplicaSet and match its selector."""
     return [
         pod
-        for pod in cache.group("pods", "owners", replica_set["metadata"]["uid"]).values()
+        for pod in controlled("pods", replica_set["metadata"]["uid"], cache)
         if is_active(pod) and is_selected(replica_set, pod)
     ]
 
 
-def count_available(pods: list[Document], min_ready: Duration, now: Instant) -> tuple[int, Duration | None]:
+def related_pods_by_node(resource: str, replica_set: Document, cache: Cache) -> Counter[str]:
+    """Count the active pods of all ReplicaSets with the same controller, such as those of a Deployment."""
+    return Counter(
+        pod["spec"].get("nodeName", "")
+        for uid in controller_uid(replica_set)
+        for sibling in controlled(resource, uid, cache)
+        for pod in pods_of(sibling, cache)
+    )
+
+
+def count_available(
+    pods: Iterable[Document], min_ready: Duration, now: Instant
+) -> tuple[int, Duration | None]:
     """Return the number of available pods, and when the next one becomes available (None if all are).
 
     `min_ready`: how long a pod must have been ready to be available.
@@ -97,7 +114,7 @@ def count_available(pods: list[Document], min_ready: Duration, now: Instant) -> 
         since = ready_since(pod)
         if since is not None:
             left = since + min_ready - now
-            if left <= 0:
+            if left <= 0 or not min_ready:
                 available += 1
             elif recheck_after is None or left < recheck_after:
                 recheck_after = left
@@ -144,10 +161,13 @@ class ReplicaSetController(Controller):
             return
         view = view_of(replica_set)
         counts = Counts(replica_set, cache)
+        claimed = list(adoptions("pods", view, cache, is_active))
+        if counts.has_mismatched:
+            claimed += releases("pods", view, filter(is_active, controlled("pods", view.uid, cache)))
+        if claimed:
+            yield from (*claimed, AGAIN)
+            return
         if not view.is_being_deleted:
-            yield from adopt_pods(replica_set, view, cache)
-            if counts.has_mismatched:
-                yield from release_pods(replica_set, view, cache)
             yield from self.scale(replica_set, counts, cache)
         yield from self.write_status(replica_set, counts, cache)
 
@@ -172,18 +192,15 @@ class ReplicaSetController(Controller):
             yield InParallel((Create("pods", new_pod(view, view.template)),) * count)
         elif missing < 0:
             pods = pods_of(replica_set, cache)
-            ranked = sorted((deletion_rank(pod, now), place) for place, pod in enumerate(pods))
-            chosen = [pods[place] for _, place in ranked[: min(-missing, BURST_MAX)]]
+            related = related_pods_by_node(self.resource, replica_set, cache)
+            pods.sort(key=lambda pod: deletion_rank(pod, now, related[pod["spec"].get("nodeName", "")]))
+            chosen = pods[: min(-missing, BURST_MAX)]
             yield Why(
                 f"{view.kind} {view.key} has {counted_in_words(len(pods), 'pod')} "
                 f"and wants {view.replicas}: its controller deletes {len(chosen)}",
                 compared=(("pods", str(view.replicas), str(len(pods))),),
             )
             yield InParallel(tuple(Delete("pods", pod) for pod in chosen))
-            for pod in chosen:
-                yield WriteEvent(
-                    replica_set, "Normal", "SuccessfulDelete", f"Deleted pod: {pod['metadata']['name']}"
-                )
 
     def write_status(self, replica_set: Document, counts: "Counts", cache: Cache) -> Iterator[Step]:
         """Write the status if it changed."""
@@ -217,6 +234,9 @@ class ReplicaSetController(Controller):
             yield Update(self.resource, {**replica_set, "status": status}, "status")
         if recheck_after is not None:
             yield Requeue(recheck_after, keeps_causes=True)
+
+    def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
+        return pod_event(self.resource, step, document, cache)
 
     def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         owner = owner_of_step(self.resource, step, cache) if isinstance(step, Create) else None

@@ -2,77 +2,85 @@
 
 Source: pkg/controller/history/controller_history.go, pkg/controller/daemon/update.go, v1.34.
 
-Simplified: a revision's hash is computed from the template's JSON, as for a ReplicaSet. Hash collisions are
-not handled.
+Simplified: the hashes in the names of ControllerRevisions differ from those of a real cluster.
 """
 
 from collections.abc import Iterator
 
-from ..api.document import Document
+from ..api.document import Document, get, without
 from ..api.resource import Resource, owner_reference
 from .controller import Cache
 from .deployment import template_hash
 from .facts import counted_in_words
-from .ownership import is_selected
+from .ownership import controlled
 from .plan import Create, Delete, Patch, Step, Why
 
+REVISIONS = "controllerrevisions"
 REVISION_HASH = "controller-revision-hash"
 
 
 def revisions_of(owner: Resource, cache: Cache) -> list[Document]:
     """Return the revisions of a workload, oldest first."""
-    found = cache.group("controllerrevisions", "owners", owner.uid).values()
+    found = controlled(REVISIONS, owner.uid, cache)
     return sorted(found, key=lambda each: (each["revision"], each["metadata"]["name"]))
 
 
-def adopt_revisions(owner: Resource, cache: Cache) -> Iterator[Step]:
-    """Adopt matching revisions that have no controller. `--cascade=orphan` leaves them."""
-    for key, revision in cache.group("controllerrevisions", "orphans", owner.namespace or "").items():
-        metadata = revision["metadata"]
-        if "deletionTimestamp" not in metadata and is_selected(owner.document, revision):
-            references = [*(metadata.get("ownerReferences") or ()), owner_reference(owner)]
-            changes = {"metadata": {"uid": metadata["uid"], "ownerReferences": references}}
-            yield Why(f"{key} has no controller and matches {owner.name}, which adopts it")
-            yield Patch("controllerrevisions", key, changes)
+def template_of(revision: Document) -> Document:
+    return without(get(revision, "data.spec.template", {}), "$patch")
 
 
-def name_of_revision(owner: Resource, template: Document) -> str:
-    """Return the name of the revision that holds this template."""
-    return f"{owner.name}-{template_hash(template, 0)}"
+class NewestRevision:
+    """The revision that holds the present template of a workload, or will hold it.
 
-
-def keep_revision(owner: Resource, template: Document, hash_label: str, cache: Cache) -> Iterator[Step]:
-    """Store the template as the newest revision. An old revision with this template gets a new number.
-
-    `hash_label`: the label of a revision that holds the hash of the template.
+    If a revision of another template has its name, `collisions` grows, which changes the hash.
     """
-    name, known = name_of_revision(owner, template), revisions_of(owner, cache)
-    number = max((each["revision"] for each in known), default=0) + 1
-    current = next((each for each in known if each["metadata"]["name"] == name), None)
-    if current is None:
-        yield Why(f"{owner.kind} {owner.key} has a new template, which its controller keeps as {name}")
-        yield Create(
-            "controllerrevisions",
-            {
-                "apiVersion": "apps/v1",
-                "kind": "ControllerRevision",
-                "metadata": {
-                    "name": name,
-                    "namespace": owner.namespace,
-                    "labels": {
-                        **((template.get("metadata") or {}).get("labels") or {}),
-                        hash_label: template_hash(template, 0),
+
+    __slots__ = ("owner", "known", "stored", "collisions", "hash", "name")
+
+    def __init__(self, owner: Resource, cache: Cache) -> None:
+        self.owner = owner
+        self.known = revisions_of(owner, cache)
+        self.collisions: int = get(owner.document, "status.collisionCount", 0)
+        template = owner.document["spec"]["template"]
+        self.stored = next((each for each in reversed(self.known) if template_of(each) == template), None)
+        self.name = self.stored["metadata"]["name"] if self.stored else ""
+        while not self.name:
+            name = f"{owner.name}-{template_hash(template, self.collisions)}"
+            taken = cache.find(REVISIONS, f"{owner.namespace}/{name}")
+            if taken is None or template_of(taken) == template:
+                self.name, self.stored = name, taken
+            else:
+                self.collisions += 1
+        self.hash = self.name.rpartition("-")[2]
+
+    def keep(self, hash_label: str) -> Iterator[Step]:
+        """Store the revision. If it is an old one, it gets a new number.
+
+        `hash_label`: the label of a revision that holds the hash of the template.
+        """
+        owner, name, template = self.owner, self.name, self.owner.document["spec"]["template"]
+        number = max((each["revision"] for each in self.known), default=0) + 1
+        if self.stored is None:
+            yield Why(f"{owner.kind} {owner.key} has a new template, which its controller keeps as {name}")
+            yield Create(
+                REVISIONS,
+                {
+                    "apiVersion": "apps/v1",
+                    "kind": "ControllerRevision",
+                    "metadata": {
+                        "name": name,
+                        "namespace": owner.namespace,
+                        "labels": {**get(template, "metadata.labels", {}), hash_label: self.hash},
+                        **({"annotations": owner.annotations} if owner.annotations else {}),
+                        "ownerReferences": [owner_reference(owner)],
                     },
-                    **({"annotations": owner.annotations} if owner.annotations else {}),
-                    "ownerReferences": [owner_reference(owner)],
+                    "data": {"spec": {"template": {**template, "$patch": "replace"}}},
+                    "revision": number,
                 },
-                "data": {"spec": {"template": {**template, "$patch": "replace"}}},
-                "revision": number,
-            },
-        )
-    elif current["revision"] != number - 1:
-        yield Why(f"{owner.kind} {owner.key} goes back to {name}, which becomes revision {number}")
-        yield Patch("controllerrevisions", f"{owner.namespace}/{name}", {"revision": number})
+            )
+        elif self.stored in self.known and self.stored["revision"] != number - 1:
+            yield Why(f"{owner.kind} {owner.key} goes back to {name}, which becomes revision {number}")
+            yield Patch(REVISIONS, f"{owner.namespace}/{name}", {"revision": number})
 
 
 def delete_old_revisions(owner: Resource, used: dict[str, bool], limit: int, cache: Cache) -> Iterator[Step]:
@@ -86,4 +94,4 @@ def delete_old_revisions(owner: Resource, used: dict[str, bool], limit: int, cac
     for revision in old[: max(len(old) - limit, 0)]:
         kept = counted_in_words(limit, "old revision")
         yield Why(f"{owner.key} keeps {kept}, so {revision['metadata']['name']} is deleted")
-        yield Delete("controllerrevisions", revision)
+        yield Delete(REVISIONS, revision)

@@ -24,7 +24,7 @@ def resolved_limits(replicas: int, max_surge: int | str, max_unavailable: int | 
     """Return surge (rounded up) and unavailable (rounded down) as numbers. They are never both 0."""
     surge = resolve_int_or_percent(max_surge, replicas, rounded_up=True) or 0
     unavailable = resolve_int_or_percent(max_unavailable, replicas) or 0
-    return (0, 1) if surge == 0 and unavailable == 0 else (surge, unavailable)
+    return (0, 1) if surge == 0 and unavailable == 0 else (surge, min(unavailable, replicas))
 
 
 def new_size(strategy: str, replicas: int, surge: int, total: int, current: int) -> int:
@@ -38,11 +38,18 @@ def new_size(strategy: str, replicas: int, surge: int, total: int, current: int)
     return current + min(room, replicas - current)
 
 
+def is_shrinking(size: Size) -> bool:
+    """Return whether the status of a ReplicaSet still counts pods that it is about to delete."""
+    return size.available > size.replicas
+
+
 def old_sizes(replicas: int, unavailable: int, newest: Size, old: list[Size]) -> dict[str, int]:
     """Return name → new size of the old ReplicaSets that can be scaled down now.
 
     Unavailable pods are removed first, then available ones; each time from the oldest ReplicaSet first.
     """
+    if any(map(is_shrinking, (newest, *old))):
+        return {}
     old = sorted(old, key=age)
     total = newest.replicas + sum(size.replicas for size in old)
     minimum = replicas - unavailable
@@ -73,8 +80,8 @@ def proportional_sizes(replicas: int, surge: int, sizes: list[Size]) -> dict[str
     ordered = sorted(sizes, key=largest_newest if to_add > 0 else largest_oldest)
     result, added = {}, 0
     for size in ordered:
-        share = share_of(size, replicas, allowed) if to_add else 0
         left = to_add - added
+        share = share_of(size, replicas, allowed) if left else 0
         share = min(share, left) if to_add > 0 else max(share, left)
         result[size.name] = size.replicas + share
         added += share

@@ -5,14 +5,13 @@ A key is reconciled only when the informers have seen everything that its last p
 after five minutes. The steps of one key run in order; different keys run in parallel. If a step is refused,
 the rest of its plan is dropped and the key is retried after a back-off that doubles each time.
 
-Source: pkg/controller/controller_utils.go (ControllerExpectations, slowStartBatch).
+Source: pkg/controller/controller_utils.go (ControllerExpectations, slowStartBatch). Upstream's expectations
+count creations and deletions. These store the resourceVersion of what was written, with the same effect.
 
-Simplified: instead of counting creations and deletions, an expectation stores the resourceVersion of what was
-written, and is fulfilled when the informer has reached it. A controller gives up on an object that needs more
-than about 0.1 s of computing at once, writes an event, and retries with back-off.
+Simplified: a controller gives up on an object that needs more than about 0.1 s of computing at once. It
+writes the event FailedSync, and tries again later.
 """
 
-from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
 from ..api.document import Document, key_of, split_key
@@ -42,6 +41,7 @@ from .plan import (
     Step,
     StopTimer,
     Update,
+    VerifyCurrent,
     VerifyGone,
     Why,
     WriteEvent,
@@ -68,8 +68,9 @@ class Plan:
     batch: int = 1  # for InParallel: the number of parallel steps
     sent: int = 0  # for InParallel: the number of steps already sent
     answers_due: int = 0
+    has_sent: bool = False
     refusal: str = ""
-    is_denied: bool = False
+    denial: tuple[Step, str] | None = None  # the step that was denied, and the message
     is_moot: bool = False  # its namespace is being deleted, so the rest is skipped
     # (resource, document) of the objects that the plan deleted and that finalizers keep
     kept: list[tuple[str, Document]] = field(default_factory=list)
@@ -115,7 +116,7 @@ class Runner:
         if watch is not None:
             if watch.resource in BY_PLURAL:  # a custom one may never be served
                 self.needed.append(watch.resource)
-            self.cache.informers[watch.resource].add_handler(Handler(self, watch.keys).changed)
+            self.cache.informers[watch.resource].add_handler(Handler(self, watch).changed)
 
     def open(self, began: Causes = ()) -> None:
         """Start to reconcile, after all informers have synced.
@@ -293,7 +294,9 @@ class Runner:
                 if fact is not None:
                     component.record(fact, plan.base)
             case Requeue(delay, keeps_causes):
-                self.queue.add_after(plan.key, delay, plan.base if keeps_causes else ())
+                # If neither time nor a request changes anything, the same plan would follow without end.
+                if delay > 0 or plan.has_sent:
+                    self.queue.add_after(plan.key, delay, plan.base if keeps_causes else ())
 
     def timer_ended(self, entry: tuple[str, str]) -> None:
         """Enqueue the key of a timer that has ended."""
@@ -314,6 +317,7 @@ class Runner:
     def send(self, plan: Plan, step: Step) -> None:
         """Send the request for one step."""
         client, because, argument = self.client, plan.because, (plan, step)
+        plan.has_sent = True
         client.agent = self.controller.name
         match step:
             case Create(resource, document):
@@ -374,8 +378,10 @@ class Runner:
                     argument=argument,
                     because=because,
                 )
-            case VerifyGone(resource, key, _):
-                namespace, name = split_key(key)
+            case VerifyGone(resource, _) | VerifyCurrent(resource, _):
+                namespace, name = split_key(
+                    step.key if isinstance(step, VerifyGone) else key_of(step.document)
+                )
                 client.get(
                     resource, name, namespace, then=self.handle_reply, argument=argument, because=because
                 )
@@ -387,7 +393,7 @@ class Runner:
         if self.is_stopped:
             return
         plan.answers_due -= 1
-        if isinstance(step, VerifyGone) and reply.ok and step.uid in ("", reply.body["metadata"]["uid"]):
+        if reply.ok and contradicts_cache(step, reply.body):
             # The cache is outdated. Its next event will enqueue the key again.
             plan.place = len(plan.steps)
             self.advance(plan)
@@ -398,7 +404,8 @@ class Runner:
             plan.is_moot = True
         elif not self.can_continue(reply, step):
             plan.refusal = plan.refusal or reply.reason or "Unknown"  # an error of etcd has no reason
-            plan.is_denied |= is_denial(reply.message)
+            if is_denial(reply.message):
+                plan.denial = step, reply.message
             note = self.controller.on_refusal(step, reply.message, self.cache)
             if note is not None:
                 self.events.record(note.about, note.type, note.reason, note.message, plan.because)
@@ -406,7 +413,7 @@ class Runner:
             plan.kept += [
                 (step.resource, each) for each in reply.body["items"] if each["metadata"].get("finalizers")
             ]
-        elif reply.ok and not isinstance(step, VerifyGone | InParallel):
+        elif reply.ok and not isinstance(step, VerifyGone | VerifyCurrent | InParallel):
             self.expect(plan.key, step.resource, reply, step)
             note = self.controller.on_success(step, reply.body, self.cache)
             if note is not None:
@@ -414,8 +421,8 @@ class Runner:
         if plan.answers_due:
             return
         if plan.refusal:
-            if plan.is_denied and not isinstance(step, Update):
-                self.write_status(plan)
+            if plan.denial and not isinstance(step, Update):
+                self.write_status(plan, *plan.denial)
             self.retry_later(plan)
             return
         if plan.is_moot:
@@ -428,7 +435,7 @@ class Runner:
 
     def can_continue(self, reply: Reply, step: Step) -> bool:
         """Return whether the plan can continue after this reply."""
-        if isinstance(step, VerifyGone):
+        if isinstance(step, VerifyGone | VerifyCurrent):
             return reply.ok or reply.reason == "NotFound"
         return (
             reply.ok
@@ -436,12 +443,13 @@ class Runner:
             or (reply.reason == "Conflict" and isinstance(step, Delete))
         )
 
-    def write_status(self, plan: Plan) -> None:
+    def write_status(self, plan: Plan, denied: Step, message: str) -> None:
         """Write the status that the rest of a dropped plan would have written. A quota or a webhook can
         refuse pods for hours, and the status must be up to date meanwhile."""
         for step in plan.steps[plan.place + 1 :]:
             if isinstance(step, Update) and step.subresource == "status":
-                self.send_status(step, plan.because)
+                update = self.controller.status_after_denial(step, denied, message, self.cache)
+                self.send_status(update, plan.because)
 
     def send_status(self, step: Update, because: Causes) -> None:
         """Write a status without waiting for the reply."""
@@ -485,6 +493,16 @@ def requested_steps(plan: Plan) -> tuple[tuple[int, str, str, str], ...]:
     return tuple((count, *asked) for asked, count in list(found.items())[:STEPS_SHOWN])
 
 
+def contradicts_cache(step: Step, stored: Document) -> bool:
+    """Return whether a step that verifies the cache has found it outdated."""
+    match step:
+        case VerifyGone(uid=uid):
+            return uid in ("", stored["metadata"]["uid"])
+        case VerifyCurrent(document=document):
+            return stored["metadata"]["resourceVersion"] != document["metadata"]["resourceVersion"]
+    return False
+
+
 def is_of_ending_namespace(reply: Reply) -> bool:
     """Return whether a creation was refused because its namespace is being deleted. It is not retried."""
     causes = (reply.body.get("details") or {}).get("causes") or ()
@@ -494,15 +512,16 @@ def is_of_ending_namespace(reply: Reply) -> bool:
 class Handler:
     """Receives the events of one informer for a runner."""
 
-    __slots__ = ("runner", "keys")
+    __slots__ = ("runner", "watch")
 
-    def __init__(self, runner: Runner, keys: Callable[..., Iterable[str]]) -> None:
+    def __init__(self, runner: Runner, watch: Watch) -> None:
         self.runner = runner
-        self.keys = keys
+        self.watch = watch
 
     def changed(self, event: Event) -> None:
         """Enqueue the keys that the event affects."""
         runner = self.runner
-        for key in self.keys(event, runner.cache):
+        for key in self.watch.keys(event, runner.cache):
             charge(1)
-            runner.queue.add(key, event.because, event.key, runner.controller.is_important(event))
+            is_important = runner.controller.is_important(event)
+            runner.queue.add(key, event.because, event.key, is_important, self.watch.delay)

@@ -11,9 +11,9 @@ v1.34; for updates and events v1.37.
 from collections.abc import Iterator
 from itertools import islice
 
-from ..api.document import Document, get, without
+from ..api.document import Document, get, key_of
 from ..api.pod_state import is_finished, is_ready
-from ..api.resource import owner_reference
+from ..api.resource import Resource, owner_reference
 from ..api.resources import Pod, StatefulSet
 from ..api.resources.deployment import resolve_int_or_percent
 from ..api.resources.statefulset import DELETE, ON_DELETE, PARALLEL, ROLLING
@@ -22,17 +22,10 @@ from ..kernel.cost import charge
 from .annotations import whole_number
 from .controller import Cache, Controller, Watch, itself
 from .facts import counted_in_words
-from .ownership import OwnerOf, adopt_pods, is_selected, new_pod, owner_of_step, release_pods
-from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Update, Why, WriteEvent
-from .replicaset import is_available
-from .revisions import (
-    REVISION_HASH,
-    adopt_revisions,
-    delete_old_revisions,
-    keep_revision,
-    name_of_revision,
-    revisions_of,
-)
+from .ownership import OwnerOf, claims, controlled, is_selected, new_pod, owner_of_step
+from .plan import AGAIN, Create, Delete, InParallel, Patch, Requeue, Step, Update, Why, WriteEvent
+from .replicaset import count_available, is_available
+from .revisions import REVISION_HASH, REVISIONS, NewestRevision, delete_old_revisions, template_of
 
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 BURST_MAX = 500
@@ -62,7 +55,7 @@ def revision_of(pod: Document) -> str:
 class Members:
     """A StatefulSet with its pods, during one `reconcile`."""
 
-    __slots__ = ("document", "view", "now", "pods", "newest", "current", "templates", "claims")
+    __slots__ = ("document", "view", "now", "pods", "revision", "newest", "current", "templates", "claims")
 
     def __init__(self, document: Document, cache: Cache) -> None:
         self.document = document
@@ -70,14 +63,12 @@ class Members:
         self.now: Instant = cache.now
         self.claims = cache.all("persistentvolumeclaims")
         # ordinal → pod, in order
-        owned = cache.group("pods", "owners", view.uid).values()
+        owned = controlled("pods", view.uid, cache)
         found = {ordinal_of(view, pod): pod for pod in owned if is_selected(document, pod)}
         self.pods = {ordinal: found[ordinal] for ordinal in sorted(found) if ordinal >= 0}
-        self.newest = name_of_revision(view, view.template)
-        self.templates = {
-            revision["metadata"]["name"]: without(get(revision, "data.spec.template", {}), "$patch")
-            for revision in revisions_of(view, cache)
-        }
+        self.revision = NewestRevision(view, cache)
+        self.newest = self.revision.name
+        self.templates = {each["metadata"]["name"]: template_of(each) for each in self.revision.known}
         self.templates[self.newest] = view.template
         self.current = view.current_revision if view.current_revision in self.templates else self.newest
 
@@ -165,19 +156,20 @@ class StatefulSetController(Controller):
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find("statefulsets", key)
-        if document is None or "deletionTimestamp" in document["metadata"]:
+        if document is None:
             return
         members = Members(document, cache)
         view = members.view
-        adoptions = [
-            *adopt_revisions(view, cache),
-            *adopt_pods(document, view, cache, lambda pod: ordinal_of(view, pod) >= 0),
-        ]
-        if adoptions:  # everything else depends on what it owns
-            yield from (*adoptions, Requeue(0, keeps_causes=True))
+        if view.is_being_deleted:
+            yield from self.write_status(members)
             return
-        yield from keep_revision(view, view.template, "controller.kubernetes.io/hash", cache)
-        yield from release_pods(document, view, cache)
+        claimed = claims(REVISIONS, view, cache)
+        claimed += claims("pods", view, cache, lambda pod: ordinal_of(view, pod) >= 0)
+        if claimed:
+            yield from (*claimed, AGAIN)
+            return
+        yield from members.revision.keep("controller.kubernetes.io/hash")
+        yield from restore_identities(members)
         yield from keep_claims(members)
         yield from restore_claims(members)
         if view.management == PARALLEL:
@@ -251,15 +243,15 @@ class StatefulSetController(Controller):
             f"{counted_in_words(len(ordinals), 'pod')}",
             compared=(("pods", str(view.replicas), str(len(members.pods))),),
         )
-        claims = [
+        missing = [
             (ordinal, claim)
             for ordinal in ordinals
             for claim in members.claims_of(ordinal).values()
             if f"{view.namespace}/{claim['metadata']['name']}" not in members.claims
         ]
-        if claims:
-            yield InParallel(tuple(Create("persistentvolumeclaims", claim) for _, claim in claims))
-            for ordinal, claim in claims:
+        if missing:
+            yield InParallel(tuple(Create("persistentvolumeclaims", claim) for _, claim in missing))
+            for ordinal, claim in missing:
                 yield WriteEvent(
                     members.document,
                     "Normal",
@@ -270,22 +262,10 @@ class StatefulSetController(Controller):
         yield InParallel(tuple(Create("pods", members.pod(ordinal)) for ordinal in ordinals))
 
     def delete(self, members: Members, pods: list[Document], why: str) -> Iterator[Step]:
-        """Delete pods. With the retention policy Delete, surplus pods become the owners of their claims."""
         view = members.view
         names = ", ".join(pod["metadata"]["name"] for pod in pods[:3])
         more = f" and {len(pods) - 3} more" if len(pods) > 3 else ""
         yield Why(f"StatefulSet {view.key}: its controller deletes {names}{more} {why}")
-        if view.claims_when_scaled == DELETE:
-            for pod in pods:
-                ordinal = ordinal_of(view, pod)
-                if ordinal not in members.ordinals:
-                    for claim in members.claims_of(ordinal).values():
-                        owner = owner_reference(Pod(pod), controller=False)
-                        yield Patch(
-                            "persistentvolumeclaims",
-                            f"{view.namespace}/{claim['metadata']['name']}",
-                            {"metadata": {"ownerReferences": [owner]}},
-                        )
         yield InParallel(tuple(Delete("pods", pod) for pod in pods))
 
     def write_status(self, members: Members) -> Iterator[Step]:
@@ -306,7 +286,7 @@ class StatefulSetController(Controller):
             "availableReplicas": available,
             "currentRevision": current_revision,
             "updateRevision": members.newest,
-            "collisionCount": 0,
+            "collisionCount": members.revision.collisions,
         }
         for field, count in (
             ("readyReplicas", ready),
@@ -317,8 +297,9 @@ class StatefulSetController(Controller):
                 status[field] = count
         if members.document.get("status") != status:
             yield Update("statefulsets", {**members.document, "status": status}, "status")
-        if ready > available:
-            yield Requeue(seconds(view.min_ready_seconds), keeps_causes=True)
+        _, recheck_after = count_available(pods, seconds(view.min_ready_seconds), members.now)
+        if recheck_after is not None:
+            yield Requeue(recheck_after, keeps_causes=True)
 
     def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return event_of(step, cache, "Successful", "successful")
@@ -332,21 +313,41 @@ def is_outdated(members: Members, pod: Document) -> bool:
     return revision_of(pod) != members.newest and not is_terminating(pod)
 
 
+def restore_identities(members: Members) -> Iterator[Step]:
+    """Restore the label with a pod's name. A Service for a single pod selects it."""
+    for ordinal, pod in members.pods.items():
+        name = pod["metadata"]["name"]
+        is_lost = (pod["metadata"].get("labels") or {}).get(POD_NAME) != name
+        if is_lost and ordinal in members.ordinals and not is_terminating(pod):
+            yield Why(f"{name} lacks the label with its name: its StatefulSet's controller adds it")
+            labels = {POD_NAME: name, POD_INDEX: str(ordinal)}
+            yield Patch("pods", key_of(pod), {"metadata": {"uid": pod["metadata"]["uid"], "labels": labels}})
+            message = f"Update Pod {name} in StatefulSet {members.view.name} successful"
+            yield WriteEvent(members.document, "Normal", "SuccessfulUpdate", message)
+
+
 def keep_claims(members: Members) -> Iterator[Step]:
-    """Make the set an owner of its claims if they are to be deleted with it. Otherwise remove it."""
+    """Give each claim the owner with which the retention policy deletes it: a surplus pod, the set, or
+    none."""
     view = members.view
-    is_deleted = view.claims_when_deleted == DELETE
-    outcome = "deleted" if is_deleted else "kept"
-    for ordinal in members.pods:
-        for claim in members.claims_of(ordinal).values() if ordinal in members.ordinals else ():
-            key = f"{view.namespace}/{claim['metadata']['name']}"
-            owners = (members.claims.get(key) or claim)["metadata"].get("ownerReferences") or []
-            others = [owner for owner in owners if owner["uid"] != view.uid]
-            if is_deleted != (len(others) < len(owners)):
-                yield Why(f"Claim {key} is {outcome} when StatefulSet {view.key} is deleted")
-                wanted = [*others, owner_reference(view)] if is_deleted else others
-                changes = {"metadata": {"ownerReferences": wanted or None}}
-                yield Patch("persistentvolumeclaims", key, changes)
+    for ordinal, pod in members.pods.items():
+        owner: Resource | None = view if view.claims_when_deleted == DELETE else None
+        if ordinal not in members.ordinals and view.claims_when_scaled == DELETE:
+            owner = Pod(pod)
+        for claim in members.claims_of(ordinal).values():
+            key = key_of(claim)
+            if key not in members.claims:
+                continue
+            present = members.claims[key]["metadata"].get("ownerReferences") or []
+            wanted = [each for each in present if each["uid"] not in (view.uid, pod["metadata"]["uid"])]
+            if owner is not None and not any(each.get("controller") for each in wanted):
+                wanted.append(owner_reference(owner))
+            if {each["uid"] for each in wanted} != {each["uid"] for each in present}:
+                yield Why(
+                    f"Claim {key} is {'deleted' if owner else 'kept'} when "
+                    f"{(owner or view).kind} {(owner or view).key} is deleted"
+                )
+                yield Patch("persistentvolumeclaims", key, {"metadata": {"ownerReferences": wanted or None}})
 
 
 def restore_claims(members: Members) -> Iterator[Step]:

@@ -195,5 +195,6 @@ def with_disruption_target(pod: Document, now: Instant) -> list[Document]:
         "reason": "DeletionByTaintManager",
         "message": "Taint manager: deleting due to NoExecute taint",
         "lastTransitionTime": timestamp(now),
+        "observedGeneration": pod["metadata"].get("generation", 1),
     }
     return with_condition(pod, condition)

@@ -8,11 +8,7 @@ kubectl create configmap boss
 run 1s
     configmap/boss created
 
-kubectl get configmap boss -n default -o jsonpath={.metadata.uid}
-run 1s
-    6f118090-25d9-41d0-b0ce-585d5b5a760e
-
-kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "labels": {"app": "web"}, "ownerReferences": [{"apiVersion": "v1", "kind": "ConfigMap", "name": "boss", "uid": "6f118090-25d9-41d0-b0ce-585d5b5a760e", "controller": true}]}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}}
+shell "owner=$(kubectl get configmap boss -o jsonpath={.metadata.uid}); kubectl apply -f - <<EOF\n{apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: boss, uid: $owner, controller: true}]}, spec: {containers: [{name: c, image: nginx}]}}\nEOF"
 run 6s
     pod/web created
 

@@ -14,11 +14,7 @@ kubectl apply -f - {"apiVersion": "example.com/v1", "kind": "Lamp", "metadata": 
 run 1s
     lamp.example.com/desk created
 
-kubectl get lamp desk -n default -o jsonpath={.metadata.uid}
-run 1s
-    4a11446c-2ce8-45ec-98ea-374d4ac64a4b
-
-kubectl apply -f - {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "light", "ownerReferences": [{"apiVersion": "example.com/v1", "kind": "Lamp", "name": "desk", "uid": "4a11446c-2ce8-45ec-98ea-374d4ac64a4b"}]}, "spec": {"ports": [{"port": 80}]}}
+shell "owner=$(kubectl get lamp desk -o jsonpath={.metadata.uid}); kubectl apply -f - <<EOF\n{apiVersion: v1, kind: Service, metadata: {name: light, ownerReferences: [{apiVersion: example.com/v1, kind: Lamp, name: desk, uid: $owner}]}, spec: {ports: [{port: 80}]}}\nEOF"
 run 1s
     service/light created
 
@@ -27,11 +23,7 @@ run 1s
     deployment.apps/web created
     Deployment default/web has no ReplicaSet of its template: its controller creates web-6dc5cd68db with 0 replicas
 
-kubectl get deployment web -n default -o jsonpath={.metadata.uid}
-run 1s
-    79e0c288-4b51-4dca-9716-b7596e571004
-
-kubectl apply -f - {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "kept", "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "79e0c288-4b51-4dca-9716-b7596e571004"}]}}
+shell "owner=$(kubectl get deployment web -o jsonpath={.metadata.uid}); kubectl apply -f - <<EOF\n{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, uid: $owner}]}}\nEOF"
 run 1s
     configmap/kept created
 

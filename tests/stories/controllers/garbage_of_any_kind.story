@@ -12,14 +12,12 @@ run 1s
     serviceaccount/robot created
     secret/kept created
 
-kubectl get serviceaccount/robot secret/kept -o jsonpath={.items[*].metadata.uid}
+shell "owner=$(kubectl get serviceaccount robot -o jsonpath={.metadata.uid}); kubectl apply -f - <<EOF\n{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, ownerReferences: [{apiVersion: v1, kind: ServiceAccount, name: robot, uid: $owner}]}}\nEOF"
 run 1s
-    dff29cd5-8c25-4292-bc38-93d3f2ff1e75 468e8dbf-9650-450b-8bd6-4a01570e598b
-
-kubectl apply -f - {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings", "ownerReferences": [{"apiVersion": "v1", "kind": "ServiceAccount", "name": "robot", "uid": "dff29cd5-8c25-4292-bc38-93d3f2ff1e75"}]}}
-kubectl apply -f - {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "reader", "ownerReferences": [{"apiVersion": "v1", "kind": "Secret", "name": "kept", "uid": "468e8dbf-9650-450b-8bd6-4a01570e598b"}]}}
-run 2s
     configmap/settings created
+
+shell "owner=$(kubectl get secret kept -o jsonpath={.metadata.uid}); kubectl apply -f - <<EOF\n{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reader, ownerReferences: [{apiVersion: v1, kind: Secret, name: kept, uid: $owner}]}}\nEOF"
+run 2s
     role.rbac.authorization.k8s.io/reader created
 
 kubectl delete serviceaccount robot

@@ -22,9 +22,10 @@ run 1s
 must sum *Failed*
 
 why job/sum
-    24.6 s The Job controller changed Job default/sum: failed
-    beside: 24.6 s The Job controller changed Job default/sum
-    24.6 s The Job controller changed Pod default/sum-6hj6l: status changed
+    25.6 s The Job controller changed Job default/sum: failed
+    beside: 25.6 s The Job controller changed Pod default/sum-6hj6l: status changed
+    beside: 25.6 s The Job controller changed Job default/sum
+    beside: 24.6 s The kubelet of worker-1 reported default/sum-6hj6l: status changed
     24.6 s The kubelet of worker-1 reported default/sum-6hj6l: Failed
     beside: 22.0 s The scheduler bound default/sum-6hj6l to worker-1
     24.6 s Container sum of pod default/sum-6hj6l on worker-1 ended with code 1: it ended by itself
@@ -32,6 +33,9 @@ why job/sum
     beside: 22.3 s The runtime of worker-1 made the sandbox of pod default/sum-6hj6l, with the address 10.244.1.3
     22.0 s The scheduler bound default/sum-6hj6l to worker-1
     22.0 s The Job controller created default/sum-6hj6l
+    beside: 13.7 s The Job controller changed Pod default/sum-gltk7: status changed
+    beside: 13.7 s The Job controller changed Job default/sum
+    beside: 12.7 s The kubelet of worker-1 reported default/sum-gltk7: status changed
     12.7 s The kubelet of worker-1 reported default/sum-gltk7: Failed
     beside: 10.0 s The scheduler bound default/sum-gltk7 to worker-1
     12.7 s Container sum of pod default/sum-gltk7 on worker-1 ended with code 1: it ended by itself

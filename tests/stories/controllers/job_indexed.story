@@ -9,9 +9,8 @@ run 10s
 kubectl apply -f - {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "part"}, "spec": {"completionMode": "Indexed", "completions": 3, "parallelism": 2, "template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "part", "image": "busybox", "command": ["true"]}]}}}}
 run 10s
     Job default/part has 0 of 2 active pods: its controller creates 2
-    Job default/part has 1 of 2 active pods: its controller creates 1
-    Job default/part counts 1 finished pod
-    Job default/part counts 1 finished pod
+    Job default/part has 0 of 1 active pod: its controller creates 1
+    Job default/part counts 2 finished pods
     Job default/part counts 1 finished pod
 must Job default/part has 0 of 2 active pods: its controller creates 2
 must The API server stored pod default/part-0-*

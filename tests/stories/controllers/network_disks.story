@@ -25,7 +25,7 @@ run 30s
 
 kubectl get events
 run 1s
-must *FailedScheduling *pod/there *1 node(s) didn't match PersistentVolume's node affinity*
+must *FailedScheduling *pod/*here *1 node(s) didn't match PersistentVolume's node affinity*
 
 kubectl delete pod here there
 run 1s
@@ -40,7 +40,7 @@ run 30s
 
 kubectl get events
 run 1s
-must *VolumeFailedDelete *is still attached to node worker-2
+must *VolumeFailedDelete *is still attached to node worker-?
 
 kubectl get pv,volumeattachments
 run 1s

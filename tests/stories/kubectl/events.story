@@ -4,10 +4,10 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=65 app=none
 run 10s
-kubectl events
+kubectl events -n kube-public
 run 1s
-    No events found in default namespace.
-must No events found in default namespace.
+    No events found in kube-public namespace.
+must No events found in kube-public namespace.
 
 kubectl run web --image=nginx
 kubectl run huge --image=nginx:no-such-tag

@@ -30,7 +30,7 @@ class Deployment(Resource):
         ("deploy",),
     )
     subresources = ("status", "scale")
-    counts_generation = True
+    counts_generation = counts_annotations = True  # its annotations are copied to the ReplicaSets
     categories = ("all",)
 
     replicas = Field("spec.replicas", int, default=1)

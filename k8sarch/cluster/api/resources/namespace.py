@@ -1,6 +1,6 @@
 """Namespace: a scope for names."""
 
-from ..document import Document
+from ..document import Document, without
 from ..resource import AGE, ALL_VERBS, NAME, Column, Field, Resource
 
 NAME_LABEL = "kubernetes.io/metadata.name"
@@ -36,6 +36,7 @@ class Namespace(Resource):
 
     @classmethod
     def prepare_for_delete(cls, document: Document) -> Document:
+        document = without(document, "metadata.deletionGracePeriodSeconds")
         return {**document, "status": {**(document.get("status") or {}), "phase": "Terminating"}}
 
     @classmethod

@@ -13,6 +13,7 @@ from k8sarch.cluster.apiserver.admission import resource_quota
 from k8sarch.cluster.client import informer, leader_election
 from k8sarch.cluster.controllers import (
     daemonset,
+    deployment,
     endpointslice,
     garbage_collector,
     horizontal_pod_autoscaler,
@@ -20,6 +21,7 @@ from k8sarch.cluster.controllers import (
     namespace,
     node_lifecycle,
     replicaset,
+    rolling_update,
     statefulset,
     taint_eviction,
     volume_binder,
@@ -322,7 +324,11 @@ def policy_kept(monkeypatch):
 
 def autoscaler_without_deployments(monkeypatch):
     """A HorizontalPodAutoscaler scales no Deployment."""
-    monkeypatch.setattr(horizontal_pod_autoscaler, "TARGETS", ())
+
+    def blind(reference, namespace, cache):
+        raise horizontal_pod_autoscaler.NoScale("it does not look")
+
+    monkeypatch.setattr(horizontal_pod_autoscaler, "find_scale", blind)
 
 
 def node_without_daemon(monkeypatch):
@@ -333,6 +339,31 @@ def node_without_daemon(monkeypatch):
         return daemonset.Fit(False, True) if node["metadata"]["name"] == "worker-2" else fit_of(node, spec)
 
     monkeypatch.setattr(daemonset, "fit_of", blind)
+
+
+def outdated_status_trusted(monkeypatch):
+    """A Deployment counts on available pods that a ReplicaSet was just told to delete."""
+    monkeypatch.setattr(rolling_update, "is_shrinking", lambda size: False)
+
+
+def surge_exceeded(monkeypatch):
+    """A rolling update creates one pod more than maxSurge allows."""
+    new_size = deployment.new_size
+    monkeypatch.setattr(
+        deployment,
+        "new_size",
+        lambda kind, replicas, surge, *rest: new_size(kind, replicas, surge + 1, *rest),
+    )
+
+
+def daemons_replaced_at_once(monkeypatch):
+    """A DaemonSet goes on with its update while the last new pod is not ready."""
+    monkeypatch.setattr(daemonset.Daemons, "is_available", lambda self, pod: True)
+
+
+def order_ignored(monkeypatch):
+    """A StatefulSet goes on while its last pod is not ready."""
+    monkeypatch.setattr(statefulset.Members, "is_healthy", lambda self, pod: True)
 
 
 BUGS = (
@@ -382,4 +413,12 @@ BUGS = (
         "autoscaler_is_blind", autoscaler_without_deployments, "autoscalers_rule", "scaled", (2, 1, 3)
     ),
     with_workload("node_without_daemon", node_without_daemon, "workloads_are_complete", "daemon"),
+    with_workload(
+        "outdated_status_trusted", outdated_status_trusted, "deployments_keep_their_limits", "rollout"
+    ),
+    with_workload("surge_exceeded", surge_exceeded, "deployments_keep_their_limits", "rollout"),
+    with_workload(
+        "daemons_replaced_at_once", daemons_replaced_at_once, "daemon_sets_keep_their_limits", "daemon"
+    ),
+    with_workload("order_ignored", order_ignored, "stateful_sets_keep_their_order", "sts"),
 )

@@ -107,6 +107,26 @@ def stateful_set(rng: Rng, name: str) -> Workload:
     )
 
 
+def rollout(rng: Rng, name: str) -> Workload:
+    """A Deployment whose rollouts can get stuck, and which is scaled meanwhile."""
+    surge, unavailable = rng.pick(((3, 2), ("25%", "25%"), (0, 1), (2, 0)))
+    strategy = {"rollingUpdate": {"maxSurge": surge, "maxUnavailable": unavailable}}
+    image = f"kubectl set image deployment/{name} main=nginx:"
+    scale = f"kubectl scale deployment {name} --replicas="
+    return Workload(
+        name,
+        [apps_object("Deployment", name, template(name, container()), replicas=8, strategy=strategy)],
+        [
+            f"{image}1.27",
+            f"{image}no-such-tag\n{scale}4",
+            f"{scale}8",
+            f"kubectl rollout undo deployment/{name}",
+        ],
+        [f"{image}1.27"],
+        [f"kubectl delete deployment {name}"],
+    )
+
+
 def daemon_set(rng: Rng, name: str) -> Workload:
     """A DaemonSet with rolling updates."""
     surge = {"maxSurge": 1, "maxUnavailable": 0} if rng.below(2) else {"maxUnavailable": 1 + rng.below(2)}
@@ -662,6 +682,7 @@ KINDS: dict[str, Callable[[Rng, str], Workload]] = {
     "shared": shared,
     "greedy": greedy,
     "hooked": hooked,
+    "rollout": rollout,
 }
 
 

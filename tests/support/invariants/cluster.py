@@ -36,7 +36,7 @@ from k8sarch.cluster.scheduler.snapshot import requests_of
 from k8sarch.explain.view import ClusterView
 
 from . import etcd as etcd
-from . import workloads
+from . import rollouts, workloads
 
 Violations = Iterable[str]
 
@@ -95,6 +95,7 @@ class Known:
         self.trouble_until: Instant = 0  # of the control plane; the present while it lasts
         self.dark: dict[str, Instant] = {}  # workers without power or cable → since
         self.workloads = workloads.Workloads()  # what the invariants of workloads remember
+        self.rollouts = rollouts.Rollouts()
         # The wire
         self.asked: dict[tuple, tuple[Instant, bool]] = {}
         self.updates: dict[tuple, tuple[str, int]] = {}
@@ -852,6 +853,7 @@ AFTER_CHANGE: tuple[Callable[[Known, Change], Violations], ...] = (
     leases_are_not_stolen,
     evictions_wait,
     *workloads.AFTER_CHANGE,
+    *rollouts.AFTER_CHANGE,
     keeps_objects,
     endpoints_follow,
     dark_nodes_lose_their_traffic,

@@ -3,7 +3,7 @@
 A line that is indented by six spaces continues the one before it.
 Source: what kube-apiserver 1.34 stores at its first start
 (`plugin/pkg/auth/authorizer/rbac/bootstrappolicy`), with the later rules for events.k8s.io
-(kubernetes/kubernetes#133740), /flagz and /statusz.
+(kubernetes/kubernetes#133740), /flagz, /statusz, and the node controller's Leases.
 """
 
 # The name of a ClusterRole, or NAMESPACE/NAME of a Role, and below it the rules:
@@ -181,6 +181,7 @@ system:controller:node-controller
   patch update | core | nodes/status
   patch update | core | pods/status
   read delete | core | pods
+  read | coordination.k8s.io | leases
   events
 system:controller:persistent-volume-binder
   read create delete update | core | persistentvolumes

@@ -421,7 +421,7 @@ class Runner:
         if plan.answers_due:
             return
         if plan.refusal:
-            if plan.denial and not isinstance(step, Update):
+            if plan.denial and isinstance(step, Create | Delete | Patch):
                 self.write_status(plan, *plan.denial)
             self.retry_later(plan)
             return

@@ -124,7 +124,7 @@ class Job(Resource):
     @classmethod
     def prepare_for_create(cls, document: Document) -> Document:
         """Give the pods a label of their own, and select them by it."""
-        document = without(document, "status")
+        document = {**document, "status": {}}
         spec, metadata = document.get("spec") or {}, document["metadata"]
         template = spec.get("template") or {}
         labels = (template.get("metadata") or {}).get("labels") or {}

@@ -50,6 +50,11 @@ class PodDisruptionBudget(Resource):
         """Add the spec. Go always writes it because it is not a pointer."""
         return document if "spec" in document else {**document, "spec": {}}
 
+    @classmethod
+    def prepare_for_create(cls, document: Document) -> Document:
+        counts = ("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")
+        return {**document, "status": dict.fromkeys(counts, 0)}
+
     def problems(self) -> Iterator[Problem]:
         if self.min_available is not None and self.max_unavailable is not None:
             yield invalid("spec", self.document["spec"], "minAvailable and maxUnavailable cannot be both set")

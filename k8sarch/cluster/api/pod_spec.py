@@ -62,6 +62,7 @@ INNER_DEFAULTS: dict[str, Document] = {  # by the name of the field that holds t
 MIRROR = "kubernetes.io/config.mirror"
 DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 NOT_FOR_INIT = "may not be set for init containers without restartPolicy=Always"
+EVERY_ADDRESS = "0.0.0.0"  # noqa: S104 - compared, never bound
 SYSTEM_CRITICAL = 2_000_000_000  # the lowest priority of pods that belong to the system
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
@@ -190,6 +191,21 @@ def containers_in(spec: Document, path: str) -> Iterator[tuple[Document, str]]:
     for field in ("initContainers", "containers", "ephemeralContainers"):
         for number, container in enumerate(spec.get(field) or ()):
             yield container, f"{path}.{field}[{number}]"
+
+
+def host_ports(spec: Document) -> list[tuple[str, str, int]]:
+    """Return the address, protocol and number of each port of the node that a pod needs."""
+    uses_host = spec.get("hostNetwork")
+    return [
+        (
+            port.get("hostIP") or EVERY_ADDRESS,
+            port.get("protocol", "TCP"),
+            port.get("hostPort") or port["containerPort"],
+        )
+        for container in spec["containers"]
+        for port in container.get("ports") or ()
+        if uses_host or port.get("hostPort")
+    ]
 
 
 def is_critical(pod: Document) -> bool:

@@ -1,41 +1,122 @@
-"""Checks whether a pod that was bound to this node fits on it.
+"""Checks whether a pod that was bound to this node can run on it.
 
-Source: pkg/kubelet/lifecycle/predicate.go; the messages are upstream's.
+The scheduler has checked most of this, but a pod that names its node has not been through the scheduler.
 
-Simplified: only CPU, memory, ephemeral storage and the number of pods are checked.
+Source: pkg/kubelet/lifecycle/predicate.go, pkg/kubelet/sysctl/allowlist.go; the messages are upstream's.
 """
 
+from collections.abc import Iterable, Mapping
+
 from ..api.amounts import ZERO, pod_amounts
-from ..api.document import Document
+from ..api.document import Document, get
+from ..api.node_selector import matches
+from ..api.pod_security import SAFE_SYSCTLS
+from ..api.pod_spec import EVERY_ADDRESS, host_ports
 from ..api.quantity import thousandths
+from ..api.taints import is_tolerated, taint_of
 from .node_status import CAPACITY
 
 CPU, MEMORY, STORAGE, PODS = "cpu", "memory", "ephemeral-storage", "pods"
 CAPACITIES = {name: thousandths(CAPACITY[name]) for name in (CPU, MEMORY, STORAGE, PODS)}
+OS_LABEL, OS = "kubernetes.io/os", "linux"
+REQUIRED_AFFINITY = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution"
+PREDICATES = {
+    "NodeAffinity": "node(s) didn't match Pod's node affinity/selector",
+    "NodePorts": "node(s) didn't have free ports for the requested pod ports",
+    "TaintToleration": "node(s) had taints that the pod didn't tolerate",
+}
+
+Refusal = tuple[str, str]  # reason and message
 
 
 def requests_of(pod: Document) -> dict[str, int]:
-    """Return the requests of a pod in thousandths: of cores, bytes and pods."""
+    """Return the requests of a pod in thousandths: of cores, bytes, pods and extended resources."""
     asked = pod_amounts(pod["spec"], "requests")
-    return {**{name: asked.get(name, ZERO).size for name in (CPU, MEMORY, STORAGE)}, PODS: 1000}
+    names = (CPU, MEMORY, STORAGE, *(name for name in asked if "/" in name))
+    return {PODS: 1000, **{name: asked.get(name, ZERO).size for name in names}}
 
 
-def refusal(requests: dict[str, int], used: dict[str, int]) -> tuple[str, str] | None:
-    """Return reason and message if `requests` exceed the free capacity, or None if they fit."""
+def refusal(
+    pod: Document, node: Document, used: dict[str, int], others: Iterable[Document]
+) -> Refusal | None:
+    """Return why a pod cannot run on a node, or None. `used` and `others`: the requests of the pods that run
+    there, and these pods."""
+    if found := unsupported(pod) or shortage(requests_of(pod), used, capacities_of(node)):
+        return found
+    if not is_selected(pod, node):
+        failed = "NodeAffinity"
+    elif has_port_conflict(pod, others):
+        failed = "NodePorts"
+    elif not tolerates_node(pod, node):
+        failed = "TaintToleration"
+    else:
+        return None
+    return failed, f"Predicate {failed} failed: {PREDICATES[failed]}"
+
+
+def unsupported(pod: Document) -> Refusal | None:
+    """Return what a pod needs that no node of this cluster offers, or None."""
+    for sysctl in get(pod, "spec.securityContext.sysctls") or ():
+        if sysctl["name"].replace("/", ".") not in SAFE_SYSCTLS:
+            return "SysctlForbidden", f'forbidden sysctl: "{sysctl["name"]}" not allowlisted'
+    if get(pod, ("metadata", "labels", OS_LABEL), OS) != OS:
+        message = f"Failed to admit pod as the `{OS_LABEL}` label doesn't match node label"
+        return "PodOSSelectorNodeLabelDoesNotMatch", message
+    if get(pod, "spec.os.name", OS) != OS:
+        return "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"
+    return None
+
+
+def capacities_of(node: Document) -> dict[str, int]:
+    """Return what a node offers, in thousandths."""
+    offered = get(node, "status.capacity") or {}
+    return {**CAPACITIES, **{name: thousandths(size) for name, size in offered.items() if "/" in name}}
+
+
+def shortage(
+    requests: dict[str, int], used: dict[str, int], capacities: Mapping[str, int] = CAPACITIES
+) -> Refusal | None:
+    """Return the first of the `requests` that exceeds the free capacity, or None if they fit. An extended
+    resource that the node does not list may belong to the whole cluster, and is not checked."""
     for name, asked in requests.items():
-        if asked and used.get(name, 0) + asked > CAPACITIES[name]:
+        if asked and name in capacities and used.get(name, 0) + asked > capacities[name]:
             unit = 1 if name == CPU else 1000
             present = used.get(name, 0) // unit
-            numbers = f"requested: {asked // unit}, used: {present}, capacity: {CAPACITIES[name] // unit}"
-            return f"OutOf{name}", f"Pod was rejected: Node didn't have enough resource: {name}, {numbers}"
+            numbers = f"requested: {asked // unit}, used: {present}, capacity: {capacities[name] // unit}"
+            return f"OutOf{name}", f"Node didn't have enough resource: {name}, {numbers}"
     return None
 
 
-def infeasibility(requests: dict[str, int]) -> tuple[str, str] | None:
+def infeasibility(requests: dict[str, int]) -> Refusal | None:
     """Return reason and message if `requests` exceed the whole capacity, or None if they could fit."""
-    for name, asked in requests.items():
-        if asked > CAPACITIES[name]:
+    for name, capacity in CAPACITIES.items():
+        if requests[name] > capacity:
             unit = 1 if name == CPU else 1000
-            numbers = f"requested: {asked // unit}, capacity: {CAPACITIES[name] // unit}"
+            numbers = f"requested: {requests[name] // unit}, capacity: {capacity // unit}"
             return "Infeasible", f"Node didn't have enough capacity: {name}, {numbers}"
     return None
+
+
+def is_selected(pod: Document, node: Document) -> bool:
+    """Return whether a node matches the nodeSelector and the required node affinity of a pod."""
+    spec, name, labels = pod["spec"], get(node, "metadata.name", ""), get(node, "metadata.labels") or {}
+    return matches(spec.get("nodeSelector") or {}, get(spec, REQUIRED_AFFINITY), name, labels)
+
+
+def tolerates_node(pod: Document, node: Document) -> bool:
+    """Return whether a pod tolerates the NoExecute taints of a node. The others concern the scheduler."""
+    tolerations, taints = pod["spec"].get("tolerations") or (), map(taint_of, get(node, "spec.taints") or ())
+    return all(is_tolerated(tolerations, taint) for taint in taints if taint.effect == "NoExecute")
+
+
+def has_port_conflict(pod: Document, others: Iterable[Document]) -> bool:
+    """Return whether another pod has a port of the node that this one needs."""
+    wanted: dict[tuple[str, int], dict[str, None]] = {}  # (protocol, port) → addresses
+    for address, protocol, port in host_ports(pod["spec"]):
+        wanted.setdefault((protocol, port), {})[address] = None
+    return bool(wanted) and any(
+        (addresses := wanted.get((protocol, port)))
+        and (address == EVERY_ADDRESS or address in addresses or EVERY_ADDRESS in addresses)
+        for other in others
+        for address, protocol, port in host_ports(other["spec"])
+    )

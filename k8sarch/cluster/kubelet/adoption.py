@@ -77,6 +77,7 @@ class Adoption:
                 self.kubelet.runtime_events.set_running(
                     worker, container, found.id, found.started_at, because
                 )
+                self.kubelet.prober.begin(worker, container)
                 self.kubelet.prober.restore_results(container, worker.status)
         elif container.id != found.id or container.has_process:
             if not container.allows("exited") and not container.allows("found exited"):
@@ -110,6 +111,9 @@ class Adoption:
                     container.apply("lost")
                 elif container.stage == STOPPING:
                     container.apply("stop failed")
+                    self.kubelet.hooks.cancel(worker, container)
+                    if container.is_starting_up:
+                        self.kubelet.hooks.after_start(worker, container)
 
     def stop_orphans(self) -> None:
         """Stop all pods of the runtime that the API does not have."""

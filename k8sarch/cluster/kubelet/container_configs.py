@@ -99,13 +99,12 @@ def built_config(
     values.update(environment_of(kubelet.sources, worker, container, values, expansion))
     if sum(map(len, values.values())) > ENVIRONMENT_MAX:
         raise Unavailable("argument list too long")
-    hostname = pod.get("hostname") or worker.pod["metadata"]["name"]
     return ContainerConfig(
         tuple(expansion.of(word, values) for word in spec.get("command") or ()),
         tuple(expansion.of(word, values) for word in spec.get("args") or ()),
         tuple(values.items()),
         spec.get("workingDir") or "",
-        kubelet.machine.name if pod.get("hostNetwork") else hostname[:HOSTNAME_MAX].rstrip("-."),
+        kubelet.machine.name if pod.get("hostNetwork") else hostname_of(worker.pod),
         kubelet.volumes.mounts_of(worker, container, values, expansion),
         *limits_of(spec),
         spec.get("terminationMessagePath") or DEFAULT.message_path,
@@ -115,13 +114,23 @@ def built_config(
         bool(spec.get("stdin")),
         user_of(pod.get("securityContext") or {}, spec.get("securityContext") or {}, spec.get("image", "")),
         bool(get(spec, ("securityContext", "readOnlyRootFilesystem"))),
+        bool(pod.get("hostNetwork")),
         runs_to_completion(worker, container),
     )
 
 
+def hostname_of(pod: Document) -> str:
+    """Return the host name within a pod that has a network of its own."""
+    metadata, spec = pod["metadata"], pod["spec"]
+    name = (spec.get("hostname") or metadata["name"])[:HOSTNAME_MAX].rstrip("-.")
+    if spec.get("setHostnameAsFQDN") and spec.get("subdomain"):
+        name = f"{name}.{spec['subdomain']}.{metadata['namespace']}.svc.cluster.local"
+    return spec.get("hostnameOverride") or name
+
+
 def runs_to_completion(worker: PodWorker, container: ContainerWorker) -> bool:
     """Return whether the pod expects a container to end. Outside a Job, ports or probes indicate a server."""
-    if container.role != MAIN or worker.policy == "Always":
+    if container.role != MAIN or worker.policy_of(container) == "Always":
         return container.role == INIT
     owners = worker.pod["metadata"].get("ownerReferences") or ()
     is_server = any(container.spec.get(field) for field in ("ports", *KINDS.values()))

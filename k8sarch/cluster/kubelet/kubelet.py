@@ -8,8 +8,7 @@ node is reported as not ready.
 Source: pkg/kubelet; updateRuntimeUp every 5 s.
 
 Simplified: no static pods. About the sample application (images shop/…), the kubelet writes only warnings to
-the API, and no normal events such as Pulled and Started. About the node itself, it writes events only when
-memory or disk space is short: after NodeNotReady, no NodeReady follows.
+the API, and no normal events such as Pulled and Started. About its own start, it writes no events.
 
 Simplified: the control plane machines run no kubelet, so `kubectl get nodes` lists only the workers; with
 kubeadm they would also be nodes, and their programs static pods.
@@ -26,6 +25,7 @@ from ..kernel.machine import Machine
 from ..runtime.messages import (
     ContainerExited,
     ContainerRunning,
+    HookEnded,
     ImagePresent,
     ImageRefused,
     ListPods,
@@ -42,6 +42,7 @@ from .adoption import Adoption
 from .disks import Disks
 from .eviction import Eviction
 from .facts import RuntimeAnswered, RuntimeFellSilent
+from .hooks import Hooks
 from .node_heartbeat import NodeHeartbeat
 from .pod_actions import ContainerWorker, PodWorker
 from .pod_workers import PodWorkers
@@ -71,7 +72,7 @@ class Kubelet(Component):
         self.disks = Disks(self)
         self.volumes = Volumes(self)
         self.last_environment: tuple[tuple[str, str], ...] = ()  # of the container that started last
-        self.hook_work = 0, 0  # when the last hook ran, and what all hooks of that instant cost
+        self.hooks = Hooks(self)
         self.pods = PodWorkers(self)
         self.runtime_events = RuntimeEvents(self)
         self.adoption = Adoption(self)
@@ -113,6 +114,8 @@ class Kubelet(Component):
                 self.runtime_events.container_runs(message)
             case ContainerExited():
                 self.runtime_events.container_exited(message)
+            case HookEnded():
+                self.hooks.ended(message)
             case ProbeResult():
                 self.prober.result(message)
             case ServingChanged():

@@ -26,7 +26,9 @@ from .node_status import (
     lease_document,
     micro_timestamp,
     node_document,
+    owned_by,
     readiness,
+    transitions,
 )
 
 if TYPE_CHECKING:
@@ -154,6 +156,7 @@ class NodeHeartbeat:
                 {"status": status},
                 "status",
                 then=self.status_written,
+                argument=transitions(present, conditions) if self.reported or kubelet.was_restarted else [],
                 because=merge(self.unblocking_causes(present), because),
             )
 
@@ -177,13 +180,18 @@ class NodeHeartbeat:
             return kubelet.client.path_change(self.written)
         return here
 
-    def status_written(self, reply: Reply, _: None) -> None:
-        """Handle the reply to a status write. A failed write is retried immediately, up to five times."""
+    def status_written(self, reply: Reply, reasons: list[str]) -> None:
+        """Handle the reply to a status write. A failed write is retried immediately, up to five times.
+        `reasons`: those of the events about the changed conditions."""
         self.is_reporting = False
         if reply.ok:
             self.node, self.reported = reply.body, self.kubelet.world.now
             self.written = reply.because[0] if reply.because else self.written
             self.has_failed_write = False
+            for reason in reasons:
+                self.record_event(
+                    "Normal", reason, f"Node {self.name} status is now: {reason}", reply.because
+                )
             self.kubelet.disks.written()
             return
         self.has_failed_write = True
@@ -205,7 +213,8 @@ class NodeHeartbeat:
             kubelet.client.get("leases", self.name, LEASES, then=self.lease_read, because=())
             return
         spec = {**self.lease["spec"], "renewTime": micro_timestamp(kubelet.now)}
-        kubelet.client.update("leases", {**self.lease, "spec": spec}, then=self.renewed, because=())
+        lease = owned_by({**self.lease, "spec": spec}, self.node)
+        kubelet.client.update("leases", lease, then=self.renewed, because=())
 
     def renewed(self, reply: Reply, _: None) -> None:
         """Schedule the next renewal, or retry after a failure."""
@@ -227,8 +236,7 @@ class NodeHeartbeat:
             self.lease, self.lease_delay = reply.body, BACK_OFF_FIRST
             self.send_renewal()
         elif reply.reason == "NotFound":
-            uid = self.node["metadata"].get("uid", "") if self.node else ""
-            document = lease_document(self.name, uid, self.kubelet.now)
+            document = owned_by(lease_document(self.name, self.kubelet.now), self.node)
             self.kubelet.client.create("leases", document, then=self.lease_created, because=self.because)
         else:
             self.back_off()

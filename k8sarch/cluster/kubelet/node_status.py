@@ -3,7 +3,6 @@
 Source: pkg/kubelet/nodestatus/setters.go, kubelet_node_status.go; reasons and messages are upstream's.
 
 Simplified: nodes never run out of process numbers, so PIDPressure is always False.
-Simplified: the first Lease of a node has no owner, so it stays when the Node is deleted.
 """
 
 from collections.abc import Sequence
@@ -32,6 +31,7 @@ PRESSURES = {  # condition → reason and message when it is False, and when it 
         ("KubeletHasInsufficientPID", "kubelet has insufficient PID available"),
     ),
 }
+READY_EVENTS = {"True": "NodeReady", "False": "NodeNotReady"}
 NOT_CHECKED = "container runtime status check may not have completed yet"
 
 
@@ -80,6 +80,16 @@ def conditions_of(
             }
         )
     return list(known.values()) + written, changed
+
+
+def transitions(before: list[Document], after: list[Document]) -> list[str]:
+    """Return the reasons of the events for the conditions whose status has changed."""
+    known = {condition["type"]: condition["status"] for condition in before}
+    return [
+        READY_EVENTS[each["status"]] if each["type"] == "Ready" else each["reason"].replace("Kubelet", "Node")
+        for each in after
+        if known.get(each["type"]) != each["status"]
+    ]
 
 
 def node_document(name: str, zone: str, verdict: tuple[str, str, str], now: Instant) -> Document:
@@ -136,9 +146,9 @@ def extended_changes(node: Document) -> dict[str, str | None]:
     return {name: capacity.get(name) for name in names if capacity.get(name) != allocatable.get(name)}
 
 
-def lease_document(name: str, uid: str, now: Instant) -> Document:
+def lease_document(name: str, now: Instant) -> Document:
     """Return the Lease that the kubelet renews as a heartbeat."""
-    document: Document = {
+    return {
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
         "metadata": {"name": name, "namespace": "kube-node-lease"},
@@ -148,8 +158,12 @@ def lease_document(name: str, uid: str, now: Instant) -> Document:
             "renewTime": micro_timestamp(now),
         },
     }
-    if uid:
-        document["metadata"]["ownerReferences"] = [
-            {"apiVersion": "v1", "kind": "Node", "name": name, "uid": uid}
-        ]
-    return document
+
+
+def owned_by(lease: Document, node: Document | None) -> Document:
+    """Return the Lease with the Node as its owner, so that it is deleted with it. The first Lease is created
+    before the Node is known."""
+    if node is None or lease["metadata"].get("ownerReferences"):
+        return lease
+    owner = {"apiVersion": "v1", "kind": "Node", **{key: node["metadata"][key] for key in ("name", "uid")}}
+    return {**lease, "metadata": {**lease["metadata"], "ownerReferences": [owner]}}

@@ -46,6 +46,17 @@ INIT, SIDECAR, MAIN, EPHEMERAL = "init", "sidecar", "main", "ephemeral"
 NO_SANDBOX, CREATING, READY, REMOVING = "no sandbox", "asked for", "ready", "leaving"
 GRACE_MIN = seconds(2)
 EVICTED = "Evicted"  # the reason of a pod that has to leave its node
+POST_START, PRE_STOP = "postStart", "preStop"
+
+
+class Hook(NamedTuple):
+    """A lifecycle hook that runs. A preStop hook has the end of the grace period, and why the container is
+    stopped."""
+
+    name: str
+    because: Causes
+    deadline: Instant | None = None
+    why: str = ""
 
 
 @dataclass(slots=True)
@@ -73,6 +84,8 @@ class ContainerWorker:
     crash_back_off: BackOff = field(default_factory=BackOff)
     pull_back_off: BackOff = field(default_factory=BackOff)
     probes: dict[str, ProbeState] = field(default_factory=dict)
+    hook: Hook | None = None
+    is_starting_up: bool = False  # it has a process, but its postStart hook has not succeeded
     because: Causes = ()  # causes of its last change
     config_cost: int = 0  # the size of its variables and files, in units of the cost meter
     # (kind, attempt, instant, whether it passed) of each probe whose result differs from the one before; only
@@ -101,9 +114,9 @@ class ContainerWorker:
 
     @property
     def has_started(self) -> bool:
-        """Whether it is running and its startup probe, if any, has succeeded."""
+        """Whether it is running and its postStart hook and startup probe, if any, have succeeded."""
         probe = self.probes.get(STARTUP)
-        return self.has_process and (probe is None or probe.result)
+        return self.has_process and not self.is_starting_up and (probe is None or probe.result)
 
     @property
     def is_ready(self) -> bool:
@@ -157,6 +170,15 @@ class PodWorker:
         """The restart policy: Always, OnFailure or Never."""
         return self.pod["spec"].get("restartPolicy") or "Always"
 
+    @property
+    def generation(self) -> int:
+        """The generation of the spec that the kubelet works on."""
+        return self.pod["metadata"].get("generation", 0)
+
+    def policy_of(self, container: ContainerWorker) -> str:
+        """Return the restart policy of a container: its own, or else that of the pod."""
+        return container.spec.get("restartPolicy") or self.policy
+
     def restarts(self, container: ContainerWorker) -> bool:
         """Return whether an exited container must be restarted."""
         if self.is_ending or self.failure or container.role == EPHEMERAL:
@@ -165,9 +187,14 @@ class PodWorker:
             return not self.is_finished
         if container.must_restart:
             return True
-        if container.role == INIT:
-            return container.exit_code != 0 and self.policy != "Never"
-        return self.policy == "Always" or self.policy == "OnFailure" and container.exit_code != 0
+        if container.role == INIT and container.exit_code == 0:
+            return False
+        for rule in container.spec.get("restartPolicyRules") or ():
+            codes = rule.get("exitCodes") or {}
+            if (container.exit_code in (codes.get("values") or ())) == (codes.get("operator") == "In"):
+                return True
+        policy = self.policy_of(container)
+        return policy == "Always" or policy == "OnFailure" and container.exit_code != 0
 
     def having(self, *roles: str) -> list[ContainerWorker]:
         """Return the containers with one of these roles."""
@@ -211,7 +238,8 @@ class PodWorker:
         is_over = self.is_finished and not self.failure
         if is_over and not any(sidecar.has_process for sidecar in self.having(SIDECAR)):
             return "Succeeded" if all(container.exit_code == 0 for container in mains) else "Failed"
-        if any(container.attempt < 0 for container in mains) or not self.is_initialized and self.incomplete:
+        is_new = any(each.attempt < 0 or (each.is_starting_up and not each.attempt) for each in mains)
+        if is_new or not self.is_initialized and self.incomplete:
             return "Pending"
         return "Running"
 
@@ -315,7 +343,17 @@ def plan(worker: PodWorker, now: Instant) -> list[Step]:
             steps.append(Wait(container.name, container.retry_at))
         elif container.stage == WAITING:
             steps.append(Start(container.name) if container.has_image else Pull(container.name))
+        if delays_later_containers(container, now):
+            break
     return steps
+
+
+def delays_later_containers(container: ContainerWorker, now: Instant) -> bool:
+    """Return whether a container is on its way to the end of its postStart hook."""
+    if POST_START not in (container.spec.get("lifecycle") or ()):
+        return False
+    is_due = container.stage == WAITING and now >= container.retry_at
+    return is_due or container.stage in (PULLING, STARTING) or container.is_starting_up
 
 
 def plan_termination(worker: PodWorker) -> list[Step]:

@@ -5,8 +5,6 @@ transition times stay the same while nothing changes.
 
 Source: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus), pkg/kubelet/status/generate.go; reasons are
 upstream's.
-
-Simplified: the status of a pod and its conditions have no observedGeneration.
 """
 
 from ..api.conditions import condition_status
@@ -41,6 +39,7 @@ def status_of(worker: PodWorker, host_ip: str, now: Instant, is_final: bool = Fa
     if is_final and phase not in FINISHED_PHASES:
         phase = "Failed"
     status = {
+        "observedGeneration": worker.generation,
         "phase": phase,
         "conditions": conditions_of(worker, phase, timestamp(now)),
         "hostIP": host_ip,
@@ -127,15 +126,10 @@ def closed_gates(worker: PodWorker) -> str:
 def condition(worker: PodWorker, type_: str, status: str, reason: str, message: str, at: str) -> Document:
     """Return a condition. Its transition time changes only with its status."""
     known = worker.conditions.get(type_)
-    if known is not None and (known["status"], known.get("reason", ""), known.get("message", "")) == (
-        status,
-        reason,
-        message,
-    ):
-        return known
     since = known.get("lastTransitionTime", at) if known is not None and known["status"] == status else at
     made = {
         "type": type_,
+        "observedGeneration": worker.generation,
         "status": status,
         "lastTransitionTime": since,
     }
@@ -143,8 +137,9 @@ def condition(worker: PodWorker, type_: str, status: str, reason: str, message: 
         made["reason"] = reason
     if message:
         made["message"] = message
-    worker.conditions[type_] = made
-    return made
+    if made != known:
+        worker.conditions[type_] = made
+    return worker.conditions[type_]
 
 
 def container_status(worker: PodWorker, container: ContainerWorker, is_final: bool = False) -> Document:
@@ -174,7 +169,7 @@ def container_status(worker: PodWorker, container: ContainerWorker, is_final: bo
 
 def container_state(worker: PodWorker, container: ContainerWorker, is_final: bool) -> Document:
     """Return the container state (waiting, running or terminated) with upstream's reasons."""
-    if container.has_process and not is_final:
+    if container.has_process and not container.is_starting_up and not is_final:
         return {"running": {"startedAt": timestamp(container.started_at)}}
     if container.stage == EXITED:
         if worker.restarts(container) and container.crash_back_off.delay and not is_final:

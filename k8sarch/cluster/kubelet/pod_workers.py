@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from ..api.document import Document, key_of
 from ..api.pod_state import is_finished
 from ..api.times import instant_of
+from ..client.client import Reply
 from ..client.informer import Event, Informer
 from ..kernel.clock import ms, seconds
 from ..kernel.cost import meter
@@ -30,11 +31,10 @@ from ..runtime.messages import (
     StartContainer,
     StopContainer,
 )
-from .admission import infeasibility, refusal, requests_of
+from .admission import infeasibility, is_selected, refusal, requests_of, shortage, tolerates_node
 from .container_configs import config_of, limits_of
 from .eviction import has_storage_limit
 from .facts import PodAccepted, PodKilled, PodRejected
-from .hooks import PRE_STOP, run_hook
 from .image_names import name_error
 from .pod_actions import (
     CREATING,
@@ -72,6 +72,7 @@ if TYPE_CHECKING:
 
 
 WRITTEN = (
+    "observedGeneration",
     "phase",
     "conditions",
     "hostIP",
@@ -101,6 +102,7 @@ class PodWorkers:
         self.found: dict[str, SandboxSeen] = {}  # sandboxes of the runtime that are not adopted yet
         self.is_listed = False  # whether the runtime has sent its list
         self.used: dict[str, int] = {}
+        self.rechecked: dict[str, bool] = {}  # uid of a new pod → whether the Node was read again for it
         self.is_open = False
         self.work = 0, 0  # when the last pod was synced, and what all syncs of that instant cost
 
@@ -144,6 +146,8 @@ class PodWorkers:
         metadata = document["metadata"]
         worker = self.workers.get(metadata["uid"])
         if worker is None:
+            if self.waits_for_node(document, because):
+                return
             worker = self.accept(document, because)
             if worker is None:
                 return
@@ -154,6 +158,12 @@ class PodWorkers:
             self.limit_time(worker)
             if resources_of(document) != resources_of(before):
                 self.resize(worker, because)
+        if (
+            worker.generation != before["metadata"].get("generation", 0)
+            and "deletionTimestamp" not in metadata
+        ):
+            worker.status_causes = merge(because, worker.status_causes)
+            self.kubelet.status.write(worker)  # during a deletion, the next status reports the generation
         if document["spec"].get("readinessGates"):
             self.kubelet.status.write(worker)  # others may have written the conditions of the gates
         if "deletionTimestamp" in metadata and not worker.is_gone:
@@ -178,6 +188,36 @@ class PodWorkers:
                     text = f"Container {name} definition changed, will be restarted"
                     self.kubelet.events.record(worker.pod, "Normal", "Killing", text, because)
 
+    def waits_for_node(self, document: Document, because: Causes) -> bool:
+        """If the cached Node would refuse a new pod, read the Node first: the scheduler may have seen a newer
+        one. Returns whether the pod has to wait for the answer."""
+        uid, node = document["metadata"]["uid"], self.kubelet.heartbeat.node or {}
+        if uid in self.rechecked:
+            return not self.rechecked[uid]
+        if uid in self.found or is_finished(document) or "deletionTimestamp" in document["metadata"]:
+            return False
+        if is_selected(document, node) and tolerates_node(document, node):
+            return False
+        self.rechecked[uid] = False
+        self.read_node((key_of(document), uid, because))
+        return True
+
+    def read_node(self, entry: tuple[str, str, Causes]) -> None:
+        """Read the Node for a pod, which is given by its key, its uid and its causes."""
+        self.kubelet.client.get("nodes", self.kubelet.machine.name, None, self.node_read, entry, entry[2])
+
+    def node_read(self, reply: Reply, entry: tuple[str, str, Causes]) -> None:
+        """Admit or refuse the pod that waited for the Node."""
+        key, uid, because = entry
+        kubelet, document = self.kubelet, self.kubelet.pod_informer.cache.get(key)
+        if document is not None and document["metadata"]["uid"] == uid:
+            if not reply.ok:
+                kubelet.after(RETRY_PERIOD, self.read_node, entry)
+                return
+            kubelet.heartbeat.node, self.rechecked[uid] = reply.body, True
+            self.update_pod(document, because)
+        del self.rechecked[uid]
+
     def accept(self, document: Document, because: Causes) -> PodWorker | None:
         """Create a worker for a pod. Returns None if the pod has already finished."""
         kubelet, uid, key = self.kubelet, document["metadata"]["uid"], key_of(document)
@@ -197,11 +237,14 @@ class PodWorkers:
         requests = requests_of(document)
         if seen is None and not is_ended and "deletionTimestamp" not in document["metadata"]:
             change = kubelet.record(PodAccepted(kubelet.machine.name, key, uid), because)
-            worker.rejected = kubelet.eviction.refusal(document) or refusal(requests, self.used)
-            if worker.rejected:
+            others = (each.pod for each in self.workers.values() if each.requests)
+            node = kubelet.heartbeat.node or {}
+            if refused := kubelet.eviction.refusal(document) or refusal(document, node, self.used, others):
+                worker.rejected = refused[0], f"Pod was rejected: {refused[1]}"
                 change = kubelet.record(
                     PodRejected(kubelet.machine.name, key, uid, *worker.rejected), because
                 )
+                kubelet.events.record(document, "Warning", *refused, (change,))
             worker.status_causes = (change,)
         if not worker.rejected:
             self.reserve(worker, requests)
@@ -322,9 +365,9 @@ class PodWorkers:
         wanted = requests_of(worker.pod)
         others = {name: amount - worker.requests.get(name, 0) for name, amount in self.used.items()}
         worker.resize = infeasibility(wanted)
-        refused = refusal(wanted, others)
+        refused = shortage(wanted, others)
         if refused is not None:
-            worker.resize = worker.resize or ("Deferred", refused[1].removeprefix("Pod was rejected: "))
+            worker.resize = worker.resize or ("Deferred", refused[1])
         else:
             self.reserve(worker, wanted)
             for name, new in containers_of(worker.pod["spec"]).items():
@@ -493,23 +536,7 @@ class PodWorkers:
         kubelet, grace = self.kubelet, worker.grace if grace_seconds is None else seconds(grace_seconds)
         if container.role == SIDECAR and worker.stops_since is not None:
             grace -= kubelet.now - worker.stops_since
-        hook = run_hook(kubelet, worker, container, PRE_STOP)
-        if not hook.is_ok or hook.took > grace:
-            kubelet.events.record(worker.pod, "Warning", "FailedPreStopHook", "PreStopHook failed", because)
-        took = max(min(hook.took, grace), 0)
-        request = StopContainer(worker.uid, container.name, max(grace - took, GRACE_MIN), why)
-        if not took:
-            self.send_request(request, because)
-            return
-        then = f"Then the preStop hook of {container.name} of {worker.key} has ended."
-        timer = f"{worker.uid} {container.name}: preStop"
-        kubelet.arm(timer, took, self.hook_ended, (container, container.id, request), because, then)
-
-    def hook_ended(self, entry: tuple[ContainerWorker, str, StopContainer]) -> None:
-        """Ask the runtime to stop a container after its preStop hook, unless it has ended meanwhile."""
-        container, id_, request = entry
-        if container.stage == STOPPING and container.id == id_:
-            self.send_request(request, self.kubelet.world.because)
+        kubelet.hooks.before_stop(worker, container, grace, why, because)
 
     def wait(self, worker: PodWorker, container: ContainerWorker, until: int) -> None:
         """Sync the pod again when the back-off of a container ends."""

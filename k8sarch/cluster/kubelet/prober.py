@@ -9,12 +9,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ..api.document import Document
+from ..kernel.clock import Duration, seconds
 from ..kernel.journal import Causes, merge
 from ..runtime.messages import Probe, ProbeResult, ServingChanged
 from .facts import ProbeFailed, ReadinessChanged
 from .pod_actions import STOPPING, ContainerWorker, PodWorker
 from .pod_status import statuses_in
 from .probes import KINDS, LIVENESS, READINESS, STARTUP, ProbeState, probes_of
+from .sources import is_sample
 
 if TYPE_CHECKING:
     from .kubelet import Kubelet
@@ -22,6 +24,7 @@ if TYPE_CHECKING:
 
 CONTAINERS = "containers"
 CHANGES_KEPT = 24
+RELIST_PERIOD = seconds(1)  # until a real kubelet notices a new container
 
 
 class Prober:
@@ -39,7 +42,9 @@ class Prober:
             self.plan(worker, container, startup)
         else:
             for probe in container.probes.values():
-                self.plan(worker, container, probe)
+                is_early = probe.kind == READINESS and probe.initial_delay <= RELIST_PERIOD
+                delay = RELIST_PERIOD if is_early and not is_sample(container.spec) else None
+                self.plan(worker, container, probe, delay)
 
     def restore_results(self, container: ContainerWorker, status: Document | None) -> None:
         """Initialize the probes of an adopted container from its last status in the API."""
@@ -53,17 +58,18 @@ class Prober:
         return f"{worker.uid} {container}: {kind} probe"
 
     def plan(
-        self, worker: PodWorker, container: ContainerWorker, probe: ProbeState, is_due: bool = False
+        self, worker: PodWorker, container: ContainerWorker, probe: ProbeState, delay: Duration | None = None
     ) -> None:
-        """Schedule the next probe, or send it at once if it `is_due`."""
+        """Schedule the next probe, at its next interval or after `delay`."""
         kubelet = self.kubelet
         timer = self.timer(worker, container.name, probe.kind)
         if kubelet.due(timer) is None:
             now = kubelet.world.now
-            due = now if is_due else probe.next_probe_at(worker.accepted_at, container.started_at, now)
+            if delay is None:
+                delay = probe.next_probe_at(worker.accepted_at, container.started_at, now) - now
             kubelet.arm(
                 timer,
-                due - now,
+                delay,
                 self.send,
                 Probe(
                     worker.uid,
@@ -73,6 +79,8 @@ class Prober:
                     probe.timeout,
                     probe.port,
                     probe.path,
+                    probe.protocol,
+                    probe.host,
                 ),
                 then=f"Then the {probe.kind} probe of {worker.key} is sent.",
             )
@@ -107,6 +115,13 @@ class Prober:
         if probe is None or probe.kind != READINESS and container.stage == STOPPING:
             return  # the result is not needed any more
         because = kubelet.world.because
+        if probe.error or message.is_ok is None:  # the result is discarded
+            error = probe.error or message.output
+            text = f"{probe.kind.capitalize()} probe errored and resulted in unknown state: {error}"
+            container.probe_failure = text
+            kubelet.events.record(worker.pod, "Warning", "Unhealthy", text, because)
+            self.plan(worker, container, probe)
+            return
         if not message.is_ok:
             failed = ProbeFailed(
                 kubelet.machine.name, worker.key, worker.uid, container.name, probe.kind, message.output
@@ -142,19 +157,19 @@ class Prober:
             if container.allows("stop") and not worker.is_ending:
                 text = f"Container {container.name} failed {probe.kind} probe, will be restarted"
                 kubelet.record_event(worker, container, "Killing", text)
-                container.must_restart = worker.policy != "Never"
+                container.must_restart = worker.policy_of(container) != "Never"
                 grace = container.spec[KINDS[probe.kind]].get("terminationGracePeriodSeconds")
                 kubelet.pods.stop(worker, container, f"its {probe.kind} probe failed", because, grace)
             return
         if probe.kind == READINESS:
             fact = ReadinessChanged(
-                kubelet.machine.name, worker.key, worker.uid, container.name, message.is_ok
+                kubelet.machine.name, worker.key, worker.uid, container.name, probe.result
             )
             worker.status_causes = merge((kubelet.record(fact, because),), worker.status_causes)
         elif probe.kind == STARTUP:
             worker.status_causes = merge(because, worker.status_causes)
             for other in container.probes.values():
                 if other.kind != STARTUP:
-                    self.plan(worker, container, other, is_due=other.kind == READINESS)
+                    self.plan(worker, container, other, 0 if other.kind == READINESS else None)
         if probe.kind != LIVENESS:
             kubelet.status.write(worker)

@@ -2,16 +2,15 @@
 
 To save events, a probe is not sent if it would only repeat the last result: once its state is settled, it
 pauses until the process reports that its answer would change. It then continues at its normal interval.
-When the startup probe has succeeded, the readiness probe is sent at once.
+The first readiness probe does not wait for its interval: it is sent as soon as the kubelet has noticed that
+the container runs, or that its startup probe has succeeded.
 
 Source: pkg/kubelet/prober/worker.go and prober_manager.go (UpdatePodStatus); API defaults: period 10 s,
 1 success, 3 failures, no initial delay.
 
-Simplified: a gRPC probe behaves like a TCP probe, and its error messages are those of a TCP probe. The
-images of the sample application answer on every path. Without a startup probe, the first readiness probe
-waits for its interval. A real kubelet sends it as soon as the container runs, so pods can be ready some
-seconds earlier. The scheme, host and headers of an HTTP probe are ignored. A probe with an unknown port name
-fails; a real kubelet discards its result.
+Simplified: the images of the sample application answer probes on every path, and their first readiness probe
+waits for its interval, so their pods become ready some seconds later than in a real cluster. The headers of
+an HTTP probe are ignored.
 """
 
 from dataclasses import dataclass
@@ -38,6 +37,9 @@ class ProbeState:
     command: tuple[str, ...] = ()
     port: int = 0
     path: str = ""  # of an HTTP request
+    protocol: str = "http"
+    host: str = ""
+    error: str = ""  # why it cannot be sent
     last: bool | None = None
     row: int = 0
     is_settled: bool = False
@@ -79,6 +81,7 @@ def probes_of(container: Document) -> dict[str, ProbeState]:
         if spec is not None:
             http = spec.get("httpGet") or {}
             asked = http or spec.get("tcpSocket") or spec.get("grpc") or {}
+            port = port_number(container, asked.get("port", 0))
             found[kind] = ProbeState(
                 kind,
                 seconds(spec.get("initialDelaySeconds") or 0),
@@ -88,7 +91,10 @@ def probes_of(container: Document) -> dict[str, ProbeState]:
                 kind == LIVENESS,
                 seconds(spec.get("timeoutSeconds") or 1),
                 tuple((spec.get("exec") or {}).get("command") or ()),
-                port_number(container, asked.get("port", 0)),
+                port,
                 (http.get("path") or "/") if http else "",
+                "grpc" if "grpc" in spec else http.get("scheme", "HTTP").lower(),
+                asked.get("host") or "",
+                f'strconv.Atoi: parsing "{asked.get("port")}": invalid syntax' if asked and not port else "",
             )
     return found

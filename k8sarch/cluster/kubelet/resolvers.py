@@ -1,14 +1,12 @@
 """The /etc/resolv.conf of a pod: where and how its programs look up names.
 
 Source: pkg/kubelet/network/dns/dns.go (GetPodDNS, appendDNSConfig).
-
-Simplified: the nodes have no search domains.
 """
 
 from ..api.document import Document
 from ..cni.names import Resolver, cluster_resolver
 
-NODE_RESOLVER = Resolver(("192.168.0.254",), (), ())  # what a node itself uses
+NODE_RESOLVER = Resolver(("192.168.0.254",), (), ())  # of a node, which has no search domains
 
 
 def resolver_of(pod: Document) -> Resolver | None:

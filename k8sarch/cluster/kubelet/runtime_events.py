@@ -2,7 +2,7 @@
 
 Messages that do not match the current stage of a container are outdated or redundant, and are ignored.
 
-Simplified: the runtime reports an exit at once. The kubelet's generic PLEG asks the runtime every second.
+Simplified: the kubelet learns at once that a container has ended. A real one asks its runtime every second.
 """
 
 from __future__ import annotations
@@ -23,7 +23,6 @@ from ..runtime.messages import (
     SandboxRunning,
 )
 from .facts import ContainerBackedOff
-from .hooks import POST_START, run_hook
 from .pod_actions import (
     CREATING,
     MAIN,
@@ -149,12 +148,8 @@ class RuntimeEvents:
             container.attempt += 1
             self.set_running(worker, container, message.id, message.started_at, self.kubelet.world.because)
             self.kubelet.record_event(worker, container, "Started", "Container started")
-            if not run_hook(self.kubelet, worker, container, POST_START).is_ok:
-                self.kubelet.record_event(
-                    worker, container, "FailedPostStartHook", "PostStartHook failed", "Warning"
-                )
-                self.kubelet.record_event(worker, container, "Killing", "FailedPostStartHook")
-                self.kubelet.pods.stop(worker, container, "its postStart hook failed", container.because)
+            container.is_starting_up = True
+            self.kubelet.hooks.after_start(worker, container)
             self.kubelet.status.write(worker)
             self.kubelet.pods.sync(worker)
 
@@ -166,14 +161,13 @@ class RuntimeEvents:
         started_at: int,
         because: Causes,
     ) -> None:
-        """Update the state of a container that runs, and start its probes."""
+        """Update the state of a container that runs."""
         container.id, container.started_at = id_, started_at
         worker.is_initialized = worker.is_initialized or container.role == MAIN
         container.reason = container.message = ""
         container.has_image = True
         container.because = because
         worker.status_causes = merge(because, worker.status_causes)
-        self.kubelet.prober.begin(worker, container)
 
     def container_exited(self, message: ContainerExited) -> None:
         """A container exited."""
@@ -209,6 +203,8 @@ class RuntimeEvents:
         container.exit_code, container.finished_at, container.reason = exit_code, finished_at, reason
         container.because = because
         worker.status_causes = merge(because, worker.status_causes)
+        container.is_starting_up = False
+        kubelet.hooks.cancel(worker, container)
         kubelet.prober.end(worker, container)
         delay = container.crash_back_off.allowed_at(finished_at) - finished_at
         if worker.restarts(container) and delay > 0:

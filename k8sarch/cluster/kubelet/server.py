@@ -4,8 +4,6 @@ Only the API server uses it, on behalf of its clients: `kubectl logs`, `exec`, `
 
 Source: pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go (GetKubeletContainerLogs,
 validateContainerLogStatus), pkg/kubelet/kuberuntime/logs/logs.go.
-
-Simplified: a followed log is read twice a second.
 """
 
 from __future__ import annotations
@@ -38,7 +36,7 @@ if TYPE_CHECKING:
     from .kubelet import Kubelet
 
 
-FOLLOW_PERIOD = ms(500)
+FOLLOW_PERIOD = ms(500)  # how often a followed log is read; upstream is notified of new lines
 ANNOUNCED = seconds(20)  # the run time from which API servers are told of a command; they wait for 30 s
 LOCALHOST = "127.0.0.1"
 HOST_HEADER = re.compile(r"(?im)^host:[ \t]*([^\s]*)")

@@ -3,11 +3,10 @@
 A status is written when it changes, with one write at a time for each pod. Failed writes are repeated after
 ten seconds. The final status is written before the final DELETE, which has the pod's uid as a precondition.
 The status is sent as a strategic merge patch. It merges conditions by type, so that those of other writers
-are kept.
+are kept. All other fields are sent each time, which stores the same object as upstream's patch of the
+differences.
 
 Source: pkg/kubelet/status/status_manager.go.
-
-Simplified: all fields except conditions are sent each time; upstream sends only the differences.
 """
 
 from __future__ import annotations

@@ -7,10 +7,9 @@ the next sync of the pod, once a minute.
 Source: pkg/volume/configmap, secret, projected, downwardapi; pkg/volume/util/nestedpendingoperations;
 goroutinemap/exponentialbackoff.
 
-Simplified: the type of a hostPath is not checked.
-Simplified: file modes and owners are ignored. Only claims, and files from ConfigMaps and Secrets, can keep a
-pod waiting. The containers of the sample application have no token. A pod is synced every 60 s (upstream:
-every 60 to 90 s).
+Simplified: the modes and owners of the files in a volume are ignored. The containers of the sample
+application have no token. A changed ConfigMap or Secret reaches the files of a pod within 60 s; in a real
+cluster it can take 90 s.
 """
 
 from __future__ import annotations
@@ -69,6 +68,7 @@ class Volumes:
                 try:
                     with bounded("no space left on device"):
                         self.files_of(worker, volume)
+                        self.check_host_path(worker, volume)
                 except Unavailable as error:
                     failures.append((volume, str(error)))
         for volume, why in failures[:FAILURES_REPORTED]:
@@ -77,6 +77,21 @@ class Volumes:
         if not worker.are_volumes_ready:
             worker.volumes_delay = min(worker.volumes_delay * 2 or RETRY_FIRST, RETRY_MAX)
             worker.volumes_retry_at = self.kubelet.now + worker.volumes_delay
+
+    def check_host_path(self, worker: PodWorker, volume: Document) -> None:
+        """Raise Unavailable if the volume is a hostPath that is not what its type demands."""
+        is_claim = "persistentVolumeClaim" in volume or "ephemeral" in volume
+        found = self.persistent_volume(worker, volume) if is_claim else None
+        source = (volume if found is None else found["spec"]).get("hostPath") or {}
+        if source.get("type"):
+            programs = containers_of(self.kubelet).programs
+            if error := programs.check_host_path(source["path"], source["type"]):
+                raise Unavailable(error)
+
+    def persistent_volume(self, worker: PodWorker, volume: Document) -> Document | None:
+        """Return the PersistentVolume behind a volume of a pod, or None."""
+        claim = claims_by_volume(worker.pod).get(volume.get("name", ""))
+        return self.kubelet.disks.volumes.get(worker.uid, {}).get(claim or "")
 
     def note_failure(self, worker: PodWorker, volume: Document, error: str) -> None:
         """Write the event that a volume could not be mounted."""
@@ -137,8 +152,7 @@ class Volumes:
     def key_of(self, worker: PodWorker, volume: Document) -> str:
         """Return the key under which the files of a volume are stored. Mounts with the same key share their
         files; those of a `disk` are shared by all machines."""
-        claim = claims_by_volume(worker.pod).get(volume.get("name", ""))
-        found = self.kubelet.disks.volumes.get(worker.uid, {}).get(claim or "")
+        found = self.persistent_volume(worker, volume)
         source = volume if found is None else found["spec"]
         for kind in ("hostPath", "local"):
             if kind in source:

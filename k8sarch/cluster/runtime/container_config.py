@@ -53,6 +53,7 @@ class ContainerConfig(NamedTuple):
     has_stdin: bool = False  # the standard input stays open, so that a shell waits for commands
     user: User = User()
     has_fixed_root: bool = False  # readOnlyRootFilesystem
+    has_host_network: bool = False
     runs_to_completion: bool = False  # its pod expects it to end; only matters for an unknown image
 
 

@@ -30,6 +30,7 @@ from .log import Log, LogLine, Output
 from .lookups import Lookup, look_up, names_to_try
 from .messages import ContainerExited, ContainerSeen, Probe, ProbeResult, SandboxSeen, ServingChanged
 from .pages import ALL_HEALTHY
+from .probe_answers import check
 from .programs import SHELL_MEMORY, VOLUMES, Programs
 from .refusals import refusal
 from .shell.commands.network import SERVER_STAGES
@@ -81,6 +82,7 @@ class Process:
     tasks: Tasks | None = None  # its processes, if it runs commands
     packages: dict[str, None] = field(default_factory=dict)  # installed later, for example with apk
     script_memory: int = 0  # `tasks.memory` when they last ran
+    hook: tuple[int, str, str] | None = None  # the task and name of a hook that runs, and whom to notify
     probe_credit: Credit | None = None  # what its exec probes may still spend
     is_program: bool = False  # it runs a command instead of the server of its image
     wakes: Instant | None = None  # when its tasks are due
@@ -151,6 +153,11 @@ class Sandbox:
             samples.pop()
         samples.append((now, process.used_memory))
         del samples[:-SAMPLES_MAX]
+
+    @property
+    def gateway(self) -> str:
+        """The address from which the requests of the kubelet come."""
+        return f"{self.ip.rpartition('.')[0]}.1"
 
     def server(self) -> Process | None:
         """Return the process that answers at the pod's address, or None."""
@@ -551,10 +558,11 @@ class Containers(Component):
         sandbox, process = self.find(probe.uid, probe.container)
         if process is not None:
             process.prober = sender
+        is_ok: bool | None
         is_steady = True
         if sandbox and process and process.state == RUNNING and answers_by_path(process, probe):
-            is_ok, output = self.programs.check(sandbox, process, probe)
-            is_steady = is_ok and process.is_steady and not probe.command and probe.path != ALL_HEALTHY
+            is_ok, output = check(self.programs, sandbox, process, probe)
+            is_steady = bool(is_ok) and process.is_steady and not probe.command and probe.path != ALL_HEALTHY
         else:
             is_ok, ip = process is not None and process.is_serving, sandbox.ip if sandbox else "no address"
             output = "" if is_ok else f'Get "http://{ip}/": dial tcp {ip}: connect: connection refused'
@@ -689,7 +697,8 @@ def answers_by_path(process: Process, probe: Probe) -> bool:
     """Return whether the answer to a probe depends on more than whether the process accepts requests."""
     image = process.image
     is_wrong = bool(probe.port and image.ports) and probe.port not in image.ports
-    return bool(image.program or process.files or is_wrong or probe.path == ALL_HEALTHY)
+    is_special = probe.protocol != "http" or bool(probe.host)
+    return bool(image.program or process.files or is_wrong or is_special or probe.path == ALL_HEALTHY)
 
 
 def exit_of(uid: str, process: Process) -> ContainerExited:

@@ -4,9 +4,6 @@ Every answer contains the pod's uid and the container's name, so that a restarte
 
 Source: cri-api, runtime.v1 RuntimeService and ImageService; the OCI distribution specification for the
 registry.
-
-Simplified: CreateContainer and StartContainer are one call; exits are reported immediately (upstream: Evented
-PLEG), not found by listing every second.
 """
 
 from typing import NamedTuple
@@ -61,7 +58,8 @@ class ImageRefused(NamedTuple):
 
 
 class StartContainer(NamedTuple):
-    """Kubelet: create and start a container. `attempt` counts from 0. Answer: ContainerRunning."""
+    """Kubelet: create and start a container, which are two calls upstream. `attempt` counts from 0. Answer:
+    ContainerRunning."""
 
     uid: str
     container: str
@@ -174,16 +172,18 @@ class Probe(NamedTuple):
     timeout: Duration = 0
     port: int = 0
     path: str = ""
+    protocol: str = "http"  # or https, grpc
+    host: str = ""  # if not the address of the pod
 
 
 class ProbeResult(NamedTuple):
-    """The answer to a Probe. `output`: the error message. `is_steady`: whether the process will report when
-    its answer changes."""
+    """The answer to a Probe. `is_ok`: None if it could not be carried out. `output`: the error message.
+    `is_steady`: whether the process will report when its answer changes."""
 
     uid: str
     container: str
     probe: str
-    is_ok: bool
+    is_ok: bool | None
     output: str
     is_steady: bool = True
 
@@ -193,6 +193,16 @@ class ServingChanged(NamedTuple):
 
     uid: str
     container: str
+
+
+class HookEnded(NamedTuple):
+    """The command of a lifecycle hook has ended in the container with this id."""
+
+    uid: str
+    container: str
+    id: str
+    hook: str  # postStart, preStop
+    is_ok: bool
 
 
 class FetchImage(NamedTuple):

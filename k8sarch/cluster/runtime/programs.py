@@ -1,12 +1,12 @@
-"""Runs the commands of containers: those of the pod specification, of `kubectl exec` and of exec probes.
+"""Runs the commands of containers: those of the pod specification, of `kubectl exec`, of probes and of hooks.
 
 Source: the OCI runtime specification (process), runc and containerd for the messages; docker-entrypoint.sh of
 the official images for arguments.
 
-Simplified: `kubectl exec`, exec probes and hooks execute their command at once, and return its output after
-the time that it takes. After about a thousand simple commands, a probe or a hook is killed, and `kubectl
-exec` goes on in cluster time, for five minutes at most. The scripts on one machine can hold 8 MiB in their
-variables, pipes and code; beyond that, the container that holds the most is OOMKilled.
+Simplified: `kubectl exec` and exec probes execute their command at once, and return its output after the time
+that it takes. After about a thousand simple commands, a probe is killed, and `kubectl exec` goes on in
+cluster time, for five minutes at most. The scripts on one machine can hold 8 MiB in their variables, pipes
+and code; beyond that, the container that holds the most is OOMKilled.
 """
 
 from __future__ import annotations
@@ -25,10 +25,11 @@ from ..kernel.cost import Cost, charge, meter
 from .container_config import ContainerConfig, Mount
 from .container_states import RUNNING
 from .cpu_time import PERIOD
+from .host_paths import HOST, enclosing, kind_at, type_error
 from .image import Image
 from .log import Output
 from .lookups import ANSWER_TIME, ask, names_to_try
-from .messages import START_ERROR, Probe
+from .messages import START_ERROR, HookEnded
 from .pages import ALL_HEALTHY, HEALTHY, page
 from .root_files import files_of_image
 from .shell.call import Call
@@ -61,7 +62,6 @@ VOLUMES = "volumes"  # the file with the volumes that outlive their pod
 VOLUMES_MAX = 100  # on one machine; the oldest is dropped
 HOST_FILES = {"host /etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n"}  # hostPath → content
 MESSAGE_MAX, LOGGED_MESSAGE_MAX, LOGGED_LINES_MAX = 4_096, 2_048, 80  # as in the kubelet
-PROBE_OUTPUT_MAX = 10 * 1_024  # maxReadLength in pkg/probe/exec
 CONFIGS_MAX, CONFIG_MAX = 20, 32_768  # files of a folder, and characters of each, in which ports are sought
 START_FAILED = 128
 KILLED = 137
@@ -70,8 +70,8 @@ START_MESSAGE = (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: "
     "runc create failed: unable to start container process: error during container init: "
 )
+EXEC_FAILED = "OCI runtime exec failed: exec failed: unable to start container process: "
 SHELL_MEMORY = 1_048_576
-TOO_SLOW = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
 CONTROL_GROUP = "sys/fs/cgroup/"
 
 
@@ -158,6 +158,10 @@ class Programs:
         if 1 not in tasks.tasks:
             containers.exit((sandbox.uid, process, tasks.statuses.get(1, 0), why))
             return
+        if process.hook is not None and process.hook[0] not in tasks.tasks:
+            (number, name, listener), process.hook = process.hook, None
+            is_ok = not tasks.statuses.pop(number, 0)
+            containers.send(listener, HookEnded(sandbox.uid, process.container, process.id, name, is_ok))
         if process.is_program:
             process.ports = tuple(port for task in tasks.tasks.values() for port in task.ports)
             containers.set_serving(sandbox.uid, process, bool(process.ports))
@@ -192,6 +196,27 @@ class Programs:
 
     # Commands in a running container
 
+    def enter(self, sandbox: Sandbox, process: Process) -> Tasks:
+        """Return the tasks of a container, prepared for one more command."""
+        tasks = self.tasks(sandbox, process)
+        if process.tasks is None:
+            process.tasks = tasks
+            server = tasks.add(0, Compiled(()), [None, process.log, process.log])
+            server.name, server.wakes, server.ports = process.image.program or process.container, None, (0,)
+            server.command = Command([server.name], server.sinks, {})
+        self.update_control_group(process)
+        return tasks
+
+    def start_hook(
+        self, sandbox: Sandbox, process: Process, name: str, command: tuple[str, ...], listener: str
+    ) -> None:
+        """Start the command of a lifecycle hook, whose output is discarded. `listener` gets HookEnded."""
+        tasks, config = self.enter(sandbox, process), process.config
+        charge(50 + len(config.env) // 2 + len(command))
+        task = tasks.start(command or ("false",), dict(config.env), config.working_dir, [None, None, None])
+        process.hook = task.number, name, listener
+        self.plan(sandbox, process, self.containers.now)
+
     def execute(
         self,
         sandbox: Sandbox,
@@ -202,21 +227,16 @@ class Programs:
         may_yield: bool = False,
     ) -> Output:
         """Run a command for at most an hour: to its end, or until it waits for input that can still come."""
-        tasks = self.tasks(sandbox, process)
-        if process.tasks is None:
-            process.tasks = tasks
-            server = tasks.add(0, Compiled(()), [None, process.log, process.log])
-            server.name, server.wakes, server.ports = process.image.program or process.container, None, (0,)
-            server.command = Command([server.name], server.sinks, {})
-        self.update_control_group(process)
+        tasks = self.enter(sandbox, process)
         source, output, errors = Input(stdin, int(is_open)), Pipe(size=FILE_MAX), Pipe()
         charge(50 + len(process.config.env) // 2 + len(command))
         environment, folder = dict(process.config.env), process.config.working_dir
         task = tasks.start(command, environment, folder, [source, output, errors])
         if not command or find_program(Call(tasks, task, list(command), None), command[0]) is None:
             tasks.end(task, NOT_EXECUTABLE)
-            failed = "OCI runtime exec failed: exec failed: unable to start container process: "
-            return Output("", f"{failed}{missing(command[0] if command else '')}: unknown\n", NOT_EXECUTABLE)
+            return Output(
+                "", f"{EXEC_FAILED}{missing(command[0] if command else '')}: unknown\n", NOT_EXECUTABLE
+            )
         return self.advance(sandbox, process, task.number, (source, output, errors), EXEC_COST, may_yield)
 
     def resume(
@@ -308,15 +328,7 @@ class Programs:
             own = Volume()
             own.contents = files_of_image(process.image, process.config, sandbox.pod, sandbox.ip)
             own.size = own.given = sum(len(text or "") for text in own.contents.values())
-            places = [
-                Place(
-                    mount.path.rstrip("/"),
-                    self.volume(sandbox, mount),
-                    mount.sub_path.strip("/"),
-                    mount.is_read_only,
-                )
-                for mount in process.config.mounts
-            ]
+            places = [self.place(sandbox, mount) for mount in process.config.mounts]
             config = process.config
             process.files = Files(own, places, self.space, config.user.id == 0, config.has_fixed_root)
         return process.files
@@ -335,6 +347,28 @@ class Programs:
             }
         )
 
+    def place(self, sandbox: Sandbox, mount: Mount) -> Place:
+        """Return where the files of a mount are. A path of the machine can lie within another volume."""
+        found = None
+        if mount.volume.startswith(HOST):
+            path = mount.volume.removeprefix(HOST).rstrip("/")
+            found = enclosing(self.containers.file(VOLUMES).synced, path)
+        volume, folder = found or (self.volume(sandbox, mount), "")
+        folder = "/".join(filter(None, (folder, mount.sub_path.strip("/"))))
+        return Place(mount.path.rstrip("/"), volume, folder, mount.is_read_only)
+
+    def check_host_path(self, path: str, type_: str) -> str:
+        """Return why a path cannot be mounted as a hostPath of this type, or "". Creates it if the type asks
+        for that."""
+        volumes = self.containers.file(VOLUMES).synced
+        charge(len(volumes))
+        error = type_error(volumes, path, type_)
+        if not error and type_.endswith("OrCreate") and not kind_at(volumes, path.rstrip("/")):
+            volume = self.keep_volume(HOST + path)
+            if type_ == "FileOrCreate":
+                volume.contents.setdefault("", "")
+        return error
+
     def volume(self, sandbox: Sandbox, mount: Mount) -> Volume:
         """Return a volume of the pod, of this machine, or of the storage shared by all machines."""
         if mount.files or mount.volume.startswith("pod "):
@@ -349,11 +383,15 @@ class Programs:
             for name, volume in machine.disk.file(VOLUMES).synced:
                 if name == mount.volume:
                     return volume
+        return self.keep_volume(mount.volume)
+
+    def keep_volume(self, name: str) -> Volume:
+        """Create a volume on the disk of this machine."""
         volume = Volume()
-        if mount.volume in HOST_FILES:
-            volume.contents[""] = HOST_FILES[mount.volume]
+        if name in HOST_FILES:
+            volume.contents[""] = HOST_FILES[name]
         kept = self.containers.file(VOLUMES).synced
-        kept.append((mount.volume, volume))
+        kept.append((name, volume))
         del kept[:-VOLUMES_MAX]
         return volume
 
@@ -427,48 +465,6 @@ class Programs:
                     process.log.write(self.containers.now, line)
                 return HttpResponse(status, text, took=took)
         return HttpResponse(error=REFUSED)
-
-    def check(self, sandbox: Sandbox, process: Process, probe: Probe) -> tuple[bool, str]:
-        """Answer a probe. Returns whether it succeeded, and the error message.
-
-        Source: pkg/probe/http, tcp and exec.
-        """
-        if probe.command:
-            return self.check_command(sandbox, process, probe)
-        address = f"{sandbox.ip}:{probe.port}"
-        refused = f"dial tcp {address}: connect: connection refused"
-        if not probe.path:
-            found = any(
-                each.is_serving and self.listens(sandbox, each, probe.port)
-                for each in sandbox.processes.values()
-            )
-            return found, "" if found else refused
-        reply = self.respond(sandbox.ip, probe.port, f"{sandbox.ip.rpartition('.')[0]}.1", probe.path)
-        if reply.error:
-            return False, f'Get "http://{address}{probe.path}": {refused}'
-        if probe.timeout and reply.took > probe.timeout:
-            return False, f'Get "http://{address}{probe.path}": {TOO_SLOW}'
-        is_ok = 200 <= reply.status < 400
-        return is_ok, "" if is_ok else f"HTTP probe failed with statuscode: {reply.status}"
-
-    def check_command(self, sandbox: Sandbox, process: Process, probe: Probe) -> tuple[bool, str]:
-        """Answer an exec probe. If its result depends on programs or files of an unknown image, it succeeds
-        unless the server is not up."""
-        now, before, files = self.containers.now, meter.spent, self.files(sandbox, process)
-        guesses, misses = process.guesses, files.misses
-        credit = process.probe_credit = process.probe_credit or Credit(Processor(), now)
-        output = self.execute(sandbox, process, probe.command, "") if credit.available(now) > 0 else None
-        credit.spend(meter.spent - before)
-        if not process.image.is_known:
-            # The real server might have written a missing file, unless somebody has removed files.
-            lacks_file = files.misses > misses and process.runs_server and not files.removals
-            if process.guesses > guesses or (lacks_file and output is not None and output.exit_code):
-                is_up = process.is_serving or not process.runs_server
-                return is_up, "" if is_up else "connection refused"
-        if output is None or output.took > probe.timeout:
-            words, limit = " ".join(probe.command), probe.timeout // seconds(1)
-            return False, f'command timed out: "{words}" timed out after {limit}s'
-        return output.exit_code == 0, (output.stdout + output.stderr)[:PROBE_OUTPUT_MAX].rstrip("\n")
 
     def pass_on(self, ip: str, host: str, path: str, unknown: str) -> HttpResponse:
         """Respond as an ingress controller: pass the request to the Service for its host and path. `unknown`:

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from ..api.document import Document, get, key_of
+from ..api.pod_spec import host_ports
 from ..api.quantity import thousandths, units
 from ..api.selectors import Selector, selects
 from ..api.taints import Taint, taint_of
@@ -27,7 +28,6 @@ DEFAULT_MEMORY = 200 * 1024 * 1024
 COUNTS_MAX = 256
 SIGNATURES_MAX = 8
 UNKNOWN = ...  # pickled by reference, so it can be compared with `is`
-EVERY_ADDRESS = "0.0.0.0"  # noqa: S104 - compared, never bound
 ZONE = "topology.kubernetes.io/zone"
 
 
@@ -92,21 +92,6 @@ def other_requests(spec: Document) -> tuple[tuple[str, int], ...]:
     names = sorted(found.keys() - {"cpu", "memory"})
     charge(len(names) * (4 + len(containers)) // 4)
     return tuple((name, pod_request(spec, name, 0)) for name in names)
-
-
-def host_ports(spec: Document) -> list[tuple[str, str, int]]:
-    """Return the address, protocol and number of each port of the node that a pod needs."""
-    uses_host = spec.get("hostNetwork")
-    return [
-        (
-            port.get("hostIP") or EVERY_ADDRESS,
-            port.get("protocol", "TCP"),
-            port.get("hostPort") or port["containerPort"],
-        )
-        for container in spec["containers"]
-        for port in container.get("ports") or ()
-        if uses_host or port.get("hostPort")
-    ]
 
 
 class PodInfo:

@@ -116,11 +116,11 @@ def test_a_probe_passes_next_to_an_endless_loop_but_cannot_be_one():
     _, containers, process = run_command("sh", "-c", ENDLESS, until=3)
     sandbox = containers.sandboxes["u1"]
 
-    def check(*command: str) -> bool:
+    def passes(*command: str) -> bool:
         probe = Probe("u1", "main", "liveness", command=command, timeout=seconds(1))
-        return containers.programs.check(sandbox, process, probe)[0]
+        return check(containers.programs, sandbox, process, probe)[0]
 
-    assert check("true")
+    assert passes("true")
     before = meter.spent
     assert not any(check("sh", "-c", ENDLESS) for _ in range(20))
     assert meter.spent - before < EVENT_COST_MAX

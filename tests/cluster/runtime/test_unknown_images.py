@@ -5,6 +5,7 @@ import pytest
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.runtime.container_config import Mount
 from k8sarch.cluster.runtime.messages import Probe
+from k8sarch.cluster.runtime.probe_answers import check
 from tests.cluster.runtime.worlds import printed, run_command, run_pod
 
 IMAGE = "ghcr.io/teahouse/kettle:1.2"
@@ -12,7 +13,7 @@ IMAGE = "ghcr.io/teahouse/kettle:1.2"
 
 def passes(containers, script: str) -> bool:
     probe = Probe("u1", "main", "readiness", ("sh", "-c", script), seconds(1))
-    return containers.programs.check(*containers.find("u1", "main"), probe)[0]
+    return check(containers.programs, *containers.find("u1", "main"), probe)[0]
 
 
 @pytest.mark.parametrize(

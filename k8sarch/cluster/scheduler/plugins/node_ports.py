@@ -3,9 +3,10 @@
 Source: pkg/scheduler/framework/plugins/nodeports.
 """
 
+from ...api.pod_spec import EVERY_ADDRESS
 from ...kernel.cost import charge
 from ..framework import Cycle, Plugin, Refusal
-from ..snapshot import EVERY_ADDRESS, NodeInfo, PodInfo
+from ..snapshot import NodeInfo, PodInfo
 
 REFUSAL = Refusal(("node(s) didn't have free ports for the requested pod ports",), is_resolvable=True)
 

@@ -1,8 +1,8 @@
 """Fields that the API server stores, and on which no component acts. Setting one returns a warning.
 
 Simplified: these fields have no effect. Of a pod: `resourceClaims`, `resources` (those of its containers
-count), `runtimeClassName`, `setHostnameAsFQDN` and `shareProcessNamespace`. Of a container:
-`restartPolicyRules`, and `restartPolicy` except for sidecars. Of a Service: `externalIPs`,
+count), `runtimeClassName` and `shareProcessNamespace`. Of a container:
+`volumeDevices`; `RestartAllContainers` restarts only that container. Of a Service: `externalIPs`,
 `loadBalancerSourceRanges` and `trafficDistribution`. Of a claim: `dataSource` and `dataSourceRef`. A pod's
 volume of the type `csi`, `image`, `iscsi` or `nfs` is an empty folder.
 """
@@ -15,10 +15,10 @@ OF_SPEC = {
     "services": ("externalIPs", "loadBalancerSourceRanges", "trafficDistribution"),
     "persistentvolumeclaims": ("dataSource", "dataSourceRef"),
 }
-OF_POD = ("resourceClaims", "resources", "runtimeClassName", "setHostnameAsFQDN", "shareProcessNamespace")
+OF_POD = ("resourceClaims", "resources", "runtimeClassName", "shareProcessNamespace")
 OF_POD_LISTS = {
-    "containers": ("restartPolicy", "restartPolicyRules"),
-    "initContainers": ("restartPolicyRules",),
+    "containers": ("volumeDevices",),
+    "initContainers": ("volumeDevices",),
     "volumes": ("csi", "image", "iscsi", "nfs"),
 }
 TEMPLATED = ("daemonsets", "deployments", "jobs", "replicasets", "replicationcontrollers", "statefulsets")
@@ -39,6 +39,8 @@ def ignored_paths(plural: str, document: Document) -> Iterator[str]:
     for field, names in OF_POD_LISTS.items():
         for place, item in enumerate(spec.get(field) or ()):
             yield from (f"{path}.{field}[{place}].{name}" for name in names if item.get(name))
+            if any(rule.get("action") != "Restart" for rule in item.get("restartPolicyRules") or ()):
+                yield f"the action RestartAllContainers in {path}.{field}[{place}].restartPolicyRules"
 
 
 def ignored_warnings(plural: str, document: Document) -> tuple[str, ...]:

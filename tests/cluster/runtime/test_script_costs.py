@@ -122,7 +122,7 @@ def test_a_probe_passes_next_to_an_endless_loop_but_cannot_be_one():
 
     assert passes("true")
     before = meter.spent
-    assert not any(check("sh", "-c", ENDLESS) for _ in range(20))
+    assert not any(passes("sh", "-c", ENDLESS) for _ in range(20))
     assert meter.spent - before < EVENT_COST_MAX
 
 

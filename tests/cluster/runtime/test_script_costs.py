@@ -9,6 +9,7 @@ from k8sarch.cluster.kernel.cost import EVENT_COST_MAX, meter
 from k8sarch.cluster.runtime.container_config import ContainerConfig
 from k8sarch.cluster.runtime.containers import SCRIPTS_MEMORY_MAX
 from k8sarch.cluster.runtime.messages import Probe
+from k8sarch.cluster.runtime.probe_answers import check
 from k8sarch.cluster.runtime.programs import START_TIME
 from k8sarch.cluster.runtime.shell.credit import SPEED
 from k8sarch.cluster.runtime.shell.parser import parse

@@ -13,34 +13,21 @@ from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import RESOURCES
 from k8sarch.cluster.apiserver.storage import decoded, etcd_key, folder_of
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.kubectl.generators import GENERATORS
-from k8sarch.cluster.kubectl.parser import EVERYWHERE, SHORT, SWITCHES, WITHOUT_VALUE
+from k8sarch.cluster.kubectl.flags import flags_of, subcommand, subcommands
+from k8sarch.cluster.kubectl.parser import EVERYWHERE
 from k8sarch.cluster.kubectl.typed import PROGRAMS
 from k8sarch.cluster.kubectl.verbs import VERBS
-from k8sarch.cluster.kubectl.verbs.rollout import ACTIONS
-from k8sarch.cluster.kubectl.verbs.set import RESULT_MESSAGES
 
 from .view import ClusterView
 
 WORDS_MAX = 200
 BEGINS = re.compile(r"[|;&\n]|\$\(")  # after these, another command begins
 PODS, NODES = ("logs", "exec", "attach", "port-forward", "debug", "cp"), ("cordon", "uncordon", "drain")
-FIRST: dict[str, Iterable[str]] = {  # verb → the words that can follow it
-    "rollout": ACTIONS,
-    "set": RESULT_MESSAGES,
-    "create": dict.fromkeys(name.partition(" ")[0] for name in GENERATORS),
-    "top": ("nodes", "pods"),
-    "taint": ("nodes",),
-    "auth": ("can-i", "whoami"),
-    "config": ("current-context", "get-contexts", "set-context", "view"),
-    "run": (),
-    "apply": (),
-    "version": (),
-    "cluster-info": (),
-    "api-resources": (),
-    "api-versions": (),
-    "events": (),
-}
+FIRST = {"top": ("nodes", "pods"), "taint": ("nodes",)}  # verb → the words that can follow it
+WITHOUT_OBJECTS = (  # verbs whose words name no objects
+    *("create", "auth", "config", "run", "apply", "diff", "replace", "events"),
+    *("version", "cluster-info", "api-resources", "api-versions"),
+)
 KINDS = {  # verb → the only kinds that it takes
     "scale": ("deployments", "replicasets", "replicationcontrollers", "statefulsets"),
     "rollout": ("daemonsets", "deployments", "statefulsets"),
@@ -49,10 +36,11 @@ KINDS = {  # verb → the only kinds that it takes
     "set": ("cronjobs", "daemonsets", "deployments", "jobs", "pods", "replicasets", "statefulsets"),
 }
 VALUES = {  # flag → its values
-    "output": ("custom-columns=", "json", "jsonpath=", "name", "wide", "yaml"),
+    "output": ("custom-columns=", "go-template=", "json", "jsonpath=", "name", "wide", "yaml"),
     "dry-run": ("client", "none", "server"),
     "cascade": ("background", "foreground", "orphan"),
     "for": ("condition=", "create", "delete", "jsonpath="),
+    "validate": ("ignore", "strict", "warn"),
     "restart": ("Always", "Never", "OnFailure"),
     "type": ("ClusterIP", "ExternalName", "LoadBalancer", "NodePort", "json", "merge", "strategic"),
 }
@@ -99,6 +87,7 @@ class Completion:
         self.cluster = cluster
         self.flags: dict[str, str] = {}
         self.verb = ""
+        self.path = ""  # the verb with its subcommands
         self.plain: list[str] = []  # the words behind the verb that are no flags
         self.open = ""  # the flag whose value comes next
         for word in words:
@@ -107,20 +96,22 @@ class Completion:
             elif word.startswith("-"):
                 name, equals, value = self.long(word).partition("=")
                 self.flags[name] = value
-                self.open = "" if equals or name in SWITCHES or name in WITHOUT_VALUE else name
-            elif self.verb:
-                self.plain.append(word)
+                flag = flags_of(self.path).get(f"--{name}")
+                self.open = "" if equals or (flag and flag.implied) else name
+            elif not self.verb:
+                self.verb, self.path = word, subcommand("", word) or ""
+            elif not self.plain and (longer := subcommand(self.path, word)):
+                self.path = longer
             else:
-                self.verb = word
+                self.plain.append(word)
 
     def long(self, word: str) -> str:
         """Return a flag by its long name, with its value if it has one."""
         name = word.lstrip("-")
         if word.startswith("--") or not name:
             return name
-        short = {**SHORT, **(VERBS[self.verb].short if self.verb in VERBS else {})}
-        value = name[1:].removeprefix("=")
-        return short.get(name[0], name[0]) + (f"={value}" if value else "")
+        flag, value = flags_of(self.path).get(word[:2]), name[1:].removeprefix("=")
+        return (flag.name if flag else name[0]) + (f"={value}" if value else "")
 
     def words(self, last: str) -> Iterable[str]:
         """Return the words that can follow, for the beginning `last`."""
@@ -132,15 +123,23 @@ class Completion:
             flag, equals, _ = last.partition("=")
             if equals:
                 return (f"{flag}={value}" for value in self.values(self.long(flag)))
-            return (f"--{name}" for name in (*VERBS[self.verb].flags, *EVERYWHERE))
+            names = (f"--{name}" for name in (*VERBS[self.verb].flags, *EVERYWHERE))
+            return (name for name in names if name in flags_of(self.path))
         plain = list(self.plain)
-        if self.verb in FIRST:
-            if not plain:
-                return FIRST[self.verb]
-            if self.verb not in ("top", "taint"):
-                plain.pop(0)
-            if self.verb not in ("top", "taint", *KINDS):
-                return ()
+        if self.verb == "kustomize":
+            return files(self.cluster)
+        if self.path in FIRST and not plain:
+            return FIRST[self.path]
+        if subcommands(self.path):
+            return () if plain or (self.verb == "apply" and not last) else subcommands(self.path)
+        if self.path in ("config use-context", "config delete-context", "config set-context"):
+            return self.values("context")
+        if self.verb in WITHOUT_OBJECTS:
+            return ()
+        if self.verb == "top":
+            plain.insert(0, self.path.split()[1])
+        if self.verb == "certificate":
+            plain.insert(0, "csr")
         return self.targets(plain, last)
 
     def targets(self, plain: list[str], last: str) -> Iterable[str]:
@@ -168,6 +167,10 @@ class Completion:
         """Return the values of a flag."""
         if flag == "namespace":
             return self.names("namespaces")
+        if flag == "context":
+            return self.cluster.workstation_process("kubectl").config.contexts
+        if flag in ("kustomize", "patch-file", "from-file", "from-env-file", "cert", "key"):
+            return files(self.cluster)
         if flag == "filename":
             return ("-", *files(self.cluster))
         if flag == "container" and self.plain:
@@ -188,7 +191,7 @@ class Completion:
     @property
     def namespace(self) -> str:
         """The namespace of the line, or that of the context."""
-        return self.flags.get("namespace") or self.cluster.workstation_process("kubectl").namespace
+        return self.flags.get("namespace") or self.cluster.workstation_process("kubectl").config.namespace
 
     def containers(self, pod: str) -> list[str]:
         """Return the names of the containers of a pod."""

@@ -123,7 +123,7 @@ class InProcess(Target):
 
     def kubectl(self, arguments: str, manifests: str = "") -> tuple[str, int]:
         line = f"kubectl {arguments}"
-        script = Script(f"{line} -f - <<'END'\n{manifests}\nEND")
+        script = Script(f"{line} --validate=false -f - <<'END'\n{manifests}\nEND")
         answer = self._execute(script if manifests else command_from(line))
         return (answer.text, answer.exit_code) if isinstance(answer, TerminalPrinted) else NO_END
 

@@ -27,7 +27,9 @@ FOR_CONTAINERS = {  # subcommand of docker and its relatives → advice
 CONTAINER_TOOLS = ("docker", "podman", "nerdctl", "crictl", "ctr")
 ADVICE = {
     **dict.fromkeys((*CONTAINER_TOOLS, "k9s"), LIST_CONTAINERS),
-    **dict.fromkeys(("docker-compose", "helm", "kustomize"), APPLY),
+    "docker-compose": APPLY,
+    "helm": 'Your own helm works with this cluster: click "Connect kubectl" to get its kubeconfig.',
+    "kustomize": "kubectl includes it: kubectl kustomize FOLDER, or kubectl apply -k FOLDER",
     **dict.fromkeys(
         ("minikube", "kind", "k3s", "k3d", "microk8s", "eksctl", "gcloud", "aws", "az", "terraform"),
         "The cluster is running already. To list its machines: kubectl get nodes",
@@ -38,9 +40,11 @@ ADVICE = {
     ),
     **dict.fromkeys(("journalctl", "dmesg"), "To see what happened: kubectl events --all-namespaces"),
     **dict.fromkeys(("ps", "htop", "free"), "To see what runs and what it uses: kubectl top pods"),
-    **dict.fromkeys(
-        ("jq", "yq"), "To select fields: kubectl get pods -o jsonpath='{.items[*].metadata.name}'"
-    ),
+    **{
+        name: f'Click "Connect kubectl" to pipe the output of your own kubectl into your own {name}, or '
+        "select fields here with -o jsonpath='{.items[*].metadata.name}'."
+        for name in ("jq", "yq")
+    },
     **dict.fromkeys(
         ("kubens", "kubectx"),
         "To change the namespace: kubectl config set-context --current --namespace=NAME",

@@ -1,22 +1,28 @@
-"""The base class of the verbs that make objects from their flags, such as `create` and `expose`.
+"""The base class of the verbs that make objects from files or flags, such as `create` and `expose`.
 
 With `--dry-run=client` nothing is sent: `-o yaml` prints the manifest, which people save and edit.
-Source: `k8s.io/kubectl/pkg/cmd/create/create.go`, `pkg/cmd/util/helpers.go` (GetDryRunStrategy).
+Source: `k8s.io/kubectl/pkg/cmd/create/create.go`, `pkg/cmd/util/helpers.go` (GetValidationDirective),
+`pkg/cmd/util/override_options.go`.
 """
 
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from ..api.document import Document
+from ..api.document import Document, get, replaced
+from ..api.errors import StatusError
+from ..api.patches import patched
 from ..api.resource import Resource
-from ..client.client import OnReply, Reply
-from .parser import UsageError
-from .printers import charge_values, document_text, full_name
-from .verb import REQUEST_TIMEOUT, Verb
+from ..apiserver.messages import Options
+from ..client.client import OnReply
+from .last_applied import with_last_applied
+from .parser import BOOLEANS, UsageError, json_of, objects_in
+from .printers import charge_values
+from .verb import WRITE_FLAGS, Reference, Verb
 
-DRY_RUNS = ("none", "client", "server")
-CREATE_FLAGS = ("dry-run", "output")
-FORMATS = ("", "name", "json", "yaml")
+CREATE_FLAGS = (*WRITE_FLAGS, "save-config", "validate")
+OVERRIDE_FLAGS = ("overrides", "override-type")
+PATCH_TYPES = ("json", "merge", "strategic")
+VALIDATIONS = {"true": "Strict", "strict": "Strict", "warn": "Warn", "false": "Ignore", "ignore": "Ignore"}
 # Go writes some fields even if they are empty.
 EMPTY_STATUS: dict[str, Document] = {
     **dict.fromkeys(("Deployment", "Pod", "Job", "CronJob", "ResourceQuota", "Namespace"), {}),
@@ -30,90 +36,78 @@ EMPTY_STATUS: dict[str, Document] = {
 class CreatingVerb(Verb):
     """A verb that creates objects, one after another, so that a namespace exists before its contents."""
 
-    waiting: tuple[
-        tuple[Callable[..., None], tuple[object, ...]], ...
-    ] = ()  # calls for the objects that come later
+    waiting: tuple[tuple[Callable[[Reference], None], Reference], ...] = ()  # the objects that come later
 
-    def send_each(self, send: Callable[..., None], objects: Sequence[tuple[object, ...]]) -> None:
-        """Call `send(*object)` for each object, as soon as the requests for the previous one are done."""
-        self.waiting = tuple((send, each) for each in objects)
-        self.pending = len(objects)
-        self.send_next()
+    def prepare(self) -> None:
+        super().prepare()
+        asked = self.arguments.flags.get("validate", "strict")
+        if BOOLEANS.get(asked, asked) not in VALIDATIONS:
+            raise UsageError(
+                f'error: invalid - validate option "{asked}"; must be one of: strict (or true), warn, '
+                "ignore (or false)"
+            )
+        self.validation = VALIDATIONS[BOOLEANS.get(asked, asked)]
 
-    def send_next(self) -> None:
-        """Send the requests for the next object, if there is one."""
-        if self.waiting:
-            (send, arguments), *rest = self.waiting
-            self.waiting = tuple(rest)
-            send(*arguments)
+    @property
+    def write_options(self) -> Options:
+        return {**super().write_options, "fieldValidation": self.validation}
+
+    def send_each(self, send: Callable[[Reference], None], targets: Sequence[Reference]) -> None:
+        """Call `send(target)` for each object, as soon as the requests for the previous one are done."""
+        self.waiting = tuple((send, each) for each in targets)
+        self.pending += 1
+        self.request_done()
 
     def request_done(self) -> None:
-        self.send_next()
+        while self.pending == 1 and self.waiting:
+            (send, target), self.waiting = self.waiting[0], self.waiting[1:]
+            with self.printing():
+                send(target)
         super().request_done()
 
-    def read_dry_run(self) -> None:
-        """Read the flags that all these verbs have. Raises UsageError."""
-        self.dry_run = self.arguments.flags.get("dry-run", "none")
-        if self.dry_run not in DRY_RUNS:
-            raise UsageError(
-                f'error: Invalid dry-run value ({self.dry_run}). Must be "none", "server", or "client".'
-            )
-        self.format = self.arguments.flags.get("output", "")
-        if self.format not in FORMATS:
-            raise UsageError(
-                f'error: unable to match a printer suitable for the output format "{self.format}", '
-                "allowed formats are: json,name,yaml"
-            )
+    def overridden(self, document: Document) -> Document:
+        """Return an object with the changes of --overrides. Raises UsageError."""
+        flags, kind = self.arguments.flags, document["kind"]
+        patch_type = flags.get("override-type", "merge")
+        if patch_type not in PATCH_TYPES:
+            raise UsageError(f"error: invalid override type: {patch_type}")
+        if not flags.get("overrides"):
+            return document
+        try:
+            result = patched(kind, document, json_of(flags["overrides"]), patch_type)
+        except (UsageError, StatusError) as error:
+            raise UsageError("error: Invalid JSON Patch") from error
+        if not isinstance(result.get("metadata"), dict):
+            raise UsageError("error: Invalid JSON Patch")
+        return objects_in([{**result, "kind": kind}])[0]
 
     def make(
         self, kind: type[Resource], document: Document, operation: str, then: OnReply | None = None
     ) -> None:
-        """Create an object, or only print it with `--dry-run=client`. `then` handles the reply; by default
-        `made`."""
+        """Create an object that was made from flags, or only print it with `--dry-run=client`."""
+        if kind.namespaced and "namespace" in self.arguments.flags:
+            document = replaced(document, "metadata.namespace", self.namespace)
+        namespace = get(document, "metadata.namespace") or self.namespace_for(kind)
+        with self.printing():
+            if self.dry_run == "client" or self.arguments.has("save-config"):
+                document = as_go_writes(document)
+            self.create(
+                Reference(kind, get(document, "metadata.name", ""), namespace, "", document), operation, then
+            )
+
+    def create(self, target: Reference, operation: str, then: OnReply | None = None) -> None:
+        """Create the object of a manifest. `then` handles the reply; by default `written`."""
+        document = self.annotated(target.manifest or {})
         if self.dry_run == "client":
-            if kind.namespaced and "namespace" in self.arguments.flags:
-                document = {
-                    **document,
-                    "metadata": {"namespace": self.namespace, **document.get("metadata", {})},
-                }
-            with self.printing():
-                self.show(kind, as_go_writes(document), operation)
-            self.request_done()
-            return
-        options = {"fieldManager": f"kubectl-{self.arguments.verb}", "fieldValidation": "Strict"}
-        if self.dry_run == "server":
-            options["dryRun"] = "All"
-        self.client.create(
-            kind.plural,
-            document,
-            (document.get("metadata") or {}).get("namespace") or self.namespace_for(kind),
-            then=then or self.made,
-            argument=(kind, operation),
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-            options=options,
-        )
-
-    def made(self, reply: Reply, asked: tuple[type[Resource], str]) -> None:
-        """Handle the reply for one object."""
-        if reply.ok:
-            self.print_warnings(reply)
-            self.show(asked[0], reply.body, asked[1])
+            self.show(target.kind, document, operation)
         else:
-            self.print_refusal(reply)
-        self.request_done()
+            self.request(
+                "create", target, then or self.written, (target, operation), document, self.write_options
+            )
 
-    def show(self, kind: type[Resource], document: Document, operation: str) -> None:
-        """Print the object in the chosen format, or a line such as "pod/web created"."""
-        name = full_name(kind, document["metadata"].get("name", ""))
-        if self.format in ("json", "yaml"):
-            with self.printing():
-                self.output(document_text([document], True, self.format))
-        elif self.format == "name":
-            self.output(name)
-        else:
-            how = {"client": " (dry run)", "server": " (server dry run)"}.get(self.dry_run, "")
-            self.output(f"{name} {operation}{how}")
+    def annotated(self, document: Document) -> Document:
+        """Return an object with the annotations of --save-config and --record."""
+        return self.recorded(with_last_applied(document) if self.arguments.has("save-config") else document)
 
 
 def as_go_writes(document: Document) -> Document:

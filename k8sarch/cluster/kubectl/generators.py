@@ -1,10 +1,8 @@
 """The objects that `kubectl create KIND` makes from its words and flags.
 
 Source: `k8s.io/kubectl/pkg/cmd/create/create_*.go`.
-Simplified: `create secret tls` is missing.
 """
 
-from base64 import b64encode
 from collections.abc import Callable
 from sys import intern
 from typing import Any
@@ -12,12 +10,15 @@ from zlib import crc32
 
 import orjson
 
-from ..api.document import Document
+from ..api.document import Document, replaced
 from ..api.role_validation import RBAC
-from ..kernel.cost import charge
+from .key_values import encoded, name_hash
 from .parser import Arguments, UsageError, int_or_string, kind_named
 
 DOCKER_SERVER = "https://index.docker.io/v1/"
+RESOURCE_VERBS = (
+    "* get delete list create update patch watch proxy deletecollection use bind escalate impersonate"
+)
 Generator = Callable[[str, Arguments], Document]
 
 
@@ -32,12 +33,6 @@ def required(arguments: Arguments, flag: str) -> str:
     if not value:
         raise UsageError(f'error: required flag(s) "{flag}" not set')
     return value
-
-
-def separated(arguments: Arguments, flag: str) -> list[str]:
-    """The values of a flag that takes lists and can be repeated: `--verb=get,list --verb=watch`."""
-    charge(sum(5 * (1 + value.count(",")) for value in arguments.values(flag)))
-    return [part for value in arguments.values(flag) for part in value.split(",") if part]
 
 
 def pairs(values: list[str], flag: str) -> dict[str, str]:
@@ -66,7 +61,10 @@ def container_of(image: str, arguments: Arguments, name: str = "") -> Document:
 
 
 def deployment(name: str, arguments: Arguments) -> Document:
-    images = [required(arguments, "image"), *arguments.values("image")[:-1]]
+    required(arguments, "image")
+    images = arguments.separated("image")
+    if len(images) > 1 and arguments.command:
+        raise UsageError("error: cannot specify multiple --image options and command")
     replicas = arguments.number("replicas")
     labels = {"app": name}
     spec = {
@@ -109,30 +107,63 @@ def cron_job(name: str, arguments: Arguments) -> Document:
     return document("batch/v1", "CronJob", name, spec=spec)
 
 
+def literals(arguments: Arguments, holder: str) -> dict[str, str]:
+    """The keys and values of a ConfigMap or a Secret. Raises UsageError."""
+    found: dict[str, str] = {}
+    for value in arguments.values("from-literal"):
+        ((key, text),) = pairs([value], "literal source").items()
+        if key in found:
+            raise UsageError(f"error: cannot add key {key}, another key by that name already exists{holder}")
+        found[key] = text
+    return found
+
+
+def with_data(kind: str, name: str, arguments: Arguments, data: Document, **fields: str) -> Document:
+    """A ConfigMap or a Secret."""
+    if arguments.has("append-hash"):
+        content = {"kind": kind, "name": name, "data": data}
+        name += f"-{name_hash({**content, 'type': fields.get('type', '')} if kind == 'Secret' else content)}"
+    return document("v1", kind, name, **({"data": data} if data else {}), **fields)
+
+
 def config_map(name: str, arguments: Arguments) -> Document:
-    values = pairs(arguments.values("from-literal"), "literal source")
-    return document("v1", "ConfigMap", name, **({"data": values} if values else {}))
-
-
-def encoded(text: str) -> str:
-    return b64encode(text.encode()).decode()
+    return with_data("ConfigMap", name, arguments, literals(arguments, f' in Data for ConfigMap "{name}"'))
 
 
 def secret(name: str, arguments: Arguments) -> Document:
-    values = pairs(arguments.values("from-literal"), "literal source")
-    made = document("v1", "Secret", name, data={key: encoded(value) for key, value in values.items()})
-    return {**made, "type": arguments.flags["type"]} if "type" in arguments.flags else made
+    data = {key: encoded(value) for key, value in literals(arguments, "").items()}
+    fields = {"type": arguments.flags["type"]} if "type" in arguments.flags else {}
+    return with_data("Secret", name, arguments, data, **fields)
+
+
+def tls_secret(name: str, arguments: Arguments) -> Document:
+    cert, key = (arguments.files.get(arguments.flags.get(flag, "")) for flag in ("cert", "key"))
+    if cert is None or key is None:
+        raise UsageError("error: key and cert must be specified")
+    for text, what in ((cert, "certificate"), (key, "key")):
+        if "-----BEGIN " not in text:
+            raise UsageError(f"error: tls: failed to find any PEM data in {what} input")
+    data = {"tls.crt": encoded(cert), "tls.key": encoded(key)}
+    return with_data("Secret", name, arguments, data, type="kubernetes.io/tls")
 
 
 def docker_registry(name: str, arguments: Arguments) -> Document:
-    user, password = required(arguments, "docker-username"), required(arguments, "docker-password")
+    kind = "kubernetes.io/dockerconfigjson"
+    if "from-file" in arguments.flags:
+        content = next(iter(literals(arguments, "").values()), "")
+        return with_data("Secret", name, arguments, {".dockerconfigjson": encoded(content)}, type=kind)
+    user, password = (arguments.flags.get(f"docker-{part}") for part in ("username", "password"))
+    if not user or not password:
+        raise UsageError(
+            "error: either --from-file or the combination of --docker-username, --docker-password and "
+            "--docker-server is required"
+        )
     email = arguments.flags.get("docker-email", "")
     entry = {"username": user, "password": password, **({"email": email} if email else {})}
     entry["auth"] = encoded(f"{user}:{password}")
     server = arguments.flags.get("docker-server", DOCKER_SERVER)
     content = orjson.dumps({"auths": {server: entry}}).decode()
-    kind = "kubernetes.io/dockerconfigjson"
-    return document("v1", "Secret", name, data={".dockerconfigjson": encoded(content)}, type=kind)
+    return with_data("Secret", name, arguments, {".dockerconfigjson": encoded(content)}, type=kind)
 
 
 def service_of(type_: str) -> Generator:
@@ -143,13 +174,15 @@ def service_of(type_: str) -> Generator:
         spec: Document = {"selector": labels, "type": type_}
         if type_ == "ExternalName":
             spec["externalName"] = required(arguments, "external-name")
-        for pair in separated(arguments, "tcp"):
+        for pair in arguments.separated("tcp"):
             port, _, target = pair.partition(":")
             if not port.isdecimal() or len(port) > 5:
                 raise UsageError(f"error: invalid port format: {pair}")
             aim = int_or_string(target) or int(port)
             name_ = pair.replace(":", "-")
             entry = {"name": name_, "port": int(port), "protocol": "TCP", "targetPort": aim}
+            if node_port := arguments.number("node-port"):
+                entry["nodePort"] = node_port
             spec.setdefault("ports", []).append(entry)
         if type_ != "ExternalName" and "ports" not in spec and arguments.flags.get("clusterip") != "None":
             raise UsageError("error: at least one tcp port specifier must be provided")
@@ -169,26 +202,64 @@ def role_of(kind: str) -> Generator:
     """The generator for Roles or ClusterRoles."""
 
     def role(name: str, arguments: Arguments) -> Document:
-        verbs, resources = separated(arguments, "verb"), separated(arguments, "resource")
+        verbs, resources = arguments.separated("verb"), arguments.separated("resource")
+        urls = arguments.separated("non-resource-url")
+        if labels := pairs(arguments.separated("aggregation-rule"), "aggregation rule"):
+            rule = {"clusterRoleSelectors": [{"matchLabels": labels}]}
+            return document(f"{RBAC}/v1", kind, name, aggregationRule=rule, rules=None)
         if not verbs:
             raise UsageError("error: at least one verb must be specified")
-        if not resources:
-            raise UsageError("error: at least one resource must be specified")
+        if not resources and not urls:
+            raise UsageError(
+                "error: at least one resource must be specified"
+                if kind == "Role"
+                else "error: one of resource or nonResourceURL must be specified"
+            )
+        verbs = ["*"] if "*" in verbs else list(dict.fromkeys(verbs))
+        for verb in verbs if resources else ():
+            if verb not in RESOURCE_VERBS.split():
+                arguments.notices.append(f"Warning: '{verb}' is not a standard resource verb")
         groups: dict[str, list[str]] = {}
         for resource in resources:
-            word, slash, part = resource.partition("/")
-            found = kind_named(word)
-            groups.setdefault(found.group(), []).append(f"{found.plural}{slash}{part}")
+            group, plural = rule_resource(resource)
+            groups.setdefault(group, []).append(plural)
         names = (
             {"resourceNames": arguments.values("resource-name")} if arguments.values("resource-name") else {}
         )
         rules = [
-            {"apiGroups": [group], "resources": listed, **names, "verbs": verbs}
-            for group, listed in groups.items()
+            {"apiGroups": [group], "resources": groups[group], **names, "verbs": verbs}
+            for group in sorted(groups)
         ]
+        if urls:
+            rules.append({"nonResourceURLs": urls, "verbs": verbs})
         return document(f"{RBAC}/v1", kind, name, rules=rules)
 
     return role
+
+
+def rule_resource(text: str) -> tuple[str, str]:
+    """The group and the resource of a rule, for a word such as `deploy.apps/scale`. Raises UsageError."""
+    word, slash, part = text.partition("/")
+    plural, _, group = word.partition(".")
+    if plural not in ("*", "users", "groups"):  # these are in no discovery document
+        kind = kind_named(word)
+        plural, group = kind.plural.partition(".")[0], kind.group()
+    return group, f"{plural}{slash}{part}"
+
+
+def subjects_of(arguments: Arguments) -> list[Document]:
+    """The subjects of a binding. Raises UsageError."""
+    subjects = [
+        {"apiGroup": RBAC, "kind": word.capitalize(), "name": each}
+        for word in ("user", "group")
+        for each in arguments.values(word)
+    ]
+    for each in arguments.values("serviceaccount"):
+        namespace, colon, account = each.partition(":")
+        if not colon or not account or ":" in account:
+            raise UsageError("error: serviceaccount must be <namespace>:<name>")
+        subjects.append({"kind": "ServiceAccount", "name": account, "namespace": namespace})
+    return subjects
 
 
 def binding_of(kind: str) -> Generator:
@@ -200,29 +271,23 @@ def binding_of(kind: str) -> Generator:
             required(arguments, "clusterrole")
         if bool(cluster_role) == bool(role):
             raise UsageError("error: exactly one of clusterrole or role must be specified")
-        subjects = [
-            {"apiGroup": RBAC, "kind": word.capitalize(), "name": each}
-            for word in ("user", "group")
-            for each in arguments.values(word)
-        ]
-        for each in arguments.values("serviceaccount"):
-            namespace, colon, account = each.partition(":")
-            if not colon or not account:
-                raise UsageError("error: serviceaccount must be <namespace>:<name>")
-            subjects.append({"kind": "ServiceAccount", "name": account, "namespace": namespace})
+        subjects = subjects_of(arguments)
         reference = {
             "apiGroup": RBAC,
             "kind": "ClusterRole" if cluster_role else "Role",
             "name": cluster_role or role,
         }
-        return document(f"{RBAC}/v1", kind, name, subjects=subjects, roleRef=reference)
+        return document(
+            f"{RBAC}/v1", kind, name, roleRef=reference, **({"subjects": subjects} if subjects else {})
+        )
 
     return binding
 
 
 def quota(name: str, arguments: Arguments) -> Document:
-    hard = pairs(separated(arguments, "hard"), "--hard")
-    return document("v1", "ResourceQuota", name, spec={"hard": hard} if hard else {})
+    hard = pairs(arguments.separated("hard"), "--hard")
+    spec = {"hard": hard, "scopes": arguments.separated("scopes")}
+    return document("v1", "ResourceQuota", name, spec={key: value for key, value in spec.items() if value})
 
 
 def disruption_budget(name: str, arguments: Arguments) -> Document:
@@ -232,7 +297,7 @@ def disruption_budget(name: str, arguments: Arguments) -> Document:
             bounds[field] = int_or_string(arguments.flags[flag])
     if len(bounds) != 1:
         raise UsageError("error: one of min-available or max-unavailable must be specified")
-    selector = {"matchLabels": pairs(separated(arguments, "selector"), "selector")}
+    selector = {"matchLabels": pairs(arguments.separated("selector"), "selector")}
     required(arguments, "selector")
     return document("policy/v1", "PodDisruptionBudget", name, spec={**bounds, "selector": selector})
 
@@ -252,6 +317,13 @@ def priority_class(name: str, arguments: Arguments) -> Document:
     )
 
 
+def backend_of(text: str) -> Document:
+    """Parse SERVICE:PORT."""
+    service, _, port = text.partition(":")
+    number = int_or_string(port)
+    return {"service": {"name": service, "port": {"name" if isinstance(number, str) else "number": number}}}
+
+
 def ingress(name: str, arguments: Arguments) -> Document:
     rules: dict[str, list[Document]] = {}
     secrets: dict[str, list[str]] = {}
@@ -259,33 +331,29 @@ def ingress(name: str, arguments: Arguments) -> Document:
         rule, *more = text.split(",")
         address, equals, backend = rule.partition("=")
         host, slash, path = address.partition("/")
-        service, colon, port = backend.partition(":")
-        if not equals or not slash or not colon:
+        if not equals or not slash or ":" not in backend:
             raise UsageError(
                 f"error: rule {text} is invalid and should be in format "
                 "host/path=svcname:svcport[,tls[=secret]]"
             )
-        number = int_or_string(port)
-        target = {"name" if isinstance(number, str) else "number": number}
         kind = "Prefix" if path.endswith("*") else "Exact"
-        entry = {
-            "backend": {"service": {"name": service, "port": target}},
-            "path": f"/{path.removesuffix('*')}",
-            "pathType": kind,
-        }
+        entry = {"backend": backend_of(backend), "path": f"/{path.removesuffix('*')}", "pathType": kind}
         rules.setdefault(host, []).append(entry)
         if more and more[0].startswith("tls"):
             secrets.setdefault(more[0].partition("=")[2], []).extend([host] if host else [])
-    if not rules:
+    default = arguments.flags.get("default-backend")
+    if default and default.count(":") != 1:
+        raise UsageError("error: default-backend should be in format servicename:serviceport")
+    if not rules and not default:
         raise UsageError(
             "error: not enough information provided: every ingress has to either specify a default-backend "
             "(which catches all traffic) or a list of rules (which catch specific paths)"
         )
-    spec: Document = {
-        "rules": [
+    spec: Document = {"defaultBackend": backend_of(default)} if default else {}
+    if rules:
+        spec["rules"] = [
             {**({"host": host} if host else {}), "http": {"paths": paths}} for host, paths in rules.items()
         ]
-    }
     if secrets:
         spec["tls"] = [
             {**({"hosts": hosts} if hosts else {}), **({"secretName": key} if key else {})}
@@ -293,7 +361,9 @@ def ingress(name: str, arguments: Arguments) -> Document:
         ]
     if "class" in arguments.flags:
         spec["ingressClassName"] = arguments.flags["class"]
-    return document("networking.k8s.io/v1", "Ingress", name, spec=spec)
+    made = document("networking.k8s.io/v1", "Ingress", name, spec=spec)
+    annotations = pairs(arguments.values("annotation"), "annotation")
+    return replaced(made, "metadata.annotations", annotations) if annotations else made
 
 
 GENERATORS: dict[str, Generator] = {
@@ -302,6 +372,7 @@ GENERATORS: dict[str, Generator] = {
     "cronjob": cron_job,
     "configmap": config_map,
     "secret generic": secret,
+    "secret tls": tls_secret,
     "secret docker-registry": docker_registry,
     "service clusterip": service_of("ClusterIP"),
     "service nodeport": service_of("NodePort"),
@@ -318,18 +389,6 @@ GENERATORS: dict[str, Generator] = {
     "priorityclass": priority_class,
     "ingress": ingress,
 }
-SHORT = {
-    "deploy": "deployment",
-    "cj": "cronjob",
-    "cm": "configmap",
-    "svc": "service",
-    "ns": "namespace",
-    "sa": "serviceaccount",
-    "resourcequota": "quota",
-    "pdb": "poddisruptionbudget",
-    "pc": "priorityclass",
-    "ing": "ingress",
-}
 FLAGS = (
     *(
         "image",
@@ -342,6 +401,8 @@ FLAGS = (
         "from-file",
         "from-env-file",
     ),
+    *("append-hash", "cert", "key", "node-port", "scopes", "aggregation-rule", "non-resource-url"),
+    *("annotation", "default-backend"),
     *("type", "docker-username", "docker-password", "docker-email", "docker-server", "tcp", "external-name"),
     *("clusterip", "verb", "resource", "resource-name", "role", "clusterrole", "user", "group"),
     *("serviceaccount", "hard", "selector", "min-available", "max-unavailable", "value", "description"),

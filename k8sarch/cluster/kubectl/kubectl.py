@@ -19,17 +19,21 @@ from ..kernel.facts import INTERRUPTED, TerminalPrinted, TerminalWrote
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from . import ssh
+from .kubeconfig import Kubeconfig
+from .output import joined
 from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
+from .refusals import NO_ANSWER_TO_DIAL
 from .script import SCRIPTS_MAX, Run, Script, Shell
 from .typed import kubectl_in, needs_shell
-from .verb import NO_ANSWER_TO_DIAL, TOO_LARGE, Verb
+from .verb import TOO_LARGE, Verb
 from .verbs import VERBS
 
 READING = (
-    *("get", "describe", "explain", "logs", "top", "events", "wait", "auth"),
+    *("get", "describe", "explain", "logs", "top", "events", "wait"),
+    *("auth can-i", "auth whoami", "rollout status", "rollout history", "apply view-last-applied"),
     *("version", "cluster-info", "api-resources", "api-versions"),
-    *("attach", "diff", "port-forward", "proxy"),
+    *("attach", "diff", "port-forward", "proxy", "kustomize"),
 )
 DIAL_TIMEOUT = seconds(30)  # the time-out of net.Dialer in client-go
 RUNNING_MAX = 64  # commands at the same time
@@ -62,9 +66,9 @@ def reads(line: str) -> bool:
         arguments = parse(line, VERBS)
     except UsageError:
         return True
-    return arguments.verb in READING or (
-        arguments.verb == "rollout" and arguments.words[:1] in (["status"], ["history"])
-    )
+    if arguments.verb == "kustomize" and "output" in arguments.flags:  # it writes a file
+        return False
+    return arguments.verb in READING or arguments.path in READING
 
 
 class Kubectl(Component):
@@ -74,7 +78,7 @@ class Kubectl(Component):
         self, machine: Machine, name: str, namespace: str = "default", user: str = "kubernetes-admin"
     ) -> None:
         super().__init__(machine, name)
-        self.namespace = namespace
+        self.config = Kubeconfig(namespace)
         self.client = Client(self, user=user)
         self.running: list[Verb] = []
         self.scripts: list[Script] = []
@@ -113,9 +117,12 @@ class Kubectl(Component):
         verb.run, verb.number = run, self.begun
         with budget(EVENT_COST_MAX):
             try:
+                verb.prepare()
                 verb.check()
             except TooExpensive:
                 raise UsageError(TOO_LARGE) from None
+            for text in arguments.notices:
+                verb.notice(text)
             if not self.running:
                 self.client.is_trusting = arguments.has("insecure-skip-tls-verify")
                 self.client.start()
@@ -156,7 +163,7 @@ class Kubectl(Component):
             verb.run.write(texts)
             verb.printed, verb.shown, verb.size = [], 0, 0  # in a script, a watch can print without end
             return
-        wrote = TerminalWrote(verb.arguments.line, "".join(f"{text}\n" for text in texts)[:PRINTED_MAX])
+        wrote = TerminalWrote(verb.arguments.line, joined(texts)[:PRINTED_MAX])
         self.record(wrote, merge(verb.because, self.world.because))
         if verb.size > PRINTED_MAX:
             self.interrupt(verb.arguments.line)
@@ -167,7 +174,7 @@ class Kubectl(Component):
             script.interrupt()
         for verb in [each for each in self.running if each.run is None and each.arguments.line == line]:
             verb.hang_up()
-            self.ended(verb, "\n".join((*verb.printed, "^C")), INTERRUPTED)
+            self.ended(verb, f"{joined(verb.printed)}^C", INTERRUPTED)
 
     def drop(self, script: Script) -> None:
         """End the commands of a script whose process has ended."""

@@ -9,7 +9,7 @@ Source: `k8s.io/cli-runtime/pkg/resource/builder.go` (types and names), `github.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
@@ -23,6 +23,7 @@ from ..api.resources import RESOURCES
 from ..api.schema import Decoding, WrongType, conform, metadata_shape
 from ..kernel.clock import Duration, parse_duration
 from ..kernel.cost import charge
+from .flags import WITHOUT_EFFECT, Flag, flags_of, subcommand, subcommands
 
 if TYPE_CHECKING:
     from .verb import Verb
@@ -43,60 +44,19 @@ NAMES_SHOWN = 3  # objects that the description of a command names
 DURATION = re.compile(r"[0-9.]{1,12}(?:us|ms|s|m|h)")
 DEPTH_MAX = 60  # a Pod has about ten levels
 NUMBER_MAX = 2**31 - 1  # the API has 32-bit integers
-SWITCHES = (
-    "all-namespaces",
-    "all",
-    "force",
-    "overwrite",
-    "ignore-daemonsets",
-    "delete-emptydir-data",
-    "now",
-    "show-labels",
-    "no-headers",
-    "wait",
-    "watch",
-    "watch-only",
-    "help",
-    "follow",
-    "previous",
-    "timestamps",
-    "all-containers",
-    "prefix",
-    "containers",
-    "stdin",
-    "tty",
-    "quiet",
-    "command",
-    "rm",
-    "attach",
-    "expose",
-    "global-default",
-    "list",
-    "current",
-    "minify",
-    "insecure-skip-tls-verify",
-)
-WITHOUT_VALUE = {
-    "cascade": "background",
-    "dry-run": "client",
-}  # flags whose value is optional, and the default for it
-SHORT = {
-    "n": "namespace",
-    "o": "output",
-    "l": "selector",
-    "A": "all-namespaces",
-    "f": "filename",
-    "h": "help",
-    "p": "patch",
-    "w": "watch",
+BOOLEANS = {
+    **dict.fromkeys(("1", "t", "T", "TRUE", "true", "True"), "true"),
+    **dict.fromkeys(("0", "f", "F", "FALSE", "false", "False"), "false"),
 }
-EVERYWHERE = ("namespace", "as", "as-group", "token", "insecure-skip-tls-verify", "help")
+EVERYWHERE = (
+    *("namespace", "as", "as-group", "token", "context", "user", "insecure-skip-tls-verify"),
+    *("request-timeout", "warnings-as-errors", "help"),
+)
 # Verbs that this terminal does not support, and why
 UNSUPPORTED = {
     "certificate": "no certificates are signed here",
     "completion": "the Tab key completes words already",
     "edit": "the editor needs a line of its own in the terminal: kubectl edit KIND NAME",
-    "kustomize": "kustomizations are not simulated",
     "plugin": "there are no plugins",
 }
 
@@ -126,6 +86,9 @@ class Arguments:
     repeated: dict[str, list[str]] = field(default_factory=dict)  # by long name, all values of a flag
     sources: list[str] = field(default_factory=list)  # the file of each document, unless it is STDIN
     stdin: str = ""  # of `exec -i`
+    path: str = ""  # the verb with its subcommands, which are also the first `words`: "create secret tls"
+    files: dict[str, str] = field(default_factory=dict)  # the texts of other files that flags name
+    notices: list[str] = field(default_factory=list)  # warnings from reading the files and flags
 
     def has(self, flag: str) -> bool:
         """Return whether a switch is set, and not to false."""
@@ -134,6 +97,15 @@ class Arguments:
     def values(self, flag: str) -> list[str]:
         """Return all values of a flag that can be repeated: `--env A=1 --env B=2`."""
         return self.repeated.get(flag, [])
+
+    def separated(self, flag: str) -> list[str]:
+        """Return the items of a repeatable flag that takes lists: `--verb=get,list --verb=watch`."""
+        charge(sum(5 * (1 + value.count(",")) for value in self.values(flag)))
+        return [part for value in self.values(flag) for part in value.split(",") if part]
+
+    def mistake(self, text: str) -> UsageError:
+        """Return an error that points to the help of the command."""
+        return UsageError(f"error: {text}\nSee 'kubectl {self.path} -h' for help and examples")
 
     def number(self, flag: str) -> int | None:
         """Return the integer value of a flag, or None if it is not given. Raises UsageError."""
@@ -147,7 +119,7 @@ class Arguments:
             raise UsageError(
                 f'error: invalid argument "{text}" for "--{flag}" flag: '
                 f'strconv.ParseInt: parsing "{text}": {why}\n'
-                f"See 'kubectl {self.verb} --help' for usage."
+                f"{usage_hint(self.path)}"
             )
         return int(text)
 
@@ -158,7 +130,7 @@ class Arguments:
             return 0 if text == "0" else duration_of(text)
         except ValueError as error:
             raise UsageError(
-                f'error: invalid argument "{text}" for "--{flag}" flag: {error}\n{usage_hint(self.verb)}'
+                f'error: invalid argument "{text}" for "--{flag}" flag: {error}\n{usage_hint(self.path)}'
             ) from error
 
 
@@ -191,44 +163,79 @@ def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
     if "--" in words:
         place = words.index("--")
         words, command = words[:place], words[place + 1 :]
-    flags: dict[str, str] = {}
-    repeated: dict[str, list[str]] = {}
-    plain: list[str] = []
-    known = {*EVERYWHERE, *(name for verb in verbs.values() for name in verb.flags)}
-    rest = list(reversed(words))
-    count = 0
-    while rest:
-        word, count = rest.pop(), count + 1
-        if count > WORDS_MAX:
-            raise UsageError(TOO_LONG, 126)
-        if word == "-" or not word.startswith("-"):
-            plain.append(word)
-        else:
-            name, value = flag_of(word, rest, plain[0] if plain else "", known, verbs)
-            flags[name] = value
-            repeated.setdefault(name, []).append(value)
-    if not plain or plain[0] == "help":
-        raise UsageError(help_text(verbs), 0)
-    verb, *plain = plain
+    if len(words) > WORDS_MAX:
+        raise UsageError(TOO_LONG, 126)
+    path, words = find_command(words)
+    verb, *named = path.split(" ")
     if verb in UNSUPPORTED:
-        raise UsageError(unsupported(verb, verb))
-    if verb not in verbs:
-        raise UsageError(f'error: unknown command "{verb}" for "kubectl"{suggestion(verb, verbs)}')
+        raise UsageError(f"error: kubectl {verb} is not possible in this terminal: {UNSUPPORTED[verb]}")
+    first = next((words[place] for place in places_of_operands(path, words)), "help")
+    if not verb and first != "help":
+        raise UsageError(f'error: unknown command "{first}" for "kubectl"{suggestion(first, verbs)}')
+    plain, repeated = read_flags(path, words)
+    if not verb:
+        asked = verbs.get(plain[1]) if len(plain) > 1 else None
+        raise UsageError(help_text(verbs) if asked is None else verb_help(plain[1], asked), 0)
+    if verb == "options":
+        raise UsageError(options_help(), 0)
+    flags = {name: values[-1] for name, values in repeated.items()}
+    if flags.get("help") == "true":
+        raise UsageError(verb_help(path, verbs[verb]), 0)
     for name in flags:
-        if name not in verbs[verb].flags and name not in EVERYWHERE:
-            raise UsageError(f"error: unknown flag: --{name}\n{usage_hint(verb)}")
-    if flags.get("help", "false") != "false":
-        raise UsageError(f"Usage:\n  {verbs[verb].usage}", 0)
+        if name not in (*verbs[verb].flags, *EVERYWHERE, *WITHOUT_EFFECT):
+            raise lacking(f"the flag --{name} of kubectl {path}")
     if not verbs[verb].takes_command:
         plain, command = plain + command, []
     if "as-group" in flags and not flags.get("as"):
         raise UsageError("error: requesting uid, groups or user-extra without impersonating a user")
-    return Arguments(line, verb, plain, flags, [], command, repeated)
+    return Arguments(line, verb, named + plain, flags, [], command, repeated, path=path)
 
 
-def unsupported(words: str, why: str) -> str:
-    """Return the error for something that only the real kubectl can do. `why`: a key of UNSUPPORTED."""
-    return f"error: kubectl {words} is not possible in this terminal: {UNSUPPORTED[why]}"
+def find_command(words: list[str]) -> tuple[str, list[str]]:
+    """Return the command with its subcommands, and the other words."""
+    path = ""
+    while (place := next(places_of_operands(path, words), None)) is not None:
+        found = subcommand(path, words[place])
+        if found is None:
+            break
+        path, words = found, words[:place] + words[place + 1 :]
+    return path, words
+
+
+def places_of_operands(path: str, words: list[str]) -> Iterator[int]:
+    """Yield the places of the words that are no flags. As in cobra, an unknown flag has a value."""
+    is_value = False
+    for place, word in enumerate(words):
+        if is_value or word == "-":
+            is_value = False
+        elif not word.startswith("-"):
+            yield place
+        elif "=" not in word and (word.startswith("--") or len(word) == 2):
+            is_value = flags_of(path).get(word, Flag("", False)).implied is None
+
+
+def read_flags(path: str, words: list[str]) -> tuple[list[str], dict[str, list[str]]]:
+    """Return the words that are no flags, and the values of each flag by its long name. Raises UsageError."""
+    plain: list[str] = []
+    values: dict[str, list[str]] = {}
+    rest = words[::-1]
+    for _ in range(WORDS_MAX + 1):
+        if not rest:
+            return plain, values
+        word = rest.pop()
+        if word == "-" or not word.startswith("-"):
+            plain.append(word)
+        else:
+            name, value = flag_of(word, rest, path)
+            values.setdefault(name, []).append(value)
+    raise UsageError(TOO_LONG, 126)
+
+
+def lacking(what: str) -> UsageError:
+    """Return the error for something that the real kubectl has, and this terminal has not."""
+    return UsageError(
+        f'error: this terminal lacks {what}. Your own kubectl has it: click "Connect kubectl" to use that.'
+    )
 
 
 def split(line: str) -> tuple[list[str], list[Document]]:
@@ -342,44 +349,35 @@ def inner_values(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def flag_of(word: str, rest: list[str], verb: str, known: set[str], verbs: Verbs) -> tuple[str, str]:
-    """Return name and value of one of the `known` flags. A separate value is removed from `rest`."""
-    with_value: tuple[str, ...] = ()
-    short = SHORT
-    if verb in verbs:
-        with_value, short = verbs[verb].with_value, {**SHORT, **verbs[verb].short}
-    name, equals, value = word.partition("=")
-    shown = name
-    if name.startswith("--"):
-        name = name[2:]
-        if name not in known:
-            raise UsageError(f"error: unknown flag: --{name}\n{usage_hint(verb)}")
-    else:
-        letter, glued = name[1:2], name[2:] + (equals + value if name[2:] else "")
-        if letter == "k" and verb in ("apply", "create", "delete", "replace", "diff"):
-            raise UsageError(unsupported(f"{verb} -k", "kustomize"))
-        if letter not in short:
-            raise UsageError(f"error: unknown shorthand flag: '{letter}' in {word}\n{usage_hint(verb)}")
-        name = short[letter]
-        if (
-            name in SWITCHES and name not in with_value and glued and not glued.startswith("=")
-        ):  # several switches, as in -it
-            if len(glued) > WORDS_MAX:
-                raise UsageError(TOO_LONG, 126)
+def flag_of(word: str, rest: list[str], path: str) -> tuple[str, str]:
+    """Return name and value of a flag of the command `path`. A separate value is removed from `rest`."""
+    is_long = word.startswith("--")
+    written = word.partition("=")[0] if is_long else word[:2]
+    glued, shown = word[len(written) :], written if is_long else f"'{word[1]}' in {word}"
+    flag = flags_of(path).get(written)
+    if flag is None:
+        raise UsageError(f"error: unknown {'' if is_long else 'shorthand '}flag: {shown}\n{usage_hint(path)}")
+    if glued.startswith("="):
+        return flag.name, switch_value(flag, glued[1:], path) if flag.is_switch else glued[1:]
+    if flag.implied is not None:
+        if len(glued) > WORDS_MAX:
+            raise UsageError(TOO_LONG, 126)
+        if glued:  # several switches, as in -it
             rest.append(f"-{glued}")
-            return name, "true"
-        if glued:
-            return name, glued
-        shown = f"'{letter}' in {word}"
-    if equals:
-        return name, value
-    if name in SWITCHES and name not in with_value:
-        return name, "true"
-    if name in WITHOUT_VALUE:
-        return name, WITHOUT_VALUE[name]
-    if not rest:
-        raise UsageError(f"error: flag needs an argument: {shown}\n{usage_hint(verb)}")
-    return name, rest.pop()
+        return flag.name, flag.implied
+    if not glued and not rest:
+        raise UsageError(f"error: flag needs an argument: {shown}\n{usage_hint(path)}")
+    return flag.name, glued or rest.pop()
+
+
+def switch_value(flag: Flag, text: str, path: str) -> str:
+    """Return "true" or "false". Raises UsageError."""
+    if text not in BOOLEANS:
+        raise UsageError(
+            f'error: invalid argument "{text}" for "--{flag.name}" flag: '
+            f'strconv.ParseBool: parsing "{text}": invalid syntax\n{usage_hint(path)}'
+        )
+    return BOOLEANS[text]
 
 
 def usage_hint(verb: str) -> str:
@@ -391,6 +389,35 @@ def help_text(verbs: Verbs) -> str:
     """Return the usage of all verbs."""
     lines = [f"  {line}" for verb in verbs.values() for line in verb.usage.split("\n")]
     return "\n".join(["kubectl controls the Kubernetes cluster manager.", "", "Usage:", *lines])
+
+
+def verb_help(path: str, verb: type[Verb]) -> str:
+    """Return the usage of a command, its subcommands, and those of its flags that this terminal has."""
+    lines = verb.usage.split("\n")
+    own = [line for line in lines if path.split()[-1] in re.split("[ |]", line)] or lines
+    parts = ["\n  ".join(("Usage:", *own))]
+    if subcommands(path):
+        parts.append(listed("Available Commands:", subcommands(path)))
+    if flags := spelled(path, verb.flags):
+        parts.append(listed("Options in this terminal:", flags))
+    return "\n\n".join(parts)
+
+
+def options_help() -> str:
+    """Return the output of `kubectl options`."""
+    return listed("The following options can be passed to any command:", spelled("", EVERYWHERE))
+
+
+def spelled(path: str, names: tuple[str, ...]) -> list[str]:
+    """Return those of the flags that a command has, as its help shows them: "-o, --output=…"."""
+    known = flags_of(path)
+    letters = {flag.name: f"{written}, " for written, flag in known.items() if len(written) == 2}
+    found = [known[f"--{name}"] for name in sorted(set(names)) if f"--{name}" in known]
+    return [f"{letters.get(each.name, '')}--{each.name}{'' if each.is_switch else '=…'}" for each in found]
+
+
+def listed(title: str, entries: list[str]) -> str:
+    return "\n  ".join((title, *entries))
 
 
 def suggestion(word: str, verbs: Verbs) -> str:

@@ -12,7 +12,7 @@ from ..api.resources import Pod
 from ..api.selectors import format_selector, from_label_selector, from_map
 from ..client.client import OnReply, Reply
 from .parser import Target, target_of
-from .verb import REQUEST_TIMEOUT, Verb
+from .verb import REQUEST_TIMEOUT, Reference, Verb
 
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
 CONTAINERS = {"containers": "", "ephemeralContainers": " (ephem)", "initContainers": " (init)"}
@@ -28,9 +28,9 @@ class PodVerb(Verb):
     def begin(self) -> None:
         self.read(*self.target, self.target_read)
 
-    def target_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
+    def target_read(self, reply: Reply, target: Reference) -> None:
         """Use the pod, or list the pods that the object selects."""
-        kind, _ = target
+        kind = target.kind
         if not reply.ok:
             self.print_refusal(reply)
         elif kind is Pod:
@@ -127,7 +127,7 @@ class PodVerb(Verb):
             return default
         if len(names) > 1:
             listed = [f"{name}{kind}" for name, kind in containers_of(pod)]
-            self.output(f'Defaulted container "{names[0]}" out of: {", ".join(listed)}')
+            self.notice(f'Defaulted container "{names[0]}" out of: {", ".join(listed)}')
         return names[0]
 
 

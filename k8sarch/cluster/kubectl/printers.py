@@ -24,12 +24,12 @@ from ..kernel.cost import Cost, charge, charge_bytes
 GAP = 3
 LINE_END = re.compile("[\f\n\r]")
 CELL_WIDTH_MIN = 6
-FORMATS = ("", "wide", "name", "json", "yaml", "jsonpath", "custom-columns")
 # Characters per command. This limit is our own: the output is stored, and sent to every page that shows the
 # cluster.
 PRINTED_MAX = 256 * 1024
 OUTPUT_MAX = 2 * 1024 * 1024  # characters that a command keeps; a script can read more than is shown
 LINE_MAX = 1_000_000  # strings in YAML are not wrapped, as in kubectl
+FOLDED_WIDTH = 80  # Kustomize wraps them
 TEXT = "tag:yaml.org,2002:str"
 MARK = "tag:yaml.org,2002:yaml"  # of the signs * & !
 RESOLVER, REPRESENTER = Resolver(), SafeRepresenter()
@@ -71,9 +71,11 @@ def table(
     prefix: str = "",
     widths: list[int] | None = None,
     labels: Sequence[str] = (),
+    event: str = "",
 ) -> str:
     """Print the columns and rows of a Table. `prefix` stands before each name: "pod/". `widths`: see
-    `aligned`. `labels`: the keys of labels that get a column."""
+    `aligned`. `labels`: the keys of labels that get a column. `event`: the type of a watch event, which
+    gets the first column."""
     shown = [place for place, column in enumerate(columns) if is_wide or not column["priority"]]
     charge(len(rows) * (1 + len(labels) // 4))
     header = [columns[place]["name"].upper() for place in shown]
@@ -94,6 +96,8 @@ def table(
     if with_labels:
         header = [*header, "LABELS"]
         lines = [[*line, labels_text(row["object"])] for row, line in zip(rows, lines, strict=True)]
+    if event:
+        header, lines = ["EVENT", *header], [[event.ljust(len("MODIFIED")), *line] for line in lines]
     return aligned([header, *lines] if with_headers else lines, widths)
 
 
@@ -161,16 +165,16 @@ def charge_values(value: Any, units: Cost, depth: int = 0) -> None:
                 charge_values(each, units, depth + 1)
 
 
-def yaml_text(value: Any) -> str:
+def yaml_text(value: Any, width: int = LINE_MAX) -> str:
     """Format a value as YAML, sorted by key."""
-    return emitted(value, StringIO())
+    return emitted(value, StringIO(), width)
 
 
-def emitted(value: Any, written: StringIO) -> str:
+def emitted(value: Any, written: StringIO, width: int = LINE_MAX) -> str:
     """Write a value as YAML, and return all that is `written`. `yaml.dump` takes four times as long."""
     start = yaml.StreamStartEvent(), yaml.DocumentStartEvent()
     events = chain(start, events_of(value), (yaml.DocumentEndEvent(), yaml.StreamEndEvent()))
-    yaml.emit(events, written, yaml.CSafeDumper, width=LINE_MAX, allow_unicode=True)
+    yaml.emit(events, written, yaml.CSafeDumper, width=width, allow_unicode=True)
     return written.getvalue()
 
 
@@ -212,3 +216,10 @@ def style_of(text: str) -> str | None:
     ):
         return '"'
     return None
+
+
+def go_json(value: Any) -> str:
+    """Format a value as compact JSON, as Go does: sorted by key, and safe to embed in HTML."""
+    text = orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
+    charge_bytes(4 * len(text))
+    return text.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")

@@ -14,10 +14,8 @@ import posixpath
 import re
 from collections.abc import Mapping
 from contextlib import suppress
-from sys import intern
 from typing import TYPE_CHECKING, cast
 
-from ..api.yaml_documents import NotYaml, documents_in_yaml
 from ..cni.address_plan import machine_of
 from ..cni.connections import REFUSED, connection_of, follow
 from ..kernel.clock import Instant, minutes, ms
@@ -34,7 +32,6 @@ from ..runtime.containers import Containers
 from ..runtime.programs import KILLED
 from ..runtime.shell.call import Call, Later, Outcome, Pause, Program
 from ..runtime.shell.code import Compiled
-from ..runtime.shell.commands.lines import lines_of
 from ..runtime.shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
 from ..runtime.shell.commands.system import kill
 from ..runtime.shell.commands.text import cat
@@ -46,9 +43,11 @@ from ..runtime.shell.tasks import PATH, TOO_EXPENSIVE, Tasks
 from ..runtime.shell.words import SyntaxFault
 from ..runtime.surroundings import with_reply
 from .host import Host
+from .inputs import read_inputs
 from .ipmitool import ipmitool
 from .local_port import LOCALHOST, LocalRequest
-from .parser import Arguments, UsageError, arguments_of, check_number, objects_in
+from .output import Notice, joined
+from .parser import UsageError, arguments_of
 from .printers import PRINTED_MAX
 from .ssh import scp, ssh, sudo
 from .typed import PROGRAMS
@@ -62,7 +61,6 @@ if TYPE_CHECKING:
 SCRIPTS_MAX = 8  # that run at the same time
 LASTS_MAX = minutes(60)
 PIPE_MAX = 1_048_576
-REQUEST_MAX = 3 * 1_048_576  # bytes that an API server reads of a request
 BURST = 300_000  # the credit of a line; enough to search the longest list of kubectl without waiting
 MEMORY_MAX = 24 * 1_048_576  # bytes that all running lines hold in variables, pipes and code
 KEPT_MAX = 1_048_576  # bytes of the variables and functions that last from line to line
@@ -71,8 +69,6 @@ HOME = "/root"
 PROCESSES = 1_000  # the numbers that each line has for its processes
 LOCALHOSTS = ("localhost", LOCALHOST, "::1")
 IPV4 = re.compile(r"(\d{1,3}\.){3}\d{1,3}")
-MANIFESTS = (".yaml", ".yml", ".json")
-NOTICES = ("Warning: ", "No resources found")  # kubectl prints these as errors
 
 
 class Run:
@@ -93,8 +89,8 @@ class Run:
 
     def write(self, texts: list[str]) -> None:
         """Take some output, and let the task continue."""
-        self.errors += "".join(f"{text}\n" for text in texts if text.startswith(NOTICES))
-        self.text += "".join(f"{text}\n" for text in texts if not text.startswith(NOTICES))
+        self.errors += joined([text for text in texts if isinstance(text, Notice)])
+        self.text += joined([text for text in texts if not isinstance(text, Notice)])
         self.text, self.errors = self.text[:PIPE_MAX], self.errors[:PIPE_MAX]
         self.task.wakes = 0
         self.script.kubectl.after(0, self.script.go_on)
@@ -102,7 +98,7 @@ class Run:
     def ended(self, verb: Verb, exit_code: int) -> None:
         """Take the output of the command, and let its task continue."""
         self.write(verb.printed[verb.shown :])
-        self.errors += "".join(f"{text}\n" for text in verb.errors)
+        self.errors += joined(verb.error_lines())
         self.exit_code = exit_code
         self.script.exit_code = self.script.exit_code or exit_code
         self.script.refusals = merge(verb.refusal_causes, self.script.refusals)
@@ -125,14 +121,10 @@ def started(call: Call) -> Run:
     charge(KUBECTL_COST)
     try:
         arguments = arguments_of(" ".join(["kubectl", *call.arguments]), call.arguments, VERBS)
-        if "filename" in VERBS[arguments.verb].flags:
-            try:
-                read_manifests(call, arguments)
-            except UsageError as error:
-                raise UsageError(error.text, VERBS[arguments.verb].exit_code) from error
-        read_values(call, arguments)
-        if arguments.verb == "exec" and arguments.has("stdin"):
-            arguments.stdin = call.read()
+        try:
+            read_inputs(call, arguments)
+        except UsageError as error:
+            raise UsageError(error.text, VERBS[arguments.verb].exit_code) from error
         run.read = (meter.spent - before) * BYTES_PER_UNIT
         script.kubectl.begin(arguments, run)
     except UsageError as error:
@@ -141,69 +133,6 @@ def started(call: Call) -> Run:
             run.errors, run.text = "", run.errors
         script.exit_code = script.exit_code or error.exit_code
     return run
-
-
-def read_manifests(call: Call, arguments: Arguments) -> None:
-    """Read the objects in the manifests that a command names. Raises UsageError."""
-    letters = 0
-    for name in arguments.values("filename"):
-        path = call.path(name)
-        if name == "-":
-            texts = [("STDIN", call.read())]
-        elif call.files.is_directory(path):
-            inside = [
-                posixpath.join(path, each) for each in call.files.names(path) if each.endswith(MANIFESTS)
-            ]
-            texts = [(each, text_of(call, each)) for each in inside]
-        elif call.files.is_file(path):
-            texts = [(name, call.files.read(path))]
-        elif "://" in name:
-            raise UsageError(f'error: unable to read URL "{name}": this workstation has no internet')
-        else:
-            raise UsageError(f'error: the path "{name}" does not exist')
-        for title, text in texts:
-            letters += len(text)
-            if letters > PIPE_MAX:
-                raise UsageError(f"error: a command takes manifests with at most {PIPE_MAX} characters")
-            try:
-                found = objects_in([each for each in documents_in_yaml(text) if each is not None])
-            except NotYaml as error:
-                message = f"error: error parsing {title}: error converting YAML to JSON: yaml: {error}"
-                raise UsageError(message) from error
-            arguments.documents += found
-            arguments.sources += [title] * len(found)
-            check_number(arguments.documents)
-
-
-def read_values(call: Call, arguments: Arguments) -> None:
-    """Turn `--from-file` and `--from-env-file` into literals. Raises UsageError.
-
-    Source: `k8s.io/kubectl/pkg/cmd/create/create_configmap.go`.
-    """
-    literals = arguments.repeated.setdefault("from-literal", [])
-    letters = 0
-    for source in arguments.repeated.pop("from-file", ()):
-        key, equals, name = source.rpartition("=")
-        path = call.path(name)
-        if call.files.is_directory(path) and not equals:
-            names = [posixpath.join(path, each) for each in call.files.names(path)]
-            literals += [f"{posixpath.basename(each)}={text_of(call, each)}" for each in names]
-        else:
-            literals.append(intern(f"{key or posixpath.basename(path)}={text_of(call, name)}"))
-            letters += len(literals[-1])
-            if letters > REQUEST_MAX:
-                raise UsageError(f"error: Request entity too large: limit is {REQUEST_MAX}")
-    for name in arguments.repeated.pop("from-env-file", ()):
-        lines = list(map(str.strip, lines_of(text_of(call, name))))
-        charge(len(lines))
-        literals += [line for line in lines if line and not line.startswith("#")]
-
-
-def text_of(call: Call, name: str) -> str:
-    """Return the content of a file. Raises UsageError."""
-    if not call.files.is_file(call.path(name)):
-        raise UsageError(f"error: error reading {name}: no such file or directory")
-    return call.files.read(call.path(name))
 
 
 def no_editor(call: Call) -> int:

@@ -13,7 +13,9 @@ from .verbs import VERBS
 
 QUOTED = re.compile(r"""\\.|'[^']*'|"(?:\\.|[^"\\$`])*\"""", re.DOTALL)
 SHELL = re.compile(r"[|&;<>`\n]|\$[\w({?]|(?<=\s)#")  # outside quotes, only a shell understands these
-FILE = re.compile(r"\s(-f|--filename|--from-file|--from-env-file)[ =]")
+FILE = re.compile(
+    r"\s(-R?[fk]|--(filename|kustomize|from-file|from-env-file|patch-file|cert|key)[ =]|kustomize\b)|file="
+)
 FOLLOWS = re.compile(r"\slogs\s")  # there, -f is no file
 BETWEEN = re.compile(r"[|&;\n`]|\$\(")  # commands of a script
 CLIENT = re.compile(r"\b(curl|wget)\s")

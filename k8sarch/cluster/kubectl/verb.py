@@ -4,27 +4,34 @@ A verb defines `flags` (by long name), `usage`, `check()` and `begin()`. Each re
 one of its methods. It finishes with `end()` or `fail(text)`, or automatically after the last pending reply. A
 verb refers only to picklable data, so that a running command is saved with the cluster.
 
-Simplified: with `--as`, the groups follow from the user name, where the real kubectl also needs `--as-group`.
+Source: `k8s.io/cli-runtime/pkg/resource/builder.go`, `k8s.io/kubectl/pkg/cmd/util/helpers.go`.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
-from ..api.document import Document
+from ..api.custom_kinds import CustomResource
+from ..api.document import Document, get, merged, replaced
+from ..api.errors import StatusError
+from ..api.patches import patched
 from ..api.resource import Resource
 from ..api.resources.horizontalpodautoscaler import HorizontalPodAutoscalerV1, autoscaler_from_v1
-from ..apiserver.certificates import UNTRUSTED
+from ..api.schema import conformed
+from ..api.selectors import parse_labels, selects
 from ..apiserver.messages import Options
-from ..client.client import Client, OnReply, Reply, Watcher
-from ..kernel.clock import minutes, seconds
+from ..client.client import Client, OnReply, Reply
+from ..kernel.clock import Duration, minutes, seconds
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.journal import Causes, merge
+from .command_client import CommandClient, HungUp
 from .local_port import LocalRequest
-from .parser import Arguments, Target, UsageError, kind_of, targets
+from .output import OUTPUT_FLAGS, Notice, OutputFormat, joined
+from .parser import Arguments, UsageError, duration_of, kind_of, targets
 from .printers import OUTPUT_MAX, full_name
+from .refusals import is_from_server, refusal, sole_refusal
 
 if TYPE_CHECKING:
     from .kubectl import Kubectl
@@ -32,110 +39,40 @@ if TYPE_CHECKING:
     from .stream import Stream
 
 
-NONE_FOUND = "No resources found"
 # The API server reports a time-out after 60 s. kubectl itself would wait forever.
 REQUEST_TIMEOUT = seconds(75)
 TIMEOUT_MAX = minutes(60)  # of --timeout; until then, the command is part of every saved cluster
 TOO_LARGE = "error: this is more than the terminal can process at once; ask for fewer or smaller objects"
-SERVER = "load-balancer:6443"
 SHELLS = ("sh", "bash", "ash", "dash", "zsh")
-NO_ANSWER_TO_DIAL = "nobody answered"
-REFUSED = f"The connection to the server {SERVER} was refused - did you specify the right host or port?"
-UNABLE = "Unable to connect to the server: "
-TROUBLES = {  # error of the client's connection → what kubectl prints
-    NO_ANSWER_TO_DIAL: f"{UNABLE}dial tcp {SERVER}: i/o timeout",
-    "the load balancer refuses connections": REFUSED,
-    "it did not answer a ping for 15 s": f"{UNABLE}http2: client connection lost",
-}
-NOT_ANSWERED = f"{UNABLE}net/http: request canceled (Client.Timeout exceeded while awaiting headers)"
-CLOSED = f"{UNABLE}EOF"
+FILE_FLAGS = ("filename", "kustomize", "recursive")
+WRITE_FLAGS = ("dry-run", "field-manager", "record", *OUTPUT_FLAGS)
+SELECTORS = {"selector": "labelSelector", "field-selector": "fieldSelector"}
+DRY_RUNS = {"none": "", "client": " (dry run)", "server": " (server dry run)"}  # what follows a result
+CHANGE_CAUSE = "kubernetes.io/change-cause"
 
 
-class OtherUser(Client):
-    """Sends kubectl's requests as another user: with `--as`, which kubernetes-admin may do, or with the token
-    of a service account (`--token`)."""
+class Reference(NamedTuple):
+    """An object that a command names, or all of a kind. One from a file has its `source` and `manifest`."""
 
-    def __init__(self, client: Client, user: str, token: str, groups: list[str]) -> None:
-        self.client = client
-        self.user = user or client.user
-        self.options = {"token": token} if token else {}
-        if groups:  # they do not follow from the name
-            self.user = client.user
-            self.options |= {"impersonateUser": user, "impersonateGroups": ",".join(groups)}
-
-    def call(
-        self,
-        verb: str,
-        resource: str,
-        namespace: str | None,
-        name: str | None,
-        subresource: str | None,
-        body: Any,
-        options: Options | None,
-        *rest: Any,
-        **named: Any,
-    ) -> None:
-        """Send a request as the other user. The methods for each verb call this one."""
-        with self.identified(options) as options:
-            self.client.call(verb, resource, namespace, name, subresource, body, options, *rest, **named)
-
-    def open_watch(self, informer: Watcher, options: Options | None, *rest: Any, **named: Any) -> None:
-        """Start a watch as the other user."""
-        with self.identified(options) as options:
-            self.client.open_watch(informer, options, *rest, **named)
-
-    @contextmanager
-    def identified(self, options: Options | None) -> Iterator[Options]:
-        """Lend the client the other user's name, and add its token and groups to a request's options."""
-        own, self.client.user = self.client.user, self.user
-        yield {**(options or {}), **self.options}
-        self.client.user = own
-
-    def close_watch(self, informer: Watcher) -> None:
-        """End a watch."""
-        self.client.close_watch(informer)
-
-    def __getstate__(self) -> tuple[dict[str, object], dict[str, object]]:
-        """Pickle would take the properties below for the slots of a Client, and could not restore them."""
-        return vars(self), {"user": self.user}
-
-    @property
-    def informers(self) -> list[Watcher]:  # type: ignore[override]
-        """The watches of the connection."""
-        return self.client.informers
-
-    @property
-    def server(self) -> str | None:  # type: ignore[override]
-        """The address of the connected API server."""
-        return self.client.server
-
-
-class HungUp(Client):
-    """The client of an interrupted command. It sends nothing."""
-
-    def __init__(self) -> None:
-        """Create a client without a component."""
-
-    def call(self, *asked: object, **named: Any) -> None:
-        """Send nothing."""
+    kind: type[Resource]
+    name: str  # empty for all objects
+    namespace: str | None
+    source: str = ""
+    manifest: Document | None = None
 
 
 class Verb:
     """One run of a kubectl command."""
 
     usage: ClassVar[str] = ""
-    flags: ClassVar[tuple[str, ...]] = ()
-    short: ClassVar[dict[str, str]] = {}  # letters that mean other flags than usual
-    with_value: ClassVar[tuple[str, ...]] = ()  # flags that are switches elsewhere
+    flags: ClassVar[tuple[str, ...]] = ()  # those of the real command that it implements; see flags.py
+    formats: ClassVar[tuple[str, ...]] = ()  # of --output, besides the usual ones
     exit_code: int = 1  # if it has failed
     takes_command: ClassVar[bool] = False  # whether a command may follow after "--"
     ports: dict[int, int] = {}  # on which it listens → the port that it forwards to; see local_port.py
 
     def __init__(self, kubectl: Kubectl, arguments: Arguments) -> None:
         self.kubectl = kubectl
-        user, token = arguments.flags.get("as", ""), arguments.flags.get("token", "")
-        groups = arguments.values("as-group")
-        self.client = OtherUser(kubectl.client, user, token, groups) if user or token else kubectl.client
         self.arguments = arguments
         self.run: Run | None = None  # the `Run` of a command in a script; see script.py
         self.streams: list[Stream] = []  # its open watches; see stream.py
@@ -145,10 +82,36 @@ class Verb:
         self.size = 0  # characters in `printed` and `errors`
         self.number = 0  # among the commands of the terminal
         self.errors: list[str] = []  # error messages, printed at the end
+        self.sole_error = ""  # how the first of them is worded if no other follows
+        self.warnings: dict[str, None] = {}
         self.has_failed = False
         self.has_found = False  # whether the selector matched an object of any kind
+        self.has_shown = False  # whether an object was printed
+        self.lists = 0  # number of pending lists of objects that match the selector
         self.refusal_causes: Causes = ()  # causes of the refusals, latest first
         self.pending = 0  # number of pending replies
+
+    def prepare(self) -> None:
+        """Read the flags that many verbs have. Raises UsageError."""
+        flags, config = self.arguments.flags, self.kubectl.config
+        context = config.context_for(self.arguments)
+        self.namespace = flags.get("namespace") or context.namespace or "default"
+        self.request_timeout = request_timeout(flags.get("request-timeout", "0"))
+        self.client: Client = CommandClient(
+            self, config.identity(context, self.arguments), self.request_timeout
+        )
+        self.format = OutputFormat(self.arguments, self.formats)
+        self.dry_run = flags.get("dry-run", "none")
+        if self.dry_run not in DRY_RUNS:
+            raise UsageError(
+                f'error: Invalid dry-run value ({self.dry_run}). Must be "none", "server", or "client".'
+            )
+        if self.arguments.has("local") and self.dry_run == "server":
+            raise UsageError(
+                "error: cannot specify --local and --dry-run=server - did you mean --dry-run=client?"
+            )
+        if self.arguments.has("record"):
+            self.notice("Flag --record has been deprecated, --record will be removed in the future")
 
     # Defined by each verb
 
@@ -164,59 +127,115 @@ class Verb:
         """Answer a request to one of its `ports`, now or later."""
         raise NotImplementedError(f"kubectl {self.arguments.verb} serves nothing")
 
-    # Used by the verbs
+    def found_nothing(self) -> None:
+        """Report that the selector matches no object."""
 
     @property
-    def namespace(self) -> str:
-        """The namespace from the line, or that of the context."""
-        return self.arguments.flags.get("namespace") or self.kubectl.namespace
+    def default_manager(self) -> str:
+        """The name of the verb in managedFields."""
+        return f"kubectl-{self.arguments.verb}"
+
+    # Choosing objects
 
     def namespace_for(self, kind: type[Resource]) -> str | None:
         """Return the namespace for requests about a kind; None if it is not namespaced."""
         return self.namespace if kind.namespaced else None
 
-    def set_targets(self, words: list[str]) -> None:
-        """Set the objects to work on. Each needs a name, unless --selector or --all is given. Raises
-        UsageError."""
-        self.wanted: list[Target] = targets(words)
-        selects = "selector" in self.arguments.flags or self.arguments.has("all")
-        if selects and any(name is not None for _, name in self.wanted):
+    @property
+    def selectors(self) -> Options:
+        """The options of a list for --selector and --field-selector."""
+        flags = self.arguments.flags
+        return {option: flags[flag] for flag, option in SELECTORS.items() if flags.get(flag)}
+
+    @property
+    def has_files(self) -> bool:
+        """Whether the line has -f or -k."""
+        return "filename" in self.arguments.flags or "kustomize" in self.arguments.flags
+
+    def set_targets(self, words: list[str], needs_name: bool = True) -> None:
+        """Set the objects to work on: those in the files, or those that the words name. If `needs_name`, a
+        kind alone is only allowed with a selector or --all. Raises UsageError."""
+        if self.has_files:
+            if words:
+                raise UsageError(
+                    "error: when paths, URLs, or stdin is provided as input, you may not specify resource "
+                    "arguments as well"
+                )
+            self.wanted = self.manifests()
+            if not all(each.name for each in self.wanted):
+                raise UsageError("error: resource name may not be empty")
+            return
+        if self.arguments.has("local"):
+            raise UsageError("error: you must specify resources by --filename when --local is set.")
+        everywhere = self.arguments.has("all-namespaces")
+        self.wanted = [
+            Reference(kind, name or "", None if everywhere else self.namespace_for(kind))
+            for kind, name in targets(words)
+        ]
+        named = [each for each in self.wanted if each.name]
+        if self.selectors and self.arguments.has("all"):
+            raise UsageError("error: cannot set --all and --selector at the same time")
+        is_selected = bool(self.selectors) or self.arguments.has("all")
+        if is_selected and named:
             raise UsageError("error: name cannot be provided when a selector is specified")
-        if not selects and any(name is None for _, name in self.wanted):
+        if everywhere and any(each.kind.namespaced for each in named):
+            raise UsageError("error: a resource cannot be retrieved by name across all namespaces")
+        if needs_name and not is_selected and not named:
             raise UsageError("error: resource(s) were provided, but no name was specified")
 
-    def manifests(self) -> list[tuple[type[Resource], Document]]:
-        """Return the kind and the object of each manifest. Those of an unknown kind are reported, and left
-        out. Raises UsageError if nothing is left."""
+    def manifests(self) -> list[Reference]:
+        """Return the objects in the files that match --selector. Those of an unknown kind or of another
+        namespace are reported, and left out. Raises UsageError if nothing is left."""
         found = []
         for place, document in enumerate(self.arguments.documents):
-            source = self.arguments.sources[place] if self.arguments.sources else "STDIN"
-            is_v1 = document.get("apiVersion") == HorizontalPodAutoscalerV1.api_version
-            if is_v1 and isinstance(document.get("spec", {}), dict):
-                document = autoscaler_from_v1(document)
             try:
-                found.append((kind_of(document, source), document))
+                source = self.arguments.sources[place] if self.arguments.sources else "STDIN"
+                found.append(self.reference_to(document, source))
             except UsageError as error:
                 self.print_error(error.text)
-        if self.errors and not found:
-            raise UsageError("\n".join(self.errors))
+        if "labelSelector" in self.selectors:
+            try:
+                selector = parse_labels(self.selectors["labelSelector"])
+            except StatusError as error:
+                raise UsageError(f"error: {error.message}") from error
+            found = [each for each in found if selects(selector, get(each.manifest or {}, "metadata.labels"))]
+        if not found:
+            raise UsageError(
+                "\n".join(self.error_lines()) or f"error: no objects passed to {self.arguments.verb}"
+            )
         return found
 
+    def reference_to(self, document: Document, source: str) -> Reference:
+        """Return the object of a manifest, which gets the namespace of the line. Raises UsageError."""
+        is_v1 = document.get("apiVersion") == HorizontalPodAutoscalerV1.api_version
+        if is_v1 and isinstance(document.get("spec", {}), dict):
+            document = autoscaler_from_v1(document)
+        kind, asked = kind_of(document, source), self.arguments.flags.get("namespace")
+        namespace = get(document, "metadata.namespace") or self.namespace if kind.namespaced else None
+        if namespace and asked and namespace != asked:
+            raise UsageError(
+                f'error: the namespace from the provided object "{namespace}" does not match the namespace '
+                f"\"{asked}\". You must pass '--namespace={namespace}' to perform this operation."
+            )
+        if not self.arguments.has("local"):
+            document = merged(document, {"metadata": {"namespace": namespace}})
+        return Reference(kind, get(document, "metadata.name", ""), namespace, source, document)
+
     def visit_all(self) -> None:
-        """Call `visit(kind, name)` for each target. With a selector, list the matching objects first."""
+        """Call `visit` for each target. With a selector, list the matching objects first."""
         self.pending += 1  # keeps the command running until all requests are sent
-        for kind, name in self.wanted:
-            if name is not None:
-                self.visit(kind, name)
+        for target in self.wanted:
+            if target.name:
+                self.visit(target)
                 continue
-            selector = self.arguments.flags.get("selector")
             self.pending += 1
+            self.lists += 1
             self.client.list(
-                kind.plural,
-                self.namespace_for(kind),
-                {"labelSelector": selector} if selector else {},
+                target.kind.plural,
+                target.namespace,
+                self.selectors,
                 then=self.selected,
-                argument=kind,
+                argument=target.kind,
                 because=self.because,
                 timeout=REQUEST_TIMEOUT,
             )
@@ -224,25 +243,36 @@ class Verb:
 
     def selected(self, reply: Reply, kind: type[Resource]) -> None:
         """Visit the objects that match the selector."""
+        self.lists -= 1
         if reply.ok:
             for document in reply.body["items"]:
-                self.visit(kind, document["metadata"]["name"])
-            self.has_found = self.has_found or bool(reply.body["items"])
-            self.errors = [text for text in self.errors if text != NONE_FOUND]
-            if not self.has_found:
-                self.errors.append(NONE_FOUND)
+                self.has_found = True
+                self.visit(reference(kind, document))
         else:
             self.print_refusal(reply)
+        if not (self.lists or self.has_found or self.has_failed):
+            self.found_nothing()
         self.request_done()
 
-    def visit(self, kind: type[Resource], name: str) -> None:
-        """Process one object. By default, read it and call `process`."""
-        self.read(kind, name, self.handle_read)
+    def visit(self, target: Reference) -> None:
+        """Process one object. By default, read it and call `process`; with --local, use its manifest."""
+        if self.arguments.has("local"):
+            self.process_manifest(target)
+        else:
+            self.fetch(target, self.handle_read)
 
-    def handle_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
+    def process_manifest(self, target: Reference) -> None:
+        """Process an object as its file describes it."""
+        kind, document = target.kind, target.manifest or {}
+        with self.printing():
+            if not issubclass(kind, CustomResource):
+                document = conformed(kind.kind, document)[0]
+            self.process(document, kind, target.name)
+
+    def handle_read(self, reply: Reply, target: Reference) -> None:
         """Handle the reply to a read."""
         if reply.ok:
-            self.process(reply.body, *target)
+            self.process(reply.body, target.kind, target.name)
         else:
             self.print_refusal(reply)
         self.request_done()
@@ -251,70 +281,140 @@ class Verb:
         """Process an object that was read."""
         raise NotImplementedError(f"kubectl {self.arguments.verb} reads nothing")
 
-    def read(self, kind: type[Resource], name: str | None, then: OnReply) -> None:
-        """Read an object. `then(reply, (kind, name))` is called with the reply."""
+    # Requests
+
+    def request(
+        self,
+        verb: str,
+        target: Reference,
+        then: OnReply,
+        argument: object = None,
+        body: Any = None,
+        options: Options | None = None,
+        subresource: str | None = None,
+    ) -> None:
+        """Send a request about an object. `then(reply, argument)` must call `request_done`."""
         self.pending += 1
-        self.client.get(
-            kind.plural,
-            name or "",
-            self.namespace_for(kind),
-            then=then,
-            argument=(kind, name),
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
+        self.client.call(
+            verb,
+            target.kind.plural,
+            target.namespace,
+            target.name or None,
+            subresource,
+            body,
+            options,
+            then,
+            argument,
+            self.because,
+            REQUEST_TIMEOUT,
+        )
+
+    def fetch(self, target: Reference, then: OnReply) -> None:
+        """Read an object. `then(reply, target)` is called with the reply."""
+        self.request("get", target, then, target)
+
+    def read(self, kind: type[Resource], name: str | None, then: OnReply) -> None:
+        """Read an object in the namespace of the line."""
+        self.fetch(Reference(kind, name or "", self.namespace_for(kind)), then)
+
+    @property
+    def manager(self) -> str:
+        """The field manager of the command's writes."""
+        return self.arguments.flags.get("field-manager") or self.default_manager
+
+    @property
+    def write_options(self) -> Options:
+        """The options of a write for --dry-run=server."""
+        return {"dryRun": "All"} if self.dry_run == "server" else {}
+
+    def recorded(self, document: Document) -> Document:
+        """Return an object or a merge patch, with the annotation of --record if that is set."""
+        if not self.arguments.has("record"):
+            return document
+        return replaced(
+            document, ("metadata", "annotations", CHANGE_CAUSE), self.arguments.line.partition(" {")[0]
         )
 
     def change(
         self,
         kind: type[Resource],
-        name: str,
+        document: Document,
         patch: Any,
         operation: str,
         subresource: str | None = None,
         patch_type: str = "strategic",
+        then: OnReply | None = None,
     ) -> None:
-        """Patch an object. On success, print "KIND/NAME operation"."""
-        self.pending += 1
-        options = {"fieldManager": f"kubectl-{self.arguments.verb}"}
-        self.client.patch(
-            kind.plural,
-            name,
-            self.namespace_for(kind),
-            patch,
-            subresource,
-            patch_type,
-            then=self.changed,
-            argument=f"{full_name(kind, name)} {operation}",
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-            options=options,
-        )
+        """Patch an object, or only its copy with --dry-run=client and --local. `then` handles the reply; by
+        default `written`, which prints "KIND/NAME operation"."""
+        if isinstance(patch, dict) and not subresource:
+            patch = self.recorded(patch)
+        if self.dry_run == "client" or self.arguments.has("local"):
+            with self.printing():
+                self.show(kind, patched(kind.kind, document, patch, patch_type), operation)
+            return
+        options = {**self.write_options, "patchType": patch_type}
+        target = reference(kind, document)
+        self.request("patch", target, then or self.written, (target, operation), patch, options, subresource)
 
-    def changed(self, reply: Reply, text: str) -> None:
-        """Handle the reply to a write. `text` is printed on success."""
+    def written(self, reply: Reply, asked: tuple[Reference, str]) -> None:
+        """Handle the reply to a write. `asked`: the object, and the operation to print on success."""
         if reply.ok:
-            self.output_written(reply, text)
+            self.show(asked[0].kind, reply.body, asked[1])
         else:
-            self.print_refusal(reply)
+            self.report_write(reply, asked[0])
         self.request_done()
+
+    def report_write(self, reply: Reply, target: Reference) -> None:
+        """Print why a write failed."""
+        self.print_refusal(reply)
 
     # Output
 
     def output(self, text: str) -> None:
         """Print text to the standard output, unless there is too much already."""
         if self.size < OUTPUT_MAX:
-            self.printed.append(text[: OUTPUT_MAX - self.size])
+            self.printed.append(type(text)(text[: OUTPUT_MAX - self.size]))
             self.size += len(text) + 1
+
+    def notice(self, text: str) -> None:
+        """Print text to the standard error. The command does not fail."""
+        self.output(Notice(text))
+
+    def warn(self, text: str) -> None:
+        """Print a warning, once."""
+        if text not in self.warnings and self.size < OUTPUT_MAX:
+            self.warnings[text] = None
+            self.notice(f"Warning: {text}")
+
+    def show(self, kind: type[Resource], document: Document, operation: str) -> None:
+        """Print an object in the format of --output, or a line such as "pod/web created"."""
+        if not self.format.shows_objects:
+            self.output(self.result_line(kind, document, operation))
+            return
+        if self.has_shown and self.format.name == "yaml":
+            self.output("---")
+        self.has_shown = True
+        with self.printing():
+            self.output(self.format.formatted([document]))
+
+    def result_line(self, kind: type[Resource], document: Document, operation: str) -> str:
+        name = full_name(kind, get(document, "metadata.name", ""))
+        return name if self.format.name else f"{name} {operation}{DRY_RUNS[self.dry_run]}"
 
     @contextmanager
     def printing(self) -> Iterator[None]:
-        """Give a budget to a block that formats objects. If that is exceeded, the rest of the block is left
-        out, and the command fails."""
+        """Give a budget to a block that formats objects. If that is exceeded, or the block raises an error,
+        the rest of it is left out, and the command fails."""
         try:
             with budget(EVENT_COST_MAX):
                 yield
         except TooExpensive:
             self.print_error(TOO_LARGE)
+        except UsageError as error:
+            self.print_error(error.text)
+        except StatusError as error:
+            self.print_error(f"error: {error.message}")
 
     def flush(self) -> None:
         """Show what was printed since the last call, while the command continues."""
@@ -322,28 +422,34 @@ class Verb:
         if texts:
             self.kubectl.write(self, texts)
 
-    def output_written(self, reply: Reply, text: str) -> None:
-        """Print the warnings of the API server about a write, and then `text`."""
-        self.print_warnings(reply)
-        self.output(text)
-
-    def print_error(self, text: str) -> None:
-        """Print an error message, without duplicates. The exit code becomes 1."""
+    def print_error(self, text: str, sole: str = "") -> None:
+        """Print an error message, without duplicates. `sole`: its wording if it stays the only one. The exit
+        code becomes 1."""
+        if not self.errors:
+            self.sole_error = sole or text
         if (self.size < OUTPUT_MAX or not self.errors) and text not in self.errors:
             self.errors.append(text)
             self.size += len(text) + 1
         self.has_failed = True
 
-    def print_refusal(self, reply: Reply) -> None:
-        """Print the error for a request that was refused or had no reply."""
+    def print_refusal(self, reply: Reply, context: str = "") -> None:
+        """Print the error for a request that was refused or had no reply. `context`: see `refusal`."""
         self.refusal_causes = merge(reply.because, self.refusal_causes)
-        self.print_warnings(reply)
-        self.print_error(refusal(reply))
+        self.print_error(refusal(reply, context), sole_refusal(reply, context))
 
-    def print_warnings(self, reply: Reply) -> None:
-        """Print the warnings of the API server."""
-        for warning in reply.warnings:
-            self.output(f"Warning: {warning}")
+    def print_failure(self, reply: Reply, words: str) -> None:
+        """Print a refusal as an error of kubectl's own: `words`, and then the server's message."""
+        if is_from_server(reply):
+            self.refusal_causes = merge(reply.because, self.refusal_causes)
+            self.print_error(f"error: {words}{reply.message}")
+        else:
+            self.print_refusal(reply)
+
+    def error_lines(self) -> list[str]:
+        """Return the errors as kubectl prints them: only a single one begins with "error: "."""
+        if len(self.errors) == 1:
+            return [self.sole_error]
+        return [text.removeprefix("error: ") for text in self.errors]
 
     def request_done(self) -> None:
         """Count a finished request. After the last one, the command ends."""
@@ -353,8 +459,11 @@ class Verb:
 
     def end(self) -> None:
         """End the command."""
-        exit_code = self.exit_code if self.has_failed else 0
-        self.kubectl.ended(self, "\n".join((*self.printed, *self.errors)), exit_code)
+        if self.warnings and self.arguments.has("warnings-as-errors") and not self.has_failed:
+            count = len(self.warnings)
+            self.print_error(f"error: {count} warning{'s' * (count > 1)} received")
+        text = joined([*self.printed, *self.error_lines()]).removesuffix("\n")
+        self.kubectl.ended(self, text, self.exit_code if self.has_failed else 0)
 
     def hang_up(self) -> None:
         """Close the watches, and send no more requests."""
@@ -368,6 +477,22 @@ class Verb:
         self.end()
 
 
+def reference(kind: type[Resource], document: Document) -> Reference:
+    """Return the reference to a stored object."""
+    return Reference(kind, document["metadata"]["name"], document["metadata"].get("namespace"))
+
+
+def request_timeout(text: str) -> Duration:
+    """Parse --request-timeout, where a number means seconds. Raises UsageError."""
+    try:
+        return duration_of(f"{text}s" if text.isdecimal() else text)
+    except ValueError as error:
+        raise UsageError(
+            "error: Invalid timeout value. Timeout must be a single integer in seconds, or an integer "
+            "followed by a corresponding time unit (e.g. 1s | 2m | 3h)"
+        ) from error
+
+
 def is_shell(command: list[str]) -> bool:
     """Whether a command is a shell without a script, which would wait for input."""
     return len(command) == 1 and command[0].rpartition("/")[2] in SHELLS
@@ -376,35 +501,3 @@ def is_shell(command: list[str]) -> bool:
 def how_to_enter(pod: str, namespace: str, container: str, shell: str) -> str:
     """Return the command that opens a shell in a container. The terminal of the page runs it."""
     return f"To enter it: kubectl exec -it {pod} -n {namespace} -c {container} -- {shell}"
-
-
-def refusal(reply: Reply) -> str:
-    """Return kubectl's error message for a refused request.
-
-    Source: `k8s.io/kubectl/pkg/cmd/util/helpers.go`, StandardErrorMessage and checkErr.
-    """
-    if reply.code == 0:
-        return NOT_ANSWERED
-    if reply.message.startswith(UNTRUSTED):
-        return f"{UNABLE}{reply.message}"
-    if "metadata" not in reply.body:  # not from a server: the client reports an error of its connection
-        return TROUBLES.get(reply.message, CLOSED)
-    if reply.reason == "Invalid":
-        return invalid(reply.body)
-    if reply.reason == "Unauthorized":
-        return f"error: You must be logged in to the server ({reply.message})"
-    return (
-        f"Error from server ({reply.reason}): {reply.message}"
-        if reply.reason
-        else f"Error from server: {reply.message}"
-    )
-
-
-def invalid(status: Document) -> str:
-    """Return the message for an invalid object: a single cause on the same line, several as a list."""
-    details = status.get("details") or {}
-    head = f'The {details.get("kind", "")} "{details.get("name", "")}" is invalid: '
-    causes = [f"{cause.get('field', '')}: {cause['message']}" for cause in details.get("causes") or ()]
-    if not causes:
-        return f"The request is invalid: {status.get('message', '')}"
-    return head + (causes[0] if len(causes) == 1 else "".join(f"\n* {cause}" for cause in causes))

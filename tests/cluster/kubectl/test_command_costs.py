@@ -121,7 +121,7 @@ ANSWERS = {
     "get cm text -o yaml | grep -c ordinary": "30000",
     "describe cm tabs": "BinaryData",
     "get cm -o jsonpath='{.items[?(@.data<@.data)]}done'": "done",
-    "get thing odd -o name --sort-by=.a": "thing.a.io/odd",
+    "get thing odd -o name --sort-by=.object": "thing.a.io/odd",
     "get --raw /apis/a.io/v1/things/odd": '"response":1',
     "explain things": "enum: 1, 2",
     f"port-forward box {'9' * 5_000}": "value out of range",

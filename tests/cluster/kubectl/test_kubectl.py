@@ -187,7 +187,7 @@ def test_a_pod_can_be_deleted_by_force(cluster):
 
 
 def test_delete_by_label(cluster):
-    assert typed(cluster, "kubectl delete pods -l app=api -n shop").count("deleted") == 3
+    assert typed(cluster, "kubectl delete pods -l app=api -n shop", seconds(40)).count("deleted") == 3
     assert typed(cluster, "kubectl delete pods -l app=nothing -n shop") == "No resources found"
 
 
@@ -231,7 +231,7 @@ def test_drain_of_a_silent_node_gives_up(cluster):
     text = typed(cluster, "kubectl drain worker-2 --timeout=30s", seconds(60))
 
     assert 'error: unable to drain node "worker-2" due to error: [error when waiting for pod ' in text
-    assert text.endswith("to terminate: global timeout reached: 30s")
+    assert text.endswith("to terminate: context deadline exceeded")
 
 
 def test_another_image_makes_a_rollout(cluster):

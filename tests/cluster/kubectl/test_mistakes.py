@@ -25,8 +25,9 @@ MISTAKES = {
         'error: error validating "STDIN": error validating data: apiVersion not set; if you choose to ignore '
         "these errors, turn validation off with --validate=false"
     ),
-    "apply -k .": (
-        "error: kubectl apply -k is not possible in this terminal: kustomizations are not simulated"
+    "get pods --server-print=false": (
+        "error: this terminal lacks the flag --server-print of kubectl get. "
+        'Your own kubectl has it: click "Connect kubectl" to use that.'
     ),
     "create deployment": 'error: required flag(s) "image" not set',
     "create pod x --image=nginx": "error: unknown flag: --image\nSee 'kubectl create --help' for usage.",
@@ -39,7 +40,7 @@ MISTAKES = {
     ),
     "logs web": 'error: error from server (NotFound): pods "web" not found in namespace "default"',
     "logs -l app=web": "No resources found in default namespace.",
-    f"patch node x -p {'9' * 5_000}": (
+    f"patch node x -p '{{\"a\":{'9' * 5_000}}}'": (
         "Error from server (BadRequest): a number has more digits than the server can read"
     ),
     "replace -f -": "error: no objects passed to replace",

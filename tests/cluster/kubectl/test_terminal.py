@@ -76,7 +76,7 @@ def test_a_script_prints_what_it_would_print_in_bash(cluster, typed, printed, ex
         ("docker ps", "kubectl get pods"),
         ("sudo podman container logs web", "kubectl logs POD"),
         ("ssh worker-1 crictl ps", "kubectl get pods"),
-        ("helm install web ./chart", "kubectl apply -f FILE"),
+        ("helm install web ./chart", "Connect kubectl"),
         ("systemctl status kubelet", "ssh worker-1 systemctl status kubelet"),
         ("kubectl get ns -o json | jq .items", "-o jsonpath="),
     ],
@@ -105,7 +105,7 @@ def test_a_config_map_is_made_from_files(cluster):
         "mkdir conf; echo blue > conf/sky; echo grey > conf/sea; echo '# note' > env; echo A=1 >> env",
     )
     line = (
-        "kubectl create cm x --from-file=conf --from-file=k=conf/sky --from-env-file=env -o jsonpath={.data}"
+        "kubectl create cm x --from-file=conf --from-file=k=conf/sky --from-literal=A=1 -o jsonpath={.data}"
     )
     made, _ = run(cluster, line.replace(" -o jsonpath={.data}", ""))
     assert made == "configmap/x created"

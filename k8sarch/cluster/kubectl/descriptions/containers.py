@@ -174,9 +174,10 @@ def projected(source: Document) -> list[str]:
     for part in source.get("sources") or ():
         for field, kind in (("secret", "Secret"), ("configMap", "ConfigMap")):
             if field in part:
-                choice = str(part[field].get("optional", "<nil>")).lower()
-                name = "SecretOptionalName" if field == "secret" else "ConfigMapOptional"
-                lines += [f"{kind}Name:\t{part[field].get('name', '')}", f"{name}:\t{choice}"]
+                lines += [
+                    f"{kind}Name:\t{part[field].get('name', '')}",
+                    f"Optional:\t{optional(part[field])}",
+                ]
         if "downwardAPI" in part:
             lines.append("DownwardAPI:\ttrue")
         if "serviceAccountToken" in part:

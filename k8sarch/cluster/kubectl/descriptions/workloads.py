@@ -35,7 +35,7 @@ def daemon_set(document: Document, related: Related, now: Instant) -> list[str]:
     status = document.get("status") or {}
     selector = get(document, "spec.template.spec.nodeSelector") or {}
     return [
-        f"Name:\t{document['metadata']['name']}",
+        *head(document)[:2],
         f"Selector:\t{format_selector(selector_of(document))}",
         f"Node-Selector:\t{','.join(map('='.join, sorted(selector.items()))) or '<none>'}",
         *head(document, with_namespace=False)[1:],

@@ -21,6 +21,7 @@ from .exec import Exec
 from .explain import Explain
 from .expose import Expose
 from .get import Get
+from .kustomize import Kustomize
 from .label import Label
 from .logs import Logs
 from .patch import Patch
@@ -53,6 +54,7 @@ VERBS: dict[str, type[Verb]] = {
     "expose": Expose,
     "apply": Apply,
     "diff": Diff,
+    "kustomize": Kustomize,
     "replace": Replace,
     "delete": Delete,
     "scale": Scale,

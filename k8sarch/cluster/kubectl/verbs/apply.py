@@ -1,177 +1,302 @@
-"""`kubectl apply -f - DOCUMENT`: creates or updates objects from manifests.
+"""`kubectl apply`: creates or updates objects from manifests.
 
-The manifest is stored in an annotation. The next apply compares three versions: fields that are missing from
-the new manifest but were in the last one are removed; fields set by others are kept.
+By default kubectl computes a patch (see last_applied.py). With `--server-side` it sends the manifest, and the
+API server merges it.
 
-Source: `k8s.io/kubectl/pkg/cmd/apply`.
-
-Simplified: server-side apply is missing, and errors do not repeat the file and the patch.
+Source: `k8s.io/kubectl/pkg/cmd/apply` (apply.go, patcher.go, prune.go, apply_view_last_applied.go,
+apply_set_last_applied.go), `pkg/util/prune/prune.go`.
 """
 
-from typing import Any, ClassVar
-
-import orjson
+from typing import ClassVar
 
 from ...api.custom_kinds import CustomResource
-from ...api.document import Document, without
-from ...api.patches import hashable
+from ...api.document import Document, get, replaced, without
+from ...api.patches import patched
 from ...api.resource import Resource
-from ...api.schema import ANY, Shape, shapes
+from ...api.schema import ANY, shapes
 from ...client.client import Reply
-from ..creating_verb import CREATE_FLAGS, CreatingVerb
+from ..creating_verb import CreatingVerb
+from ..deletion import DELETE_FLAGS, Deletion
 from ..descriptions.text import LAST_APPLIED
-from ..parser import UsageError
-from ..verb import REQUEST_TIMEOUT
-from .create import no_file
+from ..last_applied import ANNOTATION, annotation_for, last_applied, three_way_patch, with_last_applied
+from ..output import MANAGED_FIELDS
+from ..parser import UsageError, kind_named, kind_of, lacking
+from ..printers import document_text, go_json
+from ..refusals import when
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, reference
+
+CONFLICT_ADVICE = """
+Please review the fields above--they currently have other managers. Here
+are the ways you can resolve this warning:
+* If you intend to manage all of these fields, please re-run the apply
+  command with the `--force-conflicts` flag.
+* If you do not intend to manage all of the fields, please edit your
+  manifest to remove references to the fields that should keep their
+  current managers.
+* You may co-own fields by updating your manifest to match the existing
+  value; in this case, you'll become the manager if the other manager(s)
+  stop managing the field (remove it from their configuration).
+See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts"""
+NO_ANNOTATION = (
+    f"is missing the {LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only "
+    "be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The "
+    "missing annotation will be patched automatically."
+)
+PRUNED = "cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv"  # without --prune-allowlist
+APPLY_FLAGS = (*FILE_FLAGS, "selector", "server-side", "force-conflicts", "field-manager")
 
 
 class Apply(CreatingVerb):
     """Creates or updates objects from manifests."""
 
-    usage = "kubectl apply -f - DOCUMENT [--dry-run=client|server]"
-    flags: ClassVar[tuple[str, ...]] = ("filename", *CREATE_FLAGS)
+    usage = (
+        "kubectl apply -f FILE|-k FOLDER [--dry-run=client|server] [--server-side] [--prune -l SELECTOR]\n"
+        "kubectl apply view-last-applied TYPE/NAME\n"
+        "kubectl apply set-last-applied -f FILE"
+    )
+    flags: ClassVar[tuple[str, ...]] = (
+        *(*APPLY_FLAGS, *WRITE_FLAGS, *DELETE_FLAGS),
+        *("validate", "all", "prune", "prune-allowlist", "subresource", "create-annotation"),
+    )
+
+    @property
+    def default_manager(self) -> str:
+        return "kubectl" if self.arguments.has("server-side") else "kubectl-client-side-apply"
 
     def check(self) -> None:
-        self.read_dry_run()
-        if self.arguments.words:
-            raise UsageError(
-                f"error: Unexpected args: [{' '.join(self.arguments.words)}]\n"
-                "See 'kubectl apply -h' for help and examples"
-            )
-        if not self.arguments.documents:
-            path = self.arguments.flags.get("filename")
-            raise UsageError(
-                "error: must specify one of -f and -k" if path is None else no_file(self.arguments)
-            )
-        self.described: list[tuple[type[Resource], str, Document]] = []
-        for kind, document in self.manifests():
-            name = (document.get("metadata") or {}).get("name")
-            if not isinstance(name, str) or not name:
-                raise UsageError(
-                    "error: error when retrieving current configuration: resource name may not be empty"
-                )
-            self.described.append((kind, name, document))
+        arguments = self.arguments
+        self.action = arguments.path.partition(" ")[2]
+        self.results: list[Document] = []
+        self.has_pruned = False
+        if self.action == "edit-last-applied":
+            raise lacking(f"kubectl {arguments.path}")
+        if self.action:
+            self.set_targets(arguments.words[1:])
+            return
+        if arguments.words:
+            raise arguments.mistake(f"Unexpected args: [{' '.join(arguments.words)}]")
+        if not self.has_files:
+            raise UsageError("error: must specify one of -f and -k")
+        self.check_flags()
+        self.deletion = Deletion(self)
+        self.wanted = self.manifests()
+        self.pruned_kinds = [allowed_kind(each) for each in arguments.values("prune-allowlist")]
+        if arguments.has("prune") and not self.pruned_kinds:
+            self.pruned_kinds = [kind_named(word) for word in PRUNED.split()]
+
+    def check_flags(self) -> None:
+        """Raise UsageError for flags that contradict each other."""
+        has, is_server_side = self.arguments.has, self.arguments.has("server-side")
+        mistakes = {
+            "--force-conflicts only works with --server-side": has("force-conflicts") and not is_server_side,
+            "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)": (
+                is_server_side and self.dry_run == "client"
+            ),
+            "--force cannot be used with --server-side": is_server_side and has("force"),
+            "--dry-run=server cannot be used with --force": self.dry_run == "server" and has("force"),
+            "cannot set --all and --selector at the same time": has("all") and has("selector"),
+            "all resources selected for prune without explicitly passing --all. To prune all resources, pass "
+            "the --all flag. If you did not mean to prune all resources, specify a label selector": (
+                has("prune") and not has("all") and not has("selector")
+            ),
+            "--subresource can only be specified for --server-side": has("subresource")
+            and not is_server_side,
+        }
+        for text, is_made in mistakes.items():
+            if is_made:
+                raise UsageError(f"error: {text}")
 
     def begin(self) -> None:
-        self.send_each(self.send, self.described)
+        if self.action == "view-last-applied":
+            self.visit_all()
+        else:
+            self.send_each(self.send, self.wanted)
 
-    def send(self, kind: type[Resource], name: str, document: Document) -> None:
-        """Get an object, to find out whether it exists."""
-        self.client.get(
-            kind.plural,
-            name,
-            self.namespace_of(kind, document),
-            then=self.found,
-            argument=(kind, name, document),
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
+    def send(self, target: Reference) -> None:
+        """Send the manifest, or get the object to find out whether it exists."""
+        prefix = get(target.manifest or {}, "metadata.generateName")
+        if not target.name and prefix:
+            self.print_error(f"error: from {prefix}: cannot use generate name with apply")
+        elif not target.name:
+            self.print_error(f"error: {when_retrieving(target)}resource name may not be empty")
+        elif self.arguments.has("server-side"):
+            self.send_manifest(target, None)
+        else:
+            self.fetch(target, self.found)
+
+    def send_manifest(self, target: Reference, live: Document | None) -> None:
+        """Let the server apply the manifest."""
+        options = {**self.write_options, "patchType": "apply", "force": self.arguments.has("force-conflicts")}
+        asked, manifest = (target, "serverside-applied", live, ""), self.recorded(target.manifest or {})
+        self.request(
+            "patch", target, self.applied, asked, manifest, options, self.arguments.flags.get("subresource")
         )
 
-    def namespace_of(self, kind: type[Resource], document: Document) -> str | None:
-        """Return the namespace from the manifest, or the default one."""
-        return document["metadata"].get("namespace") or self.namespace_for(kind)
+    def configuration(self, target: Reference) -> Document:
+        """Return what the object should become."""
+        return with_last_applied(self.recorded(target.manifest or {}))
 
-    def written(self, document: Document) -> Document:
-        """Return what is sent for a manifest."""
-        return with_last_applied(document)
-
-    def found(self, reply: Reply, wanted: tuple[type[Resource], str, Document]) -> None:
+    def found(self, reply: Reply, target: Reference) -> None:
         """Create the object if it does not exist, or else patch it."""
-        kind, name, document = wanted
-        namespace = self.namespace_of(kind, document)
-        written = self.written(document)
-        options = {"fieldManager": "kubectl-client-side-apply", "fieldValidation": "Strict"}
-        if self.dry_run == "server":
-            options["dryRun"] = "All"
-        if self.dry_run == "client" and (reply.ok or reply.reason == "NotFound"):
-            self.show(kind, reply.body if reply.ok else document, "configured" if reply.ok else "created")
-            self.request_done()
-        elif reply.reason == "NotFound":
-            self.client.create(
-                kind.plural,
-                written,
-                namespace,
-                then=self.applied,
-                argument=(kind, None),
-                because=self.because,
-                timeout=REQUEST_TIMEOUT,
-                options=options,
-            )
-        elif not reply.ok:
-            self.applied(reply, (kind, None))
+        with self.printing():
+            if reply.ok and self.action:
+                self.set_last_applied(target, reply.body)
+            elif reply.ok:
+                self.update(target, reply.body)
+            elif reply.reason == "NotFound" and not self.action:
+                self.add(target, "created")
+            else:
+                self.print_refusal(reply, when_retrieving(target))
+        self.request_done()
+
+    def add(self, target: Reference, operation: str) -> None:
+        """Create an object."""
+        document = self.configuration(target)
+        if self.dry_run == "client":
+            self.done(target, operation, None, document)
         else:
-            last = (reply.body["metadata"].get("annotations") or {}).get(LAST_APPLIED)
-            before = last_applied(last)
-            is_custom = issubclass(kind, CustomResource)
-            shape = ANY if is_custom else shapes().get(kind.kind, ANY)
-            patch = difference(before, written, shape)
-            self.client.patch(
-                kind.plural,
-                name,
-                namespace,
-                patch,
-                kind="merge" if is_custom else "strategic",
-                then=self.applied,
-                argument=(kind, reply.body),
-                because=self.because,
-                timeout=REQUEST_TIMEOUT,
-                options=options,
-            )
+            asked = (target, operation, None, when("creating", target.source))
+            self.request("create", target, self.applied, asked, document, self.write_options)
 
-    def applied(self, reply: Reply, done: tuple[type[Resource], Document | None]) -> None:
-        """Handle the reply for one object. `done`: its kind, and the object before if there was one."""
-        kind, was = done
-        operation = "created"
-        if reply.ok and was is not None:
-            before, after = (without(each, ("metadata", "managedFields")) for each in (was, reply.body))
-            operation = "unchanged" if before == after else "configured"
-        self.made(reply, (kind, operation))
-
-
-def last_applied(last: str | None) -> Document:
-    """Return the last applied manifest. Return an empty dict if the annotation is missing or invalid."""
-    try:
-        before = orjson.loads(last) if last else {}
-    except orjson.JSONDecodeError:
-        return {}
-    return before if isinstance(before, dict) else {}
-
-
-def with_last_applied(document: Document) -> Document:
-    """Return the manifest with itself in its last-applied annotation."""
-    metadata = document["metadata"]
-    annotations = {
-        key: value for key, value in (metadata.get("annotations") or {}).items() if key != LAST_APPLIED
-    }
-    written = orjson.dumps(document, option=orjson.OPT_SORT_KEYS).decode() + "\n"
-    return {**document, "metadata": {**metadata, "annotations": {**annotations, LAST_APPLIED: written}}}
-
-
-def difference(before: Document, after: Document, shape: Shape) -> Document:
-    """Return the strategic merge patch that sets everything in `after` and removes what is only in
-    `before`."""
-    patch: dict[str, Any] = {}
-    for key, value in after.items():
-        inner = shape.fields.get(key, ANY) if shape.kind == "struct" else shape.item or ANY
-        was = before.get(key)
-        if isinstance(value, dict):
-            patch[key] = difference(was if isinstance(was, dict) else {}, value, inner)
-        elif isinstance(value, list) and inner.is_merged and inner.merge_key:
-            patch[key] = list_difference(was if isinstance(was, list) else [], value, inner)
+    def update(self, target: Reference, live: Document) -> None:
+        """Patch an object that exists."""
+        kind = target.kind
+        self.check_live(target, live)
+        is_custom = issubclass(kind, CustomResource)
+        shape = ANY if is_custom else shapes().get(kind.kind, ANY)
+        patch = three_way_patch(last_applied(live), self.configuration(target), live, shape)
+        patch_type = "merge" if is_custom else "strategic"
+        if not patch:
+            self.done(target, "unchanged", live, live)
+        elif self.dry_run == "client":
+            self.done(target, "configured", live, patched(kind.kind, live, patch, patch_type))
         else:
-            patch[key] = value
-    patch |= {key: None for key in before if key not in after}
-    return patch
+            context = f"error when applying patch:\n{go_json(patch)}\nto:\n{identity_of(target)}\n"
+            context += f'for: "{target.source}": {when("patching", target.source)}'
+            options = {**self.write_options, "patchType": patch_type}
+            self.request("patch", target, self.applied, (target, "configured", live, context), patch, options)
+
+    def check_live(self, target: Reference, live: Document) -> None:
+        """Warn about an object that was not applied before."""
+        if get(live, ANNOTATION) is None:
+            self.warn(f"resource {target.kind.plural.partition('.')[0]}/{target.name} {NO_ANNOTATION}")
+
+    def applied(self, reply: Reply, asked: tuple[Reference, str, Document | None, str]) -> None:
+        """Handle the reply for one object. `asked`: also the object before, and the context of an error."""
+        target, operation, live, context = asked
+        if reply.ok:
+            self.done(target, operation, live, reply.body)
+        elif reply.reason == "Conflict" and self.arguments.has("server-side"):
+            self.refusal_causes = reply.because
+            self.print_error(f"error: {reply.message}{CONFLICT_ADVICE}")
+        elif live is not None and reply.reason in ("Conflict", "Invalid") and self.arguments.has("force"):
+            self.deletion.delete_and_wait(target, self.add_again)
+        else:
+            self.print_refusal(reply, context)
+        self.request_done()
+
+    def add_again(self, target: Reference) -> None:
+        self.add(target, "configured")
+
+    def done(self, target: Reference, operation: str, live: Document | None, result: Document) -> None:
+        """Report an object that was applied."""
+        if get(result, "metadata.deletionTimestamp"):
+            self.warn(f"Detected changes to resource {target.name} which is currently being deleted.")
+        self.results.append(result)
+        if not self.format.shows_objects:
+            self.show(target.kind, result, operation)
+
+    def end(self) -> None:
+        """Prune, and then print the objects."""
+        if self.arguments.has("prune") and not (self.has_pruned or self.has_failed):
+            self.has_pruned = True
+            self.send_each(self.list_prunable, self.prunable())
+            return
+        if self.format.shows_objects and self.results:
+            with self.printing():
+                self.output(self.format.formatted(self.results, len(self.results) == 1))
+        super().end()
+
+    # --prune: delete what was applied earlier, and is missing from the manifests now
+
+    def prunable(self) -> list[Reference]:
+        """Return the collections to look through."""
+        namespaces = sorted({each.namespace for each in self.wanted if each.namespace})
+        kinds = self.pruned_kinds
+        return [
+            *(Reference(kind, "", name) for name in namespaces for kind in kinds if kind.namespaced),
+            *(Reference(kind, "", None) for kind in kinds if not kind.namespaced),
+        ]
+
+    def list_prunable(self, target: Reference) -> None:
+        self.request("list", target, self.prune, target.kind, options=self.selectors)
+
+    def prune(self, reply: Reply, kind: type[Resource]) -> None:
+        kept = {get(each, "metadata.uid") for each in self.results}
+        if not reply.ok:
+            self.print_failure(reply, f"error pruning {kind.api_version}, Kind={kind.kind}: ")
+        for document in reply.body["items"] if reply.ok else ():
+            if get(document, ANNOTATION) is None or document["metadata"]["uid"] in kept:
+                continue
+            if self.dry_run == "client":
+                self.show(kind, document, "pruned")
+            else:
+                target = reference(kind, document)._replace(manifest=document)
+                self.request("delete", target, self.pruned, target, options=self.deletion.options)
+        self.request_done()
+
+    def pruned(self, reply: Reply, target: Reference) -> None:
+        if reply.ok:
+            self.show(target.kind, without(target.manifest or {}, MANAGED_FIELDS), "pruned")
+        else:
+            self.print_refusal(reply)
+        self.request_done()
+
+    # The subcommands
+
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
+        """Print the last applied manifest."""
+        if get(document, ANNOTATION) is None:
+            self.print_error(f"error: no last-applied-configuration annotation found on resource: {name}")
+            return
+        with self.printing():
+            self.output(document_text([last_applied(document)], True, self.format.name or "yaml"))
+
+    def set_last_applied(self, target: Reference, live: Document) -> None:
+        if get(live, ANNOTATION) is None and not self.arguments.has("create-annotation"):
+            raise self.arguments.mistake(
+                f"no last-applied-configuration annotation found on resource: {target.name}, to create the "
+                "annotation, run the command with --create-annotation"
+            )
+        patch = replaced({}, ANNOTATION, annotation_for(target.manifest or {}))
+        self.change(target.kind, live, patch, "configured", patch_type="merge")
 
 
-def list_difference(before: list[Document], after: list[Document], shape: Shape) -> list[Document]:
-    """Return the patch for a list whose items are merged by key."""
-    key, item = shape.merge_key, shape.item or ANY
-    were = {hashable(each.get(key)): each for each in before if isinstance(each, dict)}
-    are = {hashable(each.get(key)) for each in after if isinstance(each, dict)}
-    changes = [
-        difference(were.get(hashable(each.get(key)), {}), each, item) if isinstance(each, dict) else each
-        for each in after
-    ]
-    gone = [each.get(key) for name, each in were.items() if name not in are]
-    return changes + [{"$patch": "delete", key: name} for name in gone]
+def allowed_kind(text: str) -> type[Resource]:
+    """Parse a value of --prune-allowlist, such as core/v1/ConfigMap. Raises UsageError."""
+    version, _, kind = text.rpartition("/")
+    if text.count("/") != 2:
+        raise UsageError(
+            f"error: invalid GroupVersionKind format: {text}, please follow <group/version/kind>"
+        )
+    return kind_of({"apiVersion": version.removeprefix("core/"), "kind": kind})
+
+
+def identity_of(target: Reference) -> str:
+    """Return how the errors of apply name an object."""
+    kind = target.kind
+    version, plural = (
+        kind.api_version if kind.group() else f"/{kind.api_version}",
+        kind.plural.partition(".")[0],
+    )
+    return (
+        f'Resource: "{version}, Resource={plural}", GroupVersionKind: "{version}, Kind={kind.kind}"\n'
+        f'Name: "{target.name}", Namespace: "{target.namespace or ""}"'
+    )
+
+
+def when_retrieving(target: Reference) -> str:
+    return (
+        f"error when retrieving current configuration of:\n{identity_of(target)}\n"
+        f'from server for: "{target.source}": '
+    )

@@ -26,7 +26,6 @@ class Attach(PodVerb):
 
     usage = "kubectl attach POD|TYPE/NAME [-c CONTAINER] [-it]"
     flags = ("container", "stdin", "tty", "quiet", "pod-running-timeout")
-    short = {"c": "container", "i": "stdin", "t": "tty", "q": "quiet"}
 
     def check(self) -> None:
         words = self.arguments.words

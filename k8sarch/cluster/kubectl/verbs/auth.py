@@ -24,7 +24,6 @@ class Auth(Verb):
         "kubectl auth whoami"
     )
     flags = ("all-namespaces", "subresource", "quiet", "list")
-    short = {"q": "quiet"}
 
     def check(self) -> None:
         self.asked: Document

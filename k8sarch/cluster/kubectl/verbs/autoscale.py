@@ -8,6 +8,7 @@ from ...api.quantity import thousandths
 from ...api.resource import Resource
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..parser import UsageError, kind_named
+from ..verb import FILE_FLAGS
 
 UNITS = {"cpu": "m", "memory": "Mi"}  # of a number without a unit
 DEPRECATED = (
@@ -20,10 +21,9 @@ class Autoscale(CreatingVerb):
     """Creates a HorizontalPodAutoscaler."""
 
     usage = "kubectl autoscale deployment NAME --max=N [--min=N] [--cpu=70%] [--memory=70%]"
-    flags = ("min", "max", "cpu", "memory", "cpu-percent", "name", *CREATE_FLAGS)
+    flags = ("min", "max", "cpu", "memory", "cpu-percent", "name", *CREATE_FLAGS, *FILE_FLAGS)
 
     def check(self) -> None:
-        self.read_dry_run()
         self.bounds = [self.arguments.number(flag) for flag in ("min", "max", "cpu-percent")]
         low, high, percent = self.bounds
         if high is None:
@@ -42,7 +42,7 @@ class Autoscale(CreatingVerb):
         ]
         self.set_targets(self.arguments.words)
         if percent is not None:
-            self.output(DEPRECATED)
+            self.notice(DEPRECATED)
 
     def begin(self) -> None:
         self.visit_all()
@@ -67,7 +67,6 @@ class Autoscale(CreatingVerb):
             "metadata": {"name": self.arguments.flags.get("name") or name},
             "spec": spec,
         }
-        self.pending += 1
         self.make(scaler, made, "autoscaled")
 
 

@@ -5,15 +5,17 @@ Source: `k8s.io/kubectl/pkg/cmd/version/version.go`, `clusterinfo/clusterinfo.go
 """
 
 from ...api.custom_kinds import CustomResource
+from ...api.document import Document
 from ...api.resources import Namespace
 from ...apiserver.discovery import VERSION, discovered
 from ...client.client import Reply
-from ..parser import DISCOVERED, UsageError
+from ..parser import DISCOVERED, UsageError, lacking
 from ..printers import aligned
-from ..verb import REQUEST_TIMEOUT, SERVER, Verb
+from ..refusals import SERVER
+from ..verb import REQUEST_TIMEOUT, Verb
 
 KUSTOMIZE = "v5.8.1"
-HEADER = ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"]
+HEADER = ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND", "VERBS", "CATEGORIES"]
 
 
 class ClusterInfo(Verb):
@@ -22,10 +24,10 @@ class ClusterInfo(Verb):
     usage = "kubectl cluster-info"
 
     def check(self) -> None:
+        if self.arguments.path == "cluster-info dump":
+            raise lacking("kubectl cluster-info dump")
         if self.arguments.words:
-            raise UsageError(
-                f"error: there is no kubectl {self.arguments.verb} {self.arguments.words[0]} here"
-            )
+            raise self.arguments.mistake(f"unexpected arguments: [{' '.join(self.arguments.words)}]")
         self.custom = DISCOVERED.get()
 
     def begin(self) -> None:
@@ -59,12 +61,24 @@ class ClusterInfo(Verb):
 class Version(ClusterInfo):
     """Prints the versions of kubectl and of the API server."""
 
-    usage = "kubectl version"
+    usage = "kubectl version [--client] [-o json|yaml]"
     flags = ("client", "output")
 
+    def begin(self) -> None:
+        if self.arguments.has("client"):
+            self.output(self.text())
+            self.end()
+        else:
+            super().begin()
+
     def text(self) -> str:
-        version = VERSION["gitVersion"]
-        return f"Client Version: {version}\nKustomize Version: {KUSTOMIZE}\nServer Version: {version}"
+        server = {} if self.arguments.has("client") else {"serverVersion": VERSION}
+        if self.format.shows_objects:
+            return self.format.formatted(
+                [{"clientVersion": VERSION, "kustomizeVersion": KUSTOMIZE, **server}]
+            )
+        lines = f"Client Version: {VERSION['gitVersion']}\nKustomize Version: {KUSTOMIZE}"
+        return f"{lines}\nServer Version: {VERSION['gitVersion']}" if server else lines
 
 
 class ApiVersions(ClusterInfo):
@@ -79,28 +93,64 @@ class ApiVersions(ClusterInfo):
 class ApiResources(ClusterInfo):
     """Prints the kinds of the API."""
 
-    usage = "kubectl api-resources [--api-group=GROUP] [--namespaced=true|false] [-o name]"
-    flags = ("api-group", "namespaced", "output", "no-headers")
+    usage = (
+        "kubectl api-resources [--api-group=GROUP] [--namespaced=true|false] [--verbs=list] [-o name|wide]"
+    )
+    flags = ("api-group", "namespaced", "output", "no-headers", "verbs", "categories", "sort-by")
+    formats = ("wide",)
+
+    def check(self) -> None:
+        super().check()
+        if self.arguments.flags.get("sort-by", "name") not in ("name", "kind"):
+            raise UsageError("error: --sort-by accepts only name or kind")
 
     def text(self) -> str:
-        flags = self.arguments.flags
-        found: dict[tuple[str, str], list[str]] = {}  # the preferred version of a group comes first
+        found: dict[tuple[str, str], Document] = {}  # the preferred version of a group comes first
         for version in ["v1", *group_versions(self.custom)]:
             group = version.rpartition("/")[0]
-            if flags.get("api-group", group) != group:
-                continue
-            path = f"/apis/{version}" if group else "/api/v1"
-            for entry in discovered(path, custom=self.custom)["resources"]:
-                is_wanted = flags.get("namespaced", str(entry["namespaced"]).lower())
-                if "/" in entry["name"] or is_wanted != str(entry["namespaced"]).lower():
-                    continue
-                short = ",".join(entry.get("shortNames") or ())
-                row = [entry["name"], short, version, str(entry["namespaced"]).lower(), entry["kind"]]
-                found.setdefault((group, entry["name"]), row)
-        rows = [found[key] for key in sorted(found)]
-        if flags.get("output") == "name":
-            return "\n".join(".".join(filter(None, (row[0], row[2].rpartition("/")[0]))) for row in rows)
-        return aligned(rows if self.arguments.has("no-headers") else [HEADER, *rows])
+            for entry in discovered(f"/apis/{version}" if group else "/api/v1", custom=self.custom)[
+                "resources"
+            ]:
+                if self.is_wanted(group, entry):
+                    found.setdefault((group, entry["name"]), {**entry, "group": group, "apiVersion": version})
+        entries = [found[key] for key in sorted(found)]
+        if order := self.arguments.flags.get("sort-by"):
+            entries.sort(key=lambda each: each[order])
+        if self.format.name == "name":
+            return "\n".join(f"{each['name']}.{each['group']}".rstrip(".") for each in entries)
+        if self.format.shows_objects:
+            return self.format.formatted(
+                [{"apiVersion": "v1", "kind": "APIResourceList", "resources": entries}]
+            )
+        rows = [*([] if self.arguments.has("no-headers") else [HEADER]), *map(row_of, entries)]
+        return aligned([row if self.format.name else row[:-2] for row in rows])
+
+    def is_wanted(self, group: str, entry: Document) -> bool:
+        flags, scope = self.arguments.flags, str(entry["namespaced"]).lower()
+        return (
+            "/" not in entry["name"]
+            and flags.get("api-group", group) == group
+            and flags.get("namespaced", scope) == scope
+            and all(
+                set(self.arguments.separated(flag)) <= set(entry.get(flag) or ())
+                for flag in ("verbs", "categories")
+            )
+        )
+
+
+def row_of(entry: Document) -> list[str]:
+    short, verbs, categories = (
+        ",".join(entry.get(key) or ()) for key in ("shortNames", "verbs", "categories")
+    )
+    return [
+        entry["name"],
+        short,
+        entry["apiVersion"],
+        str(entry["namespaced"]).lower(),
+        entry["kind"],
+        verbs,
+        categories,
+    ]
 
 
 def group_versions(custom: tuple[type[CustomResource], ...]) -> list[str]:

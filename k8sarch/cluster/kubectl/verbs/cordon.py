@@ -5,7 +5,6 @@ from typing import ClassVar
 from ...api.document import Document
 from ...api.resource import Resource
 from ...api.resources import Node
-from ..parser import UsageError
 from ..verb import Verb
 
 
@@ -13,27 +12,30 @@ class Cordon(Verb):
     """Marks nodes as unschedulable."""
 
     usage = "kubectl cordon NODE…"
-    flags = ("selector",)
+    flags: ClassVar[tuple[str, ...]] = ("selector", "dry-run")
     unschedulable: ClassVar[bool] = True
+
+    @property
+    def default_manager(self) -> str:
+        return "kubectl"
 
     def check(self) -> None:
         words = [node_name(word) for word in self.arguments.words]
-        if not words and "selector" not in self.arguments.flags:
-            verb = self.arguments.verb
-            raise UsageError(
-                f"error: USAGE: {verb} NODE [flags]\nSee 'kubectl {verb} -h' for help and examples"
-            )
+        if not words and not self.selectors:
+            raise self.arguments.mistake(f"USAGE: {self.arguments.verb} NODE [flags]")
+        if words and self.selectors:
+            raise self.arguments.mistake("cannot specify both a node name and a --selector option")
         self.set_targets(["nodes", *words])
 
     def begin(self) -> None:
         self.visit_all()
 
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
-        word = f"{self.arguments.verb}ed"
+        word = "cordoned" if self.unschedulable else "uncordoned"
         if Node.unschedulable.of(document) == self.unschedulable:
-            self.output(f"node/{name} already {word}")
+            self.show(kind, document, f"already {word}")
         else:
-            self.change(kind, name, {"spec": {"unschedulable": self.unschedulable or None}}, word)
+            self.change(kind, document, {"spec": {"unschedulable": self.unschedulable or None}}, word)
 
 
 def node_name(word: str) -> str:

@@ -31,7 +31,6 @@ class Cp(PodVerb):
 
     usage = "kubectl cp FILE [NAMESPACE/]POD:FILE [-c CONTAINER]\nkubectl cp [NAMESPACE/]POD:FILE FILE"
     flags = ("container", "no-preserve", "retries")
-    short = {"c": "container"}
 
     def check(self) -> None:
         if len(self.arguments.words) != 2:
@@ -47,7 +46,7 @@ class Cp(PodVerb):
             raise UsageError(f"error: {self.source.path} doesn't exist in local filesystem")
         remote = self.source if self.source.pod else self.target_place
         if remote.namespace:
-            self.arguments.flags["namespace"] = remote.namespace
+            self.namespace = remote.namespace
         self.set_pod(remote.pod)
 
     @property

@@ -1,15 +1,27 @@
-"""`kubectl create`: creates an object from flags, or the objects in manifests."""
+"""`kubectl create`: creates an object from flags, or the objects in manifests.
 
-from ...api.document import Document
-from ...api.resource import Resource
+Source: `k8s.io/kubectl/pkg/cmd/create/create.go`, `create_job.go`, `create_token.go`.
+"""
+
+from ...api.document import Document, get, without
+from ...api.resources import Job, ServiceAccount
 from ...client.client import Reply
 from ...kernel.clock import seconds
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
-from ..generators import FLAGS, GENERATORS, SHORT
-from ..parser import EVERYWHERE, Arguments, UsageError, kind_named, kind_of, target_of, usage_hint
-from ..verb import REQUEST_TIMEOUT
+from ..generators import FLAGS, GENERATORS
+from ..parser import UsageError, kind_of, target_of
+from ..refusals import when
+from ..verb import FILE_FLAGS, Reference
 
-PLAIN_ERRORS = ("Namespace", "Role", "ClusterRole", "Ingress", "PriorityClass")
+TOKEN_FLAGS = ("duration", "audience", "bound-object-kind", "bound-object-name", "bound-object-uid")
+BOUND_KINDS = ("Node", "Pod", "Secret")
+# What follows "failed to create " for an object from flags, if not its kind and a colon. None: no such words.
+FAILURES = {
+    **dict.fromkeys(("Namespace", "Role", "ClusterRole")),
+    "Secret": "secret ",
+    "ResourceQuota": "quota: ",
+    "PodDisruptionBudget": "poddisruptionbudgets: ",
+}
 
 
 class Create(CreatingVerb):
@@ -18,161 +30,131 @@ class Create(CreatingVerb):
     usage = (
         "kubectl create deployment|job|cronjob NAME --image=IMAGE [-- COMMAND…]\n"
         "kubectl create configmap|secret generic NAME --from-literal=KEY=VALUE\n"
+        "kubectl create secret tls NAME --cert=FILE --key=FILE\n"
         "kubectl create namespace|service|serviceaccount|role|rolebinding|quota|… NAME\n"
         "kubectl create token SERVICEACCOUNT [--duration=10m]\n"
-        "kubectl create -f - DOCUMENT"
+        "kubectl create -f FILE|-k FOLDER"
     )
-    flags = (*FLAGS, *CREATE_FLAGS, "filename", "duration")
-    short = {"r": "replicas"}
+    flags = (*FLAGS, *CREATE_FLAGS, *FILE_FLAGS, *TOKEN_FLAGS)
     takes_command = True
 
     def check(self) -> None:
-        self.read_dry_run()
-        self.source = None
-        self.wants_token = self.arguments.words[:1] == ["token"]
-        if self.wants_token:
-            self.read_token_request()
+        arguments = self.arguments
+        self.what = arguments.path.partition(" ")[2]
+        names = arguments.words[len(self.what.split()) :]
+        if not self.what:
+            if not self.has_files:
+                raise UsageError("error: must specify one of -f and -k") if not names else self.unknown(names)
+            if names:
+                raise arguments.mistake(f"Unexpected args: [{' '.join(names)}]")
+            self.wanted = self.manifests()
             return
-        self.wanted_documents = self.manifests()
-        if (
-            not self.wanted_documents
-            and self.arguments.words[:1] == ["job"]
-            and "from" in self.arguments.flags
-        ):
-            self.source = target_of(self.arguments.flags["from"])
+        if self.what not in (*GENERATORS, "token"):
+            raise self.unknown(names)
+        if self.what == "job" and "from" in arguments.flags:
+            if "image" in arguments.flags:
+                raise UsageError("error: either --image or --from must be specified")
+            self.source = target_of(arguments.flags["from"])
             if self.source[0].kind != "CronJob":
                 raise UsageError("error: from must be an existing cronjob")
-        elif not self.wanted_documents:
-            described = self.described()
-            self.wanted_documents = [(kind_of(described), described)]
-
-    def described(self) -> Document:
-        """Return the object described by the words of the line."""
-        if "filename" in self.arguments.flags:
-            raise UsageError(no_file(self.arguments))
-        if not self.arguments.words:
-            raise UsageError("error: must specify one of -f and -k")
-        what, *names = self.arguments.words
-        what = SHORT.get(what, what)
-        if names and f"{what} {names[0]}" in GENERATORS:
-            what, *names = f"{what} {names[0]}", *names[1:]
-        if what not in GENERATORS:
-            raise UsageError(self.unknown(what, names))
-        found = GENERATORS[what](names[0] if names else "", self.arguments)
+        elif self.what == "token":
+            self.document = self.token_request()
+        else:
+            self.document = GENERATORS[self.what](names[0] if names else "", arguments)
+            self.kind = kind_of(self.document)
         if len(names) != 1:
-            raise UsageError(
-                f"error: exactly one NAME is required, got {len(names)}\n"
-                f"See 'kubectl create {what} -h' for help and examples"
-            )
-        return found
+            raise arguments.mistake(f"exactly one NAME is required, got {len(names)}")
+        self.name = names[0]
 
-    def unknown(self, what: str, names: list[str]) -> str:
+    def unknown(self, names: list[str]) -> UsageError:
         """Return the error for words that name no kind that can be created from flags."""
-        if any(known.startswith(f"{what} ") for known in GENERATORS):
-            error = f'unknown command "{names[0]}"' if names else "a type is required"
-            return f"error: {error}\nSee 'kubectl create {what} -h' for help and examples"
-        flag = next((flag for flag in self.arguments.flags if flag not in (*CREATE_FLAGS, *EVERYWHERE)), None)
-        if flag is not None:
-            return f"error: unknown flag: --{flag}\n{usage_hint('create')}"
-        return f"error: unknown command \"{what}\"\nSee 'kubectl create -h' for help and examples"
+        return self.arguments.mistake(f'unknown command "{names[0]}"' if names else "a type is required")
 
     def begin(self) -> None:
-        if self.wants_token:
-            self.request_token()
-        elif self.source is not None:
+        self.pending += 1
+        if not self.what:
+            self.send_each(self.send, self.wanted)
+        elif self.what == "token":
+            account = Reference(ServiceAccount, self.name, self.namespace)
+            self.request("create", account, self.token_made, body=self.document, subresource="token")
+        elif "from" in self.arguments.flags:
             self.read(*self.source, self.source_read)
         else:
-            self.send_each(self.make, [(*each, "created", self.created) for each in self.wanted_documents])
+            self.make(self.kind, self.document, "created")
+        self.request_done()
 
-    # A token of a service account. Source: `pkg/cmd/create/create_token.go`
+    def send(self, target: Reference) -> None:
+        """Create the object of a manifest, which may be a copy of a stored one."""
+        manifest = without(target.manifest or {}, "metadata.resourceVersion")
+        self.create(target._replace(manifest=manifest), "created")
 
-    def read_token_request(self) -> None:
-        """Read the line of `create token NAME`. Raises UsageError."""
-        if len(self.arguments.words) != 2:
-            count = len(self.arguments.words) - 1
+    def report_write(self, reply: Reply, target: Reference) -> None:
+        """An object from flags has an error of its own."""
+        kind = target.kind
+        words = FAILURES.get(kind.kind, f"{kind.singular}: ")
+        if kind.kind == "Service":
+            words = f"{get(target.manifest or {}, 'spec.type')} service: "
+        if target.source or words is None:
+            self.print_refusal(reply, when("creating", target.source))
+        else:
+            self.print_failure(reply, f"failed to create {words}")
+
+    def token_request(self) -> Document:
+        """Return the request of `create token NAME`. Raises UsageError."""
+        flags, life = self.arguments.flags, self.arguments.duration("duration")
+        spec: Document = {"expirationSeconds": life // seconds(1)} if life else {}
+        if self.arguments.values("audience"):
+            spec["audiences"] = self.arguments.values("audience")
+        bound = {
+            key: flags[f"bound-object-{key}"]
+            for key in ("kind", "name", "uid")
+            if f"bound-object-{key}" in flags
+        }
+        if bound and "kind" not in bound:
+            key = next(iter(bound))
             raise UsageError(
-                f"error: exactly one NAME is required, got {count}\n{usage_hint('create token')}"
+                f"error: --bound-object-{key} can only be set if --bound-object-kind is provided"
             )
-        self.life = self.arguments.duration("duration")
-        if self.life < 0:
-            raise UsageError("error: --duration must be greater than or equal to 0")
-
-    def request_token(self) -> None:
-        """Request the token."""
-        self.pending += 1
-        spec = {"expirationSeconds": self.life // seconds(1)} if self.life else {}
-        self.client.call(
-            "create",
-            "serviceaccounts",
-            self.namespace,
-            self.arguments.words[1],
-            "token",
-            {"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": spec},
-            None,
-            self.token_made,
-            None,
-            self.because,
-            REQUEST_TIMEOUT,
-        )
+        if bound and bound["kind"] not in BOUND_KINDS:
+            raise UsageError(f"error: supported --bound-object-kind values are {', '.join(BOUND_KINDS)}")
+        if bound and "name" not in bound:
+            raise UsageError("error: --bound-object-name is required if --bound-object-kind is provided")
+        if bound:
+            spec["boundObjectRef"] = {"apiVersion": "v1", **bound}
+        return {"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": spec}
 
     def token_made(self, reply: Reply, _: object) -> None:
         """Print the token."""
-        if reply.ok:
-            self.output(reply.body["status"]["token"])
+        if not reply.ok:
+            self.print_failure(reply, "failed to create token: ")
+        elif self.format.shows_objects:
+            self.show(ServiceAccount, reply.body, "")
         else:
-            self.refusal_causes = reply.because
-            self.print_error(f"error: failed to create token: {reply.message}")
+            self.output(reply.body["status"]["token"])
         self.request_done()
 
     def source_read(self, reply: Reply, _: object) -> None:
         """Create a Job from a CronJob."""
-        names = self.arguments.words[1:]
-        if not reply.ok:
-            self.print_refusal(reply)
-        elif len(names) != 1:
-            self.print_error(f"error: exactly one NAME is required, got {len(names)}")
+        if reply.ok:
+            self.make(Job, job_from(reply.body, self.name), "created")
         else:
-            template, metadata = reply.body["spec"]["jobTemplate"], reply.body["metadata"]
-            noted = (template.get("metadata") or {}).get("annotations") or {}
-            job = {
-                "apiVersion": "batch/v1",
-                "kind": "Job",
-                "metadata": {
-                    "name": names[0],
-                    "labels": (template.get("metadata") or {}).get("labels") or {},
-                    "annotations": {"cronjob.kubernetes.io/instantiate": "manual", **noted},
-                    "ownerReferences": [
-                        {
-                            "apiVersion": "batch/v1",
-                            "kind": "CronJob",
-                            "name": metadata["name"],
-                            "uid": metadata["uid"],
-                            "controller": True,
-                        }
-                    ],
-                },
-                "spec": template["spec"],
-            }
-            self.pending += 1
-            self.make(kind_named("Job"), job, "created", self.created)
-        self.request_done()
-
-    def created(self, reply: Reply, asked: tuple[type[Resource], str]) -> None:
-        """Handle the reply for one object. An object from flags has an error of its own."""
-        kind, _ = asked
-        is_plain = self.arguments.documents or kind.kind in PLAIN_ERRORS or "metadata" not in reply.body
-        if reply.ok or is_plain:
-            self.made(reply, asked)
-            return
-        self.refusal_causes = reply.because
-        self.print_warnings(reply)
-        self.print_error(f"error: failed to create {kind.singular}: {reply.message}")
+            self.print_refusal(reply)
         self.request_done()
 
 
-def no_file(arguments: Arguments) -> str:
-    """Return kubectl's error for a missing file, or for an empty standard input."""
-    path = arguments.flags["filename"]
-    if path == "-":
-        return f"error: no objects passed to {arguments.verb}"
-    return f'error: the path "{path}" does not exist'
+def job_from(cron_job: Document, name: str) -> Document:
+    """Return the Job that a CronJob would create."""
+    template, metadata = cron_job["spec"]["jobTemplate"], cron_job["metadata"]
+    noted, labels = get(template, "metadata.annotations", {}), get(template, "metadata.labels")
+    owner = {"apiVersion": "batch/v1", "kind": "CronJob", "name": metadata["name"], "uid": metadata["uid"]}
+    return {
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {
+            "name": name,
+            **({"labels": labels} if labels else {}),
+            "annotations": {"cronjob.kubernetes.io/instantiate": "manual", **noted},
+            "ownerReferences": [{**owner, "controller": True}],
+        },
+        "spec": template["spec"],
+    }

@@ -22,7 +22,6 @@ class Debug(PodVerb):
 
     usage = "kubectl debug POD --image=IMAGE [-c NAME] [--target=CONTAINER] [-- COMMAND [ARGUMENT…]]"
     flags = ("image", "container", "target", "stdin", "tty", "quiet", "profile", "env", "copy-to")
-    short = {"c": "container", "i": "stdin", "t": "tty", "q": "quiet"}
     takes_command = True
 
     def check(self) -> None:

@@ -1,101 +1,78 @@
-"""`kubectl delete`: deletes objects.
-
-Simplified: it returns as soon as the API server has accepted the deletion, as with --wait=false; the real one
-waits until the objects are gone, which never happens for a pod on an unreachable node.
+"""`kubectl delete`: deletes objects, and waits until they are gone.
 
 Source: `k8s.io/kubectl/pkg/cmd/delete/delete.go`.
 """
 
-from typing import Any
+from ...client.client import Reply
+from ..deletion import DELETE_FLAGS, Deletion
+from ..refusals import when
+from ..verb import FILE_FLAGS, SELECTORS, Reference, Verb
+from ..waiting import Waiter, is_gone
 
-from ...api.document import Document
-from ...api.resource import Resource
-from ..parser import UsageError
-from ..printers import qualified_singular
-from ..verb import REQUEST_TIMEOUT, Verb
-
-WARNING = (
-    "Warning: Immediate deletion does not wait for confirmation that the running resource has been "
-    "terminated. The resource may continue to run on the cluster indefinitely."
+IMMEDIATE = (
+    "Immediate deletion does not wait for confirmation that the running resource has been terminated. The "
+    "resource may continue to run on the cluster indefinitely."
 )
-POLICIES = {
-    "background": "Background",
-    "foreground": "Foreground",
-    "orphan": "Orphan",
-    "true": "Background",
-    "false": "Orphan",
-}
 
 
 class Delete(Verb):
     """Deletes objects."""
 
     usage = (
-        "kubectl delete TYPE NAME… [--grace-period=SECONDS] [--force] "
+        "kubectl delete TYPE NAME…|-f FILE|-k FOLDER [--grace-period=SECONDS] [--force] [--wait=false] "
         "[--cascade=background|foreground|orphan]"
     )
-    flags = ("all", "selector", "force", "grace-period", "cascade", "now", "filename", "wait")
+    flags = (
+        *(*FILE_FLAGS, *SELECTORS, *DELETE_FLAGS),
+        *("all", "all-namespaces", "now", "ignore-not-found", "dry-run", "output"),
+    )
 
     def check(self) -> None:
-        cascade = self.arguments.flags.get("cascade", "background")
-        if cascade not in POLICIES:
-            raise UsageError(
-                f'error: invalid cascade value ({cascade}). Must be "background", "foreground", or "orphan"'
+        if self.format.name not in ("", "name"):
+            raise self.arguments.mistake(
+                f"unexpected -o output mode: {self.format.name}. We only support '-o name'"
             )
-        self.options: dict[str, Any] = {"propagationPolicy": POLICIES[cascade]}
-        grace = self.grace()
-        if grace >= 0:
-            self.options["gracePeriodSeconds"] = grace
-        self.described = [self.described_by(kind, document) for kind, document in self.manifests()]
-        if not self.described:
-            self.set_targets(self.arguments.words)
-
-    def grace(self) -> int:
-        """Return the grace period in seconds, or -1 for the object's own."""
-        asked, force = self.arguments.number("grace-period"), self.arguments.has("force")
-        grace = -1 if asked is None else asked
-        if self.arguments.has("now"):
-            if grace != -1:
-                raise UsageError("error: --now and --grace-period cannot be specified together")
-            return 1
-        if force and grace > 0:
-            raise UsageError("error: --force and --grace-period greater than 0 cannot be specified together")
-        if force and grace < 0:
-            return 0
-        return 1 if grace == 0 and not force else grace
-
-    def described_by(
-        self, kind: type[Resource], document: Document
-    ) -> tuple[type[Resource], str, str | None]:
-        """Return kind, name and namespace of the object in a manifest."""
-        metadata = document.get("metadata") or {}
-        if not metadata.get("name"):
-            raise UsageError("error: resource name may not be empty")
-        return kind, str(metadata["name"]), metadata.get("namespace") or self.namespace_for(kind)
+        self.deletion = Deletion(self)
+        self.set_targets(self.arguments.words)
+        self.remaining: list[Reference] = []  # objects whose deletion has only begun
+        is_selected = self.arguments.has("all") or bool(self.selectors)
+        self.ignores_missing = (
+            self.arguments.flags.get("ignore-not-found", str(is_selected).lower()) == "true"
+        )
 
     def begin(self) -> None:
-        if self.arguments.has("force"):
-            self.output(WARNING)
-        if not self.described:
-            self.visit_all()
-        for kind, name, namespace in self.described:
-            self.delete(kind, name, namespace)
+        if self.arguments.has("force") and self.deletion.options["gracePeriodSeconds"] == 0:
+            self.warn(IMMEDIATE)
+        self.visit_all()
 
-    def visit(self, kind: type[Resource], name: str) -> None:
-        self.delete(kind, name, self.namespace_for(kind))
+    def found_nothing(self) -> None:
+        self.output("No resources found")
 
-    def delete(self, kind: type[Resource], name: str, namespace: str | None) -> None:
-        """Delete one object."""
-        word = "force deleted" if self.arguments.has("force") else "deleted"
-        place = f" from {namespace} namespace" if namespace else ""
-        self.pending += 1
-        self.client.delete(
-            kind.plural,
-            name,
-            namespace,
-            self.options,
-            then=self.changed,
-            argument=f'{qualified_singular(kind)} "{name}" {word}{place}',
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-        )
+    def visit(self, target: Reference) -> None:
+        if not target.kind.namespaced and "namespace" in self.arguments.flags:
+            self.warn("deleting cluster-scoped resources, not scoped to the provided namespace")
+        if self.dry_run == "client":
+            self.deletion.report(target)
+        else:
+            self.request("delete", target, self.deleted, target, options=self.deletion.options)
+
+    def deleted(self, reply: Reply, target: Reference) -> None:
+        """Handle the reply for one object."""
+        if reply.ok:
+            self.deletion.report(target)
+            metadata = reply.body.get("metadata") or {}
+            if metadata.get("deletionTimestamp"):
+                self.remaining.append(target._replace(manifest={"metadata": {"uid": metadata["uid"]}}))
+        elif reply.reason != "NotFound" or not self.ignores_missing:
+            self.print_refusal(reply, when("deleting", target.source))
+        self.request_done()
+
+    def end(self) -> None:
+        """Wait for the objects first, unless there was an error."""
+        remaining, self.remaining = self.remaining, []
+        waits = self.arguments.flags.get("wait") != "false" and self.dry_run == "none"
+        if remaining and waits and not self.has_failed:
+            self.flush()
+            Waiter(self, is_gone, is_optional=True).start(remaining, self.deletion.timeout)
+        else:
+            super().end()

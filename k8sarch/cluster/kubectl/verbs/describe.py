@@ -10,8 +10,8 @@ from ...api.resource import Resource
 from ...api.selectors import format_selector, selector_of
 from ...client.client import Reply
 from ..descriptions import Related, built_in_kind, description
-from ..parser import UsageError, targets
-from ..verb import REQUEST_TIMEOUT, Verb
+from ..parser import UsageError
+from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb
 
 WITHOUT_EVENTS = (
     "Secret",
@@ -38,31 +38,31 @@ class Describe(Verb):
     """Describes objects."""
 
     usage = "kubectl describe TYPE [NAME…] [-n NAMESPACE | -A] [-l SELECTOR]"
-    flags = ("selector", "all-namespaces")
+    flags = (*FILE_FLAGS, "selector", "all-namespaces", "show-events")
 
     def check(self) -> None:
-        if not self.arguments.words:
+        if not self.arguments.words and not self.has_files:
             raise UsageError(
                 "error: You must specify the type of resource to describe. "
                 'Use "kubectl api-resources" for a complete list of supported resources.'
             )
-        self.wanted = targets(self.arguments.words)
+        self.set_targets(self.arguments.words, needs_name=False)
         self.everywhere = self.arguments.has("all-namespaces")
 
     def begin(self) -> None:
         self.found: list[list[Described]] = [[] for _ in self.wanted]
         self.gap = "\n\n\n"  # between two objects
         self.pending = len(self.wanted)
-        for number, (kind, name) in enumerate(self.wanted):
-            if name is None:
-                self.list_kind(number, kind, "")
+        for number, target in enumerate(self.wanted):
+            if not target.name:
+                self.list_kind(number, target.kind, "")
             else:
                 self.client.get(
-                    kind.plural,
-                    name,
-                    self.namespace_for(kind),
+                    target.kind.plural,
+                    target.name,
+                    target.namespace,
                     then=self.object_read,
-                    argument=(number, kind, name),
+                    argument=(number, target.kind, target.name),
                     because=self.because,
                     timeout=REQUEST_TIMEOUT,
                 )
@@ -112,6 +112,8 @@ class Describe(Verb):
         described = Described(document, {})
         self.found[number].append(described)
         for resource, (namespace, options) in related_lists(document).items():
+            if resource == "events" and self.arguments.flags.get("show-events") == "false":
+                continue
             self.pending += 1
             self.client.list(
                 resource,
@@ -141,7 +143,7 @@ class Describe(Verb):
                 self.output(self.gap.join(texts))
             elif not self.has_failed:
                 where = "" if self.everywhere else f" in {self.namespace} namespace."
-                self.output(f"No resources found{where}")
+                self.notice(f"No resources found{where}")
         self.request_done()
 
 

@@ -6,47 +6,60 @@ Source: `k8s.io/kubectl/pkg/cmd/diff/diff.go`.
 from collections.abc import Iterator
 from difflib import Match, SequenceMatcher
 
-from ...api.document import Document, without
+from ...api.document import Document, get, replaced, without
 from ...api.resource import Resource
 from ...api.times import micro_timestamp
 from ...client.client import Reply
 from ...kernel.cost import charge
+from ..output import MANAGED_FIELDS
 from ..parser import UsageError
 from ..printers import yaml_text
-from .apply import Apply
+from ..verb import Reference
+from .apply import APPLY_FLAGS, Apply
 
 TROUBLE = 2  # the exit code after an error; that of a difference is 1
 PAIRS_PER_UNIT = 4  # of equal lines, which difflib compares
-MANAGED = ("metadata", "managedFields")
 
 
 class Diff(Apply):
     """Shows the difference between objects and their manifests."""
 
-    usage = "kubectl diff -f FILE"
-    flags = ("filename",)
+    usage = "kubectl diff -f FILE|-k FOLDER [--server-side]"
+    flags = (*APPLY_FLAGS, "show-managed-fields")
     exit_code = TROUBLE
 
-    def check(self) -> None:
+    def prepare(self) -> None:
         self.arguments.flags["dry-run"] = "server"
+        super().prepare()
+
+    def check(self) -> None:
         self.found_pairs: dict[str, tuple[Document | None, Document]] = {}  # name of the file → live, merged
         try:
             super().check()
         except UsageError as error:
-            raise UsageError(error.text.replace("kubectl apply", "kubectl diff"), TROUBLE) from error
+            raise UsageError(error.text, TROUBLE) from error
 
-    def written(self, document: Document) -> Document:
-        """Return the manifest as it is: its copy in an annotation would differ, too."""
-        return document
-
-    def applied(self, reply: Reply, done: tuple[type[Resource], Document | None]) -> None:
-        """Keep the object as it is and as it would be."""
-        kind, live = done
-        if reply.ok:
-            self.found_pairs[file_name(kind, reply.body)] = (live, reply.body)
+    def send(self, target: Reference) -> None:
+        if target.name and self.arguments.has("server-side"):
+            self.fetch(target, self.found_for_server)
         else:
-            self.print_refusal(reply)
+            super().send(target)
+
+    def found_for_server(self, reply: Reply, target: Reference) -> None:
+        self.send_manifest(target, reply.body if reply.ok else None)
         self.request_done()
+
+    def configuration(self, target: Reference) -> Document:
+        """Return the manifest without its copy in an annotation, which would differ, too."""
+        manifest = target.manifest or {}
+        return replaced(manifest, "metadata.annotations", get(manifest, "metadata.annotations", {}))
+
+    def check_live(self, target: Reference, live: Document) -> None:
+        """Do not warn: nothing is patched."""
+
+    def done(self, target: Reference, operation: str, live: Document | None, result: Document) -> None:
+        """Keep the object as it is and as it would be."""
+        self.found_pairs[file_name(target.kind, result)] = (live, result)
 
     def end(self) -> None:
         """Print the differences. After an error, print nothing else."""
@@ -60,9 +73,9 @@ class Diff(Apply):
 
     def compare(self, name: str, live: Document | None, merged: Document) -> None:
         """Print the difference of one object."""
-        before, after = (
-            [] if each is None else yaml_text(without(each, MANAGED)).splitlines() for each in (live, merged)
-        )
+        if not self.format.shows_managed_fields:
+            live, merged = live and without(live, MANAGED_FIELDS), without(merged, MANAGED_FIELDS)
+        before, after = ([] if each is None else yaml_text(each).splitlines() for each in (live, merged))
         if before == after:
             return
         hunks = list(hunks_of(before, after))

@@ -1,253 +1,211 @@
-"""`kubectl drain`: cordons a node, evicts its pods, and waits until they are gone.
+"""`kubectl drain`: cordons nodes, evicts their pods, and waits until these are gone.
 
 Source: `k8s.io/kubectl/pkg/cmd/drain/drain.go`, `k8s.io/kubectl/pkg/drain/drain.go`, `filters.go`.
-
-Simplified: one node at a time; without --timeout, it waits ten minutes, not forever.
 """
 
-from ...api.resources import Node, Pod
+from ...api.document import Document, get
+from ...api.resource import Resource
+from ...api.resources import Pod
+from ...api.times import instant_of
 from ...client.client import Reply
-from ...kernel.clock import minutes, parse_duration, seconds
-from ..parser import UsageError
-from ..verb import REQUEST_TIMEOUT, Verb
-from .cordon import node_name
+from ...kernel.clock import seconds
+from ..parser import Arguments
+from ..verb import DRY_RUNS, TIMEOUT_MAX, Reference, reference
+from .cordon import Cordon
 
 POLL = seconds(1)
 RETRY_TOO_MANY = seconds(5)
-WAIT_MAX = minutes(10)
 MIRROR = "kubernetes.io/config.mirror"
-SWITCHES = ("ignore-daemonsets", "delete-emptydir-data", "force")
+DAEMONS = "DaemonSet-managed Pods"
+UNMANAGED = "Pods that declare no controller"
 
 
-class Drain(Verb):
-    """Evicts all pods from a node."""
+class Drain(Cordon):
+    """Evicts all pods from nodes, one node after another."""
 
     usage = (
-        "kubectl drain NODE [--ignore-daemonsets] [--delete-emptydir-data] [--force] "
-        "[--grace-period=SECONDS] [--timeout=30s]"
+        "kubectl drain NODE… [--ignore-daemonsets] [--delete-emptydir-data] [--force] "
+        "[--pod-selector=SELECTOR] [--grace-period=SECONDS] [--timeout=30s]"
     )
-    flags = (*SWITCHES, "grace-period", "timeout")
+    flags = (
+        *(*Cordon.flags, "ignore-daemonsets", "delete-emptydir-data", "force", "grace-period", "timeout"),
+        *("pod-selector", "disable-eviction", "skip-wait-for-delete-timeout"),
+    )
 
     def check(self) -> None:
-        if len(self.arguments.words) != 1:
-            raise UsageError("error: USAGE: drain NODE [flags]\nSee 'kubectl drain -h' for help and examples")
-        self.node = node_name(self.arguments.words[0])
-        self.grace = self.arguments.number("grace-period")
-        self.timeout = self.arguments.flags.get("timeout", "0s")
-        try:
-            self.time_limit = parse_duration(self.timeout) or WAIT_MAX
-        except ValueError as error:
-            raise UsageError(
-                f'error: invalid argument "{self.timeout}" for "--timeout" flag: '
-                f'time: invalid duration "{self.timeout}"\n'
-                "See 'kubectl drain --help' for usage."
-            ) from error
-        self.remaining: dict[str, str] = {}  # key of each pod that is not gone yet → its uid
-        self.deadline = 0
+        super().check()
+        grace = self.arguments.number("grace-period")
+        self.options: Document = {} if grace is None or grace < 0 else {"gracePeriodSeconds": grace}
+        self.time_limit = min(self.arguments.duration("timeout") or TIMEOUT_MAX, TIMEOUT_MAX)
+        self.patience = self.arguments.number("skip-wait-for-delete-timeout") or 0
+        self.nodes: list[str] = []  # that are still to be drained
+        self.node = ""  # the one that is being drained
+        self.remaining: dict[Reference, str] = {}  # each of its pods that is not gone yet → its uid
+        self.problems: list[str] = []  # with that node
+        self.failed: dict[str, list[str]] = {}  # the problems of earlier nodes
 
-    def begin(self) -> None:
-        self.client.get(
-            "nodes", self.node, None, then=self.got_node, because=self.because, timeout=REQUEST_TIMEOUT
-        )
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
+        super().process(document, kind, name)
+        self.nodes.append(name)
 
-    def got_node(self, reply: Reply, _: object) -> None:
-        """Cordon the node, unless it already is."""
-        if not reply.ok:
-            self.print_refusal(reply)
-            self.end()
-        elif Node.unschedulable.of(reply.body):
-            self.output(f"node/{self.node} already cordoned")
-            self.list_pods()
+    def end(self) -> None:
+        """After all requests for one node, go on with the next."""
+        if self.node:
+            self.report_node()
+        if self.nodes and not self.has_failed:
+            self.node = self.nodes.pop(0)
+            labels = self.arguments.flags.get("pod-selector", "")
+            options = {"fieldSelector": f"spec.nodeName={self.node}", "labelSelector": labels}
+            self.request("list", Reference(Pod, "", None), self.listed, options=options)
+            return
+        if self.failed:
+            self.notice("\n ".join(("There are pending nodes to be drained:", *self.failed)))
+            for problems in self.failed.values():
+                self.print_error("\n".join(problems))
+        super().end()
+
+    def report_node(self) -> None:
+        """Print whether the node is drained. If not, it stays cordoned."""
+        node, problems = self.node, self.problems
+        if not problems:
+            self.output(f"node/{node} drained{DRY_RUNS[self.dry_run]}")
         else:
-            self.client.patch(
-                "nodes",
-                self.node,
-                None,
-                {"spec": {"unschedulable": True}},
-                kind="strategic",
-                then=self.cordoned,
-                because=self.because,
-                timeout=REQUEST_TIMEOUT,
-            )
-
-    def cordoned(self, reply: Reply, _: object) -> None:
-        """Handle the reply to the cordon."""
-        if reply.ok:
-            self.output(f"node/{self.node} cordoned")
-            self.list_pods()
-        else:
-            self.print_refusal(reply)
-            self.end()
-
-    def list_pods(self) -> None:
-        """List the pods on the node."""
-        self.client.list(
-            "pods",
-            None,
-            {"fieldSelector": f"spec.nodeName={self.node}"},
-            then=self.listed,
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-        )
+            why = problems[0] if len(problems) == 1 else f"[{', '.join(problems)}]"
+            if self.remaining:
+                pods = (f"pod/{each.name}" for each in self.remaining)
+                self.notice(
+                    "\n".join(
+                        (f'There are pending pods in node "{node}" when an error occurred: {why}', *pods)
+                    )
+                )
+            self.notice(f'error: unable to drain node "{node}" due to error: {why}, continuing command...')
+            self.failed[node] = problems
+        self.node, self.problems, self.remaining = "", [], {}
 
     def listed(self, reply: Reply, _: object) -> None:
         """Evict the pods, or report why this is not allowed."""
-        if not reply.ok:
-            self.print_refusal(reply)
-            self.end()
-            return
-        pods = [pod for pod in map(Pod, reply.body["items"]) if MIRROR not in pod.annotations]
-        given = [switch for switch in SWITCHES if self.arguments.has(switch)]
-        reasons, warnings = check_evictable(pods, given)
-        if reasons:
-            self.give_up(reasons)
-            return
-        if warnings:
-            self.output(f"Warning: {'; '.join(warnings)}")
-        self.deadline = self.kubectl.world.now + self.time_limit
-        for pod in pods:
-            if not is_daemon(pod):
-                self.remaining[pod.key] = pod.uid
-        for key in list(self.remaining):
-            self.evict(key)
-        self.end_if_empty()
+        if reply.ok:
+            pods = [each for each in map(Pod, reply.body["items"]) if not self.is_skipped(each.document)]
+            evicted, self.problems, warnings = filtered(pods, self.arguments)
+            if not self.problems:
+                if warnings:
+                    self.warn("; ".join(warnings))
+                self.deadline = self.kubectl.now + self.time_limit
+                self.remaining = {reference(Pod, each.document): each.uid for each in evicted}
+                for pod in list(self.remaining):
+                    self.pending += 1
+                    self.evict(pod)
+                self.flush()
+        else:
+            self.problems.append(reply.message)
+        self.request_done()
 
-    def give_up(self, reasons: list[str]) -> None:
-        """Report why the node is not drained. It stays cordoned."""
-        self.remaining.clear()
-        why = reasons[0] if len(reasons) == 1 else f"[{', '.join(reasons)}]"
-        self.print_error(
-            f'error: unable to drain node "{self.node}" due to error: {why}, continuing command...'
-        )
-        self.print_error(f"There are pending nodes to be drained:\n {self.node}")
-        self.fail("\n".join(reasons))
+    def is_skipped(self, pod: Document) -> bool:
+        """Whether the pod should have been gone for longer than --skip-wait-for-delete-timeout."""
+        due = instant_of(get(pod, "metadata.deletionTimestamp"))
+        return self.patience > 0 and due is not None and self.kubectl.now - due > seconds(self.patience)
 
-    def evict(self, key: str) -> None:
-        """Send the eviction of one pod."""
-        if key not in self.remaining:
-            return
-        namespace, _, name = key.partition("/")
-        self.output(f"evicting pod {key}")
-        options = {} if self.grace is None or self.grace < 0 else {"gracePeriodSeconds": self.grace}
-        eviction = {
-            "apiVersion": "policy/v1",
-            "kind": "Eviction",
-            "metadata": {"name": name, "namespace": namespace},
-            "deleteOptions": options,
-        }
-        self.client.create(
-            "pods",
-            eviction,
-            namespace,
-            name,
-            "eviction",
-            then=self.evicted,
-            argument=key,
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-        )
+    def evict(self, pod: Reference) -> None:
+        """Send the eviction of one pod, or with --disable-eviction its deletion."""
+        is_evicted = not self.arguments.has("disable-eviction")
+        if is_evicted or self.dry_run == "client":
+            self.output(f"evicting pod {pod.namespace}/{pod.name}{DRY_RUNS[self.dry_run]}")
+        options = {**self.options, **self.write_options}
+        if self.kubectl.now >= self.deadline:
+            self.problems.append(f"{when_evicting(pod)}: {self.timeout_message}")
+        elif self.dry_run != "client" and is_evicted:
+            metadata = {"name": pod.name, "namespace": pod.namespace}
+            body = {
+                "apiVersion": "policy/v1",
+                "kind": "Eviction",
+                "metadata": metadata,
+                "deleteOptions": self.options,
+            }
+            self.request("create", pod, self.evicted, pod, body, self.write_options, "eviction")
+        elif self.dry_run != "client":
+            self.request("delete", pod, self.evicted, pod, options=options)
+        self.request_done()
 
-    def evicted(self, reply: Reply, key: str) -> None:
+    def evicted(self, reply: Reply, pod: Reference) -> None:
         """Handle the reply to an eviction. If there were too many requests, retry later."""
-        if key not in self.remaining:
+        if reply.reason == "TooManyRequests":
+            self.notice(f"{when_evicting(pod)} (will retry after 5s): {reply.message}")
+            self.flush()
+            self.kubectl.after(RETRY_TOO_MANY, self.evict, pod, self.because)
             return
-        namespace, _, name = key.partition("/")
-        if reply.reason == "TooManyRequests" and self.kubectl.world.now < self.deadline:
-            self.output(
-                f'error when evicting pods/"{name}" -n "{namespace}" (will retry after 5s): {reply.message}'
-            )
-            self.kubectl.after(RETRY_TOO_MANY, self.evict, key, self.because)
-        elif reply.ok or reply.reason == "NotFound":
-            self.check_pod(key)
-        else:
-            self.give_up([f'error when evicting pods/"{name}" -n "{namespace}": {reply.message}'])
+        if not reply.ok and reply.reason != "NotFound":
+            self.problems.append(f"{when_evicting(pod)}: {reply.message}")
+        elif self.dry_run == "none":
+            self.fetch(pod, self.pod_checked)
+        self.request_done()
 
-    def check_pod(self, key: str) -> None:
-        """Check whether the pod still exists."""
-        if key in self.remaining:
-            namespace, _, name = key.partition("/")
-            self.client.get(
-                "pods",
-                name,
-                namespace,
-                then=self.pod_checked,
-                argument=key,
-                because=self.because,
-                timeout=REQUEST_TIMEOUT,
-            )
+    def check_again(self, pod: Reference) -> None:
+        self.fetch(pod, self.pod_checked)
+        self.request_done()
 
-    def pod_checked(self, reply: Reply, key: str) -> None:
+    def pod_checked(self, reply: Reply, pod: Reference) -> None:
         """The pod is gone if it was not found or has another uid. Otherwise check again after a second."""
-        if key not in self.remaining:
-            return
-        namespace, _, name = key.partition("/")
-        if reply.reason == "NotFound" or (reply.ok and reply.body["metadata"]["uid"] != self.remaining[key]):
-            del self.remaining[key]
-            self.output(f"pod/{name} evicted")
-            self.end_if_empty()
-        elif not reply.ok:
-            self.give_up([f"{timeout_message(key)}: {reply.message}"])
-        elif self.kubectl.world.now >= self.deadline:
-            waited = self.arguments.flags.get("timeout", "10m0s")
-            self.give_up(
-                [f"{timeout_message(pod)}: global timeout reached: {waited}" for pod in self.remaining]
+        if reply.reason == "NotFound" or (reply.ok and reply.body["metadata"]["uid"] != self.remaining[pod]):
+            del self.remaining[pod]
+            self.output(
+                f"pod/{pod.name} {'deleted' if self.arguments.has('disable-eviction') else 'evicted'}"
+            )
+            self.flush()
+        elif not reply.ok or self.kubectl.now >= self.deadline:
+            self.problems.append(
+                f'error when waiting for pod "{pod.name}" in namespace "{pod.namespace}" to terminate: '
+                + ("context deadline exceeded" if reply.ok else reply.message)
+            )
+        elif self.is_skipped(reply.body):
+            self.output(
+                f'pod "{pod.name}" has DeletionTimestamp older than {self.patience} seconds, skipping'
             )
         else:
-            self.kubectl.after(POLL, self.check_pod, key, self.because)
+            self.kubectl.after(POLL, self.check_again, pod, self.because)
+            return
+        self.request_done()
 
-    def end_if_empty(self) -> None:
-        """End the command after the last pod."""
-        if not self.remaining:
-            self.output(f"node/{self.node} drained")
-            self.end()
-
-
-def timeout_message(key: str) -> str:
-    """Return the start of the error message for a pod that did not terminate."""
-    namespace, _, name = key.partition("/")
-    return f'error when waiting for pod "{name}" in namespace "{namespace}" to terminate'
+    @property
+    def timeout_message(self) -> str:
+        total = self.time_limit // seconds(1)
+        hours, minutes = f"{total // 3600}h" * (total >= 3600), f"{total // 60 % 60}m" * (total >= 60)
+        return f"global timeout reached: {hours}{minutes}{total % 60}s"
 
 
-def check_evictable(pods: list[Pod], given: list[str]) -> tuple[list[str], list[str]]:
-    """Return why the pods must not be evicted with the switches `given`, and warnings for what these
-    switches allow."""
-    daemons = [pod.key for pod in pods if is_daemon(pod)]
-    local = [pod.key for pod in pods if not is_daemon(pod) and has_local_storage(pod) and not pod.is_terminal]
-    unmanaged = [pod.key for pod in pods if pod.controller is None and not pod.is_terminal]
-    asked = (
-        (
-            daemons,
-            "ignore-daemonsets",
-            "ignoring DaemonSet-managed Pods",
-            "cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)",
-        ),
-        (
-            local,
-            "delete-emptydir-data",
-            "",
-            "cannot delete Pods with local storage (use --delete-emptydir-data to override)",
-        ),
-        (
-            unmanaged,
-            "force",
-            "deleting Pods that declare no controller",
-            "cannot delete Pods that declare no controller (use --force to override)",
-        ),
-    )
-    reasons = [
-        f"{reason}: {', '.join(keys)}" for keys, switch, _, reason in asked if keys and switch not in given
-    ]
-    warnings = [
-        f"{warning}: {', '.join(keys)}"
-        for keys, switch, warning, _ in asked
-        if keys and warning and switch in given
-    ]
-    return reasons, warnings
+def when_evicting(pod: Reference) -> str:
+    return f'error when evicting pods/"{pod.name}" -n "{pod.namespace}"'
 
 
-def is_daemon(pod: Pod) -> bool:
-    """Return whether a DaemonSet manages the pod. It would immediately be recreated on the same node."""
-    return (pod.controller or {}).get("kind") == "DaemonSet"
+def filtered(pods: list[Pod], arguments: Arguments) -> tuple[list[Pod], list[str], list[str]]:
+    """Return the pods to evict, why that is not allowed, and warnings about what the flags allow."""
+    evicted: list[Pod] = []
+    errors: dict[str, list[str]] = {}  # message → the keys of its pods
+    warnings: dict[str, list[str]] = {}
+    for pod in pods:
+        error = warning = ""
+        is_daemon = (pod.controller or {}).get("kind") == "DaemonSet" and not pod.is_terminal
+        if is_daemon and arguments.has("ignore-daemonsets"):
+            warning = f"ignoring {DAEMONS}"
+        elif is_daemon:  # it would at once be created again on the same node
+            error = f"{DAEMONS} (use --ignore-daemonsets to ignore)"
+        elif MIRROR in pod.annotations:
+            continue
+        elif not pod.is_terminal and has_local_storage(pod) and not arguments.has("delete-emptydir-data"):
+            error = "Pods with local storage (use --delete-emptydir-data to override)"
+        elif not pod.is_terminal and pod.controller is None:
+            warning = f"deleting {UNMANAGED}"
+            error = "" if arguments.has("force") else f"{UNMANAGED} (use --force to override)"
+        if error:
+            errors.setdefault(f"cannot delete {error}", []).append(pod.key)
+        elif warning:
+            warnings.setdefault(warning, []).append(pod.key)
+        if not is_daemon:
+            evicted.append(pod)
+    return evicted, listed(errors), listed(warnings)
+
+
+def listed(messages: dict[str, list[str]]) -> list[str]:
+    return [f"{text}: {', '.join(keys)}" for text, keys in messages.items()]
 
 
 def has_local_storage(pod: Pod) -> bool:

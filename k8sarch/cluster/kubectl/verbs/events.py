@@ -8,6 +8,7 @@ from ...api.resources import Event
 from ...api.resources.event import last_seen_cell
 from ...client.client import Reply
 from ...kernel.cost import charge
+from ..output import OUTPUT_FLAGS
 from ..parser import UsageError, target_of
 from ..printers import aligned
 from ..stream import Stream
@@ -20,7 +21,7 @@ class Events(Verb):
     """Prints events."""
 
     usage = "kubectl events [--for TYPE/NAME] [--types=Warning] [-n NAMESPACE | -A] [-w]"
-    flags = ("for", "types", "all-namespaces", "no-headers", "watch")
+    flags = ("for", "types", "all-namespaces", "no-headers", "watch", *OUTPUT_FLAGS)
 
     def check(self) -> None:
         self.widths: list[int] = []  # of the columns; a watch goes on with them
@@ -72,6 +73,10 @@ class Events(Verb):
         charge(12 * len(events))
         shown = [each for each in events if not self.types or each.type.lower() in self.types]
         shown.sort(key=lambda each: each.last_timestamp or each.event_time or "")
+        if self.format.shows_objects and shown:
+            listed = {"apiVersion": "v1", "kind": "EventList", "items": [each.document for each in shown]}
+            self.output(self.format.formatted([{**listed, "metadata": {}}]))
+            return
         rows = [
             [each.namespace] * self.everywhere
             + [
@@ -85,7 +90,7 @@ class Events(Verb):
         ]
         if not rows and not self.arguments.has("watch"):
             where = "" if self.everywhere else f" in {self.namespace} namespace"
-            self.output(f"No events found{where}.")
+            self.notice(f"No events found{where}.")
             return
         if rows:
             header = (

@@ -18,8 +18,7 @@ class Exec(PodVerb):
     """Runs a command in a container."""
 
     usage = "kubectl exec POD|TYPE/NAME [-c CONTAINER] -- COMMAND [ARGUMENT…]"
-    flags = ("container", "stdin", "tty", "quiet")
-    short = {"c": "container", "i": "stdin", "t": "tty", "q": "quiet"}
+    flags = ("container", "stdin", "tty", "quiet", "pod-running-timeout")
     takes_command = True
 
     def check(self) -> None:

@@ -1,7 +1,6 @@
 """`kubectl explain`: describes the fields of a kind, from the server's OpenAPI document.
 
 Source: `k8s.io/kubectl/pkg/cmd/explain/explain.go`, `pkg/explain/v2`.
-Simplified: `--recursive` is missing.
 """
 
 from functools import lru_cache
@@ -27,8 +26,8 @@ Schema = dict[str, Any]
 class Explain(ClusterInfo):
     """Describes a kind, or one of its fields."""
 
-    usage = "kubectl explain TYPE[.FIELD…]"
-    flags = ("api-version",)
+    usage = "kubectl explain TYPE[.FIELD…] [--recursive]"
+    flags = ("api-version", "recursive")
 
     def check(self) -> None:
         if len(self.arguments.words) != 1:
@@ -39,7 +38,7 @@ class Explain(ClusterInfo):
                 else "error: We accept only this format: explain RESOURCE"
             )
         self.custom = DISCOVERED.get()
-        word, *self.fields = self.arguments.words[0].split(".")
+        word, *self.fields = self.arguments.words[0].removesuffix(".").split(".")
         try:
             self.kind = kind_named(word)
         except UsageError as error:
@@ -69,6 +68,9 @@ class Explain(ClusterInfo):
             )
         about = "\n".join(descriptions(schema, schemas)) or "<empty>"
         head += f"DESCRIPTION:\n{indented(about, WIDTH, 4)}\n    \n"
+        if self.arguments.has("recursive"):
+            lines = tree(schema, schemas, ())
+            return head + ("FIELDS:\n" + "".join(lines) if lines else "")
         rows = [
             field_text(name, each, name in needed, schemas)
             for fields, needed in structures(schema, schemas)
@@ -133,6 +135,20 @@ def field_text(name: str, schema: Schema, is_required: bool, schemas: dict[str, 
     about = indented(schema.get("description") or "<no description>", WIDTH, 4)
     mark = " -required-" if is_required else ""
     return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n{enumeration(schema, '  enum')}{about}\n"
+
+
+def tree(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> list[str]:
+    """The names and types of all fields, and of theirs. `outer`: the structures around them, by identity."""
+    lines, indent = [], "  " * (len(outer) + 1)
+    for fields, needed in structures(schema, schemas):
+        for name, each in sorted(fields.items()) if id(fields) not in outer else ():
+            charge(3)
+            mark = " -required-" if name in needed else ""
+            lines.append(
+                f"{indent}{name}\t<{type_of(each, schemas)}>{mark}\n{enumeration(each, f'{indent}enum')}"
+            )
+            lines += tree(each, schemas, (*outer, id(fields)))
+    return lines
 
 
 def enumeration(schema: Schema, title: str) -> str:

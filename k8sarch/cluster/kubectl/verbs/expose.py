@@ -3,13 +3,21 @@
 Source: `k8s.io/kubectl/pkg/cmd/expose/expose.go`.
 """
 
-from ...api.document import Document
+from ...api.document import Document, get
 from ...api.resource import Resource
 from ...api.resources import Deployment, Pod, ReplicaSet, ReplicationController, Service
-from ..creating_verb import CREATE_FLAGS, CreatingVerb
-from ..parser import UsageError, int_or_string, targets
+from ...apiserver.messages import Options
+from ..creating_verb import CREATE_FLAGS, OVERRIDE_FLAGS, CreatingVerb
+from ..parser import UsageError, int_or_string
+from ..verb import FILE_FLAGS, Reference
 
 NO_PORT = "error: couldn't find port via --port flag or introspection"
+SPEC_FLAGS = {
+    "type": "type",
+    "cluster-ip": "clusterIP",
+    "load-balancer-ip": "loadBalancerIP",
+    "session-affinity": "sessionAffinity",
+}
 NO_SELECTOR = (
     "error: couldn't retrieve selectors via --selector flag or introspection: the object has no labels"
 )
@@ -22,27 +30,33 @@ class Expose(CreatingVerb):
     usage = (
         "kubectl expose deployment NAME --port=P [--target-port=P] [--name=NAME] [--type=ClusterIP|NodePort]"
     )
-    flags = ("port", "target-port", "name", "type", "protocol", "selector", "cluster-ip", *CREATE_FLAGS)
+    flags = (
+        *(*CREATE_FLAGS, *FILE_FLAGS, *OVERRIDE_FLAGS, *SPEC_FLAGS),
+        *("port", "target-port", "name", "protocol", "selector", "labels", "external-ip"),
+    )
+
+    @property
+    def selectors(self) -> Options:
+        """None: here, --selector is that of the Service."""
+        return {}
 
     def check(self) -> None:
-        self.read_dry_run()
         self.port = self.arguments.number("port")
-        self.wanted = targets(self.arguments.words)
-        if any(name is None for _, name in self.wanted):
-            raise UsageError("error: resource(s) were provided, but no name was specified")
+        self.set_targets(self.arguments.words)
 
     def begin(self) -> None:
-        for kind, name in self.wanted:
-            self.visit(kind, str(name))
+        self.visit_all()
+
+    def visit(self, target: Reference) -> None:
+        if target.manifest is None:
+            super().visit(target)
+        else:
+            self.process_manifest(target)
 
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
-        try:
+        with self.printing():
             service = service_for(kind, document, self.port, self.arguments.flags)
-        except UsageError as error:
-            self.print_error(error.text)
-            return
-        self.pending += 1
-        self.make(Service, service, "exposed")
+            self.make(Service, self.overridden(service), "exposed")
 
 
 def service_for(
@@ -50,37 +64,33 @@ def service_for(
 ) -> Document:
     """Return the Service for the pods of a workload, or for one pod. Raises UsageError."""
     if kind not in EXPOSED:
-        raise UsageError(f"error: cannot expose a {kind.kind}")
-    text = flags.get("selector")
-    selector = (
-        dict(pair.split("=", 1) for pair in text.split(",") if "=" in pair)
-        if text
-        else selector_of(kind, document)
-    )
-    protocol = flags.get("protocol", "TCP")
-    ports = [port] if port is not None else container_ports(document)
-    if not ports:
+        raise UsageError(f"error: cannot expose a {kind.qualified_kind()}")
+    selector = labels_in(flags.get("selector", "")) or selector_of(kind, document)
+    known = ports_of(document)
+    ports = known if port is None else [(port, protocol) for number, protocol in known if number == port]
+    if port is not None and not ports:
+        ports = [(port, "TCP")]
+    if not ports and flags.get("cluster-ip") != "None":
         raise UsageError(NO_PORT)
-    target = flags.get("target-port", "")
+    target = int_or_string(flags.get("target-port", ""))
     written: list[Document] = [
-        {
-            "port": each,
-            "protocol": protocol,
-            "targetPort": int_or_string(target) or each,
-        }
-        for each in ports
+        {"port": number, "protocol": flags.get("protocol", protocol), "targetPort": target or number}
+        for number, protocol in ports
     ]
     if len(written) > 1:
         written = [{**each, "name": f"port-{number}"} for number, each in enumerate(written, start=1)]
-    metadata = {"name": flags.get("name") or document["metadata"]["name"]}
-    if document["metadata"].get("labels"):
-        metadata["labels"] = document["metadata"]["labels"]
-    spec: Document = {"selector": selector, "ports": written}
-    if "type" in flags:
-        spec["type"] = flags["type"]
-    if "cluster-ip" in flags:
-        spec["clusterIP"] = flags["cluster-ip"]
+    metadata: Document = {"name": flags.get("name") or document["metadata"]["name"]}
+    if labels := labels_in(flags.get("labels", "")) or document["metadata"].get("labels"):
+        metadata["labels"] = labels
+    spec: Document = {"selector": selector, **({"ports": written} if written else {})}
+    spec |= {field: flags[flag] for flag, field in SPEC_FLAGS.items() if flags.get(flag)}
+    if flags.get("external-ip"):
+        spec["externalIPs"] = [flags["external-ip"]]
     return {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}
+
+
+def labels_in(text: str) -> Document:
+    return dict(pair.split("=", 1) for pair in text.split(",") if "=" in pair)
 
 
 def selector_of(kind: type[Resource], document: Document) -> Document:
@@ -88,23 +98,20 @@ def selector_of(kind: type[Resource], document: Document) -> Document:
     if kind is Pod:
         selector = document["metadata"].get("labels")
     elif kind in (Service, ReplicationController):
-        selector = document["spec"].get("selector")
+        selector = get(document, "spec.selector")
     else:
-        if document["spec"]["selector"].get("matchExpressions"):
+        if get(document, "spec.selector.matchExpressions"):
             raise UsageError(
                 'error: couldn\'t convert expressions - "matchExpressions" to map-based selector format'
             )
-        selector = document["spec"]["selector"].get("matchLabels")
+        selector = get(document, "spec.selector.matchLabels")
     if not selector:
         raise UsageError(NO_SELECTOR)
     return selector
 
 
-def container_ports(document: Document) -> list[int]:
-    """Return the ports in the container specs."""
-    spec = document["spec"].get("template", document)["spec"]
-    return [
-        port["containerPort"]
-        for container in spec.get("containers") or ()
-        for port in container.get("ports") or ()
-    ]
+def ports_of(document: Document) -> list[tuple[int, str]]:
+    """Return the numbers and protocols of the ports of a Service, or of containers."""
+    spec = get(document, "spec.template.spec") or document.get("spec") or {}
+    ports = [port for each in (spec, *spec.get("containers", ())) for port in each.get("ports", ())]
+    return [(port.get("port") or port.get("containerPort", 0), port.get("protocol", "TCP")) for port in ports]

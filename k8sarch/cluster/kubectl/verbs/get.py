@@ -1,26 +1,28 @@
 """`kubectl get`: prints objects.
 
 Source: `k8s.io/kubectl/pkg/cmd/get/get.go`.
-Simplified: `-o go-template` is missing.
 """
 
+import re
 from typing import Any
 
 import orjson
 
 from ...api import jsonpath
-from ...api.document import Document, get
+from ...api.document import Document
 from ...api.errors import StatusError
+from ...api.quantity import thousandths
 from ...api.resource import Resource
 from ...apiserver.tables import TABLE
 from ...client.client import Reply
 from ...kernel.cost import charge
 from ..local_port import reply_from
-from ..parser import UsageError, targets
-from ..printers import FORMATS, aligned, document_text, full_name, table
+from ..output import OUTPUT_FLAGS
+from ..parser import UsageError
+from ..printers import aligned, full_name, table
 from ..raw_request import RawRequest
 from ..stream import Stream
-from ..verb import REQUEST_TIMEOUT, Verb
+from ..verb import FILE_FLAGS, SELECTORS, Verb
 
 NO_TYPE = (
     'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of '
@@ -30,7 +32,8 @@ NO_TYPE = (
     "(e.g. kubectl explain pods).\n"
     "See 'kubectl get -h' for help and examples"
 )
-OPTIONS = {"selector": "labelSelector", "field-selector": "fieldSelector"}
+SORTED_MAX = 300  # characters of a value that decide its place
+COLUMNS = ("custom-columns", "custom-columns-file")
 
 
 class Get(Verb):
@@ -38,86 +41,48 @@ class Get(Verb):
 
     usage = (
         "kubectl get TYPE [NAME…] [-n NAMESPACE | -A] [-l SELECTOR] "
-        "[-o wide|name|json|yaml|jsonpath=…|custom-columns=…] [-w]\nkubectl get --raw PATH"
+        "[-o wide|name|json|yaml|jsonpath=…|go-template=…|custom-columns=…] [-w]\nkubectl get --raw PATH"
     )
     flags = (
-        "output",
-        "selector",
-        "all-namespaces",
-        "field-selector",
-        "show-labels",
-        "label-columns",
-        "no-headers",
-        "sort-by",
-        "watch",
-        "watch-only",
-        "raw",
+        *(*FILE_FLAGS, *SELECTORS, *OUTPUT_FLAGS, "all-namespaces", "ignore-not-found", "subresource", "raw"),
+        *("show-labels", "show-kind", "label-columns", "no-headers", "sort-by"),
+        *("watch", "watch-only", "output-watch-events"),
     )
-    short = {"L": "label-columns"}
+    formats = (*COLUMNS, "wide")
 
     def check(self) -> None:
-        self.raw = self.arguments.flags.get("raw", "")
+        arguments = self.arguments
+        self.raw = arguments.flags.get("raw", "")
         if self.raw:
-            if self.arguments.words:
+            if arguments.words:
                 raise UsageError("error: arguments may not be passed when --raw is specified")
             return
-        if not self.arguments.words:
+        if not arguments.words and not self.has_files:
             raise UsageError(NO_TYPE)
-        self.format, _, template = self.arguments.flags.get("output", "").partition("=")
-        if self.format not in FORMATS:
-            raise UsageError(
-                f'error: unable to match a printer suitable for the output format "{self.format}", '
-                "allowed formats are: custom-columns,json,jsonpath,name,wide,yaml"
-            )
-        self.read_template(template)
-        self.wanted = targets(self.arguments.words)
-        self.everywhere = self.arguments.has("all-namespaces")
-        self.options = {
-            option: self.arguments.flags[flag]
-            for flag, option in OPTIONS.items()
-            if flag in self.arguments.flags
-        }
-        self.form = {"as": TABLE} if self.format in ("", "wide") else {}
-        if self.form and "sort-by" in self.arguments.flags:
+        self.columns = columns_in(self.format.name, self.format.text) if self.format.name in COLUMNS else []
+        self.order = path_of(arguments.flags["sort-by"]) if arguments.flags.get("sort-by") else None
+        self.set_targets(arguments.words, needs_name=False)
+        self.everywhere = arguments.has("all-namespaces")
+        self.form = {"as": TABLE} if self.format.name in ("", "wide") else {}
+        if arguments.has("show-labels") and not self.form:
+            raise UsageError(f"error: --show-labels option cannot be used with {self.format.name} printer")
+        if self.form and self.order:
             self.form["includeObject"] = "Object"  # the field to sort by may be in no column
-        if any(name is not None for _, name in self.wanted):
-            if self.everywhere:
-                raise UsageError("error: a resource cannot be retrieved by name across all namespaces")
-            if self.options:
-                raise UsageError("error: name cannot be provided when a selector is specified")
-        self.is_watching = self.arguments.has("watch") or self.arguments.has("watch-only")
+        self.is_watching = arguments.has("watch") or arguments.has("watch-only")
         self.widths: list[int] | None = [] if self.is_watching else None
         self.has_header = self.is_event = False
+        self.event = "ADDED" if arguments.has("output-watch-events") else ""
+        if self.event and not self.is_watching:
+            raise arguments.mistake(
+                "--output-watch-events option can only be used with --watch or --watch-only"
+            )
         if self.is_watching and len(self.wanted) > 1:
             raise UsageError(
                 "error: you may only specify a single resource type"
-                if len({kind for kind, _ in self.wanted}) > 1
+                if len({each.kind for each in self.wanted}) > 1
                 else "error: watch is only supported on individual resources and resource collections - "
                 f"{len(self.wanted)} resources were found"
             )
-
-    def read_template(self, template: str) -> None:
-        """Parse what the format needs: a JSONPath, or columns. Raises UsageError."""
-        self.columns: list[tuple[str, list[jsonpath.Node]]] = []
-        if self.format not in ("jsonpath", "custom-columns"):
-            return
-        if not template:
-            raise UsageError("error: template format specified but no template given")
-        charge(len(template) + 10 * template.count(","))
-        try:
-            if self.format == "jsonpath":
-                self.template = jsonpath.parsed(template)
-                return
-            for column in template.split(","):
-                name, colon, path = column.partition(":")
-                if not colon or not path:
-                    raise UsageError(
-                        f"error: unexpected custom-columns spec: {column}, expected <header>:<json-path-expr>"
-                    )
-                path = path if path.startswith("{") else "{." + path.removeprefix(".") + "}"
-                self.columns.append((name, jsonpath.parsed(path)))
-        except jsonpath.Invalid as error:
-            raise UsageError(f"error: error parsing jsonpath {template}, {error}") from error
 
     def begin(self) -> None:
         if self.raw:
@@ -127,19 +92,12 @@ class Get(Verb):
                 self.fail(f"Error from server ({error.reason}): {error.message}")
             return
         self.found: list[tuple[type[Resource], Document] | None] = [None] * len(self.wanted)
-        self.pending = len(self.wanted)
-        for number, (kind, name) in enumerate(self.wanted):
-            asked: dict[str, Any] = {
-                "then": self.answered,
-                "argument": (number, kind),
-                "because": self.because,
-                "timeout": REQUEST_TIMEOUT,
-            }
-            if name is None:
-                namespace = None if self.everywhere else self.namespace_for(kind)
-                self.client.list(kind.plural, namespace, {**self.options, **self.form}, **asked)
+        for number, target in enumerate(self.wanted):
+            if target.name:
+                part = self.arguments.flags.get("subresource")
+                self.request("get", target, self.answered, number, options=self.form, subresource=part)
             else:
-                self.client.get(kind.plural, name, self.namespace_for(kind), options=self.form, **asked)
+                self.request("list", target, self.answered, number, options={**self.selectors, **self.form})
 
     def raw_answered(self, reply: Reply, body: Any, _: object) -> None:
         """Print an answer as it came."""
@@ -152,24 +110,23 @@ class Get(Verb):
             self.output(body.removesuffix("\n"))
         self.end()
 
-    def answered(self, reply: Reply, asked: tuple[int, type[Resource]]) -> None:
+    def answered(self, reply: Reply, number: int) -> None:
         """Handle the reply for one target. After the last one, print everything."""
-        number, kind = asked
+        kind = self.wanted[number].kind
         if reply.ok:
-            self.print_warnings(reply)
             self.found[number] = (kind, reply.body)
-        elif reply.reason == "BadRequest" and self.options:
+        elif reply.reason == "BadRequest" and self.selectors:
             version = kind.api_version if kind.group() else f"/{kind.api_version}"
-            labels, fields = (self.options.get(option, "") for option in OPTIONS.values())
+            labels, fields = (self.selectors.get(option, "") for option in SELECTORS.values())
             self.print_error(
                 f'Error from server (BadRequest): Unable to find "{version}, Resource={kind.plural}" that '
                 f'match label selector "{labels}", field selector "{fields}": {reply.message}'
             )
-        else:
+        elif reply.reason != "NotFound" or not self.arguments.has("ignore-not-found"):
             self.print_refusal(reply)
         if self.pending == 1 and not self.arguments.has("watch-only"):
             with self.printing():
-                self.show()
+                self.show_found()
         if self.is_watching and reply.ok:
             self.watch(kind, reply.body)
         self.request_done()
@@ -177,20 +134,19 @@ class Get(Verb):
     def watch(self, kind: type[Resource], body: Document) -> None:
         """Print each later change of what was read."""
         self.flush()
-        name = self.wanted[0][1]
-        options = {**self.options, **self.form, "resourceVersion": body["metadata"]["resourceVersion"]}
-        if name is not None:
-            options["fieldSelector"] = f"metadata.name={name}"
-        namespace = None if self.everywhere else self.namespace_for(kind)
-        Stream(self, kind.plural, namespace, options, self.changed_to)
+        target = self.wanted[0]
+        options = {**self.selectors, **self.form, "resourceVersion": body["metadata"]["resourceVersion"]}
+        if target.name:
+            options["fieldSelector"] = f"metadata.name={target.name}"
+        Stream(self, kind.plural, target.namespace, options, self.changed_to)
 
-    def changed_to(self, _: str, document: Document, stream: Stream) -> None:
+    def changed_to(self, type_: str, document: Document, stream: Stream) -> None:
         """Print an object that has changed."""
-        self.is_event = True
-        self.found = [(self.wanted[0][0], document)]
-        self.show()
+        self.is_event, self.event = True, self.event and type_
+        self.found = [(self.wanted[0].kind, document)]
+        self.show_found()
 
-    def show(self) -> None:
+    def show_found(self) -> None:
         """Print the objects, grouped by kind."""
         grouped: dict[type[Resource], list[Document]] = {}
         columns: dict[type[Resource], list[Document]] = {}
@@ -199,88 +155,125 @@ class Get(Verb):
             columns[kind] = [] if is_object else body.get("columnDefinitions", [])
             found = [body] if is_object else body["rows"] if "rows" in body else body["items"]
             grouped.setdefault(kind, []).extend(found)
-        if "sort-by" in self.arguments.flags:
-            path = self.arguments.flags["sort-by"].strip("{}").removeprefix(".")
-            grouped = {
-                kind: sorted(found, key=SortKey(path, bool(self.form)).of) for kind, found in grouped.items()
-            }
+        if self.order:
+            grouped = {kind: self.in_order(found, self.order) for kind, found in grouped.items()}
         shown = [(kind, found) for kind, found in grouped.items() if found]
-        if self.format in ("jsonpath", "custom-columns"):
-            self.show_template([document for _, documents in shown for document in documents])
-        elif self.format in ("json", "yaml"):
-            self.show_documents([document for _, documents in shown for document in documents])
-        elif not shown:
-            if not self.has_failed and not self.is_watching:
-                self.output(self.nothing([kind for kind, _ in self.wanted]))
-        elif self.format == "name":
-            self.output(
-                "\n".join(
-                    full_name(kind, each["metadata"]["name"])
-                    for kind, documents in shown
-                    for each in documents
+        documents = [document for _, found in shown for document in found]
+        is_quiet = self.has_failed or self.is_watching or self.arguments.has("ignore-not-found")
+        if self.columns:
+            self.show_columns(documents)
+        elif self.format.shows_objects and self.is_watching:
+            for each in documents:
+                self.show(
+                    self.wanted[0].kind, {"type": self.event, "object": each} if self.event else each, ""
                 )
-            )
-        else:
+        elif self.format.shows_objects:
+            is_single = len(self.wanted) == 1 and bool(self.wanted[0].name)
+            if documents or not (is_single or self.arguments.has("ignore-not-found")):
+                self.output(self.format.formatted(documents, is_single))
+        elif self.format.name == "name":
+            names = [full_name(kind, each["metadata"]["name"]) for kind, found in shown for each in found]
+            if names:
+                self.output("\n".join(names))
+        elif shown:
             self.output("\n\n".join(self.table_of(kind, columns[kind], rows) for kind, rows in shown))
+        elif not is_quiet:
+            self.notice(self.nothing())
 
-    def show_template(self, documents: list[Document]) -> None:
-        """Print what a JSONPath finds, or a table of the chosen columns."""
-        if self.format == "custom-columns":
-            rows = [
-                [jsonpath.rendered(path, each, missing="<none>", gap=",") for _, path in self.columns]
-                for each in documents
-            ]
-            header = [] if self.arguments.has("no-headers") else [[name for name, _ in self.columns]]
-            if header or rows:
-                self.output(aligned([*header, *rows]))
-        elif documents or not self.is_single:
-            whole = {"apiVersion": "v1", "kind": "List", "items": documents}
-            self.output(jsonpath.rendered(self.template, documents[0] if self.is_single else whole))
+    def in_order(self, found: list[Document], path: list[jsonpath.Node]) -> list[Document]:
+        """Sort objects, or the rows of a Table. Raises UsageError."""
+        objects = [each.get("object", each) if self.form else each for each in found]
+        values = [next(iter(jsonpath.values_at(path[0].value, each)), None) for each in objects]
+        if found and all(value is None for value in values):
+            text = relaxed(self.arguments.flags["sort-by"])
+            raise UsageError(f'error: couldn\'t find any field with path "{text}" in the list of objects')
+        return [
+            each for _, each in sorted(zip(values, found, strict=True), key=lambda pair: sort_key(pair[0]))
+        ]
 
-    @property
-    def is_single(self) -> bool:
-        """Whether one object was asked for by its name, or has changed."""
-        return self.is_event or len(self.wanted) == 1 and self.wanted[0][1] is not None
-
-    def show_documents(self, documents: list[Document]) -> None:
-        """Print the objects as JSON or YAML."""
-        if documents or not (self.is_single or self.has_failed):
-            self.output(document_text(documents, self.is_single, self.format))
+    def show_columns(self, documents: list[Document]) -> None:
+        """Print a table of the chosen columns."""
+        rows = [
+            [jsonpath.rendered(path, each, missing="<none>", gap=",") for _, path in self.columns]
+            for each in documents
+        ]
+        is_first, self.has_header = not self.has_header, self.is_watching
+        header = (
+            [[name for name, _ in self.columns]] if is_first and not self.arguments.has("no-headers") else []
+        )
+        if header or rows:
+            self.output(aligned([*header, *rows], self.widths))
 
     def table_of(self, kind: type[Resource], columns: list[Document], rows: list[Document]) -> str:
         """Return the table of one kind. If there are several kinds, the names include the kind."""
-        several = len({kind.kind for kind, _ in self.wanted}) > 1
+        several = len({each.kind for each in self.wanted}) > 1 or self.arguments.has("show-kind")
         is_first = not self.has_header
         self.has_header = self.is_watching
         return table(
             columns,
             rows,
-            self.format == "wide",
+            self.format.name == "wide",
             self.everywhere and kind.namespaced,
             self.arguments.has("show-labels"),
             is_first and not self.arguments.has("no-headers"),
             full_name(kind, "") if several else "",
             self.widths,
-            [key for key in self.arguments.flags.get("label-columns", "").split(",") if key],
+            self.arguments.separated("label-columns"),
+            self.event,
         )
 
-    def nothing(self, kinds: list[type[Resource]]) -> str:
+    def nothing(self) -> str:
         """Return the message for an empty result."""
-        if self.everywhere or not any(kind.namespaced for kind in kinds):
+        if self.everywhere or not any(each.kind.namespaced for each in self.wanted):
             return "No resources found"
         return f"No resources found in {self.namespace} namespace."
 
 
-class SortKey:
-    """A field path to sort by. Missing values come first, then numbers, then strings."""
+def relaxed(path: str) -> str:
+    """Return a JSONPath with the braces and the first dot, which a flag can leave out."""
+    return "{." + path.removeprefix("{").removesuffix("}").removeprefix(".") + "}"
 
-    def __init__(self, path: str, is_table: bool) -> None:
-        self.path = path[: jsonpath.TEMPLATE_MAX]
-        self.is_table = is_table
 
-    def of(self, document: Document) -> tuple[object, ...]:
-        """Return the sort key of a document, or of a row of a Table."""
-        value = get(document.get("object", document) if self.is_table else document, self.path)
-        if isinstance(value, int):
-            return True, 0, value
-        return value is not None, 1, jsonpath.text_of(value)
+def path_of(text: str) -> list[jsonpath.Node]:
+    """Parse a JSONPath of a flag. Raises UsageError."""
+    charge(10 + len(text))
+    try:
+        return jsonpath.parsed(relaxed(text))
+    except jsonpath.Invalid as error:
+        raise UsageError(f"error: error parsing jsonpath {text}, {error}") from error
+
+
+def columns_in(format: str, text: str) -> list[tuple[str, list[jsonpath.Node]]]:
+    """Parse custom columns: HEADER:PATH,… or a file with a line of headers and one of paths. Raises
+    UsageError."""
+    if not text:
+        raise UsageError("error: custom-columns format specified but no custom columns given")
+    if format.endswith("file"):
+        headers, _, paths = text.partition("\n")
+        if not 0 < len(headers.split()) == len(paths.split()):
+            raise UsageError(
+                f"error: number of headers ({len(headers.split())}) and field specifications "
+                f"({len(paths.split())}) don't match"
+            )
+        return list(zip(headers.split(), map(path_of, paths.split()), strict=True))
+    columns = []
+    for column in text.split(","):
+        name, colon, path = column.partition(":")
+        if not colon or not path:
+            raise UsageError(
+                f"error: unexpected custom-columns spec: {column}, expected <header>:<json-path-expr>"
+            )
+        columns.append((name, path_of(path)))
+    return columns
+
+
+def sort_key(value: Any) -> tuple[int, Any]:
+    """Missing values come first, then numbers and quantities, then texts. In these, 9 is before 10."""
+    if value is None or isinstance(value, int | float):
+        return value is not None, 1000 * (value or 0)
+    text = jsonpath.text_of(value)[:SORTED_MAX]
+    charge(5 + len(text) // 10)
+    try:
+        return 1, thousandths(text)
+    except ValueError:
+        return 2, re.sub(r"[0-9]+", lambda number: number[0].zfill(20), text)

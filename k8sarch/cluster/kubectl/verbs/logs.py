@@ -4,14 +4,13 @@ Source: `k8s.io/kubectl/pkg/cmd/logs/logs.go`, `pkg/polymorphichelpers/logsforob
 """
 
 from ...api.document import Document
-from ...api.resource import Resource
 from ...api.resources import Pod
 from ...client.client import Reply
 from ..parser import UsageError
 from ..pod_verb import PodVerb, containers_of, pod_rank
 from ..printers import OUTPUT_MAX
 from ..stream import Stream
-from ..verb import REQUEST_TIMEOUT
+from ..verb import REQUEST_TIMEOUT, Reference
 
 NO_POD = (
     "error: expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n"
@@ -20,6 +19,7 @@ NO_POD = (
 )
 LOGGED = (" (init)", "", " (ephem)")  # the order of --all-containers
 SELECTED_TAIL = "10"  # lines of each pod, if a selector chooses them
+FOLLOWED_MAX = 5  # the default of --max-log-requests
 OPTIONS = {
     "previous": "previous",
     "timestamps": "timestamps",
@@ -44,8 +44,11 @@ class Logs(PodVerb):
         "all-containers",
         "prefix",
         "selector",
+        "all-pods",
+        "ignore-errors",
+        "max-log-requests",
+        "pod-running-timeout",
     )
-    short = {"f": "follow", "p": "previous", "c": "container"}
 
     def check(self) -> None:
         words, flags = self.arguments.words, self.arguments.flags
@@ -56,7 +59,7 @@ class Logs(PodVerb):
             raise UsageError("error: only a selector (-l) or a POD name is allowed")
         if "since" in flags and "since-time" in flags:
             raise UsageError("error: at most one of `sinceTime` or `sinceSeconds` may be specified")
-        for flag in ("tail", "limit-bytes"):
+        for flag in ("tail", "limit-bytes", "max-log-requests"):
             self.arguments.number(flag)
         self.options = {option: flags[flag] for flag, option in OPTIONS.items() if flag in flags}
         if self.options.get("tailLines") == "-1":
@@ -65,6 +68,8 @@ class Logs(PodVerb):
             self.options.setdefault("tailLines", SELECTED_TAIL)
         if "since" in flags:
             self.options["sinceSeconds"] = str(max(self.arguments.duration("since") // 1_000_000, 1))
+        if self.arguments.has("all-pods"):
+            flags["prefix"] = "true"
         if words:
             self.set_pod(words[0])
             if len(words) > 1:
@@ -78,7 +83,7 @@ class Logs(PodVerb):
         else:
             super().begin()
 
-    def target_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
+    def target_read(self, reply: Reply, target: Reference) -> None:
         """Use the object. If it is missing, print the error that only `kubectl logs` has."""
         if reply.reason == "NotFound":
             self.print_error(
@@ -91,20 +96,27 @@ class Logs(PodVerb):
     def pods_listed(self, reply: Reply, _: object) -> None:
         """Print the logs of the pods that a selector chooses, or that there are none."""
         if reply.ok and not reply.body["items"] and "selector" in self.arguments.flags:
-            self.output(f"No resources found in {self.namespace} namespace.")
+            self.notice(f"No resources found in {self.namespace} namespace.")
             self.request_done()
         else:
             super().pods_listed(reply, _)
 
     def use_one_of(self, pods: list[Document]) -> None:
         """Print the logs of one pod; with a selector, of all."""
-        if "selector" in self.arguments.flags:
+        if "selector" in self.arguments.flags or self.arguments.has("all-pods"):
+            most = self.arguments.number("max-log-requests") or FOLLOWED_MAX
+            if self.arguments.has("follow") and len(pods) > most:
+                self.print_error(
+                    f"error: you are attempting to follow {len(pods)} log streams, but maximum allowed "
+                    f"concurrency is {most}, use --max-log-requests to increase the limit"
+                )
+                return
             for pod in pods:
                 self.use(pod)
             return
         if len(pods) > 1:
             name = max(pods, key=pod_rank)["metadata"]["name"]
-            self.output(f"Found {len(pods)} pods, using pod/{name}")
+            self.notice(f"Found {len(pods)} pods, using pod/{name}")
         super().use_one_of(pods)
 
     def use(self, pod: Document) -> None:
@@ -146,6 +158,8 @@ class Logs(PodVerb):
         if reply.ok and self.collected < OUTPUT_MAX:
             self.texts[place] = "".join(f"{prefix}{line}\n" for line in reply.body["text"].split("\n")[:-1])
             self.collected += len(self.texts[place])
+        elif not reply.ok and self.arguments.has("ignore-errors"):
+            self.texts[place] = f"error: {reply.message}\n"
         elif not reply.ok:
             self.print_refusal(reply)
         if self.pending == 1:

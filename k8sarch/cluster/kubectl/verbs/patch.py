@@ -1,67 +1,95 @@
-"""`kubectl patch`: applies a patch from the command line to an object.
+"""`kubectl patch`: applies a patch in JSON or YAML to an object.
 
-Simplified: the patch must be JSON; the real kubectl also accepts YAML.
+Source: `k8s.io/kubectl/pkg/cmd/patch/patch.go`.
 """
 
-from ...api.document import Document
-from ...api.json_problems import json_problem
-from ...api.resource import Resource
-from ...client.client import Reply
-from ..parser import UsageError, json_of
-from ..printers import full_name
-from ..verb import REQUEST_TIMEOUT, Verb
+from typing import Any
 
-TYPES = ("json", "merge", "strategic")
+from ...api.custom_kinds import CustomResource
+from ...api.document import Document, without
+from ...api.json_problems import json_problem
+from ...api.patches import patched
+from ...api.resource import Resource
+from ...api.yaml_documents import NotYaml, documents_in_yaml
+from ...client.client import Reply
+from ..creating_verb import PATCH_TYPES
+from ..parser import UsageError, json_of
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb, reference
 
 
 class Patch(Verb):
     """Applies a patch to objects."""
 
-    usage = "kubectl patch TYPE NAME -p PATCH [--type=strategic|merge|json] [--subresource=NAME]"
-    flags = ("patch", "type", "subresource")
+    usage = "kubectl patch TYPE NAME -p PATCH|--patch-file=FILE [--type=strategic|merge|json]"
+    flags = (*FILE_FLAGS, *WRITE_FLAGS, "patch", "patch-file", "type", "subresource", "local")
 
     def check(self) -> None:
-        self.type = self.arguments.flags.get("type", "strategic")
-        if self.type not in TYPES:
-            raise UsageError(
-                f'error: --type must be one of {list(TYPES)}, not "{self.type}"'.replace("'", "")
-            )
-        text = self.arguments.flags.get("patch")
+        flags = self.arguments.flags
+        self.type = flags.get("type", "strategic").lower()
+        if self.type not in PATCH_TYPES:
+            raise UsageError(f'error: --type must be one of [{" ".join(PATCH_TYPES)}], not "{self.type}"')
+        if flags.get("patch") and flags.get("patch-file"):
+            raise UsageError("error: cannot specify --patch and --patch-file together")
+        text = flags.get("patch") or self.arguments.files.get(flags.get("patch-file", ""))
         if not text:
             raise UsageError(
                 "error: must specify --patch or --patch-file containing the contents of the patch"
             )
-        problem = json_problem(text)
-        if problem:  # kubectl sends the text as it is
-            raise UsageError(f"Error from server (BadRequest): {problem}")
-        self.content = json_of(text)
+        self.content = patch_in(text)
         self.set_targets(self.arguments.words)
 
     def begin(self) -> None:
         self.visit_all()
 
-    def process(self, document: Document, kind: type[Resource], name: str) -> None:
-        self.pending += 1
-        self.client.patch(
-            kind.plural,
-            name,
-            self.namespace_for(kind),
-            self.content,
-            self.arguments.flags.get("subresource"),
-            kind=self.type,
-            then=self.patched,
-            argument=(kind, name, document),
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-            options={"fieldManager": "kubectl-patch"},
-        )
+    def visit(self, target: Reference) -> None:
+        if self.arguments.has("local"):
+            super().visit(target)
+        else:
+            part = self.arguments.flags.get("subresource")
+            self.request(
+                "get", target, self.handle_read, target, subresource=part if part == "scale" else None
+            )
 
-    def patched(self, reply: Reply, target: tuple[type[Resource], str, Document]) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
+        patch = self.recorded(self.content) if isinstance(self.content, dict) else self.content
+        if self.dry_run == "client" or self.arguments.has("local"):
+            with self.printing():
+                self.report(kind, document, patched(kind.kind, document, patch, self.type))
+            return
+        options, part = (
+            {**self.write_options, "patchType": self.type},
+            self.arguments.flags.get("subresource"),
+        )
+        self.request("patch", reference(kind, document), self.patched, (kind, document), patch, options, part)
+
+    def patched(self, reply: Reply, asked: tuple[type[Resource], Document]) -> None:
         """Handle the reply for one object."""
-        kind, name, document = target
+        kind, before = asked
         if reply.ok:
-            is_same = reply.body == document
-            self.output_written(reply, f"{full_name(kind, name)} patched{' (no change)' if is_same else ''}")
+            self.report(kind, before, reply.body)
+        elif reply.reason == "UnsupportedMediaType" and issubclass(kind, CustomResource):
+            what = f"{kind.api_version}, Kind={kind.kind}"
+            self.print_failure(reply, f"application/strategic-merge-patch+json is not supported by {what}: ")
         else:
             self.print_refusal(reply)
         self.request_done()
+
+    def report(self, kind: type[Resource], before: Document, after: Document) -> None:
+        is_same = without(before, "metadata.managedFields") == without(after, "metadata.managedFields")
+        self.show(kind, after, "patched (no change)" if is_same else "patched")
+
+    def result_line(self, kind: type[Resource], document: Document, operation: str) -> str:
+        """Unlike other verbs, patch does not mention a dry run."""
+        return super().result_line(kind, document, operation).partition(operation)[0] + operation
+
+
+def patch_in(text: str) -> Any:
+    """Parse a patch. Raises UsageError."""
+    if text.lstrip().startswith("{"):
+        if problem := json_problem(text):  # kubectl sends the text as it is
+            raise UsageError(f"Error from server (BadRequest): {problem}")
+        return json_of(text)
+    try:
+        return next(iter(documents_in_yaml(text)), None)
+    except NotYaml as error:
+        raise UsageError(f'error: unable to parse "{text}": yaml: {error}') from error

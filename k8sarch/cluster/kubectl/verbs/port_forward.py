@@ -8,7 +8,6 @@ is noticed at the next request.
 from datetime import timedelta
 
 from ...api.document import Document, get
-from ...api.resource import Resource
 from ...api.resources import Pod, Service
 from ...api.times import EPOCH
 from ...client.client import Reply
@@ -16,7 +15,7 @@ from ...runtime.shell.commands.network import EMPTY, HttpResponse
 from ..local_port import LocalRequest, is_free, reply_from
 from ..parser import UsageError
 from ..pod_verb import PodVerb
-from ..verb import REQUEST_TIMEOUT
+from ..verb import REQUEST_TIMEOUT, Reference
 
 HINT = "\nSee 'kubectl port-forward -h' for help and examples"
 FREE_PORTS = (32_768, 60_999)  # net.ipv4.ip_local_port_range
@@ -40,9 +39,9 @@ class PortForward(PodVerb):
         self.set_pod(self.arguments.words[0])
         self.service: Document | None = None
 
-    def target_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
+    def target_read(self, reply: Reply, target: Reference) -> None:
         """Remember a Service: its ports differ from those of its pods."""
-        if reply.ok and target[0] is Service:
+        if reply.ok and target.kind is Service:
             self.service = reply.body
         super().target_read(reply, target)
 
@@ -142,7 +141,7 @@ class PortForward(PodVerb):
             why += f'failed to find sandbox "{uid}" in store: not found'
         if why:
             at = (EPOCH + timedelta(microseconds=self.kubectl.world.now)).strftime("%m%d %H:%M:%S.%f")
-            self.print_error(
+            self.notice(
                 f'E{at}    1001 portforward.go:424] "Unhandled Error" '
                 f'err="an error occurred forwarding {local} -> {remote}: {why}"'
             )

@@ -26,7 +26,6 @@ class Proxy(Verb):
 
     usage = "kubectl proxy [--port=8001]"
     flags = ("port", "address")
-    short = {"p": "port"}
 
     def check(self) -> None:
         port = self.arguments.number("port")

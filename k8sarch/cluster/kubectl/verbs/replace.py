@@ -1,82 +1,74 @@
-"""`kubectl replace`: replaces objects with those in manifests.
+"""`kubectl replace`: replaces objects with those in manifests. With `--force`, it deletes them first.
 
 Source: `k8s.io/kubectl/pkg/cmd/replace/replace.go`, `k8s.io/cli-runtime/pkg/resource/helper.go` (Replace).
-Simplified: `--force` is missing.
 """
 
-from ...api.document import Document
-from ...api.resource import Resource
+from ...api.document import get, replaced, without
 from ...client.client import Reply
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
+from ..deletion import DELETE_FLAGS, Deletion
+from ..last_applied import ANNOTATION, with_last_applied
 from ..parser import UsageError
-from ..verb import REQUEST_TIMEOUT
-from .create import no_file
+from ..refusals import when
+from ..verb import FILE_FLAGS, Reference
+
+VERSION = "metadata.resourceVersion"
 
 
 class Replace(CreatingVerb):
     """Replaces objects."""
 
-    usage = "kubectl replace -f FILE"
-    flags = ("filename", *CREATE_FLAGS)
+    usage = "kubectl replace -f FILE [--force]"
+    flags = (*FILE_FLAGS, *CREATE_FLAGS, *DELETE_FLAGS, "subresource")
 
     def check(self) -> None:
-        self.read_dry_run()
-        path = self.arguments.flags.get("filename")
-        if not self.arguments.documents:
-            raise UsageError(
-                "error: must specify --filename to replace" if path is None else no_file(self.arguments)
-            )
-        self.described = self.manifests()
-        if not all((document.get("metadata") or {}).get("name") for _, document in self.described):
-            raise UsageError("error: resource name may not be empty")
+        if not self.has_files:
+            raise UsageError("error: must specify one of -f and -k")
+        for flag in ("grace-period", "timeout"):
+            if flag in self.arguments.flags and not self.arguments.has("force"):
+                raise UsageError(f"error: --{flag} must have --force specified")
+        if self.arguments.has("force") and self.dry_run != "none":
+            raise UsageError("error: --dry-run can not be used when --force is set")
+        self.deletion = Deletion(self)
+        self.deletion.options.pop("gracePeriodSeconds", None)
+        grace = self.arguments.number("grace-period")
+        if grace is not None and grace >= 0:
+            self.deletion.options["gracePeriodSeconds"] = max(grace, 1)
+        self.set_targets([])
 
     def begin(self) -> None:
-        self.send_each(self.send, self.described)
+        self.send_each(self.send, self.wanted)
 
-    def send(self, kind: type[Resource], document: Document) -> None:
+    def send(self, target: Reference) -> None:
         """Replace an object. Without a version in the manifest, get the stored one first."""
-        metadata = document["metadata"]
-        namespace = metadata.get("namespace") or self.namespace_for(kind)
-        wanted = {**document, "metadata": {**metadata, **({"namespace": namespace} if namespace else {})}}
-        if metadata.get("resourceVersion"):
-            self.put(kind, wanted)
-            return
-        self.client.get(
-            kind.plural,
-            metadata["name"],
-            namespace,
-            then=self.found,
-            argument=(kind, wanted),
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-        )
-
-    def found(self, reply: Reply, wanted: tuple[type[Resource], Document]) -> None:
-        """Replace the stored version."""
-        kind, document = wanted
-        if reply.ok:
-            version = {"resourceVersion": reply.body["metadata"]["resourceVersion"]}
-            self.put(kind, {**document, "metadata": {**document["metadata"], **version}})
+        manifest = target.manifest or {}
+        if get(manifest, ANNOTATION):
+            target = target._replace(manifest=with_last_applied(manifest))
+        if self.arguments.has("force"):
+            self.deletion.delete_and_wait(target, self.create_again)
+        elif self.dry_run == "client":
+            self.show(target.kind, manifest, "replaced")
+        elif get(manifest, VERSION):
+            self.put(target)
         else:
-            self.print_refusal(reply)
-            self.request_done()
+            self.fetch(target, self.found)
 
-    def put(self, kind: type[Resource], document: Document) -> None:
+    def create_again(self, target: Reference) -> None:
+        self.create(target._replace(source="", manifest=without(target.manifest or {}, VERSION)), "replaced")
+
+    def found(self, reply: Reply, target: Reference) -> None:
+        """Replace the stored version. If there is none, the server says so again."""
+        if reply.ok:
+            target = target._replace(
+                manifest=replaced(target.manifest or {}, VERSION, get(reply.body, VERSION))
+            )
+        self.put(target)
+        self.request_done()
+
+    def put(self, target: Reference) -> None:
         """Send the object."""
-        if self.dry_run == "client":
-            self.show(kind, document, "replaced")
-            self.request_done()
-            return
-        self.client.update(
-            kind.plural,
-            document,
-            then=self.made,
-            argument=(kind, "replaced"),
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-            options={
-                "fieldManager": "kubectl-replace",
-                "fieldValidation": "Strict",
-                **({"dryRun": "All"} if self.dry_run == "server" else {}),
-            },
-        )
+        document, part = self.annotated(target.manifest or {}), self.arguments.flags.get("subresource")
+        self.request("update", target, self.written, (target, "replaced"), document, self.write_options, part)
+
+    def report_write(self, reply: Reply, target: Reference) -> None:
+        self.print_refusal(reply, when("replacing", target.source))

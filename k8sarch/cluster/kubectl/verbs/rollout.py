@@ -1,29 +1,30 @@
-"""`kubectl rollout`: restarts, pauses, resumes or undoes the rollout of a Deployment, or prints its status or
+"""`kubectl rollout`: restarts, pauses, resumes or undoes the rollout of a workload, or prints its status or
 history.
 
-Source: `k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go`, `objectrestarter.go`, `objectpauser.go`,
+Source: `k8s.io/kubectl/pkg/cmd/rollout`, `pkg/polymorphichelpers/objectrestarter.go`, `objectpauser.go`,
 `history.go`, `rollback.go`.
-
-Simplified: `history`, `undo`, `pause` and `resume` know only Deployments.
 """
 
-from ...api.document import Document, get, without
+from ...api.document import Document, get, replaced, without
 from ...api.resource import Resource
-from ...api.resources import Deployment, ReplicaSet
+from ...api.resources import BY_KIND, Deployment, ReplicaSet
 from ...api.resources.deployment import REVISION
-from ...api.selectors import format_selector, from_label_selector
+from ...api.schema import conformed
+from ...api.selectors import format_selector, selector_of
 from ...api.times import timestamp
 from ...client.client import Reply
 from ..descriptions.containers import template
 from ..descriptions.text import LAST_APPLIED, prepared
+from ..flags import subcommands
 from ..parser import UsageError, int_or_string
+from ..printers import full_name
 from ..rollout_status import VIEWERS, Failed
-from ..stream import Stream
-from ..verb import REQUEST_TIMEOUT, TIMEOUT_MAX, Verb
+from ..verb import CHANGE_CAUSE, FILE_FLAGS, TIMEOUT_MAX, WRITE_FLAGS, Reference, Verb, reference
+from ..waiting import Waiter
 
-RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-CHANGE_CAUSE = "kubernetes.io/change-cause"
-HASH = "pod-template-hash"
+RESTARTED_AT = ("spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt")
+CAUSE = ("metadata", "annotations", CHANGE_CAUSE)
+HASH = ("metadata", "labels", "pod-template-hash")
 NOT_COPIED = (  # annotations that a rollback leaves as they are
     LAST_APPLIED,
     REVISION,
@@ -32,189 +33,210 @@ NOT_COPIED = (  # annotations that a rollback leaves as they are
     "deployment.kubernetes.io/max-replicas",
     "deprecated.deployment.rollback.to",
 )
-ACTIONS = ("restart", "status", "pause", "resume", "history", "undo")
-RESTARTED = ("Deployment", "DaemonSet", "StatefulSet")
+Revisions = dict[int, Document]  # ReplicaSets or ControllerRevisions, by their number
 
 
 class Rollout(Verb):
-    """Controls the rollout of a Deployment."""
+    """Controls the rollout of a Deployment, a StatefulSet or a DaemonSet."""
 
     usage = (
-        "kubectl rollout restart|status|pause|resume|history|undo deployment/NAME "
-        "[--revision=N] [--to-revision=N]"
+        "kubectl rollout restart|status|pause|resume|history|undo TYPE/NAME [--revision=N] [--to-revision=N]"
     )
-    flags = ("selector", "watch", "timeout", "revision", "to-revision")
+    flags = (*FILE_FLAGS, *WRITE_FLAGS, "selector", "watch", "timeout", "revision", "to-revision")
 
     def check(self) -> None:
         self.action, *words = self.arguments.words or [""]
-        if self.action not in ACTIONS:
-            raise UsageError(
-                f"error: unknown command \"{self.action}\"\nSee 'kubectl rollout -h' for help and examples"
-            )
-        if not words:
+        if self.action not in subcommands("rollout"):
+            raise self.arguments.mistake(f'unknown command "{self.action}"')
+        if not words and not self.has_files:
             raise UsageError("error: required resource not specified")
-        self.revision = self.arguments.number("revision" if self.action == "history" else "to-revision") or 0
-        self.limit = min(self.arguments.duration("timeout"), TIMEOUT_MAX)
-        self.set_targets(words)
+        self.revision = self.arguments.number("to-revision" if self.action == "undo" else "revision") or 0
+        if self.revision < 0 and self.action != "undo":
+            raise UsageError(f"error: revision must be a positive integer: {self.revision}")
+        self.limit = min(self.arguments.duration("timeout") or TIMEOUT_MAX, TIMEOUT_MAX)
+        self.followed: list[Reference] = []
+        self.set_targets(words, needs_name=False)
 
     def begin(self) -> None:
         self.visit_all()
 
+    def found_nothing(self) -> None:
+        self.notice(f"No resources found in {self.namespace} namespace.")
+
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
-        if self.action == "restart" and kind.kind in RESTARTED:
-            self.restart(kind, Deployment(document))
-        elif self.action == "status" and kind.kind in VIEWERS:
-            self.follow(document, kind)
-        elif kind is not Deployment:
+        is_known = kind.kind in VIEWERS and BY_KIND[kind.kind] is kind
+        if not is_known or (self.action in ("pause", "resume") and kind is not Deployment):
             self.print_error(f"error: {refusal(self.action, kind, name)}")
+        elif self.action == "restart":
+            self.restart(kind, document)
+        elif self.action == "status":
+            self.followed.append(reference(kind, document))
         elif self.action in ("history", "undo"):
-            self.list_revisions(document)
+            self.list_revisions(kind, document)
         else:
-            getattr(self, self.action)(Deployment(document))
+            self.set_paused(document, self.action == "pause")
 
-    def restart(self, kind: type[Resource], deployment: Deployment) -> None:
+    def restart(self, kind: type[Resource], document: Document) -> None:
         """Replace all pods by changing an annotation in the template."""
-        if deployment.paused:
-            self.print_error("error: can't restart paused deployment (run rollout resume first)")
-            return
-        now = timestamp(self.kubectl.now)
-        if get(deployment.document, ("spec", "template", "metadata", "annotations", RESTARTED_AT)) == now:
+        name, now = document["metadata"]["name"], timestamp(self.kubectl.now)
+        if get(document, "spec.paused"):
+            why = "can't restart paused deployment (run rollout resume first)"
+            self.print_error(f'error: {kind.qualified()} "{name}" {why}')
+        elif get(document, RESTARTED_AT) == now:
             self.print_error(
-                "error: if restart has already been triggered within the past second, please wait before "
-                "attempting to trigger another"
+                f"error: failed to create patch for {name}: if restart has already been triggered within the "
+                "past second, please wait before attempting to trigger another"
             )
-            return
-        change = {"metadata": {"annotations": {RESTARTED_AT: now}}}
-        self.change(kind, deployment.name, {"spec": {"template": change}}, "restarted")
-
-    def pause(self, deployment: Deployment) -> None:
-        """Pause the rollout: changes of the template have no effect until it is resumed."""
-        if deployment.paused:
-            self.print_error(f'error: deployments.apps "{deployment.name}" is already paused')
         else:
-            self.change(Deployment, deployment.name, {"spec": {"paused": True}}, "paused")
+            self.change(kind, document, replaced({}, RESTARTED_AT, now), "restarted")
 
-    def resume(self, deployment: Deployment) -> None:
-        """Resume the rollout."""
-        if deployment.paused:
-            self.change(Deployment, deployment.name, {"spec": {"paused": None}}, "resumed")
+    def set_paused(self, document: Document, is_paused: bool) -> None:
+        """Pause or resume the rollout. While it is paused, changes of the template have no effect."""
+        if get(document, "spec.paused", False) == is_paused:
+            state = "already paused" if is_paused else "not paused"
+            self.print_error(f'error: deployments.apps "{document["metadata"]["name"]}" is {state}')
         else:
-            self.print_error(f'error: deployments.apps "{deployment.name}" is not paused')
+            self.change(Deployment, document, {"spec": {"paused": is_paused or None}}, f"{self.action}d")
 
-    def follow(self, document: Document, kind: type[Resource]) -> None:
-        """Print the status of the rollout until it is complete."""
-        if self.print_status(document, kind) or self.arguments.flags.get("watch") == "false":
-            return
-        self.flush()
-        name, version = document["metadata"]["name"], document["metadata"]["resourceVersion"]
-        options = {"fieldSelector": f"metadata.name={name}", "resourceVersion": version}
-        stream = Stream(self, kind.plural, self.namespace, options, self.changed_to, kind)
-        if self.limit:
-            self.kubectl.after(self.limit, self.late, stream, self.because)
+    def report_write(self, reply: Reply, target: Reference) -> None:
+        undo = f"failed restoring revision {self.revision}: "
+        self.print_failure(reply, undo if self.action == "undo" else "failed to patch: ")
 
-    def changed_to(self, type_: str, document: Document, stream: Stream) -> None:
-        """Print what has changed."""
-        if type_ == "DELETED":
-            self.print_error("error: object has been deleted")
-            stream.ended("")
-        elif self.print_status(document, stream.argument):
-            stream.ended("")
+    # The status
 
-    def print_status(self, document: Document, kind: type[Resource]) -> bool:
+    def end(self) -> None:
+        """Follow the rollouts first."""
+        followed, self.followed = self.followed, []
+        if followed:
+            Waiter(self, self.print_status, names_objects=False).start(followed, self.limit)
+        else:
+            super().end()
+
+    def print_status(self, target: Reference, document: Document | None) -> bool:
         """Print the status, and return whether nothing more will follow."""
         try:
-            message, is_over = VIEWERS[kind.kind](document)
+            if document is None:
+                raise Failed("object has been deleted")
+            running = get(document, ("metadata", "annotations", REVISION), "0")
+            if self.revision and target.kind is Deployment and str(self.revision) != running:
+                raise Failed(
+                    f"desired revision ({self.revision}) is different from the running revision ({running})"
+                )
+            message, is_over = VIEWERS[target.kind.kind](document)
         except Failed as failure:
             self.print_error(f"error: {failure}")
             return True
         self.output(message)
-        return is_over
-
-    def late(self, stream: Stream) -> None:
-        """End the command when its time-out has passed."""
-        if stream in self.streams:
-            self.print_error("error: timed out waiting for the condition")
-            stream.ended("")
+        if is_over or self.arguments.flags.get("watch") == "false":
+            return True
+        self.flush()
+        return False
 
     # The history
 
-    def list_revisions(self, deployment: Document) -> None:
-        """Ask for the ReplicaSets of a Deployment: each holds the template of one revision."""
-        self.pending += 1
-        self.client.list(
-            ReplicaSet.plural,
-            self.namespace,
-            {"labelSelector": format_selector(from_label_selector(deployment["spec"]["selector"]))},
-            then=self.revisions_listed,
-            argument=deployment,
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-        )
+    def list_revisions(self, kind: type[Resource], document: Document) -> None:
+        """Ask for the objects that hold the earlier templates."""
+        holder = ReplicaSet if kind is Deployment else BY_KIND["ControllerRevision"]
+        options = {"labelSelector": format_selector(selector_of(document))}
+        target = Reference(holder, "", document["metadata"]["namespace"])
+        self.request("list", target, self.revisions_listed, (kind, document), options=options)
 
-    def revisions_listed(self, reply: Reply, deployment: Document) -> None:
+    def revisions_listed(self, reply: Reply, asked: tuple[type[Resource], Document]) -> None:
         """Print the revisions, or go back to one."""
+        kind, document = asked
         if reply.ok:
-            own = [ReplicaSet(each) for each in reply.body["items"]]
-            uid = deployment["metadata"]["uid"]
             revisions = {
-                number: each.document
-                for each in own
-                if isinstance(number := int_or_string(each.annotations.get(REVISION, "0")), int)
-                if (each.controller or {}).get("uid") == uid
+                number: each
+                for each in reply.body["items"]
+                if isinstance(number := number_of(each), int)
+                if (Resource(each).controller or {}).get("uid") == document["metadata"]["uid"]
             }
-            (self.show_history if self.action == "history" else self.undo)(Deployment(deployment), revisions)
+            with self.printing():
+                (self.show_history if self.action == "history" else self.undo)(kind, document, revisions)
         else:
             self.print_refusal(reply)
         self.request_done()
 
-    def show_history(self, deployment: Deployment, revisions: dict[int, Document]) -> None:
-        """Print all revisions, or the template of one."""
-        name = f"deployment.apps/{deployment.name}"
-        if self.revision:
-            if self.revision not in revisions:
-                self.print_error("error: unable to find the specified revision")
-                return
-            with self.printing():
-                lines = template(prepared(revisions[self.revision]))
-                self.output("\n".join((f"{name} with revision #{self.revision}", *lines)))
-            return
-        rows = [
-            f"{revision:<10}{get(found, ('metadata', 'annotations', CHANGE_CAUSE)) or '<none>'}"
-            for revision, found in sorted(revisions.items())
-        ]
-        self.output("\n".join((name, "REVISION  CHANGE-CAUSE", *rows)))
+    def show_history(self, kind: type[Resource], document: Document, revisions: Revisions) -> None:
+        """Print all revisions, or the template of one. Raises UsageError."""
+        name = full_name(kind, document["metadata"]["name"])
+        if self.revision and self.revision not in revisions:
+            raise UsageError("error: unable to find the specified revision")
+        if self.format.name:
+            for number in [self.revision] if self.revision else sorted(revisions):
+                self.show(kind, revisions[number], "")
+        elif self.revision:
+            found = template_of(revisions[self.revision])
+            if kind is Deployment and get(revisions[self.revision], CAUSE):
+                found = replaced(found, CAUSE, get(revisions[self.revision], CAUSE))
+            self.output(f"{name} with revision #{self.revision}\n{described(found)}\n")
+        elif revisions:
+            rows = [
+                f"{number:<10}{get(each, CAUSE) or '<none>'}" for number, each in sorted(revisions.items())
+            ]
+            self.output("\n".join((f"{name} ", "REVISION  CHANGE-CAUSE", *rows, "")))
+        else:
+            self.output(f"{name} \nNo rollout history found.")
 
-    def undo(self, deployment: Deployment, revisions: dict[int, Document]) -> None:
-        """Give the Deployment the template of an earlier revision."""
-        if deployment.paused:
-            self.print_error(
+    def undo(self, kind: type[Resource], document: Document, revisions: Revisions) -> None:
+        """Give the workload the template of an earlier revision. Raises UsageError."""
+        if not self.revision and len(revisions) < 2:
+            raise UsageError(
+                f'error: no rollout history found for deployment "{document["metadata"]["name"]}"'
+                if kind is Deployment
+                else "error: no last revision to roll back to"
+            )
+        wanted = self.revision or sorted(revisions)[-2]
+        if wanted not in revisions:
+            raise UsageError(f"error: unable to find specified revision {wanted} in history")
+        source = revisions[wanted]
+        found = template_of(source)
+        if self.dry_run == "client":
+            self.show(
+                kind, document, f"{'' if kind is Deployment else 'will roll back to '}{described(found)}\n"
+            )
+        elif get(document, "spec.paused"):
+            raise UsageError(
                 "error: you cannot rollback a paused deployment; resume it first with "
                 "'kubectl rollout resume' and try again"
             )
-            return
-        latest = sorted(revisions)
-        wanted = self.revision or (latest[-2] if len(latest) > 1 else 0)
-        if wanted not in revisions:
-            self.print_error(
-                f"error: unable to find specified revision {wanted} in history"
-                if wanted
-                else f'error: no rollout history found for deployment "{deployment.name}"'
-            )
-            return
-        source = revisions[wanted]
-        found = without(source["spec"]["template"], ("metadata", "labels", HASH))
-        if found == deployment.template:
-            operation = f"skipped rollback (current template already matches revision {wanted})"
-            self.output(f"deployment.apps/{deployment.name} {operation}")
-            return
-        annotations = {key: value for key, value in deployment.annotations.items() if key in NOT_COPIED}
-        earlier = source["metadata"].get("annotations") or {}
-        annotations |= {key: value for key, value in earlier.items() if key not in NOT_COPIED}
-        patch = [
-            {"op": "replace", "path": "/spec/template", "value": found},
-            {"op": "replace", "path": "/metadata/annotations", "value": annotations},
-        ]
-        self.change(Deployment, deployment.name, patch, "rolled back", patch_type="json")
+        elif without(found, HASH) == document["spec"]["template"]:
+            skipped = f"skipped rollback (current template already matches revision {self.revision})"
+            self.show(kind, document, skipped)
+        elif kind is Deployment:
+            self.change(kind, document, rollback_patch(document, source), "rolled back", patch_type="json")
+        else:
+            self.change(kind, document, source.get("data") or {}, "rolled back")
+
+
+def number_of(revision: Document) -> int | str:
+    """Return the number of a revision; a text if it has none."""
+    return revision.get("revision") or int_or_string(get(revision, ("metadata", "annotations", REVISION), ""))
+
+
+def template_of(revision: Document) -> Document:
+    """Return the pod template in a revision. Raises UsageError."""
+    if "revision" not in revision:
+        return revision["spec"]["template"]
+    found = get(revision, "data.spec.template")
+    if not isinstance(found, dict):
+        raise UsageError(f"error: unable to parse history {revision['metadata']['name']}")
+    return conformed("PodTemplate", {"template": without(found, ("$patch",))})[0]["template"]
+
+
+def described(pod_template: Document) -> str:
+    return "\n".join(template(prepared({"spec": {"template": pod_template}})))
+
+
+def rollback_patch(deployment: Document, replica_set: Document) -> list[Document]:
+    """Return the JSON patch that gives a Deployment the template and the annotations of a ReplicaSet."""
+    own, earlier = (get(each, "metadata.annotations", {}) for each in (deployment, replica_set))
+    annotations = {key: value for key, value in own.items() if key in NOT_COPIED}
+    annotations |= {key: value for key, value in earlier.items() if key not in NOT_COPIED}
+    return [
+        {"op": "replace", "path": "/spec/template", "value": without(replica_set["spec"]["template"], HASH)},
+        {"op": "add", "path": "/metadata/annotations", "value": annotations},
+    ]
 
 
 def refusal(action: str, kind: type[Resource], name: str) -> str:
@@ -222,5 +244,7 @@ def refusal(action: str, kind: type[Resource], name: str) -> str:
     verb = {"restart": "restarting", "pause": "pausing", "resume": "resuming"}.get(action)
     if verb:
         return f'{kind.qualified()} "{name}" {verb} is not supported'
-    viewer = {"status": "status viewer", "history": "history viewer", "undo": "rollbacker"}[action]
-    return f"no {viewer} has been implemented for {kind.kind}"
+    if action == "status":
+        return f"no status viewer has been implemented for {kind.qualified_kind()}"
+    viewer = "history viewer" if action == "history" else "rollbacker"
+    return f'no {viewer} has been implemented for "{kind.qualified_kind()}"'

@@ -9,18 +9,16 @@ terminal of the page runs that.
 from typing import Any
 
 from ...api.document import Document, get
-from ...api.patches import patched
 from ...api.pod_state import is_finished
-from ...api.resource import Resource
 from ...api.resources import Pod, Service
 from ...client.client import OnReply, Reply
-from ...kernel.clock import ms, seconds
-from ..creating_verb import CREATE_FLAGS, CreatingVerb
-from ..parser import UsageError, json_of, objects_in
-from ..verb import REQUEST_TIMEOUT, how_to_enter, is_shell
+from ...kernel.clock import ms
+from ..creating_verb import CREATE_FLAGS, OVERRIDE_FLAGS, CreatingVerb
+from ..generators import pairs
+from ..parser import UsageError
+from ..verb import REQUEST_TIMEOUT, TIMEOUT_MAX, Reference, how_to_enter, is_shell
 
 POLL = ms(500)
-ATTACHED_MAX = seconds(60)  # --pod-running-timeout
 
 
 class Run(CreatingVerb):
@@ -31,23 +29,10 @@ class Run(CreatingVerb):
         "[--rm -i] [-- COMMAND [ARGUMENT…]]"
     )
     flags = (
-        "image",
-        "port",
-        "restart",
-        "labels",
-        "env",
-        "command",
-        "stdin",
-        "tty",
-        "rm",
-        "attach",
-        "quiet",
-        "expose",
-        "overrides",
-        "image-pull-policy",
-        *CREATE_FLAGS,
+        *("image", "port", "restart", "labels", "annotations", "env", "command", "privileged"),
+        *("stdin", "tty", "rm", "attach", "quiet", "expose", "image-pull-policy", "pod-running-timeout"),
+        *(*CREATE_FLAGS, *OVERRIDE_FLAGS),
     )
-    short = {"l": "labels", "i": "stdin", "t": "tty", "q": "quiet"}
     takes_command = True
 
     def check(self) -> None:
@@ -60,13 +45,20 @@ class Run(CreatingVerb):
         if not image:
             raise UsageError("error: --image is required")
         self.command = words[1:] + self.arguments.command
-        self.read_dry_run()
         restart = self.arguments.flags.get("restart", "Always")
         if restart not in ("Always", "OnFailure", "Never"):
             raise UsageError(f"error: invalid restart policy: {restart}")
         self.is_attached = any(self.arguments.has(flag) for flag in ("stdin", "attach"))
         if self.arguments.has("rm") and not self.is_attached:
             raise UsageError("error: --rm should only be used for attached containers")
+        if self.arguments.has("tty") and not self.arguments.has("stdin"):
+            raise self.arguments.mistake("-i/--stdin is required for containers with -t/--tty=true")
+        if self.is_attached and self.dry_run != "none":
+            raise UsageError(
+                "error: --dry-run=[server|client] can't be used with attached containers options "
+                "(--attach, --stdin, or --tty)"
+            )
+        self.patience = min(self.arguments.duration("pod-running-timeout", "1m"), TIMEOUT_MAX)
         self.has_shell = self.arguments.has("stdin") and (not self.command or is_shell(self.command))
         self.name = words[0]
         text = self.arguments.flags.get("labels", f"run={self.name}")
@@ -76,10 +68,11 @@ class Run(CreatingVerb):
             raise UsageError("error: --port must be set when exposing a service")
         spec = {"containers": [container], "dnsPolicy": "ClusterFirst", "restartPolicy": restart}
         metadata = {"name": self.name, "labels": self.labels}
-        self.document = {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
-        if "overrides" in self.arguments.flags:
-            patch = overrides(self.arguments.flags["overrides"])
-            (self.document,) = objects_in([patched("Pod", self.document, patch, "merge") | {"kind": "Pod"}])
+        if annotations := pairs(self.arguments.values("annotations"), "annotation"):
+            metadata["annotations"] = annotations
+        self.document = self.overridden(
+            {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
+        )
 
     def container(self, image: str, port: int | None) -> Document:
         """The container of the pod."""
@@ -97,6 +90,8 @@ class Run(CreatingVerb):
             container["ports"] = [{"containerPort": port}]
         if "image-pull-policy" in self.arguments.flags:
             container["imagePullPolicy"] = self.arguments.flags["image-pull-policy"]
+        if self.arguments.has("privileged"):
+            container["securityContext"] = {"privileged": True}
         return container
 
     def begin(self) -> None:
@@ -106,16 +101,16 @@ class Run(CreatingVerb):
             spec = {"selector": self.labels, "ports": [{"port": port, "protocol": "TCP", "targetPort": port}]}
             metadata = {"name": self.name}
             service = {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}
-            self.pending += 1
             self.make(Service, service, "created")
         self.make(Pod, self.document, "created", self.created)
+        self.request_done()
 
-    def created(self, reply: Reply, asked: tuple[type[Resource], str]) -> None:
+    def created(self, reply: Reply, asked: tuple[Reference, str]) -> None:
         """End, or wait for the pod."""
-        if not reply.ok or not self.is_attached or self.dry_run == "server":
-            self.made(reply, asked)
+        if not reply.ok or not self.is_attached:
+            self.written(reply, asked)
             return
-        self.deadline = self.kubectl.world.now + ATTACHED_MAX
+        self.deadline = self.kubectl.world.now + self.patience
         self.poll(None)
 
     # Attached: until the pod has finished
@@ -173,21 +168,14 @@ class Run(CreatingVerb):
     def remove(self) -> None:
         """With --rm, delete the pod."""
         if self.arguments.has("rm"):
-            self.ask("delete", None, self.changed_named)
+            self.ask("delete", None, self.deleted)
         else:
             self.request_done()
 
-    def changed_named(self, reply: Reply, _: object) -> None:
+    def deleted(self, reply: Reply, _: object) -> None:
         """The pod is deleted."""
-        self.changed(reply, f'pod "{self.name}" deleted from {self.namespace} namespace')
-
-
-def overrides(text: str) -> Document:
-    """Parse --overrides. Raises UsageError."""
-    try:
-        found = json_of(text)
-    except UsageError as error:
-        raise UsageError(f"error: Invalid JSON Patch: {error.__cause__ or 'exceeded max depth'}") from error
-    if not isinstance(found, dict) or not isinstance(found.get("metadata", {}), dict):
-        raise UsageError("error: Invalid JSON Patch: an object is expected")
-    return found
+        if not reply.ok:
+            self.print_refusal(reply)
+        elif not self.arguments.has("quiet"):
+            self.output(f'pod "{self.name}" deleted from {self.namespace} namespace')
+        self.request_done()

@@ -4,14 +4,27 @@ from ...api.document import Document, get
 from ...api.resource import Resource
 from ...client.client import Reply
 from ..parser import UsageError
-from ..verb import Verb
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb, reference
 
 
 class Scale(Verb):
     """Changes the number of replicas."""
 
     usage = "kubectl scale TYPE NAME --replicas=N [--current-replicas=N]"
-    flags = ("replicas", "current-replicas", "selector", "all")
+    flags = (
+        "replicas",
+        "current-replicas",
+        "selector",
+        "all",
+        "resource-version",
+        "timeout",
+        *FILE_FLAGS,
+        *WRITE_FLAGS,
+    )
+
+    @property
+    def default_manager(self) -> str:
+        return "kubectl"
 
     def check(self) -> None:
         replicas, self.current = self.arguments.number("replicas"), self.arguments.number("current-replicas")
@@ -27,8 +40,11 @@ class Scale(Verb):
     def begin(self) -> None:
         self.visit_all()
 
-    def handle_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
-        if reply.reason == "NotFound":
+    def found_nothing(self) -> None:
+        self.print_error("error: no objects passed to scale")
+
+    def handle_read(self, reply: Reply, target: Reference) -> None:
+        if reply.reason == "NotFound" and len(self.wanted) == 1:
             self.print_error(f"error: no objects passed to scale {reply.message}")
             self.request_done()
         else:
@@ -43,5 +59,23 @@ class Scale(Verb):
             and "scale" in kind.subresources
         ):
             self.print_error(f"error: Expected replicas to be {self.current}, was {now}")
+        elif self.dry_run == "client":
+            self.show(kind, document, "scaled")
         else:
-            self.change(kind, name, {"spec": {"replicas": self.replicas}}, "scaled", "scale", "merge")
+            patch: Document = {"spec": {"replicas": self.replicas}}
+            if "resource-version" in self.arguments.flags:
+                patch["metadata"] = {"resourceVersion": self.arguments.flags["resource-version"]}
+            target = reference(kind, document)._replace(manifest=document)
+            options = {**self.write_options, "patchType": "merge"}
+            self.request("patch", target, self.scaled, target, patch, options, "scale")
+
+    def scaled(self, reply: Reply, target: Reference) -> None:
+        """Print the object, not its Scale."""
+        document = target.manifest or {}
+        if not reply.ok:
+            self.print_refusal(reply)
+        elif self.arguments.has("record"):
+            self.change(target.kind, document, {}, "scaled", patch_type="merge")
+        else:
+            self.show(target.kind, document, "scaled")
+        self.request_done()

@@ -1,19 +1,23 @@
-"""`kubectl set`: changes images, environment, resources and accounts of pods, and the selector of a Service.
+"""`kubectl set`: changes images, environment, resources and accounts of pods, the selector of a Service,
+and the subjects of a binding.
 
 Source: `k8s.io/kubectl/pkg/cmd/set/set_image.go`, `set_env.go`, `set_resources.go`, `set_selector.go`,
-`set_serviceaccount.go`, `env/env_resolve.go`.
-Simplified: `set subject` is missing. One command sets at most about 100,000 values in all its objects.
+`set_serviceaccount.go`, `set_subject.go`, `env/env_resolve.go`.
 """
 
 import re
+from fnmatch import fnmatchcase
 
 from ...api.custom_kinds import CustomResource
-from ...api.document import Document
+from ...api.document import Document, get, replaced
+from ...api.patches import missing_from
 from ...api.resource import Resource
 from ...client.client import Reply
 from ...kernel.cost import TooExpensive, charge
+from ..generators import subjects_of
 from ..parser import UsageError, target_of
-from ..verb import Verb
+from ..printers import full_name
+from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb
 
 RESOURCES_NEEDED = "error: one or more resources must be specified as <resource> <name> or <resource>/<name>"
 RESULT_MESSAGES = {
@@ -22,7 +26,24 @@ RESULT_MESSAGES = {
     "resources": "resource requirements updated",
     "selector": "selector updated",
     "serviceaccount": "serviceaccount updated",
+    "subject": "subjects updated",
 }
+FAILURES = {  # what precedes the refusal of a patch
+    "image": "failed to patch image update to pod template: ",
+    "env": "failed to patch env update to pod template: ",
+    "resources": "failed to patch resources update to pod template ",
+    "serviceaccount": "failed to patch ServiceAccountName ",
+    "subject": "failed to patch subjects to rolebinding: ",
+}
+POD_SPECS = {
+    "Pod": "spec",
+    "CronJob": "spec.jobTemplate.spec.template.spec",
+    **dict.fromkeys(
+        ("Deployment", "DaemonSet", "StatefulSet", "ReplicaSet", "ReplicationController", "Job"),
+        "spec.template.spec",
+    ),
+}
+NAME_MAX = 63  # of a container
 WORK_MAX = 300_000  # units of the cost meter for all objects of a command
 SOURCES = {"ConfigMap": "configMapKeyRef", "Secret": "secretKeyRef"}  # of variables
 VARIABLE = re.compile(r"[-._a-zA-Z][-._a-zA-Z0-9]*(=.*|-)", re.DOTALL)
@@ -36,19 +57,26 @@ class Set(Verb):
         "kubectl set env TYPE/NAME NAME=VALUE… NAME-… [--list] [--from=secret/NAME|configmap/NAME]\n"
         "kubectl set resources TYPE/NAME [--limits=cpu=200m,memory=512Mi] [--requests=…]\n"
         "kubectl set selector service/NAME LABEL=VALUE,…\n"
-        "kubectl set serviceaccount TYPE/NAME SERVICEACCOUNT"
+        "kubectl set serviceaccount TYPE/NAME SERVICEACCOUNT\n"
+        "kubectl set subject rolebinding/NAME [--user=USER] [--group=GROUP] [--serviceaccount=NAMESPACE:NAME]"
     )
-    flags = ("all", "selector", "containers", "list", "limits", "requests", "from", "prefix", "keys")
-    short = {"c": "containers"}
-    with_value = ("containers", "prefix")
+    flags = (
+        *(*FILE_FLAGS, *WRITE_FLAGS, "all", "selector", "local", "containers", "limits", "requests"),
+        *("env", "list", "from", "prefix", "keys", "overwrite", "group", "serviceaccount"),
+    )
 
     def check(self) -> None:
         self.what, *words = self.arguments.words or [""]
-        self.what = "serviceaccount" if self.what == "sa" else self.what
         if self.what not in RESULT_MESSAGES:
-            raise UsageError(
-                f"error: unknown command \"{self.what}\"\nSee 'kubectl set -h' for help and examples"
-            )
+            raise self.arguments.mistake(f'unknown command "{self.what}"')
+        if self.what == "subject":
+            self.subjects = subjects_of(self.arguments)
+            if not self.subjects:
+                raise UsageError(
+                    "error: you must specify at least one value of user, group or serviceaccount"
+                )
+            self.set_targets(words)
+            return
         if self.what in ("selector", "serviceaccount"):
             if not words:
                 one = "one selector" if self.what == "selector" else "serviceaccount"
@@ -59,9 +87,9 @@ class Set(Verb):
         self.work = 0  # the cost of all patches so far, which stay in memory until they are sent
         self.taken: list[Document] = []  # variables whose values are in a ConfigMap or a Secret
         is_change = VARIABLE.fullmatch if self.what == "env" else lambda word: "=" in word
-        self.changes = [word for word in words if is_change(word)]
+        self.changes = [word for word in words if is_change(word)] + self.arguments.values("env")
         resources = [word for word in words if not is_change(word)]
-        if not resources:
+        if not resources and not self.has_files:
             raise UsageError(RESOURCES_NEEDED)
         if self.what == "image" and not self.changes:
             raise UsageError("error: at least one image update is required")
@@ -88,9 +116,9 @@ class Set(Verb):
         else:
             self.visit_all()
 
-    def source_read(self, reply: Reply, source: tuple[type[Resource], str]) -> None:
+    def source_read(self, reply: Reply, source: Reference) -> None:
         """Make a variable of each key in a ConfigMap or Secret, and change the objects."""
-        kind, name = source
+        kind, name = source.kind, source.name
         if not reply.ok:
             self.print_refusal(reply)
         else:
@@ -98,7 +126,7 @@ class Set(Verb):
             for key in sorted(data.keys() & set(keys.split(",")) if keys else data):
                 variable = re.sub(r"[^a-zA-Z0-9_]", "_", key).upper()
                 if variable != key:
-                    self.output(f"Warning: key {key} transferred to {variable}")
+                    self.warn(f"key {key} transferred to {variable}")
                 reference = {SOURCES[kind.kind]: {"name": name, "key": key}}
                 self.taken.append({"name": variable, "valueFrom": reference})
             self.visit_all()
@@ -108,23 +136,40 @@ class Set(Verb):
         with self.printing():
             self.update(document, kind, name)
 
+    def report_write(self, reply: Reply, target: Reference) -> None:
+        if self.what in FAILURES:
+            self.print_failure(reply, FAILURES[self.what])
+        else:
+            self.print_refusal(reply)
+
     def update(self, document: Document, kind: type[Resource], name: str) -> None:
         """Change an object. Like kubectl, print nothing if its containers stay the same."""
-        spec = {} if issubclass(kind, CustomResource) else document.get("spec") or {}
-        template = spec.get("template")
+        known, operation = "" if issubclass(kind, CustomResource) else kind.kind, RESULT_MESSAGES[self.what]
         if self.what == "selector":
-            self.select(kind, name, spec.get("selector") or {})
+            if known != "Service":
+                raise UsageError("error: setting a selector is only supported for Services")
+            labels = dict(pair.partition("=")[::2] for pair in self.value.split(","))
+            selector = dict.fromkeys(get(document, "spec.selector", {})) | labels
+            self.change(kind, document, {"spec": {"selector": selector}}, operation)
             return
-        if self.what == "serviceaccount":
-            account = {"spec": {"serviceAccountName": self.value}}
-            self.change(
-                kind,
-                name,
-                {"spec": {"template": account}} if template else account,
-                RESULT_MESSAGES[self.what],
+        if self.what == "subject":
+            if not known.endswith("RoleBinding"):
+                raise UsageError(
+                    "error: setting subjects is only supported for RoleBinding/ClusterRoleBinding"
+                )
+            present = document.get("subjects") or []
+            if added := missing_from(self.subjects, present):
+                self.change(kind, document, {"subjects": present + added}, operation)
+            return
+        if known not in POD_SPECS:
+            raise UsageError(
+                f"error: {full_name(kind, name)} the object is not a pod or does not have a pod template"
             )
+        path = POD_SPECS[known]
+        if self.what == "serviceaccount":
+            self.change(kind, document, replaced({}, path, {"serviceAccountName": self.value}), operation)
             return
-        pod = template.get("spec") or {} if template else spec
+        pod = get(document, path, {})
         fields = ("containers", "initContainers") if self.what == "image" else ("containers",)
         containers = [each for field in fields for each in pod.get(field) or ()]
         if self.arguments.has("list"):
@@ -138,43 +183,31 @@ class Set(Verb):
             raise TooExpensive
         charge(work)
         change = {"image": self.with_image, "env": self.with_variables, "resources": self.with_amounts}
-        named = self.arguments.flags.get("containers", "*")
-        if self.what == "image" and not self.knows_all(containers):
-            return
+        named = self.arguments.flags.get("containers", "*")[:NAME_MAX]
+        if self.what == "image":
+            self.report_unknown(containers)
+        elif self.what == "resources" and not any(fnmatchcase(each["name"], named) for each in containers):
+            raise UsageError(f"error: unable to find container named {named}")
         changes: Document = {}
         for field in fields:
             changed = [
                 patch
                 for each in pod.get(field) or ()
-                if self.what == "image" or named in ("*", each["name"])
+                if self.what == "image" or fnmatchcase(each["name"], named)
                 if (patch := change[self.what](each))
             ]
             if changed:
                 order = [{"name": each["name"]} for each in pod[field]]
                 changes |= {f"$setElementOrder/{field}": order, field: changed}
         if changes:
-            patch = {"spec": changes}
-            self.change(
-                kind, name, {"spec": {"template": patch}} if template else patch, RESULT_MESSAGES[self.what]
-            )
+            self.change(kind, document, replaced({}, path, changes), operation)
 
-    def select(self, kind: type[Resource], name: str, old: Document) -> None:
-        """Replace the selector of a Service."""
-        if kind.kind != "Service":
-            self.print_error("error: setting a selector is only supported for Services")
-            return
-        labels = dict(pair.partition("=")[::2] for pair in self.value.split(","))
-        self.change(
-            kind, name, {"spec": {"selector": dict.fromkeys(old) | labels}}, RESULT_MESSAGES[self.what]
-        )
-
-    def knows_all(self, containers: list[Document]) -> bool:
-        """Whether the object has all containers that the line names."""
+    def report_unknown(self, containers: list[Document]) -> None:
+        """Print an error for each container that the line names, and the object lacks."""
         names = [each["name"] for each in containers]
         unknown = [name for change in self.changes if (name := change.partition("=")[0]) not in (*names, "*")]
         for name in unknown:
             self.print_error(f'error: unable to find container named "{name}"')
-        return not unknown
 
     def with_image(self, container: Document) -> Document | None:
         """The patch that gives a container its new image."""
@@ -197,13 +230,20 @@ class Set(Verb):
         for each in (*wanted, *self.taken):
             each = {**each, "name": prefix + each["name"]}
             old = known.get(each["name"], {})
+            if old and old != each and self.arguments.flags.get("overwrite") == "false":
+                raise UsageError(
+                    f"error: '{each['name']}' already has a value ({old.get('value', '')}), and "
+                    "--overwrite is false"
+                )
             if old != each:
                 entries.append({**dict.fromkeys(old.keys() - each.keys()), **each})
         for change in self.changes:
             name = change.removesuffix("-")
             if "=" not in change and name in known:
                 entries.append({"name": name, "$patch": "delete"})
-        return {"name": container["name"], "env": entries} if entries else None
+        names = {**known, **{each["name"]: each for each in entries}}
+        order = [{"name": name} for name, each in names.items() if "$patch" not in each]
+        return {"name": container["name"], "$setElementOrder/env": order, "env": entries} if entries else None
 
     def with_amounts(self, container: Document) -> Document | None:
         """The patch that sets the limits and requests of a container."""

@@ -9,7 +9,7 @@ from ...api.resource import Resource
 from ...api.resources import Node
 from ...api.validation import qualified_name_problems
 from ..parser import UsageError
-from ..verb import Verb
+from ..verb import WRITE_FLAGS, Verb
 
 TAINTS_MAX = 20
 
@@ -18,7 +18,7 @@ class Taint(Verb):
     """Changes taints."""
 
     usage = "kubectl taint nodes NAME KEY=VALUE:EFFECT… KEY:EFFECT-… [--overwrite]"
-    flags = ("overwrite", "all", "selector")
+    flags = ("overwrite", "all", "selector", "validate", *WRITE_FLAGS)
 
     def check(self) -> None:
         words = self.arguments.words
@@ -26,7 +26,7 @@ class Taint(Verb):
         if len(specs) > TAINTS_MAX:
             raise UsageError(f"error: a command changes at most {TAINTS_MAX} taints")
         self.set_targets([word for word in words if word not in specs])
-        for kind, _ in self.wanted:
+        for kind, *_ in self.wanted:
             if kind is not Node:
                 raise UsageError(f"error: invalid resource type {kind.plural}, only node(s) is supported")
         if not specs:
@@ -57,11 +57,12 @@ class Taint(Verb):
             )
             return
         taints = [taint for taint in taints if identity_of(taint) not in added] + self.added
-        operation = "modified" if self.added and self.removed else "tainted" if self.added else "untainted"
+        is_modified = self.arguments.has("overwrite") or (self.added and self.removed)
+        operation = "modified" if is_modified else "tainted" if self.added else "untainted"
         version = document["metadata"]["resourceVersion"]
         self.change(
             kind,
-            name,
+            document,
             {"metadata": {"resourceVersion": version}, "spec": {"taints": taints or None}},
             operation,
             patch_type="merge",

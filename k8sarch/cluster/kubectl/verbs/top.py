@@ -23,12 +23,21 @@ class Top(Verb):
     """Prints resource usage."""
 
     usage = "kubectl top pods|nodes [NAME] [-n NAMESPACE | -A] [-l SELECTOR] [--containers] [--sort-by=cpu]"
-    flags = ("all-namespaces", "selector", "containers", "sort-by", "no-headers")
+    flags = (
+        "all-namespaces",
+        "selector",
+        "containers",
+        "sort-by",
+        "no-headers",
+        "field-selector",
+        "sum",
+        "show-capacity",
+    )
 
     def check(self) -> None:
         what, *names = self.arguments.words or [""]
-        self.is_about_nodes = what in ("node", "nodes", "no")
-        if not self.is_about_nodes and what not in ("pod", "pods", "po"):
+        self.is_about_nodes = what == "node"
+        if not self.is_about_nodes and what != "pod":
             raise UsageError("error: say what to show: kubectl top pods, or kubectl top nodes")
         if self.arguments.flags.get("sort-by", "") not in SORTED:
             raise UsageError("error: --sort-by accepts only cpu or memory")
@@ -46,7 +55,6 @@ class Top(Verb):
     def ask(self, resource: str, then: OnReply, name: str) -> None:
         """Get one object, or list all."""
         self.pending += 1
-        selector = self.arguments.flags.get("selector")
         self.client.call(
             "get" if name else "list",
             resource,
@@ -54,7 +62,7 @@ class Top(Verb):
             name or None,
             None,
             None,
-            {"labelSelector": selector} if selector else {},
+            self.selectors,
             then,
             None,
             self.because,
@@ -72,9 +80,8 @@ class Top(Verb):
     def nodes_listed(self, reply: Reply, _: object) -> None:
         """Keep the allocatable resources of the nodes."""
         if reply.ok:
-            named = {
-                each["metadata"]["name"]: get(each, "status.allocatable", {}) for each in reply.body["items"]
-            }
+            size = "status.capacity" if self.arguments.has("show-capacity") else "status.allocatable"
+            named = {each["metadata"]["name"]: get(each, size, {}) for each in reply.body["items"]}
             self.sizes = {name: size for name, size in named.items() if self.name in ("", name)}
         else:
             self.print_refusal(reply)
@@ -89,7 +96,7 @@ class Top(Verb):
                 self.output(aligned([*header, *rows]))
             else:
                 where = "" if self.everywhere or self.is_about_nodes else f" in {self.namespace} namespace."
-                self.output(f"No resources found{where}")
+                self.notice(f"No resources found{where}")
         self.request_done()
 
     def header(self) -> list[str]:
@@ -123,7 +130,14 @@ class Top(Verb):
                 rows += [([*names, one["name"]], amounts([one["usage"]])) for one in containers]
             else:
                 rows.append((names, amounts([one["usage"] for one in containers])))
-        return [[*names, *texts(used)] for names, used in self.in_order(rows)]
+        lines = [[*names, *texts(used)] for names, used in self.in_order(rows)]
+        if rows and self.arguments.has("sum"):
+            blank, total = (
+                [""] * len(rows[0][0]),
+                (sum(row[1][0] for row in rows), sum(row[1][1] for row in rows)),
+            )
+            lines += [[*blank, "________", "________"], [*blank, *texts(total)]]
+        return lines
 
     def in_order(self, rows: list[tuple[T, tuple[int, int]]]) -> list[tuple[T, tuple[int, int]]]:
         """The rows in the order of --sort-by: the largest first."""

@@ -1,19 +1,16 @@
-"""`kubectl wait`: waits until objects meet a condition or are deleted.
+"""`kubectl wait`: waits until objects meet a condition, are created, or are deleted.
 
 Source: `k8s.io/kubectl/pkg/cmd/wait/wait.go`, `condition.go`, `json.go`, `delete.go`.
-Simplified: it polls twice a second; the real one watches.
 """
 
 from ...api import jsonpath
 from ...api.document import Document, get
-from ...api.resource import Resource
 from ...client.client import Reply
-from ...kernel.clock import ms
+from ..output import OUTPUT_FLAGS
 from ..parser import UsageError
-from ..printers import full_name
-from ..verb import TIMEOUT_MAX, TOO_LARGE, Verb
+from ..verb import FILE_FLAGS, SELECTORS, TIMEOUT_MAX, TOO_LARGE, Reference, Verb
+from ..waiting import Waiter, is_gone
 
-POLL = ms(500)
 TIMEOUT = "30s"
 
 
@@ -22,19 +19,23 @@ class Wait(Verb):
 
     usage = (
         "kubectl wait TYPE/NAME|TYPE -l SELECTOR [--timeout=30s] "
-        "--for=condition=Ready|delete|jsonpath='{.status.phase}'=Running"
+        "--for=condition=Ready|create|delete|jsonpath='{.status.phase}'=Running"
     )
-    flags = ("for", "timeout", "selector", "all")
+    flags = (*FILE_FLAGS, *SELECTORS, *OUTPUT_FLAGS, "for", "timeout", "all", "all-namespaces")
 
     def check(self) -> None:
         self.read_condition(self.arguments.flags.get("for", ""))
-        self.limit = min(self.arguments.duration("timeout", TIMEOUT), TIMEOUT_MAX)
+        is_endless = self.arguments.flags.get("timeout", "").startswith("-")
+        self.limit = (
+            TIMEOUT_MAX if is_endless else min(self.arguments.duration("timeout", TIMEOUT), TIMEOUT_MAX)
+        )
         self.set_targets(self.arguments.words)
+        self.awaited: list[Reference] = []
 
     def read_condition(self, text: str) -> None:
         """Set what to wait for. Raises UsageError."""
         self.what, _, rest = text.partition("=")
-        self.name, self.value = "", "true"
+        self.what, self.name, self.value = self.what.lower(), "", "true"
         if self.what == "condition" and rest:
             name, equals, value = rest.partition("=")
             self.name, self.value = name.lower(), value.lower() if equals else "true"
@@ -42,53 +43,69 @@ class Wait(Verb):
             path, _, value = rest.rpartition("}")
             if not path:
                 path, _, value = rest.partition("=")
-            self.value = value.removeprefix("=")
+            self.value = value.removeprefix("=").strip("\"'")
             try:
                 self.template = jsonpath.parsed("{" + path.removeprefix("{") + "}")
             except jsonpath.Invalid as error:
                 raise UsageError(f"error: {error}") from error
-        elif text not in ("delete", "create"):
+        elif text.lower() not in ("delete", "create"):
             raise UsageError(f'error: unrecognized condition: "{text}"')
 
     def begin(self) -> None:
-        self.deadline = self.kubectl.world.now + self.limit
         self.visit_all()
 
-    def handle_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
-        """Check an object, and check again later if it does not meet the condition yet."""
-        kind, name = target
-        is_missing = reply.reason == "NotFound"
-        if not reply.ok and not (is_missing and self.what in ("delete", "create")):
+    def found_nothing(self) -> None:
+        if self.what != "delete":
+            self.print_error("error: no matching resources found")
+
+    def handle_read(self, reply: Reply, target: Reference) -> None:
+        """Keep an object to wait for."""
+        if reply.ok:
+            self.awaited.append(
+                target._replace(manifest={"metadata": {"uid": reply.body["metadata"].get("uid")}})
+            )
+        elif reply.reason == "NotFound" and self.what == "create":
+            self.awaited.append(target)
+        elif reply.reason != "NotFound" or self.what != "delete":
             self.print_refusal(reply)
-        elif is_missing if self.what == "delete" else reply.ok and self.is_met(reply.body):
-            self.output(f"{full_name(kind, name)} condition met")
-            if self.pending > 1:
-                self.flush()
-        elif self.kubectl.world.now >= self.deadline:
-            self.print_error(f"error: timed out waiting for the condition on {kind.plural}/{name}")
-        elif TOO_LARGE not in self.errors:
-            self.pending += 1
-            self.kubectl.after(POLL, self.poll, target, self.because)
         self.request_done()
 
-    def poll(self, target: tuple[type[Resource], str]) -> None:
-        """Read the object once more."""
-        self.visit(*target)
-        self.pending -= 1
+    def end(self) -> None:
+        """Wait for the objects first."""
+        awaited, self.awaited = self.awaited, []
+        if awaited:
+            Waiter(self, self.is_met, self.met).start(awaited, self.limit)
+        else:
+            super().end()
 
-    def is_met(self, document: Document) -> bool:
+    def met(self, target: Reference, document: Document | None) -> None:
+        if TOO_LARGE not in self.errors:
+            self.show(target.kind, document or {"metadata": {"name": target.name}}, "condition met")
+        if len(self.wanted) > 1 or self.has_found:
+            self.flush()
+
+    def is_met(self, target: Reference, document: Document | None) -> bool:
         """Whether the object meets the condition."""
-        if self.what == "create":
-            return True
+        if self.what == "delete":
+            return is_gone(target, document)
+        if document is None or self.what == "create":
+            return document is not None
         if self.what == "jsonpath":
-            found = ""
             with self.printing():
                 found = jsonpath.rendered(self.template, document)
-            return found == self.value if self.value else bool(found)
+                return found == self.value if self.value else bool(found)
+            return True  # it is too expensive, and the command has failed
         conditions = get(document, "status.conditions")
         return isinstance(conditions, list) and any(  # a custom resource can have anything there
             isinstance(each, dict)
             and str(each.get("type", "")).lower() == self.name
             and str(each.get("status", "")).lower() == self.value
+            and is_current(each, document)
             for each in conditions
         )
+
+
+def is_current(condition: Document, document: Document) -> bool:
+    """Whether a condition is about the present generation of its object, as far as one can tell."""
+    seen = condition.get("observedGeneration", get(document, "status.observedGeneration"))
+    return not isinstance(seen, int) or seen >= get(document, "metadata.generation", 0)

@@ -1,0 +1,101 @@
+"""The clients through which a command sends its requests. All commands share the connection of kubectl.
+
+Source: `k8s.io/cli-runtime/pkg/genericclioptions/config_flags.go`, `k8s.io/client-go/rest/warnings.go`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ..apiserver.messages import Options
+from ..client.client import Client, OnReply, Reply, Watcher
+from ..kernel.clock import Duration
+from ..kernel.journal import Causes
+
+if TYPE_CHECKING:
+    from .verb import Verb
+
+WRITES = ("create", "update", "patch")
+
+
+class CommandClient(Client):
+    """Adds to each request what the flags of a command say, and prints the warnings in each reply.
+
+    `identity`: the options that say who acts. `timeout`: that of `--request-timeout`, or 0.
+    """
+
+    def __init__(self, verb: Verb, identity: Options, timeout: Duration) -> None:
+        self.verb = verb
+        self.client = verb.kubectl.client
+        self.user = self.client.user
+        self.identity = identity
+        self.timeout = timeout
+
+    def call(
+        self,
+        verb: str,
+        resource: str,
+        namespace: str | None,
+        name: str | None,
+        subresource: str | None,
+        body: Any,
+        options: Options | None,
+        then: OnReply | None,
+        argument: object,
+        because: Causes | None,
+        timeout: Duration,
+    ) -> None:
+        """Send a request. The methods for each verb call this one."""
+        writing = {"tracksFields": True, "fieldManager": self.verb.manager} if verb in WRITES else {}
+        self.client.call(
+            verb,
+            resource,
+            namespace,
+            name,
+            subresource,
+            body,
+            {**writing, **(options or {}), **self.identity},
+            self.replied,
+            (then or self.ignore_reply, argument),
+            because,
+            min(self.timeout or timeout, timeout),
+        )
+
+    def replied(self, reply: Reply, asked: tuple[OnReply, object]) -> None:
+        """Print the warnings, and pass the reply on."""
+        then, argument = asked
+        for warning in reply.warnings:
+            self.verb.warn(warning)
+        then(reply, argument)
+
+    def open_watch(self, informer: Watcher, options: Options | None, *rest: Any, **named: Any) -> None:
+        """Start a watch."""
+        self.client.open_watch(informer, {**(options or {}), **self.identity}, *rest, **named)
+
+    def close_watch(self, informer: Watcher) -> None:
+        """End a watch."""
+        self.client.close_watch(informer)
+
+    def __getstate__(self) -> tuple[dict[str, object], dict[str, object]]:
+        """Pickle would take the properties below for the slots of a Client, and could not restore them."""
+        return vars(self), {"user": self.user}
+
+    @property
+    def informers(self) -> list[Watcher]:  # type: ignore[override]
+        """The watches of the connection."""
+        return self.client.informers
+
+    @property
+    def server(self) -> str | None:  # type: ignore[override]
+        """The address of the connected API server."""
+        return self.client.server
+
+
+class HungUp(Client):
+    """The client of an interrupted command. It sends nothing."""
+
+    def __init__(self) -> None:
+        """Create a client without a component."""
+
+    def call(self, *asked: object, **named: Any) -> None:
+        """Send nothing."""

@@ -1,0 +1,96 @@
+"""The formats of `--output` that most verbs share, and the kinds of text that a command prints.
+
+Source: `k8s.io/cli-runtime/pkg/genericclioptions/print_flags.go`, `kube_template_flags.go`, `pkg/printers`.
+"""
+
+from ..api import jsonpath
+from ..api.document import Document, without
+from ..kernel.cost import charge
+from . import go_template
+from .parser import Arguments, UsageError
+from .printers import document_text, json_text
+
+DOCUMENTS = ("json", "yaml")
+GO_TEMPLATES = ("go-template", "go-template-file", "template", "templatefile")
+TEMPLATES = (*GO_TEMPLATES, "jsonpath", "jsonpath-as-json", "jsonpath-file")
+FORMATS = (*DOCUMENTS, *TEMPLATES, "name")
+OUTPUT_FLAGS = ("output", "template", "show-managed-fields")
+MANAGED_FIELDS = ("metadata", "managedFields")
+
+
+class Notice(str):
+    """A line for the standard error that does not make the command fail."""
+
+    __slots__ = ()
+
+
+class Fragment(str):
+    """Output without a line feed after it, such as that of a template."""
+
+    __slots__ = ()
+
+
+def joined(texts: list[str]) -> str:
+    """Return what a command has printed as one text."""
+    return "".join(text if isinstance(text, Fragment) else f"{text}\n" for text in texts)
+
+
+def template_file(arguments: Arguments) -> str:
+    """Return the name of the file that `--output` names, or ""."""
+    name, _, rest = arguments.flags.get("output", "").partition("=")
+    return rest or arguments.flags.get("template", "") if name.endswith("file") else ""
+
+
+class OutputFormat:
+    """The value of `--output`. `more`: the formats that only this verb has. Raises UsageError."""
+
+    def __init__(self, arguments: Arguments, more: tuple[str, ...] = ()) -> None:
+        flags = arguments.flags
+        given = flags.get("output") or ("go-template" if flags.get("template") else "")
+        self.name, _, text = given.partition("=")
+        if self.name and self.name not in (*FORMATS, *more):
+            raise UsageError(
+                f'error: unable to match a printer suitable for the output format "{given}", '
+                f"allowed formats are: {','.join(sorted((*FORMATS, *more)))}"
+            )
+        self.shows_managed_fields = arguments.has("show-managed-fields")
+        self.text = arguments.files.get(template_file(arguments), text or flags.get("template", ""))
+        if self.name in TEMPLATES:
+            self.parse_template()
+
+    def parse_template(self) -> None:
+        if not self.text:
+            raise UsageError("error: template format specified but no template given")
+        charge(len(self.text))
+        try:
+            if self.name in GO_TEMPLATES:
+                self.go_template = go_template.parsed(self.text)
+            else:
+                self.jsonpath = jsonpath.parsed(self.text)
+        except jsonpath.Invalid as error:
+            raise UsageError(f"error: error parsing jsonpath {self.text}, {error}") from error
+        except go_template.Invalid as error:
+            raise UsageError(f"error: error parsing template {self.text}, {error}") from error
+
+    @property
+    def shows_objects(self) -> bool:
+        """Whether it prints the contents of objects, not their names or a table."""
+        return self.name in (*DOCUMENTS, *TEMPLATES)
+
+    def formatted(self, documents: list[Document], is_single: bool = True) -> str:
+        """Format one object, or a List of them. Raises UsageError if a template cannot be filled in."""
+        if self.name in DOCUMENTS:
+            if not self.shows_managed_fields:
+                documents = [without(each, MANAGED_FIELDS) for each in documents]
+            return document_text(documents, is_single, self.name)
+        whole = {"apiVersion": "v1", "kind": "List", "items": documents, "metadata": {"resourceVersion": ""}}
+        value = documents[0] if is_single else whole
+        if self.name == "jsonpath-as-json":
+            paths = [node.value for node in self.jsonpath if node.kind != "text"]
+            return "\n".join(json_text(jsonpath.values_at(path, value)) for path in paths)
+        if self.name not in GO_TEMPLATES:
+            return Fragment(jsonpath.rendered(self.jsonpath, value))
+        try:
+            return Fragment(go_template.rendered(self.go_template, value))
+        except go_template.Invalid as error:
+            raise UsageError(f'error: error executing template "{self.text}": {error}') from error

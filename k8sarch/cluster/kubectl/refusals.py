@@ -1,0 +1,61 @@
+"""How kubectl words a request that was refused or had no reply.
+
+Source: `k8s.io/kubectl/pkg/cmd/util/helpers.go` (checkErr, StandardErrorMessage, AddSourceToErr).
+"""
+
+from ..api.document import Document
+from ..apiserver.certificates import UNTRUSTED
+from ..client.client import Reply
+
+SERVER = "load-balancer:6443"
+NO_ANSWER_TO_DIAL = "nobody answered"
+REFUSED = f"The connection to the server {SERVER} was refused - did you specify the right host or port?"
+UNABLE = "Unable to connect to the server: "
+CONNECTION_LOST = "http2: client connection lost"
+TROUBLES = {  # error of the client's connection → what kubectl prints
+    NO_ANSWER_TO_DIAL: f"{UNABLE}dial tcp {SERVER}: i/o timeout",
+    "the load balancer refuses connections": REFUSED,
+    "it did not answer a ping for 15 s": f"{UNABLE}{CONNECTION_LOST}",
+}
+NOT_ANSWERED = f"{UNABLE}net/http: request canceled (Client.Timeout exceeded while awaiting headers)"
+CLOSED = f"{UNABLE}EOF"
+
+
+def is_from_server(reply: Reply) -> bool:
+    """Whether a server refused the request. Otherwise the client reports an error of its connection."""
+    return "metadata" in reply.body and not reply.message.startswith(UNTRUSTED)
+
+
+def refusal(reply: Reply, context: str = "") -> str:
+    """Return the message as one of several errors. `context`: what kubectl puts before the server's words."""
+    if reply.code == 0:
+        return NOT_ANSWERED
+    if reply.message.startswith(UNTRUSTED):
+        return f"{UNABLE}{reply.message}"
+    if not is_from_server(reply):
+        return TROUBLES.get(reply.message, CLOSED)
+    if reply.reason == "Unauthorized":
+        return f"error: You must be logged in to the server ({context}{reply.message})"
+    reason = f" ({reply.reason})" if reply.reason else ""
+    return f"Error from server{reason}: {context}{reply.message}"
+
+
+def sole_refusal(reply: Reply, context: str = "") -> str:
+    """Return the message as the only error of a command."""
+    return invalid(reply.body, context) if reply.reason == "Invalid" else refusal(reply, context)
+
+
+def invalid(status: Document, context: str) -> str:
+    """Return the message for an invalid object: a single cause on the same line, several as a list."""
+    details = status.get("details") or {}
+    head = f'The {details.get("kind", "")} "{details.get("name", "")}" is invalid: '
+    found = (f"{cause.get('field', '')}: {cause['message']}" for cause in details.get("causes") or ())
+    causes = list(dict.fromkeys(found))
+    if not causes:
+        return f"The request is invalid: {context}{status.get('message', '')}"
+    return head + (causes[0] if len(causes) == 1 else "".join(f"\n* {cause}" for cause in causes))
+
+
+def when(doing: str, source: str) -> str:
+    """Return the context for an error about an object from a file, or "" without a file."""
+    return f'error when {doing} "{source}": ' if source else ""

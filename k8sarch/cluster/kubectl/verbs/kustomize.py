@@ -1,0 +1,42 @@
+"""`kubectl kustomize`: prints the objects of a kustomization, which `inputs.py` has built.
+
+Source: kustomize `kustomize/commands/build/build.go`.
+"""
+
+import posixpath
+
+from ...runtime.shell.files import FileFault
+from ..output import Fragment
+from ..parser import UsageError
+from ..printers import FOLDED_WIDTH, yaml_text
+from ..verb import Verb
+
+
+class Kustomize(Verb):
+    """Prints the objects of a kustomization."""
+
+    usage = "kubectl kustomize [FOLDER] [-o FILE]"
+    flags = ("output", "load-restrictor")
+
+    def prepare(self) -> None:
+        """This verb sends no request, and its --output is a file."""
+
+    def check(self) -> None:
+        if len(self.arguments.words) > 1:
+            raise UsageError("error: specify one path to kustomization.yaml")
+
+    def begin(self) -> None:
+        name = self.arguments.flags.get("output")
+        with self.printing():
+            text = "---\n".join(yaml_text(each, FOLDED_WIDTH) for each in self.arguments.documents)
+            if name and self.run is not None:
+                self.save(name, posixpath.join(self.run.task.folder, name), text)
+            else:
+                self.output(Fragment(text))
+        self.end()
+
+    def save(self, name: str, path: str, text: str) -> None:
+        try:
+            self.kubectl.shell.files.write(posixpath.normpath(path), text)
+        except FileFault as fault:
+            self.print_error(f"error: open {name}: {str(fault).lower()}")

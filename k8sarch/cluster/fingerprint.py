@@ -9,7 +9,7 @@ from platform import python_version
 from types import CodeType
 from typing import Any
 
-LIBRARIES = ("kubernetes-validate", "orjson", "jsonpatch", "google-re2", "PyYAML")
+LIBRARIES = ("kubernetes-validate", "orjson", "jsonpatch", "google-re2", "PyYAML", "cryptography")
 FACTS = "facts.py"  # in modules with this name, `describe` methods only put a fact into words
 
 

@@ -34,6 +34,9 @@ def role_problems(role: Resource) -> Iterator[Problem]:
             if role.namespaced:
                 why = "namespaced rules cannot apply to non-resource URLs"
                 yield invalid(f"{path}.nonResourceURLs", urls, why)
+            if any(rule.get(field) for field in ("apiGroups", "resources", "resourceNames")):
+                why = "rules cannot apply to both regular resources and non-resource URLs"
+                yield invalid(f"{path}.nonResourceURLs", urls, why)
             continue
         if not rule.get("apiGroups"):
             yield required(f"{path}.apiGroups", "resource rules must supply at least one api group")

@@ -11,7 +11,7 @@ from . import bootstrap_rules
 
 SYSTEM = "kube-system"
 AGGREGATE = f"{RBAC}/aggregate-to-"
-AUTOUPDATE = f"{RBAC}/autoupdate"
+AUTOUPDATE = "rbac.authorization.kubernetes.io/autoupdate"
 CONTROLLER_PREFIX = "system:controller:"
 VERBS = {
     "read": ("get", "list", "watch"),

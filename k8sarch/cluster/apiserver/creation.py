@@ -11,7 +11,7 @@ from ..api.document import Document, get
 from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, first_problems
 from ..api.field_rules import field_problems, object_metadata_problems
 from ..api.resource import Resource
-from ..api.resources import Secret
+from ..api.resources import CertificateSigningRequest
 from ..api.schema import conformed, strict_decoding_error
 from ..api.sizes import charge_document
 from ..api.times import timestamp
@@ -22,7 +22,6 @@ from .messages import Request
 from .names import generated_name
 from .outcome import Context, Write
 from .service_addresses import with_addresses
-from .tokens import with_token
 from .watch_cache import DEFINITIONS
 
 
@@ -143,6 +142,8 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     as_defaulted = document
     attempt = context.attempt("create", request, kind, document, None)._replace(name=name)
     document = admission.admit(attempt, context.objects)
+    if kind is CertificateSigningRequest:
+        document = CertificateSigningRequest.requested_by(document, *context.user)
     problems = first_problems(object_metadata_problems(kind, document, None))
     if known is None or not is_as_known(document, known):
         problems += field_problems(kind, document)
@@ -156,8 +157,6 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     if kind.plural == DEFINITIONS:
         document = with_accepted_names(document, context.objects.newest(DEFINITIONS), timestamp(context.now))
     admission.validate(attempt._replace(document=document), context.objects)
-    if kind is Secret:
-        document = with_token(document, context.objects, context.now)
     if context.is_from_outside:
         warnings = (*warnings, *name_warnings(kind, name), *object_warnings(kind, document))
     if not kind.has_effect:

@@ -14,10 +14,11 @@ from ..api.resources import BY_KIND
 from ..api.resources.endpointslice import SERVICE_NAME
 from ..api.resources.priorityclass import SYSTEM_CLASSES
 from ..api.resources.service import API_ADDRESS, API_PORT, api_server_address
-from ..api.resources.serviceaccount import CERTIFICATE, root_certificate, service_account
+from ..api.resources.serviceaccount import root_certificate, service_account
 from ..api.resources.storageclass import WAIT
 from ..api.times import timestamp
 from ..api.volumes import IS_DEFAULT, LOCAL_PATH, NETWORK_DISK
+from ..api.x509 import CERTIFICATE
 from ..etcd.messages import KeyValue
 from ..kernel.rng import Rng
 from .authentication import APISERVER

@@ -1,23 +1,20 @@
 """The node authorizer: a kubelet may read only its own Node, its pods, and the objects that these refer to.
 
 It allows writes broadly; the admission plugin NodeRestriction limits them, because it sees the object.
-Source: k8s `plugin/pkg/auth/authorizer/node/node_authorizer.go` and `graph.go`, `pkg/api/v1/pod/util.go`.
+Source: k8s `plugin/pkg/auth/authorizer/node/node_authorizer.go` and `graph.go`.
 """
 
-from collections.abc import Iterator
-
-from ..api.document import Document, get
+from ..api.document import get
+from ..api.pod_references import references
 from ..api.resources import Pod
-from ..api.volumes import claim_names
-from ..kernel.cost import charge
 from .admission.attempt import Objects
+from .admission.node_restriction import LEASE_NAMESPACE
 from .bootstrap_policy import RULES
 from .rbac import Asked
 
 READ = ("get", "list", "watch")
 CHANGE = ("update", "patch")
 SINGLE = ("get", "create", "update", "patch", "delete")
-LEASE_NAMESPACE = "kube-node-lease"
 CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
 # resource → the verbs that every kubelet may use on it
 UNRESTRICTED = {
@@ -106,29 +103,3 @@ def is_related(node: str, resource: str, namespace: str, name: str, objects: Obj
         for pod in objects.all("pods")
         if Pod.node_name.of(pod) == node and pod["metadata"]["namespace"] == namespace
     )
-
-
-def references(pod: Document, resource: str) -> Iterator[str | None]:
-    """Yield the names of the accounts, claims, Secrets or ConfigMaps that a pod refers to."""
-    spec = pod["spec"]
-    if resource == "serviceaccounts":
-        yield spec.get("serviceAccountName")
-        return
-    volumes = spec.get("volumes") or ()
-    charge(1 + len(volumes) // 5)
-    if resource == CLAIMS:
-        yield from claim_names(pod)
-        return
-    field = "secret" if resource == "secrets" else "configMap"
-    if resource == "secrets":
-        yield from (each.get("name") for each in spec.get("imagePullSecrets") or ())
-        yield from (get(volume, "csi.nodePublishSecretRef.name") for volume in volumes)
-    for volume in volumes:
-        yield get(volume, (field, "secretName" if resource == "secrets" else "name"))
-        yield from (get(source, (field, "name")) for source in get(volume, "projected.sources") or ())
-    for containers in ("initContainers", "containers", "ephemeralContainers"):
-        for container in spec.get(containers) or ():
-            sources, variables = container.get("envFrom") or (), container.get("env") or ()
-            charge(1 + (len(sources) + len(variables)) // 10)
-            yield from (get(each, (f"{field}Ref", "name")) for each in sources)
-            yield from (get(each, ("valueFrom", f"{field}KeyRef", "name")) for each in variables)

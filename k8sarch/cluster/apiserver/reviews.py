@@ -7,14 +7,14 @@ from collections.abc import Callable
 from typing import Any
 
 from ..api.document import Document, get
-from ..api.errors import BadRequest, Invalid, Unauthorized, invalid
+from ..api.errors import BadRequest, Invalid, invalid
 from ..api.sizes import charge_document
 from ..kernel.clock import Instant
 from .admission.attempt import Objects
-from .authentication import User
+from .authentication import User, authenticated
 from .authorization import decide
 from .rbac import Asked, joined_errors, missing_roles, rules_for
-from .tokens import bearer
+from .tokens import ISSUER, LEGACY_PREFIX, InvalidToken, verified
 
 NO_NODE_RULES = "node authorizer does not support user rule resolution"
 
@@ -88,13 +88,30 @@ def own_name(review: Document, user: User, objects: Objects, now: Instant) -> Do
 
 def token(review: Document, user: User, objects: Objects, now: Instant) -> Document:
     """The user of a token."""
+    text, audiences = get(review, "spec.token"), get(review, "spec.audiences") or [ISSUER]
+    if not text:
+        raise BadRequest("token is required for TokenReview in authentication")
     try:
-        return {
-            "authenticated": True,
-            "user": user_info(bearer(str(get(review, "spec.token", "")), objects, now)),
-        }
-    except Unauthorized:
-        return {"error": "invalid bearer token"}
+        claims = verified(text, objects, now, audiences)
+    except InvalidToken as error:
+        return {"user": {}, "error": error.why}
+    private = claims.get("kubernetes.io", {})
+    uid = get(private, "serviceaccount.uid") or claims.get(f"{LEGACY_PREFIX}service-account.uid")
+    extra = {
+        f"authentication.kubernetes.io/{kind}-{field}": [value]
+        for kind in ("pod", "node")
+        for field in ("name", "uid")
+        if (value := get(private, (kind, field)))
+    }
+    return {
+        "authenticated": True,
+        "user": {
+            **user_info(authenticated(claims["sub"])),
+            "uid": uid,
+            **({"extra": extra} if extra else {}),
+        },
+        "audiences": [each for each in audiences if each in claims.get("aud", (ISSUER,))],
+    }
 
 
 Answer = Callable[[Document, User, Objects, Instant], Any]

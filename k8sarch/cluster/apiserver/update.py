@@ -23,7 +23,7 @@ from ..api.errors import (
 from ..api.field_rules import field_problems, object_metadata_problems, status_problems
 from ..api.patches import patched
 from ..api.resource import Resource
-from ..api.resources import Pod
+from ..api.resources import CertificateSigningRequest, Pod
 from ..api.resources.pod import UPDATES_ALLOWED
 from ..api.schema import conformed
 from ..api.times import timestamp
@@ -103,6 +103,8 @@ def update_outcome(
     new = admission.admit(attempt, context.objects)
     if request.subresource in (None, "ephemeralcontainers", "resize"):
         new = validated_update(kind, new, current, request.subresource)
+    elif kind is CertificateSigningRequest:
+        new = validated_decision(new, current, request.subresource or "", context)
     elif issubclass(kind, CustomResource):
         problems = kind(new).problems_of_update(kind(current))
         if wrong := [problem for problem in problems if problem.field.startswith("status")]:
@@ -149,6 +151,17 @@ def renewal_outcome(
         attempt = attempt._replace(document=validated_update(kind, admitted, current))
     admission.validate(attempt, context.objects)
     return Write(attempt.document)
+
+
+def validated_decision(new: Document, current: Document, subresource: str, context: Context) -> Document:
+    """A certificate request after a write of its approval or its status. Raises Invalid."""
+    old = CertificateSigningRequest(current)
+    view = CertificateSigningRequest(
+        CertificateSigningRequest(new).written_through(subresource, old, context.now)
+    )
+    if problems := first_problems(view.problems_of_status(subresource, old)):
+        raise Invalid(view.qualified_kind(), view.name, problems)
+    return validated_update(CertificateSigningRequest, view.document, current)
 
 
 def check_name(new: Document, current: Document) -> None:

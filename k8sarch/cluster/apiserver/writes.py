@@ -24,7 +24,8 @@ from ..kernel.component import Part
 from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes
 from . import admission, storage
-from .authentication import APISERVER
+from .authentication import APISERVER, User
+from .authorization import decide
 from .connections import CONNECTIONS, connection_outcome
 from .creation import creation_outcome, decode_body, subresource_body
 from .deletion import deletion_outcome
@@ -34,6 +35,7 @@ from .messages import Request, Response
 from .names import series_of
 from .operation import Operation
 from .outcome import Context, Keep, Outcome, Remove, Write, response_of
+from .rbac import Asked
 from .reads import list_document, selection_of
 from .reviews import ANSWERS
 from .tokens import issued
@@ -402,6 +404,10 @@ class Lookup:
             charge(len(found) // 2)
         return found
 
+    def allows(self, user: User, verb: str, group: str, resource: str, name: str) -> bool:
+        """Whether a user has a right in the whole cluster."""
+        return decide(user, Asked(verb, group, resource, name=name), self).is_allowed
+
     def bindings(self, namespace: str, kind: str, name: str) -> list[Document]:
         """The bindings of a subject. Raises TooExpensive."""
         cache = self.writes.server.cache
@@ -449,7 +455,7 @@ def outcome_of(operation: Operation, context: Context) -> Outcome:
             raise NotFound(kind.qualified(), request.name or "")
         asked = subresource_body(request, "authentication.k8s.io/v1", "TokenRequest")
         admission.review(context.attempt("create", request, kind, asked, current), context.objects)
-        return Keep(issued(current, request.body, context.now))
+        return Keep(issued(current, request.body, context.objects, context.now))
     if request.subresource == "binding":
         return binding_outcome(request, kind, current, context)
     if request.subresource == "eviction" or request.verb == "delete":

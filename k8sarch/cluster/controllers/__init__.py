@@ -1,6 +1,9 @@
 """The list of controllers, and what their shared informers read and index."""
 
 from .attach_detach import AttachDetachController
+from .certificate_approver import CertificateApprover
+from .certificate_cleaner import CertificateCleaner
+from .certificate_signer import CertificateSigner
 from .clusterrole_aggregation import ClusterRoleAggregationController
 from .controller import (
     DEFINITIONS,
@@ -34,6 +37,7 @@ from .replicaset import ReplicaSetController, ReplicationControllerController
 from .resource_quota import ResourceQuotaController
 from .root_ca_publisher import RootCAPublisher
 from .service_account import ServiceAccountController
+from .service_account_token import TokenController
 from .statefulset import StatefulSetController
 from .taint_eviction import TaintEvictionController
 from .ttl_after_finished import TTLAfterFinishedController
@@ -61,7 +65,11 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     NamespaceController,
     PodGarbageCollector,
     ServiceAccountController,
+    TokenController,
     RootCAPublisher,
+    CertificateApprover,
+    CertificateSigner,
+    CertificateCleaner,
     ClusterRoleAggregationController,
     DisruptionController,
     ResourceQuotaController,
@@ -95,7 +103,9 @@ RARE = (
     "ingresses",
     *(resource for resource in OWNED if resource not in WATCHED),
     "poddisruptionbudgets",
+    "secrets",
     "clusterroles",
+    "certificatesigningrequests",
     "resourcequotas",
     "persistentvolumes",
     "volumeattachments",
@@ -103,7 +113,6 @@ RARE = (
 )
 # resource → the resource without which it is not needed; their informers start together
 COMPANIONS = {
-    "secrets": "resourcequotas",
     "storageclasses": "persistentvolumeclaims",
 }
 # resources that are watched only when the garbage collector needs them, or with their companion

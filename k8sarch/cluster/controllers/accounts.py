@@ -11,6 +11,9 @@ from ..apiserver.bootstrap_policy import CONTROLLER_PREFIX, RULES
 
 # controller → its service account in kube-system
 ACCOUNTS = {
+    "certificatesigningrequest-approving": "certificate-controller",
+    "certificatesigningrequest-cleaner": "certificate-controller",
+    "certificatesigningrequest-signing": "certificate-controller",
     "clusterrole-aggregation": "clusterrole-aggregation-controller",
     "cronjob": "cronjob-controller",
     "daemonset": "daemon-set-controller",

@@ -54,7 +54,6 @@ EVERYWHERE = (
 )
 # Verbs that this terminal does not support, and why
 UNSUPPORTED = {
-    "certificate": "no certificates are signed here",
     "completion": "the Tab key completes words already",
     "edit": "the editor needs a line of its own in the terminal: kubectl edit KIND NAME",
     "plugin": "there are no plugins",

@@ -8,8 +8,8 @@ pkg/kubelet/token/token_manager.go.
 
 Simplified: the kubelet watches the Services only while it has pods that do not belong to the sample
 application; upstream, it always does. It watches at most 1,000 ConfigMaps and Secrets, and takes the content
-of the ConfigMap kube-root-ca.crt as known. It requests one token for all pods of an account, and never renews
-it.
+of the ConfigMap kube-root-ca.crt as known. It requests one token for each pod, for the API server, and never
+renews it.
 """
 
 from __future__ import annotations
@@ -21,7 +21,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ..api.document import Document
 from ..api.resources import BY_PLURAL
-from ..api.resources.serviceaccount import CERTIFICATE, DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_SECONDS
+from ..api.resources.serviceaccount import DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_SECONDS
+from ..api.x509 import CERTIFICATE
 from ..client.client import Reply
 from ..client.informer import Event, Informer
 from ..kernel.clock import seconds
@@ -51,11 +52,12 @@ def bounded(message: str) -> Iterator[None]:
 
 class Source(NamedTuple):
     """An object to watch, or all objects of a kind if `name` is empty; or a service account whose token is
-    needed."""
+    needed by the `pod` with this name and uid."""
 
     resource: str
     namespace: str
     name: str
+    pod: tuple[str, str] = ("", "")
 
 
 ALL_SERVICES = Source(SERVICES, "", "")
@@ -126,7 +128,9 @@ class Sources:
     def request_token(self, source: Source) -> None:
         """Request the token of a service account."""
         self.tokens[source] = ""
-        body = {"spec": {"expirationSeconds": TOKEN_SECONDS}}
+        name, uid = source.pod
+        bound = {"apiVersion": "v1", "kind": "Pod", "name": name, "uid": uid}
+        body = {"spec": {"expirationSeconds": TOKEN_SECONDS, "boundObjectRef": bound}}
         self.kubelet.client.create(
             ACCOUNTS, body, source.namespace, source.name, "token", self.token_issued, source, ()
         )
@@ -195,9 +199,8 @@ def is_root_certificate(source: Source) -> bool:
 
 def account_of(pod: Document) -> Source:
     """Return the service account of a pod."""
-    return Source(
-        ACCOUNTS, pod["metadata"]["namespace"], pod["spec"].get("serviceAccountName") or DEFAULT_ACCOUNT
-    )
+    metadata, account = pod["metadata"], pod["spec"].get("serviceAccountName") or DEFAULT_ACCOUNT
+    return Source(ACCOUNTS, metadata["namespace"], account, (metadata["name"], metadata["uid"]))
 
 
 def is_sample(container: Document) -> bool:

@@ -313,7 +313,9 @@ def many_rules_for_many_bindings(api):
     for number in range(40):
         role, subjects = {"kind": "ClusterRole", "name": "a"}, [{"kind": "User", "name": "me"}]
         api.create("ClusterRoleBinding", f"b{number}", roleRef=role, subjects=subjects)
-    return api.call("POST", f"{path_of('SelfSubjectRulesReview')}?impersonateUser=me", {})
+    return api.call(
+        "POST", f"{path_of('SelfSubjectRulesReview')}?impersonateUser=me", {"spec": {"namespace": "a"}}
+    )
 
 
 @case(201)

@@ -19,6 +19,6 @@ def test_a_token_identifies_its_account_until_it_expires():
     token = answer(cluster, "kubectl create token default --duration=10m")
 
     assert "system:serviceaccount:default:default" in answer(cluster, f"kubectl auth whoami --token={token}")
-    cluster.run(cluster.now + seconds(600))
+    cluster.run(cluster.now + seconds(660))  # with a minute of leeway
     cluster.take_changes()
     assert "(Unauthorized)" in answer(cluster, f"kubectl auth whoami --token={token}")

@@ -9,7 +9,8 @@ run 10s
 kubectl create namespace lab
 run 1s
     namespace/lab created
-    Namespace lab needs the ServiceAccount default and the cluster's certificate
+    Namespace lab needs the ServiceAccount default
+    Namespace lab needs the cluster's certificate
 
 kubectl get serviceaccounts,configmaps -n lab
 run 1s
@@ -20,3 +21,12 @@ run 1s
 must *serviceaccount/default *
 must not *SECRETS*
 must *configmap/kube-root-ca.crt *
+
+kubectl delete serviceaccount default job-controller -n kube-system --wait=false
+run 1s
+    Namespace kube-system needs the ServiceAccount default
+    serviceaccount "default" deleted from kube-system namespace
+    serviceaccount "job-controller" deleted from kube-system namespace
+    Namespace kube-system needs the ServiceAccount job-controller
+must Namespace kube-system needs the ServiceAccount default
+must Namespace kube-system needs the ServiceAccount job-controller

@@ -10,6 +10,7 @@ from .admissionpolicy import (
     ValidatingAdmissionPolicyBinding,
     ValidatingWebhookConfiguration,
 )
+from .certificatesigningrequest import CertificateSigningRequest
 from .configmap import ConfigMap
 from .controllerrevision import ControllerRevision
 from .cronjob import CronJob
@@ -83,6 +84,7 @@ RESOURCES: tuple[type[Resource], ...] = (
     MutatingAdmissionPolicyBinding,
     ValidatingWebhookConfiguration,
     MutatingWebhookConfiguration,
+    CertificateSigningRequest,
     *STORED,
     *ADMINISTRATION,
     *REVIEWS,
@@ -97,6 +99,7 @@ __all__ = [
     "BY_KIND",
     "BY_PLURAL",
     "SERVED",
+    "CertificateSigningRequest",
     "ConfigMap",
     "ControllerRevision",
     "CronJob",

@@ -34,10 +34,9 @@ def parent_cell(address: Resource, now: Instant) -> str:
 
 
 def decision_cell(request: Resource, now: Instant) -> str:
-    """The state of a certificate request: "Approved,Issued", "Denied", "Failed" or "Pending"."""
+    """The state of a pod's certificate request: "Issued", "Denied", "Failed" or "Pending"."""
     types = [condition.get("type") for condition in request.conditions]
-    words = [word for word in ("Approved", "Denied", "Failed") if word in types] or ["Pending"]
-    return ",".join([*words, *(["Issued"] if get(request.document, "status.certificate") else [])])
+    return next((word for word in ("Issued", "Denied", "Failed") if word in types), "Pending")
 
 
 def claim_state_cell(claim: Resource, now: Instant) -> str:
@@ -76,23 +75,6 @@ ADMINISTRATION = (
         (Column("Service", served_by_cell), Column("Available", available_cell)),
         subresources=WITH_STATUS,
         categories=("api-extensions",),
-        **CLUSTER,
-    ),
-    kind(
-        "certificates.k8s.io/v1",
-        "CertificateSigningRequest",
-        "certificatesigningrequests",
-        ("csr",),
-        columns=(
-            NAME,
-            AGE,
-            text("SignerName", "spec.signerName"),
-            text("Requestor", "spec.username"),
-            text("RequestedDuration", "spec.expirationSeconds"),
-            Column("Condition", decision_cell),
-        ),
-        subresources=("approval", "status"),
-        selectable=("spec.signerName",),
         **CLUSTER,
     ),
     kind(

@@ -12,6 +12,8 @@ from ..resource import AGE, NAME, Column, Field, Resource
 from ..validation import config_key_problems, data_size_problems, immutable
 
 ACCOUNT_ANNOTATION = "kubernetes.io/service-account.name"
+ACCOUNT_TOKEN = "kubernetes.io/service-account-token"
+ACCOUNT_NAME, ACCOUNT_UID = "kubernetes.io/service-account.name", "kubernetes.io/service-account.uid"
 REQUIRED_KEYS = {
     "kubernetes.io/dockercfg": (".dockercfg",),
     "kubernetes.io/dockerconfigjson": (".dockerconfigjson",),
@@ -68,6 +70,8 @@ class Secret(Resource):
                 yield required(f"data[{key}]")
             elif key.startswith(".docker") and not is_json_object(b64decode(self.data[key])):
                 yield invalid(f"data[{key}]", "<secret contents redacted>", "must be a JSON object")
+        if self.type == ACCOUNT_TOKEN and not self.annotations.get(ACCOUNT_NAME):
+            yield required(f"metadata.annotations[{ACCOUNT_NAME}]")
         if self.type == "kubernetes.io/basic-auth" and not self.data.keys() & {"username", "password"}:
             yield from (required("data[username]"), required("data[password]"))
         if self.type == "kubernetes.io/service-account-token" and not self.annotations.get(

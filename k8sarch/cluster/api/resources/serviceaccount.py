@@ -2,12 +2,12 @@
 
 from ..document import Document
 from ..resource import AGE, NAME, Resource
+from ..x509 import CERTIFICATE
 
 DEFAULT_ACCOUNT = "default"
 ROOT_CERTIFICATE = "kube-root-ca.crt"
 TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"  # where pods find the token of their account
 TOKEN_SECONDS = 3607  # the lifetime that pods request for it; the API server extends it
-CERTIFICATE = "-----BEGIN CERTIFICATE-----\nc2ltdWxhdGVkIGNsdXN0ZXI=\n-----END CERTIFICATE-----\n"
 DESCRIPTION = "kubernetes.io/description"
 ROOT_ANNOTATIONS = {
     DESCRIPTION: "Contains a CA bundle that can be used to verify the kube-apiserver when using internal "

@@ -19,6 +19,9 @@ from ...api.document import Document
 from ...api.errors import StatusError
 from ...api.resources import BY_PLURAL
 from . import (
+    certificate_approval,
+    certificate_signing,
+    certificate_subject_restriction,
     default_ingress_class,
     default_storage_class,
     default_tolerations,
@@ -54,6 +57,9 @@ PLUGINS: tuple[ModuleType, ...] = (
     storage_object_in_use_protection,
     persistent_volume_claim_resize,
     runtime_class,
+    certificate_approval,
+    certificate_signing,
+    certificate_subject_restriction,
     default_ingress_class,
     mutating_admission_policy,
     mutating_admission_webhook,

@@ -69,6 +69,9 @@ class Objects(Protocol):
     def all(self, plural: str) -> list[Document]:
         """All objects of a kind."""
 
+    def allows(self, user: User, verb: str, group: str, resource: str, name: str) -> bool:
+        """Whether a user has a right in the whole cluster."""
+
     def bindings(self, namespace: str, kind: str, name: str) -> list[Document]:
         """The RoleBindings in a namespace, or the ClusterRoleBindings for "", of a "User" or a "Group"."""
 

@@ -9,10 +9,12 @@ account. In all pods of a ReplicaSet, the volume with the token has the same nam
 
 from ...api.document import Document
 from ...api.errors import Forbidden
+from ...api.pod_references import references
 from ...api.resources.serviceaccount import DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_PATH, TOKEN_SECONDS
 from ...kernel.rng import Rng
 from ..names import generated_name
 from .attempt import Attempt, Objects
+from .node_restriction import MIRROR
 
 VERBS = ("create",)
 RESOURCES = ("pods",)
@@ -43,6 +45,9 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     imagePullSecrets of the account."""
     document = attempt.document
     spec = document["spec"]
+    if MIRROR in (document["metadata"].get("annotations") or ()):
+        check_mirror_pod(attempt)
+        return document
     name = spec.get("serviceAccountName") or DEFAULT_ACCOUNT
     account = objects.find("serviceaccounts", f"{attempt.namespace}/{name}")
     if account is None and name != DEFAULT_ACCOUNT:
@@ -60,6 +65,13 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     if spec.get("serviceAccountName") != name or spec.get("serviceAccount") != name:
         spec = {**spec, "serviceAccountName": name, "serviceAccount": name}
     return document if spec is document["spec"] else {**document, "spec": spec}
+
+
+def check_mirror_pod(attempt: Attempt) -> None:
+    """A mirror pod shows a static pod, which a kubelet runs without the API, and so without an identity."""
+    for resource, noun in (("serviceaccounts", "service accounts"), ("secrets", "secrets")):
+        if any(references(attempt.document, resource)):
+            raise Forbidden("pods", attempt.name_so_far, f"a mirror pod may not reference {noun}")
 
 
 def with_token(spec: Document, rng: Rng) -> Document:

@@ -14,7 +14,7 @@ from ...api.document import Document
 from ...api.resources import BY_KIND
 from ...kernel.clock import Instant
 from ...kernel.cost import charge
-from .access import binding, role, service_account
+from .access import binding, certificate_request, role, service_account
 from .network import endpoint_slice, endpoints, ingress, network_policy
 from .nodes import node
 from .others import anything, namespace, secret, service, settings
@@ -51,6 +51,7 @@ DESCRIBED: dict[str, Callable[[Document, Related, Instant], list[str]]] = {
     "ConfigMap": settings,
     "Secret": secret,
     "ServiceAccount": service_account,
+    "CertificateSigningRequest": certificate_request,
     "Role": role,
     "ClusterRole": role,
     "RoleBinding": binding,

@@ -1,14 +1,19 @@
-"""Describes service accounts, roles and their bindings."""
+"""Describes service accounts, certificate requests, roles and their bindings."""
 
 from collections.abc import Iterable
 from math import prod
 
 from ...api.document import Document
-from ...kernel.clock import Instant
+from ...api.resources.certificatesigningrequest import CertificateSigningRequest, condition_cell
+from ...api.selectors import format_selector, from_map
+from ...api.times import human_duration
+from ...api.x509 import moment, parse_request
+from ...kernel.clock import Instant, seconds
 from ...kernel.cost import charge
 from .text import Related, head, several
 
 RULE_TITLES = ("Resources", "Non-Resource URLs", "Resource Names", "Verbs")
+NAME_TITLES = {"DNS": "DNS Names", "Email": "Email Addresses", "URI": "URIs", "IP": "IP Addresses"}
 
 Rule = tuple[str, str, str, str]  # group, resource, non-resource URL, name
 
@@ -16,6 +21,37 @@ Rule = tuple[str, str, str, str]  # group, resource, non-resource URL, name
 def service_account(document: Document, related: Related, now: Instant) -> list[str]:
     secrets = (each["name"] for each in document.get("imagePullSecrets") or ())
     return [*head(document), *several("Image pull secrets", secrets)]
+
+
+def certificate_request(document: Document, related: Related, now: Instant) -> list[str]:
+    view, metadata = CertificateSigningRequest(document), document["metadata"]
+    request = parse_request(view.request)
+    lines = [
+        f"Name:\t{view.name}",
+        *(
+            f"{key.title()}:\t{format_selector(from_map(metadata[key])) if metadata.get(key) else '<none>'}"
+            for key in ("labels", "annotations")
+        ),
+        f"CreationTimestamp:\t{moment(view.created):%a, %d %b %Y %H:%M:%S %z}",
+        f"Requesting User:\t{view.username}",
+        f"Signer:\t{view.signer}",
+        *([f"Requested Duration:\t{human_duration(seconds(view.life))}"] if view.life else ()),
+        f"Status:\t{condition_cell(view, now)}",
+        "Subject:",
+        f"\tCommon Name:\t{request.common_name}",
+        "\tSerial Number:\t",
+        *labelled_values("Organization", request.organizations),
+    ]
+    names = [
+        line
+        for type_, title in NAME_TITLES.items()
+        for line in labelled_values(title, request.names_of(type_))
+    ]
+    return [*lines, *(["Subject Alternative Names:", *names] if names else ())]
+
+
+def labelled_values(title: str, values: list[str]) -> list[str]:
+    return [f"\t{'' if place else f'{title}:'}\t{value}" for place, value in enumerate(values)]
 
 
 def rule_rows(rules: Iterable[Document]) -> list[tuple[str, str, str, str]]:

@@ -6,6 +6,7 @@ from .apply import Apply
 from .attach import Attach
 from .auth import Auth
 from .autoscale import Autoscale
+from .certificate import Certificate
 from .cluster_info import ApiResources, ApiVersions, ClusterInfo, Version
 from .config import Config
 from .cordon import Cordon
@@ -70,6 +71,7 @@ VERBS: dict[str, type[Verb]] = {
     "autoscale": Autoscale,
     "debug": Debug,
     "auth": Auth,
+    "certificate": Certificate,
     "cluster-info": ClusterInfo,
     "version": Version,
     "config": Config,

@@ -1,0 +1,172 @@
+"""The certificate authority of a cluster: reads certificate requests, and signs them.
+
+The certificates are real, but protect nothing: all clusters have the same key, which is public. It is an
+Ed25519 key, because such signatures need no random numbers, so that a tape always gives the same bytes.
+Source: k8s `pkg/controller/certificates/authority`, `pkg/apis/certificates/helpers.go`.
+"""
+
+import re
+from base64 import b64decode, b64encode
+from datetime import datetime, timedelta
+from hashlib import blake2b
+from typing import Any, NamedTuple
+
+from cryptography import x509
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding
+
+from ..kernel.clock import Duration, Instant, days, minutes
+from ..kernel.cost import charge, charge_bytes
+from .times import EPOCH
+
+KEY = Ed25519PrivateKey.from_private_bytes(blake2b(b"kubernetes", digest_size=32).digest())
+ISSUER = x509.Name.from_rfc4514_string("CN=kubernetes")
+BACKDATE = minutes(5)
+SHORT_LIFE = minutes(8 * 60)  # a shorter certificate is not also shortened by BACKDATE
+SIGNATURE_COST = 1_000
+REQUEST_MAX = 64 * 1024  # characters
+NO_REQUEST = "PEM block type must be CERTIFICATE REQUEST"
+PEM_TYPE = re.compile(rb"^-----BEGIN ([A-Z0-9 ]*)-----", re.MULTILINE)
+MALFORMED = (
+    ValueError,
+    TypeError,
+    KeyError,
+    UnsupportedAlgorithm,
+    x509.InvalidVersion,
+    x509.DuplicateExtension,
+    x509.UnsupportedGeneralNameType,
+)
+# the arguments of x509.KeyUsage, each with the usages that set it
+KEY_USAGES = (
+    ("signing", "digital signature"),
+    ("content commitment",),
+    ("key encipherment",),
+    ("data encipherment",),
+    ("key agreement",),
+    ("cert sign",),
+    ("crl sign",),
+    ("encipher only",),
+    ("decipher only",),
+)
+EXTENDED_USAGES = {
+    "any": "2.5.29.37.0",
+    "server auth": "1.3.6.1.5.5.7.3.1",
+    "client auth": "1.3.6.1.5.5.7.3.2",
+    "code signing": "1.3.6.1.5.5.7.3.3",
+    "email protection": "1.3.6.1.5.5.7.3.4",
+    "s/mime": "1.3.6.1.5.5.7.3.4",
+    "ipsec end system": "1.3.6.1.5.5.7.3.5",
+    "ipsec tunnel": "1.3.6.1.5.5.7.3.6",
+    "ipsec user": "1.3.6.1.5.5.7.3.7",
+    "timestamping": "1.3.6.1.5.5.7.3.8",
+    "ocsp signing": "1.3.6.1.5.5.7.3.9",
+    "microsoft sgc": "1.3.6.1.4.1.311.10.3.3",
+    "netscape sgc": "2.16.840.1.113730.4.1",
+}
+USAGES = tuple(sorted((*(usage for usages in KEY_USAGES for usage in usages), *EXTENDED_USAGES)))
+NAME_TYPES = {
+    x509.DNSName: "DNS",
+    x509.RFC822Name: "Email",
+    x509.IPAddress: "IP",
+    x509.UniformResourceIdentifier: "URI",
+}
+
+
+class CertificateRequest(NamedTuple):
+    """A PKCS #10 request. `names`: its subject alternative names."""
+
+    subject: x509.Name
+    public_key: Any
+    names: tuple[x509.GeneralName, ...]
+
+    def attributes(self, identifier: x509.ObjectIdentifier) -> list[str]:
+        return [str(each.value) for each in self.subject.get_attributes_for_oid(identifier)]
+
+    @property
+    def common_name(self) -> str:
+        return "".join(self.attributes(x509.NameOID.COMMON_NAME)[-1:])
+
+    @property
+    def organizations(self) -> list[str]:
+        return self.attributes(x509.NameOID.ORGANIZATION_NAME)
+
+    def names_of(self, type: str) -> list[str]:
+        """The alternative names of a type in NAME_TYPES."""
+        return [str(name.value) for name in self.names if NAME_TYPES[name.__class__] == type]
+
+
+def parse_request(encoded: str) -> CertificateRequest:
+    """Read `spec.request`, and verify its signature. Raises ValueError, TooExpensive."""
+    charge(SIGNATURE_COST)
+    charge_bytes(len(encoded))
+    pem = b64decode(encoded) if len(encoded) <= REQUEST_MAX else b""
+    block = PEM_TYPE.search(pem)
+    if block is None or block[1] != b"CERTIFICATE REQUEST":
+        raise ValueError(NO_REQUEST)
+    try:
+        request = x509.load_pem_x509_csr(pem)
+        lists = [
+            each.value for each in request.extensions if isinstance(each.value, x509.SubjectAlternativeName)
+        ]
+        names = tuple(name for each in lists for name in each if type(name) in NAME_TYPES)
+        parsed = CertificateRequest(request.subject, request.public_key(), names)
+        is_signed = request.is_signature_valid
+    except MALFORMED as error:
+        raise ValueError("asn1: structure error: not a certificate request") from error
+    if not is_signed:
+        raise ValueError("x509: verification failure")
+    return parsed
+
+
+def moment(instant: Instant) -> datetime:
+    return EPOCH + timedelta(microseconds=instant)
+
+
+def builder(
+    subject: x509.Name, public_key: Any, uid: str, start: Instant, end: Instant
+) -> x509.CertificateBuilder:
+    serial = int.from_bytes(blake2b(uid.encode(), digest_size=16).digest())
+    return x509.CertificateBuilder(ISSUER, subject, public_key, serial, moment(start), moment(end))
+
+
+def key_usage(usages: list[str]) -> x509.KeyUsage:
+    return x509.KeyUsage(*(any(usage in usages for usage in setters) for setters in KEY_USAGES))
+
+
+def signed(request: CertificateRequest, usages: list[str], uid: str, now: Instant, life: Duration) -> str:
+    """Return the certificate for `status.certificate`. `uid` determines its serial number. Raises ValueError
+    if the usages contradict each other."""
+    end = now + life - (0 if life < SHORT_LIFE else BACKDATE)
+    made = builder(request.subject, request.public_key, uid, now - BACKDATE, end)
+    extended = dict.fromkeys(EXTENDED_USAGES[usage] for usage in usages if usage in EXTENDED_USAGES)
+    if any(usage not in EXTENDED_USAGES for usage in usages):
+        made = made.add_extension(key_usage(usages), critical=True)
+    if extended:
+        made = made.add_extension(x509.ExtendedKeyUsage(map(x509.ObjectIdentifier, extended)), critical=False)
+    made = made.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+    made = made.add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(KEY.public_key()), False)
+    if request.names:
+        made = made.add_extension(x509.SubjectAlternativeName(request.names), critical=False)
+    return b64encode(made.sign(KEY, None).public_bytes(Encoding.PEM)).decode()
+
+
+def expiry_of(encoded: str) -> Instant:
+    """When the first certificate in `status.certificate` expires. Raises ValueError."""
+    charge_bytes(len(encoded))
+    try:
+        end = x509.load_pem_x509_certificate(b64decode(encoded)).not_valid_after_utc
+    except MALFORMED as error:
+        raise ValueError("must contain at least one CERTIFICATE PEM block") from error
+    return (end - EPOCH) // timedelta(microseconds=1)
+
+
+def authority() -> str:
+    made = builder(ISSUER, KEY.public_key(), "", -BACKDATE, days(3650))
+    made = made.add_extension(key_usage(["signing", "cert sign"]), critical=True)
+    made = made.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
+    made = made.add_extension(x509.SubjectKeyIdentifier.from_public_key(KEY.public_key()), critical=False)
+    return made.sign(KEY, None).public_bytes(Encoding.PEM).decode()
+
+
+CERTIFICATE = authority()

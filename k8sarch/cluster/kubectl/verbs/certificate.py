@@ -1,0 +1,53 @@
+"""`kubectl certificate approve` and `deny`: decide about CertificateSigningRequests.
+
+Source: `k8s.io/kubectl/pkg/cmd/certificates/certificates.go`.
+"""
+
+from ...api.document import Document
+from ...api.resource import Resource
+from ...api.resources.certificatesigningrequest import APPROVED, DENIED, CertificateSigningRequest
+from ..parser import UsageError
+from ..verb import REQUEST_TIMEOUT, Verb
+
+DECISIONS = {"approve": APPROVED, "deny": DENIED}
+NO_NAME = "error: one or more CSRs must be specified as <name> or -f <filename>"
+
+
+class Certificate(Verb):
+    """Approves or denies certificate requests."""
+
+    usage = "kubectl certificate approve NAME…\nkubectl certificate deny NAME…"
+    flags = ("force",)
+
+    def check(self) -> None:
+        self.action, *names = self.arguments.words or [""]
+        if self.action not in DECISIONS:
+            raise UsageError(
+                "error: say what to do: kubectl certificate approve, or kubectl certificate deny"
+            )
+        if not names:
+            raise UsageError(NO_NAME)
+        self.set_targets([CertificateSigningRequest.plural, *(name.rpartition("/")[2] for name in names)])
+
+    def begin(self) -> None:
+        self.visit_all()
+
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
+        view, decision = CertificateSigningRequest(document), DECISIONS[self.action]
+        text = f"{view.singular}.{view.group()}/{name} {decision.lower()}"
+        opposite = DENIED if decision == APPROVED else APPROVED
+        if view.condition(opposite):
+            self.print_error(f'error: certificate signing request "{name}" is already {opposite}')
+            return
+        if not view.condition(decision):
+            message = f"This CSR was {decision.lower()} by kubectl certificate {self.action}."
+            document = view.with_condition(
+                decision, f"Kubectl{self.action.title()}", message, self.kubectl.now
+            )
+        elif not self.arguments.has("force"):
+            self.output(text)
+            return
+        self.pending += 1
+        self.client.update(
+            kind.plural, document, "approval", self.changed, text, self.because, REQUEST_TIMEOUT
+        )

@@ -1,8 +1,6 @@
 """Evaluates `$((…))` with 64-bit integers.
 
 Source: POSIX.1-2017, Shell Command Language, 2.6.4.
-
-Simplified: in an expression with `&&`, `||` or `?:`, all operands are evaluated.
 """
 
 import re
@@ -59,6 +57,7 @@ class Evaluator:
         self.variables = variables
         self.at = 0
         self.depth = 0
+        self.is_skipping = False  # within an operand of &&, || or ?: that is read, but not evaluated
 
     def next(self) -> str:
         """Return the next token without reading it; empty at the end."""
@@ -66,7 +65,7 @@ class Evaluator:
 
     def value_of(self, name: str) -> int:
         """Return a variable as a number."""
-        text = self.variables.get(name, "")
+        text = "" if self.is_skipping else self.variables.get(name, "")
         charge_bytes(4 * len(text))
         text = text.strip()
         found = re.fullmatch(r"([-+]?)(0[xX][0-9a-fA-F]+|\d{1,30})", text)
@@ -85,17 +84,29 @@ class Evaluator:
         while (operator := self.next()) in PRECEDENCE and PRECEDENCE[operator] >= least:
             self.at += 1
             if operator == "?":
-                first = self.expression(1)
+                first = self.conditional(1, bool(left))
                 if self.next() != ":":
                     raise ArithmeticFault("arithmetic syntax error")
                 self.at += 1
-                second = self.expression(2)
+                second = self.conditional(2, not left)
                 left = first if left else second
             else:
-                right = self.expression(PRECEDENCE[operator] + (operator != "**"))
-                left = signed(combine(operator, left, right))
+                is_needed = operator != ("||" if left else "&&")
+                right = self.conditional(PRECEDENCE[operator] + (operator != "**"), is_needed)
+                left = self.combine(operator, left, right)
         self.depth -= 1
         return left
+
+    def conditional(self, least: int, is_needed: bool) -> int:
+        """Read an expression. If its value is not needed, it assigns nothing and cannot fail."""
+        was_skipping, self.is_skipping = self.is_skipping, self.is_skipping or not is_needed
+        value = self.expression(least)
+        self.is_skipping = was_skipping
+        return value
+
+    def combine(self, operator: str, left: int, right: int) -> int:
+        """Return the result of a binary operator, unless it is skipped."""
+        return 0 if self.is_skipping else signed(combine(operator, left, right))
 
     def operand(self) -> int:
         """Read a number, a variable, an assignment, a group, or a unary operator."""
@@ -132,14 +143,15 @@ class Evaluator:
             self.at += 1
             value = self.expression(1)
             if operator != "=":
-                value = combine(operator[:-1], self.value_of(name), value)
+                value = self.combine(operator[:-1], self.value_of(name), value)
             return self.assign(name, value)
         return self.value_of(name)
 
     def assign(self, name: str, value: int) -> int:
         """Set a variable and return its value."""
         value = signed(value)
-        self.variables[name] = str(value)
+        if not self.is_skipping:
+            self.variables[name] = str(value)
         return value
 
 

@@ -2,7 +2,7 @@
 
 Source: POSIX.1-2017, Shell Command Language (2.10, Shell Grammar).
 
-Simplified: no aliases, process substitution, `select` or `coproc`.
+Process substitution, `select` and `coproc` are refused as not simulated.
 """
 
 import re
@@ -50,6 +50,7 @@ REDIRECT = re.compile(r"(\d?)(<<<|<<-|<<|<&|<>|<|>>|>&|>\||>)|(&>>|&>)")
 FUNCTION = re.compile(
     r"(?:function[ \t]++([\w.:-]++)[ \t]*+(?:\([ \t]*+\))?|([\w.:-]++)[ \t]*+\([ \t]*+\))\s*+(?=[{(])"
 )
+NOT_SIMULATED = re.compile(r"(select|coproc)[ \t]")
 RESERVED = re.compile(r"(if|then|elif|else|fi|while|until|do|done|for|case|esac|in|\{|\}|!)(?=[\s;&|()<>]|$)")
 
 
@@ -179,6 +180,8 @@ class Parser(WordReader):
             code = self.command()
             size = unread - (len(self.text) - self.at) + BYTES_OF_CODE * (meter.spent - before)
             return (Function(found[1] or found[2], Compiled(code, size)),)
+        if found := NOT_SIMULATED.match(self.text, self.at):
+            raise SyntaxFault(f"{found[1]} is not simulated")
         word = self.reserved()
         if self.text.startswith("((", self.at):
             return self.arithmetic_command()
@@ -408,6 +411,8 @@ class Parser(WordReader):
         if not found:
             return None
         self.at = found.end()
+        if found[0] in ("<", ">") and self.text.startswith("(", self.at):
+            raise SyntaxFault("process substitution is not simulated; use a pipe or a file")
         if found[3]:
             word = self.word()
             if word is None:

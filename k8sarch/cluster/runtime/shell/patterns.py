@@ -2,12 +2,9 @@
 
 Python's `re` backtracks, which can take exponential time. RE2 needs at most the length of the text times the
 size of the compiled expression, and that is charged before each search. Every function here can raise
-TooExpensive.
+TooExpensive. RE2 has no back-references, so an expression with one is refused as not simulated.
 
 Source: POSIX.1-2017, chapter 9, and Shell Command Language, 2.13; github.com/google/re2/wiki/Syntax.
-
-Simplified: no back-references within an expression; of several matches at the same position, the first
-alternative wins, not the longest match.
 """
 
 import re
@@ -29,6 +26,7 @@ ESCAPES = {"<": r"\b", ">": r"\b", **{letter: f"\\{letter}" for letter in "bBdDw
 EVERY_CHARACTER = r"\x00-\x{10FFFF}"
 SPECIAL = re.compile(r"[][(){}.*+?^$|\\]")
 REPEAT = re.compile(r"[*+?]|\{(\d{0,3})(,?)(\d{0,3})\}", re.ASCII)
+LAZY = re.compile(r"[*+]\?")  # as in `grep -P`, where the shortest match is meant
 MEMBER = re.compile(r"\[:([a-z]{1,9}):\]|(.)(?:-([^\]]))?", re.DOTALL)
 
 
@@ -70,13 +68,16 @@ def regular(text: str, is_extended: bool = True, ignore_case: bool = False) -> P
         elif character == "[":
             part, at = bracket(text, at, "^")
         elif character == "\\" and at < len(text):
+            if text[at] in "123456789":
+                raise BadPattern(f"the back-reference \\{text[at]} is not simulated")
             part = ESCAPES.get(text[at]) or literal(text[at])
             at += 1
         else:
             part = character if character in ".^$|)" else literal(character)
         parts.append(part)
         can_repeat = character not in "(|^"
-    return compiled("".join(parts))
+    source = "".join(parts)
+    return compiled(source, is_longest=not LAZY.search(source))
 
 
 def wildcard(text: str, form: str = "{}", star: str = ".*") -> Pattern:
@@ -131,9 +132,10 @@ def bracket(text: str, at: int, inverters: str) -> tuple[str, int]:
     return f"[{'^' * is_inverted}{members}]", at + 1
 
 
-def compiled(source: str) -> Pattern:
-    """Compile an expression in the syntax of RE2. Raises BadPattern."""
-    program = program_of(source)
+def compiled(source: str, is_longest: bool = False) -> Pattern:
+    """Compile an expression in the syntax of RE2. `is_longest`: of the matches at one position, the longest
+    wins, as in POSIX. Raises BadPattern."""
+    program = program_of(source, is_longest)
     if program is None:
         charge(REFUSAL_COST)
         raise BadPattern("the expression is invalid or too long")
@@ -142,9 +144,10 @@ def compiled(source: str) -> Pattern:
 
 
 @lru_cache(maxsize=64)
-def program_of(source: str) -> Any:
+def program_of(source: str, is_longest: bool) -> Any:
     options = re2.Options()
     options.log_errors, options.dot_nl, options.max_mem = False, True, MEMORY_MAX
+    options.longest_match = is_longest
     try:
         return re2.compile(source, options)
     except re2.error:

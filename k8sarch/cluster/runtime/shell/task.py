@@ -123,6 +123,7 @@ class Command(NamedTuple):
     sinks: list[Sink]
     before: dict[str, str | None]  # previous values of variables set for this command
     memory: Any = None
+    skips_functions: bool = False  # another command, such as `exec` or `command`, has named it
 
 
 class Task:

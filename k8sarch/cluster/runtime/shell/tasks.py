@@ -470,7 +470,7 @@ class Tasks:
         """Call a command, for the first time or again."""
         name = command.arguments[0]
         charge(STEP_COST + 3 * len(command.arguments) + sum(map(len, command.arguments)) // 100)
-        if name in task.functions:
+        if name in task.functions and not command.skips_functions:
             task.command = None
             task.frames.append(Frame(task.functions[name], (task.arguments, command.sinks)))
             task.arguments = command.arguments[1:]
@@ -486,7 +486,7 @@ class Tasks:
         if task.command is not command:  # it was replaced by another program
             return
         if isinstance(result, list):
-            task.command = command._replace(arguments=result, memory=None)
+            task.command = command._replace(arguments=result, memory=None, skips_functions=name != "time")
             return
         if isinstance(result, Pause):
             task.command = command._replace(memory=result.memory)

@@ -82,6 +82,17 @@ def succeed(call: Call) -> int:
     return 0
 
 
+def alias(call: Call) -> int:
+    """alias and unalias. An alias is kept as a function that passes its arguments on."""
+    for name, is_set, text in (word.partition("=") for word in call.arguments):
+        if call.name == "unalias":
+            call.task.functions.pop(name, None)
+        elif is_set:
+            is_recursive = text.split()[:1] == [name]  # as in: alias ls='ls -l'
+            call.task.functions[name] = parse(f'{"command " * is_recursive}{text} "$@"')
+    return 0
+
+
 def fail(call: Call) -> int:
     """false"""
     return 1
@@ -370,9 +381,10 @@ CONTROL: dict[str, Program] = {
     "trap": set_trap,
     "wait": wait,
     "let": let,
+    **dict.fromkeys(("alias", "unalias"), alias),
     "type": locate,
     "command": run_command,
     **dict.fromkeys(("test", "["), test),
     "[[": double_test,
-    **dict.fromkeys(("umask", "ulimit", "alias", "shopt", "disown", "jobs", "times", "hash"), succeed),
+    **dict.fromkeys(("umask", "ulimit", "shopt", "disown", "jobs", "times", "hash"), succeed),
 }

@@ -2,11 +2,12 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import Any
 
 from ....kernel.cost import charge, meter
 from ..call import Call, Unfinished
 from ..credit import SLICE_COST
-from ..task import TEXT_BYTES
+from ..task import TEXT_BYTES, size_of_memory
 
 LINES_MAX = 20_000
 
@@ -30,15 +31,36 @@ class Last(str):
 @dataclass(slots=True)
 class Mapped:
     """`files`: the name, the lines and the results so far of each input. `has_more`: whether the standard
-    input can go on. `size`: in bytes."""
+    input can go on. `bytes`: of the files and the results. `state`: what the command remembers between
+    lines."""
 
     files: list[tuple[str, list[str], list[str | None]]]
     has_more: bool
-    size: int
+    bytes: int
+    state: Any = None
+
+    @property
+    def count(self) -> int:
+        """The number of lines in all files."""
+        return sum(len(lines) for _, lines, _ in self.files)
+
+    @property
+    def size(self) -> int:
+        """The bytes that it holds."""
+        return self.bytes + size_of_memory(self.state)
+
+
+def state_of(call: Call) -> Any:
+    """Return the state that the command gave to `mapped` before it was interrupted, or None."""
+    return call.task.progress and call.task.progress.state
 
 
 def mapped(
-    call: Call, names: list[str], function: Callable[[str, int, int], str | None], is_stream: bool = False
+    call: Call,
+    names: list[str],
+    function: Callable[[str, int, int], str | None],
+    is_stream: bool = False,
+    state: Any = None,
 ) -> Mapped:
     """Call `function(line, its number from 1, number of lines)` for each line of the named inputs. With
     `is_stream`, the input is the lines that have arrived.
@@ -50,8 +72,8 @@ def mapped(
     if progress is None:
         text, has_more = call.some() if is_stream else ("", False)
         inputs = [("-", text)] if is_stream else call.inputs(names)
-        progress = Mapped([(name, lines_of(text), []) for name, text in inputs], has_more, 0)
-        progress.size = sum(len(text) + TEXT_BYTES * text.count("\n") for _, text in inputs)
+        progress = Mapped([(name, lines_of(text), []) for name, text in inputs], has_more, 0, state)
+        progress.bytes = sum(len(text) + TEXT_BYTES * text.count("\n") for _, text in inputs)
     call.task.progress = progress
     limit = meter.spent + SLICE_COST
     for _, lines, results in progress.files:
@@ -61,7 +83,7 @@ def mapped(
             charge(1)
             result = function(lines[len(results)], len(results) + 1, len(lines))
             results.append(result)
-            progress.size += TEXT_BYTES + len(result) if result else 0
+            progress.bytes += TEXT_BYTES + len(result) if result else 0
     call.task.progress = None
     return progress
 

@@ -1,7 +1,6 @@
 """Commands that look up names and send requests.
 
-Simplified: the result of a request is determined when it is sent, and returned after the server's processing
-time.
+The result of a request is determined when it is sent, and returned after the server's processing time.
 """
 
 import re

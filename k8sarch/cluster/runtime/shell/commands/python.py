@@ -14,6 +14,7 @@ from typing import Any
 
 from ....kernel.clock import Duration
 from ....kernel.cost import charge, charge_bytes, meter
+from ...images.unknown import MARK
 from ..call import Call, Outcome, Pause, Unfinished
 from ..credit import SPEED
 from .network import serve_on
@@ -388,4 +389,10 @@ def evaluate(call: Call, text: str = "", arguments: list[str] | None = None) -> 
         call.print(f'Traceback (most recent call last):\n  File "<string>", in <module>\n{message}\n')
         return 1
     except (Unknown, RecursionError, MemoryError):  # `ast.parse` raises the last two for deep nesting
-        return serve_on(call, 0)
+        call.task.progress = None
+        ends = call.container.process.config.runs_to_completion
+        behaviour = "succeeds" if ends else "answers requests"
+        call.print(
+            f"{MARK} This script needs more of Python than is simulated. We pretend that it {behaviour}.\n"
+        )
+        return 0 if ends else serve_on(call, 0)

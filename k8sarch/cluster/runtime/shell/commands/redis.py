@@ -134,6 +134,8 @@ def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
         data[key] = str(int(value or 0) + int(by))
         return data[key]
     match name:
+        case "SET" if len(arguments) > 2:
+            return "ERR the options of SET are not simulated\n"
         case "SET":
             data[key] = arguments[1]
             return "OK"
@@ -159,7 +161,7 @@ def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
             return "OK"
         case "INFO":
             return "# Server\nredis_mode:standalone\n# Replication\nrole:master"
-    return f"ERR unknown command '{name.lower()}'\n"
+    return f"ERR unknown command '{name.lower()}', or one that is not simulated\n"
 
 
 def range_of(first: int, last: int, length: int) -> tuple[int, int]:

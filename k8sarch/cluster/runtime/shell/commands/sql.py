@@ -11,6 +11,7 @@ from itertools import pairwise
 from ....kernel.cost import (
     charge,
 )
+from ...images.unknown import MARK
 from ..call import Call
 
 MYSQL_OPTIONS = {"h": "host", "u": "user", "P": "port", "e": "execute"}
@@ -63,6 +64,8 @@ def mysql(call: Call) -> int:
         elif constant := CONSTANT.match(query):
             text = constant[1].strip("'")
             call.print(f"{text}\n{text}\n")
+        else:
+            skip(call, query)
     return 0
 
 
@@ -85,6 +88,8 @@ def psql(call: Call) -> int:
         if constant := CONSTANT.match(query):
             text = constant[1].strip("'")
             call.print(f" ?column? \n----------\n {text:>8}\n(1 row)\n\n")
+        else:
+            skip(call, query)
     return 0
 
 
@@ -93,6 +98,11 @@ def queries(call: Call, text: str | None) -> list[str]:
     text = call.read() if text is None else text
     charge(3 * text.count(";") + len(text) // 20)
     return [query.strip() for query in text.split(";") if query.strip()]
+
+
+def skip(call: Call, query: str) -> None:
+    """Say that a query is not executed."""
+    call.tasks.write(call.task, 2, f"{MARK} This database has no tables, so it ignores: {query[:80]}\n")
 
 
 def refused(call: Call, text: str, status: int) -> int:

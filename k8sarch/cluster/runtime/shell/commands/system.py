@@ -1,7 +1,4 @@
-"""Commands about the machine, its processes and the time.
-
-Simplified: every container sees its own processes only, and runs as root.
-"""
+"""Commands about the machine, its processes and the time."""
 
 import re
 import shlex

@@ -7,8 +7,8 @@ node status. A pod can start when its volumes are in that list, and in status.vo
 Source: pkg/kubelet/volumemanager (volume_manager.go, populator/desired_state_of_world_populator.go,
 reconciler), pkg/volume/util/operationexecutor/operation_generator.go (VerifyControllerAttachedVolume).
 
-Simplified: a pod on a node that is cut off keeps its disk after this was detached by force. A volume with
-the mode Block is mounted as a folder, and `volumeDevices` have no effect.
+Simplified: a pod on a node that is cut off keeps its disk after this was detached by force. The devices in
+`volumeDevices` do not appear in the container.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ..api.document import Document, get
+from ..api.pod_spec import containers_in
 from ..api.volumes import claim_names, claims_by_volume, is_attachable, unique_name
 from ..client.client import Reply
 from ..client.informer import Event
@@ -69,7 +70,8 @@ class Disks:
         worker, claim = argument
         if self.kubelet.pods.workers.get(worker.uid) is not worker:
             return  # the pod has gone
-        if volume is None:
+        error = error or mode_error(worker.pod, claim, volume)
+        if volume is None or error:
             self.errors.setdefault(worker.uid, {})[claim] = error
         else:
             self.volumes[worker.uid][claim] = volume
@@ -162,6 +164,18 @@ def attached_to(node: Document | None) -> list[str]:
 def uses_volumes(worker: PodWorker) -> bool:
     """Return whether a pod needs its volumes: until its sandbox is removed at its end."""
     return worker.sandbox != NO_SANDBOX or not (worker.is_ending or worker.is_finished)
+
+
+def mode_error(pod: Document, claim: str, volume: Document | None) -> str:
+    """Return the error if a container mounts a raw block device, or uses a file system as a device."""
+    mode = get(volume or {}, "spec.volumeMode") or "Filesystem"
+    field = "volumeMounts" if mode == "Block" else "volumeDevices"
+    claims = claims_by_volume(pod)
+    for container, _ in containers_in(pod["spec"], "spec"):
+        for each in container.get(field) or ():
+            if claims.get(each["name"]) == claim:
+                return f"volume {each['name']} has volumeMode {mode}, but is specified in {field}"
+    return ""
 
 
 def wait_message(pod: Document, missing: list[str], errors: dict[str, str]) -> str:

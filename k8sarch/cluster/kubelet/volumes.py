@@ -7,9 +7,9 @@ the next sync of the pod, once a minute.
 Source: pkg/volume/configmap, secret, projected, downwardapi; pkg/volume/util/nestedpendingoperations;
 goroutinemap/exponentialbackoff.
 
-Simplified: the modes and owners of the files in a volume are ignored. The containers of the sample
-application have no token. A changed ConfigMap or Secret reaches the files of a pod within 60 s; in a real
-cluster it can take 90 s.
+Simplified: the owners of the files in a volume are ignored, and their modes decide only whether they can be
+executed; if one file can, all can. The containers of the sample application have no token. A changed
+ConfigMap or Secret reaches the files of a pod within 60 s; in a real cluster it can take 90 s.
 """
 
 from __future__ import annotations
@@ -142,6 +142,7 @@ class Volumes:
                     self.files_of(worker, volume),
                     is_made or bool(each.get("readOnly") or claim.get("readOnly")),
                     expansion.of(each.get("subPathExpr") or "", values) or each.get("subPath") or "",
+                    not is_made or has_executable_files(volume),
                 )
             )
         if not is_sample(container.spec) and not any(mount.path == HOSTS_PATH for mount in mounts):
@@ -203,6 +204,15 @@ class Volumes:
 def has_token(volume: Document) -> bool:
     """Return whether a volume contains a token of the pod's service account."""
     return any("serviceAccountToken" in part for part in (volume.get("projected") or {}).get("sources") or ())
+
+
+def has_executable_files(volume: Document) -> bool:
+    """Return whether any file of a volume whose content comes from the API has a mode that lets it run."""
+    whole = next(volume[kind] for kind in MADE if kind in volume)
+    parts = [whole, *(part for source in whole.get("sources") or () for part in source.values())]
+    modes = [item.get("mode") for part in parts for item in part.get("items") or ()]
+    charge(len(modes) // 10)
+    return any((mode or 0) & 0o111 for mode in (whole.get("defaultMode"), *modes))
 
 
 def hosts_file(worker: PodWorker) -> str:

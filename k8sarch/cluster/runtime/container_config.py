@@ -20,6 +20,7 @@ class Mount(NamedTuple):
     files: tuple[tuple[str, str], ...] = ()
     is_read_only: bool = False
     sub_path: str = ""
+    is_executable: bool = True  # whether the mode of its files lets them run as programs
 
 
 class User(NamedTuple):

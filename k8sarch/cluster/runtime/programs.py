@@ -34,7 +34,7 @@ from .pages import ALL_HEALTHY, HEALTHY, page
 from .root_files import files_of_image
 from .shell.call import Call
 from .shell.code import Compiled
-from .shell.commands import find_program
+from .shell.commands import find_program, not_executable
 from .shell.commands.network import HttpRequest, HttpResponse
 from .shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
 from .shell.files import VOLUME_BYTES_MAX, Files, Place, Space, Volume
@@ -123,13 +123,12 @@ class Programs:
         sinks: list[Sink] = [source, process.log, process.log]
         task = tasks.start(words, dict(process.config.env), process.config.working_dir, sinks)
         call = Call(tasks, task, list(words), None)
-        if find_program(call, words[0]) is None:
+        if why := start_error(call):
             if process.image.starts is not None and not process.config.command:  # arguments of the server
                 process.tasks = None
                 return False
-            process.message = START_MESSAGE + missing(words[0])
+            process.message = START_MESSAGE + why
             process.reason = START_ERROR
-            why = missing(words[0])
             self.containers.after(ms(1), self.containers.exit, (sandbox.uid, process, START_FAILED, why))
             return True
         self.plan(sandbox, process, self.containers.now + START_TIME)
@@ -232,11 +231,9 @@ class Programs:
         charge(50 + len(process.config.env) // 2 + len(command))
         environment, folder = dict(process.config.env), process.config.working_dir
         task = tasks.start(command, environment, folder, [source, output, errors])
-        if not command or find_program(Call(tasks, task, list(command), None), command[0]) is None:
+        if why := start_error(Call(tasks, task, list(command), None)):
             tasks.end(task, NOT_EXECUTABLE)
-            return Output(
-                "", f"{EXEC_FAILED}{missing(command[0] if command else '')}: unknown\n", NOT_EXECUTABLE
-            )
+            return Output("", f"{EXEC_FAILED}{why}: unknown\n", NOT_EXECUTABLE)
         return self.advance(sandbox, process, task.number, (source, output, errors), EXEC_COST, may_yield)
 
     def resume(
@@ -355,7 +352,7 @@ class Programs:
             found = enclosing(self.containers.file(VOLUMES).synced, path)
         volume, folder = found or (self.volume(sandbox, mount), "")
         folder = "/".join(filter(None, (folder, mount.sub_path.strip("/"))))
-        return Place(mount.path.rstrip("/"), volume, folder, mount.is_read_only)
+        return Place(mount.path.rstrip("/"), volume, folder, mount.is_read_only, mount.is_executable)
 
     def check_host_path(self, path: str, type_: str) -> str:
         """Return why a path cannot be mounted as a hostPath of this type, or "". Creates it if the type asks
@@ -512,8 +509,12 @@ def web_root(process: Process) -> str:
     return next((task.variables.get("WEB_ROOT", "") for task in tasks if task.ports), "")
 
 
-def missing(word: str) -> str:
-    """Return the error of runc for a program that does not exist."""
+def start_error(call: Call) -> str:
+    """Return the error of runc for a program that cannot be started, or ""."""
+    word = call.word
+    program = find_program(call, word)
+    if program is not None:
+        return f'exec: "{word}": permission denied' if program is not_executable else ""
     if "/" in word:
         return f'exec: "{word}": stat {word}: no such file or directory'
     return f'exec: "{word}": executable file not found in $PATH'

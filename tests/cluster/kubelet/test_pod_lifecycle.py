@@ -131,3 +131,19 @@ def test_a_node_that_is_ready_again_says_so():
     small.run(30)
 
     assert "Node worker-1 status is now: NodeReady" in messages(small)
+
+
+@pytest.mark.parametrize(("mode", "reason"), [(0o644, "StartError"), (0o755, "Completed")])
+def test_a_script_from_a_config_map_needs_a_mode_that_lets_it_run(mode, reason):
+    small = Small()
+    metadata = {"name": "scripts", "namespace": "default"}
+    scripts = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"a.sh": "#!/bin/sh"}}
+    small.call("create", "configmaps", scripts)
+    spec = {"volumes": [{"name": "scripts", "configMap": {"name": "scripts", "defaultMode": mode}}]}
+    mounts = [{"name": "scripts", "mountPath": "/scripts"}]
+    small.create(
+        "one", "busybox:1", "worker-1", "Never", spec, volumeMounts=mounts, command=["/scripts/a.sh"]
+    )
+    small.run(10)
+
+    assert main_status(small)["state"]["terminated"]["reason"] == reason

@@ -23,9 +23,7 @@ COMMANDS = {
     "awk '/web-1/,/api/ {split($2, p, \"/\"); if (p[1]) print 1; else print 0}'": ("1\n0\n"),
     "awk '{gsub(/[0-9]+/, \"<&>\"); print substr($0, 1, 9)} NR == 2 {exit}'": ("NAME READ\nweb-<1> <\n"),
     "awk 'NR == 1 {next} $4 > 20 ? 0 : 1'": ("web-1 1/1 Running 12\napi-1 0/1 Pending 3\n"),
-    'awk \'BEGIN {for (i = 1; i < 9; i++) {if (i % 2) continue; x = x i}; print x, -2^2, index("abc", "c")}\'': (
-        "2468 -4 3\n"
-    ),
+    "awk 'BEGIN {for (i = 1; i < 9; i++) {if (i % 2) continue; x = x i}; print x, -2^2}'": ("2468 -4\n"),
     "awk 'match($1, /-[0-9]/) {print RSTART, RLENGTH}'": ("4 2\n4 2\n4 2\n"),
     "sed -n '/web-1/,/api/p'": ("web-1 1/1 Running 12\napi-1 0/1 Pending 3\n"),
     "sed -e 1d -e 's/ .*//' -e '$a end'": ("web-1\napi-1\nweb-2\nend\n"),

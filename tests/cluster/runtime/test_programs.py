@@ -240,3 +240,24 @@ def test_names_come_from_the_hosts_file_and_the_pods_own_resolver():
     assert run("cat", "/etc/resolv.conf") == "search example.com\nnameserver 192.0.2.1\noptions ndots:2\n"
     assert "10.1.2.3" in run("nslookup", "foo.local")
     assert "can't find" in run("nslookup", "kubernetes.default")
+
+
+def test_a_key_of_redis_expires():
+    world, containers, _ = run_command(image="redis:7", until=5)
+
+    def asked(line: str) -> str:
+        return containers.exec("u1", "main", ("redis-cli", *line.split())).stdout.strip()
+
+    asked("set tea hot EX 10")
+    world.run(seconds(9))
+    assert [asked(line) for line in ("ttl tea", "get tea", "dbsize")] == ["6", "hot", "1"]
+    world.run(seconds(16))
+    assert [asked(line) for line in ("ttl tea", "get tea")] == ["-2", ""]
+
+
+def test_a_python_script_that_is_not_simulated_says_so_and_lets_its_job_end():
+    script = "class Tea: pass"
+    _, containers, process = run_command("python3", "-c", script, image="python", runs_to_completion=True)
+
+    assert (process.state, process.exit_code) == ("exited", 0)
+    assert "needs more of Python than is simulated" in printed(containers)

@@ -128,6 +128,7 @@ class Place(NamedTuple):
     volume: Volume
     folder: str = ""
     is_read_only: bool = False
+    is_executable: bool = True
 
 
 class Files:
@@ -180,6 +181,10 @@ class Files:
             or place.volume.is_directory(name)
             or any(other.path.startswith(path + "/") for other in self.places if other.path)
         )
+
+    def is_executable(self, path: str) -> bool:
+        """Return whether the mode of a file lets it run as a program."""
+        return self.find(path)[0].is_executable
 
     def exists(self, path: str) -> bool:
         """Return whether the path exists."""

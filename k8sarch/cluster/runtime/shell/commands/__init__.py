@@ -34,8 +34,16 @@ def find_program(call: Call, word: str) -> Program | None:
     if (not folder or folder in FOLDERS) and call.host.has(name):
         return COMMANDS.get(name, serve)
     if "/" in word and (content := call.files.content(call.path(word))) is not None:
+        if not call.files.is_executable(call.path(word)):
+            return not_executable
         return serve if content == BINARY else run_script
     return serve if call.host.has_own(word) or call.may_exist(word) else None
+
+
+def not_executable(call: Call) -> int:
+    """Report that the mode of a file does not let it run."""
+    call.name = call.task.name
+    return call.print_error(f"{call.word}: Permission denied", 126)
 
 
 def not_found(call: Call) -> int:

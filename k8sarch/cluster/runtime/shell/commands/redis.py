@@ -1,10 +1,9 @@
-"""redis-cli: commands for strings and lists, and for the configuration.
+"""redis-cli: commands for strings, lists, expiry and the configuration. Others answer that they are not
+simulated.
 
 The data is stored in the snapshot file of the server. It survives a restart if that file is on a volume.
 
 Source: redis.io/docs/latest/commands; redis `src/redis-cli.c` (output without a terminal), `redis.conf`.
-
-Simplified: `redis-cli` supports only strings and lists, and keys do not expire.
 """
 
 import posixpath
@@ -14,6 +13,7 @@ from typing import Any
 
 import orjson
 
+from ....kernel.clock import Instant, seconds
 from ....kernel.cost import (
     charge,
     charge_bytes,
@@ -25,6 +25,7 @@ from ..patterns import matches
 from .lines import joined, lines_of
 
 DATA = "/data/dump.rdb"
+EXPIRES = "\0expires"  # the key of the snapshot file that lists when the others expire
 PORT = 6379
 KEYS_MAX = 10_000
 UNITS = {"kb": 1024, "mb": 1024**2, "gb": 1024**3, "k": 1000, "m": 1000**2, "g": 1000**3}
@@ -59,7 +60,9 @@ def redis_client(call: Call) -> int:
     files = server[0]
     before = data_in(files)
     data = dict(before)
-    answers = [answered(server, data, command) for command in commands]
+    lifetimes = Lifetimes(data, call.tasks.now)
+    answers = [lifetimes.answer(command) or answered(server, data, command) for command in commands]
+    lifetimes.store()
     if data != before:
         try:
             save(files, data)
@@ -69,6 +72,52 @@ def redis_client(call: Call) -> int:
             ]
     call.print(joined(answers))
     return 0
+
+
+class Lifetimes:
+    """When the keys of `data` expire. Keys whose time has passed are removed."""
+
+    def __init__(self, data: dict[str, Any], now: Instant) -> None:
+        self.data = data
+        self.now = now
+        self.ends: dict[str, Instant] = {}
+        for end, _, key in (entry.partition(" ") for entry in data.pop(EXPIRES, ())):
+            charge(1)
+            self.expire(key, int(end) if end.isascii() and end.isdecimal() and len(end) < 20 else 0)
+
+    def expire(self, key: str, end: Instant) -> None:
+        self.ends[key] = end
+        if end <= self.now:
+            self.data.pop(key, None)
+
+    def answer(self, words: list[str]) -> str:
+        """Run a command that concerns expiry, and return its answer; "" for any other command."""
+        key = words[1] if len(words) > 1 else ""
+        if key not in self.data:
+            self.ends.pop(key, None)
+        match [words[0].upper(), *words[2:]]:
+            case ["SET", _]:
+                self.ends.pop(key, None)
+            case ["SET", value, "EX" | "ex", time] | ["SETEX", time, value]:
+                self.data[key] = value
+                self.expire(key, self.now + seconds(count_of(time, 0)))
+                return "OK"
+            case ["EXPIRE", time]:
+                exists = key in self.data
+                self.expire(key, self.now + seconds(count_of(time, 0)))
+                return str(int(exists))
+            case ["PERSIST"]:
+                return str(int(self.ends.pop(key, None) is not None))
+            case ["TTL"] if key in self.ends:
+                return str(round((self.ends[key] - self.now) / seconds(1)))
+            case ["TTL"]:
+                return "-1" if key in self.data else "-2"
+        return ""
+
+    def store(self) -> None:
+        """Put the times back into the data."""
+        if entries := [f"{end} {key}" for key, end in self.ends.items() if key in self.data]:
+            self.data[EXPIRES] = entries
 
 
 def data_in(files: Files) -> dict[str, Any]:
@@ -135,7 +184,7 @@ def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
         return data[key]
     match name:
         case "SET" if len(arguments) > 2:
-            return "ERR the options of SET are not simulated\n"
+            return "ERR syntax error, or an option other than EX, which is not simulated\n"
         case "SET":
             data[key] = arguments[1]
             return "OK"

@@ -127,7 +127,8 @@ def concatenated(texts: list[str], separator: str = "") -> str:
 
 def formatted(template: str, values: list[Value]) -> str:
     """Return the result of sprintf."""
-    parts, at, unused = [], 0, values[::-1]
+    parts: list[str] = []
+    at, unused = 0, values[::-1]
     charge(5 * template.count("%"))
     for found in FORMAT.finditer(template):
         flags, kind = found.groups()

@@ -7,7 +7,7 @@ from ...api.document import Document
 from ...api.resource import Resource
 from ...api.resources.certificatesigningrequest import APPROVED, DENIED, CertificateSigningRequest
 from ..parser import UsageError
-from ..verb import REQUEST_TIMEOUT, Verb
+from ..verb import Verb, reference
 
 DECISIONS = {"approve": APPROVED, "deny": DENIED}
 NO_NAME = "error: one or more CSRs must be specified as <name> or -f <filename>"
@@ -17,7 +17,7 @@ class Certificate(Verb):
     """Approves or denies certificate requests."""
 
     usage = "kubectl certificate approve NAME…\nkubectl certificate deny NAME…"
-    flags = ("force",)
+    flags = ("force", "filename", "output")
 
     def check(self) -> None:
         self.action, *names = self.arguments.words or [""]
@@ -25,16 +25,18 @@ class Certificate(Verb):
             raise UsageError(
                 "error: say what to do: kubectl certificate approve, or kubectl certificate deny"
             )
-        if not names:
+        if not names and not self.has_files:
             raise UsageError(NO_NAME)
-        self.set_targets([CertificateSigningRequest.plural, *(name.rpartition("/")[2] for name in names)])
+        self.set_targets([name if "/" in name else f"csr/{name}" for name in names])
 
     def begin(self) -> None:
         self.visit_all()
 
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
         view, decision = CertificateSigningRequest(document), DECISIONS[self.action]
-        text = f"{view.singular}.{view.group()}/{name} {decision.lower()}"
+        if kind is not CertificateSigningRequest:
+            self.print_error(f"error: can only handle CertificateSigningRequest objects, got {kind.kind}")
+            return
         opposite = DENIED if decision == APPROVED else APPROVED
         if view.condition(opposite):
             self.print_error(f'error: certificate signing request "{name}" is already {opposite}')
@@ -45,9 +47,7 @@ class Certificate(Verb):
                 decision, f"Kubectl{self.action.title()}", message, self.kubectl.now
             )
         elif not self.arguments.has("force"):
-            self.output(text)
+            self.show(kind, document, decision.lower())
             return
-        self.pending += 1
-        self.client.update(
-            kind.plural, document, "approval", self.changed, text, self.because, REQUEST_TIMEOUT
-        )
+        target = reference(kind, document)
+        self.request("update", target, self.written, (target, decision.lower()), document, None, "approval")

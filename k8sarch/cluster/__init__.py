@@ -23,7 +23,7 @@ from .api.other_versions import OtherVersion, other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
 from .api.taints import tolerated_for
 from .api.times import EPOCH
-from .api.wall_time import listed_part, moved, moved_object, moved_time
+from .api.wall_time import listed_part, moved, moved_body, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
 from .apiserver.discovery import discovered
 from .apiserver.facts import ObjectStored, RequestRefused
@@ -208,7 +208,7 @@ __all__ = [
     "minutes",
     "listed_part",
     "moved",
-    "moved_object",
+    "moved_body",
     "moved_time",
     "ms",
     "needs_shell",

@@ -55,7 +55,7 @@ from k8sarch.cluster import (
     json_problem,
     listed_part,
     moved,
-    moved_object,
+    moved_body,
     moved_time,
     openapi,
     other_version,
@@ -237,8 +237,8 @@ class Gateway:
         other = other_version(path)
         if other is not None:
             path, query = other.stored_place(path, query)
-        if isinstance(document, dict):
-            document = moved_object(other.converted(document) if other else document, -self.ahead)
+            document = other.converted(document) if isinstance(document, dict) else document
+        document = moved_body(path, document, -self.ahead)
         form = _asked_form(headers.get(b"accept", b"").decode("latin-1"))
         manager = _default_manager(headers) if method in WRITES and "fieldManager=" not in query else ""
         query = "&".join(filter(None, (query, form and f"as={form}", manager, *_identity(scope["headers"]))))

@@ -4,7 +4,6 @@
 Parsing takes linear time. Evaluating charges the cost meter, and can raise TooExpensive.
 
 Source: client-go `util/jsonpath/parser.go`, `jsonpath.go`; https://kubernetes.io/docs/reference/kubectl/jsonpath/
-Simplified: unions such as `['a','b']` and regular expressions are missing.
 """
 
 import re
@@ -23,6 +22,7 @@ STEP = re.compile(
     r"""(?P<deep>\.\.)(?=[\w\[*])?|\.?\[(?P<bracket>[^\[\]]*(?:\[[^\]]*\][^\[\]]*)*)\]"""
     r"""|\.?(?P<every>\*)|\.?(?P<key>(?:[^.\[\]\s\\{}()=<>!*]|\\.)+)|(?P<dot>\.)"""
 )
+UNION_PART = re.compile(r"""(?:"[^"]*+"|'[^']*+'|[^,])++""")
 COMPARISON = re.compile(r"==|!=|<=|>=|<|>")
 PART = re.compile(r"""\{((?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^{}"'])*)\}""")
 OPERATORS: dict[str, Callable[[Any, Any], bool]] = {"==": eq, "!=": ne, "<": lt, ">": gt, "<=": le, ">=": ge}
@@ -33,7 +33,7 @@ class Invalid(Exception):
 
 
 class Step(NamedTuple):
-    """One step of a path. `kind`: key, index, slice, every, deep or filter."""
+    """One step of a path. `kind`: key, index, slice, union, every, deep or filter."""
 
     kind: str
     value: Any = None
@@ -117,6 +117,8 @@ def bracket(text: str) -> Step:
     """Parse the contents of brackets. Raises Invalid."""
     if text == "*":
         return Step("every")
+    if not text.startswith("?(") and len(parts := UNION_PART.findall(text)) > 1:
+        return Step("union", [bracket(part.strip()) for part in parts])
     if text[:1] in ('"', "'"):
         return Step("key", literal(text).replace("\\.", "."))
     if text.startswith("?(") and text.endswith(")") and (test := text[2:-1].strip()):
@@ -156,7 +158,9 @@ def values_at(steps: list[Step], document: Any) -> list[Any]:
     values = [document]
     for kind, wanted in steps:
         charge(len(values) // 2)
-        values = [found for value in values for found in step_into(kind, wanted, value)]
+        choices = wanted if kind == "union" else [(kind, wanted)]
+        charge(len(values) * (len(choices) - 1))
+        values = [found for choice in choices for value in values for found in step_into(*choice, value)]
     return values
 
 

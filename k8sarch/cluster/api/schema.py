@@ -218,6 +218,12 @@ def definitions() -> dict[str, Any]:
     return orjson.loads((folder / "_definitions.json").read_bytes())["$defs"]
 
 
+def enums() -> dict[str, dict[str, Any]]:
+    """Definition → field → the `values` that it allows, and the `text` that describes them. They are recorded
+    from a real API server (tests/cluster/apiserver/upstream/record_enums.py)."""
+    return orjson.loads((files(__package__) / "enums.json").read_bytes())
+
+
 def metadata_shape() -> Shape:
     """The shape of `metadata`, which all kinds share."""
     return shapes()["Pod"].fields["metadata"]

@@ -3,16 +3,20 @@
 A cluster's time begins at the same instant whenever it is created, so that the same tape gives the same
 bytes. A real client computes ages from its own clock. Whoever stands between the two adds the difference to
 each answer, and subtracts it from each request.
-Simplified: timestamps in patches are not moved.
 """
 
+import re
 from datetime import datetime, timedelta
 from functools import cache, lru_cache
 from typing import Any
 
 from .document import Document
-from .schema import Shape, metadata_shape, shapes
+from .resources import BY_PLURAL
+from .schema import ANY, Shape, metadata_shape, shapes
 from .times import is_timestamp
+
+# The group with its version, and the resource of a path
+RESOURCE = re.compile(r"/apis?/((?:[^/]+/)??v\d[^/]*)/(?:namespaces/[^/]+/(?!status$|finalize$))?([^/]+)")
 
 
 def moved(document: Document, seconds: int) -> Document:
@@ -47,6 +51,37 @@ def moved_object(document: Document, seconds: int) -> Document:
     if isinstance(document.get("timestamp"), str):  # of metrics
         document = {**document, "timestamp": moved_time(document["timestamp"], seconds)}
     return document
+
+
+def moved_body(path: str, body: Any, seconds: int) -> Any:
+    """The body of a request to `path` with all timestamps moved: an object, a patch of one, or the operations
+    of a JSON patch. It may be malformed."""
+    found = RESOURCE.match(path)
+    kind = BY_PLURAL.get(found[2]) if found else None
+    is_built_in = found and kind and kind.api_version == found[1]
+    shape = shapes()[kind.kind] if kind and is_built_in else custom_shape()
+    if isinstance(body, list):
+        return [moved_operation(shape, each, seconds) for each in body]
+    if isinstance(body, dict) and "kind" in body:
+        return moved_object(body, seconds)
+    return moved_value(shape, body, seconds)
+
+
+@cache
+def custom_shape() -> Shape:
+    """The part of a custom object in which timestamps are moved."""
+    shape = Shape("struct")
+    shape.fields = {"metadata": metadata_shape()}
+    return shape
+
+
+def moved_operation(shape: Shape, operation: Any, seconds: int) -> Any:
+    """An operation of a JSON patch, with the timestamps in its value moved."""
+    if not isinstance(operation, dict) or "value" not in operation:
+        return operation
+    for key in str(operation.get("path", "")).split("/")[1:]:
+        shape = shape.item or shape.fields.get(key, ANY)
+    return {**operation, "value": moved_value(shape, operation["value"], seconds)}
 
 
 def with_moved_cells(table: Document, seconds: int) -> list[Document]:

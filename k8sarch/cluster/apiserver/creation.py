@@ -11,12 +11,13 @@ from ..api.document import Document, get
 from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, first_problems
 from ..api.field_rules import field_problems, object_metadata_problems
 from ..api.resource import Resource
-from ..api.resources import CertificateSigningRequest
+from ..api.resources import BY_KIND, CertificateSigningRequest
 from ..api.schema import conformed, strict_decoding_error
 from ..api.sizes import charge_document
 from ..api.times import timestamp
 from ..api.warnings import name_warnings, object_warnings
 from . import admission
+from .admission import Objects
 from .managed_fields import with_creator
 from .messages import Request
 from .names import generated_name
@@ -161,8 +162,19 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         warnings = (*warnings, *name_warnings(kind, name), *object_warnings(kind, document))
     if not kind.has_effect:
         warnings = (*warnings, f"this cluster stores a {kind.kind}, but no component acts on it")
-    document = with_creator(request, kind, document, config, timestamp(context.now))
+    if request.options.get("tracksFields") or has_tracked_owner(kind, document, context.objects):
+        document = with_creator(request, kind, document, config, timestamp(context.now))
     return Write(document, kind.claims(document), (), (*warnings, *attempt.warnings), is_new=True)
+
+
+def has_tracked_owner(kind: type[Resource], document: Document, objects: Objects) -> bool:
+    """Whether a controller creates the object for one that has managedFields. Pods are too many."""
+    reference = None if kind.shares_specs else kind(document).controller
+    owner = reference and BY_KIND.get(reference["kind"])
+    if not reference or not owner:
+        return False
+    found = objects.find(owner.plural, f"{get(document, 'metadata.namespace')}/{reference['name']}")
+    return found is not None and "managedFields" in found["metadata"]
 
 
 class KnownSpec(NamedTuple):

@@ -103,6 +103,7 @@ class EtcdReflector(Part):
         )
         self.keep_system_namespaces()
         self.server.definitions.resume()
+        self.server.availability.update()
         self.server.writes.expire_events()
 
     def keep_system_namespaces(self) -> None:

@@ -3,12 +3,12 @@
 A field is named by its path, as in FieldsV1: ("f:spec", "f:containers", 'k:{"name":"web"}', "f:image").
 Source: structured-merge-diff `merge/update.go`, `typed/tofieldset.go`, `fieldpath`; apimachinery
 `pkg/util/managedfields`.
-Simplified: upstream keeps managedFields for all objects. Here only objects written by a client outside the
-cluster have them, because they would double the memory of most objects. Writes of /status are not tracked.
-An apply to /scale is refused.
+Simplified: to save memory, the objects that a new cluster starts with get managedFields only when you change
+them, and the pods of controllers have none.
 """
 
 from collections.abc import Iterable, Iterator
+from functools import cached_property
 from typing import Any
 
 import orjson
@@ -29,7 +29,7 @@ from ..api.resource import Resource
 from ..api.schema import ANY, Shape, shapes
 from ..api.sizes import charge_document
 from ..kernel.cost import charge
-from .authentication import NODE_PREFIX
+from .authentication import ADD_ON_PREFIX, APISERVER, NODE_PREFIX, is_controller
 from .messages import Request
 
 APPLY, UPDATE = "Apply", "Update"
@@ -49,6 +49,7 @@ UNOWNED_METADATA = (
     "deletionTimestamp",
     "deletionGracePeriodSeconds",
 )
+ORDER = ("operation", "time", "manager", "apiVersion", "subresource")  # of the entries
 MISSING_KEYS = {"protocol": "TCP"}  # the defaults of keys that identify list items
 PRESENT = object()  # stands for an item or a key whose own fields have entries too
 
@@ -64,10 +65,14 @@ def shape_for(kind: type[Resource]) -> Shape:
     return kind.shape if issubclass(kind, CustomResource) else shapes()[kind.kind]
 
 
-def fields_of(kind: type[Resource], document: Document) -> Fields:
-    """All fields that a manager can own, with their values."""
+def fields_of(kind: type[Resource], document: Document, is_status: bool = False) -> Fields:
+    """All fields that a write can own, with their values. `is_status`: it is a write of /status."""
     metadata = document.get("metadata") or {}
-    owned = {key: value for key, value in document.items() if key not in UNOWNED}
+    if is_status:
+        owned = {"status": document["status"]} if document.get("status") else {}
+    else:
+        unowned = UNOWNED if "status" in kind.subresources else ("apiVersion", "kind")
+        owned = {key: value for key, value in document.items() if key not in unowned}
     owned["metadata"] = {key: value for key, value in metadata.items() if key not in UNOWNED_METADATA}
     if not owned["metadata"]:
         del owned["metadata"]
@@ -170,14 +175,32 @@ def decoded(tree: Any, path: Path = ()) -> Iterator[Path]:
             yield from decoded(inner, (*path, mark))
 
 
+def reaches(tree: Any, path: Path) -> bool:
+    """Whether FieldsV1 has a path, or fields below it."""
+    for mark in path:
+        if not isinstance(tree, dict) or mark not in tree:
+            return False
+        tree = tree[mark]
+    return True
+
+
 class Manager:
     """An entry of managedFields: a manager, and the fields that it owns."""
 
-    __slots__ = ("entry", "owned")
-
     def __init__(self, entry: Document) -> None:
         self.entry = entry
-        self.owned = dict.fromkeys(decoded(entry.get("fieldsV1"))) if entry.get("fieldsV1") else {}
+
+    @cached_property
+    def owned(self) -> dict[Path, None]:
+        """The paths of its fields. Most writes concern one manager, so the others are not decoded."""
+        return dict.fromkeys(decoded(self.entry["fieldsV1"])) if self.entry.get("fieldsV1") else {}
+
+    def release(self, paths: dict[Path, None]) -> None:
+        """Give up these fields."""
+        tree = self.entry.get("fieldsV1") or {}
+        charge(1 + len(paths) // 2)
+        if any(reaches(tree, path) for path in paths):
+            self.owned = {path: None for path in self.owned if path not in paths}
 
     def is_for(self, writer: Document) -> bool:
         """Whether it is the entry of this writer."""
@@ -202,12 +225,13 @@ def with_managers(document: Document, managers: list[Manager], writer: Document,
     new time."""
     entries = []
     for manager in managers:
-        fields = encoded(manager.owned)
-        if fields == manager.entry.get("fieldsV1"):
+        fields = encoded(manager.owned) if "owned" in vars(manager) else manager.entry.get("fieldsV1")
+        if fields and fields == manager.entry.get("fieldsV1"):
             entries.append(manager.entry)
         elif fields:
             time = now if manager.is_for(writer) else manager.entry.get("time", now)
             entries.append({**manager.entry, "time": time, "fieldsType": "FieldsV1", "fieldsV1": fields})
+    entries.sort(key=lambda entry: [entry.get(key, "") for key in ORDER])
     if entries == get(document, "metadata.managedFields", []):
         return document
     return replaced(document, "metadata.managedFields", entries)
@@ -222,10 +246,20 @@ def entry_of(managers: list[Manager], writer: Document) -> Manager:
     return managers[-1]
 
 
+def program_of(user: str) -> str:
+    """The default manager of a component: the name of its program, which its user agent begins with."""
+    if user.startswith(NODE_PREFIX):
+        return "kubelet"
+    if is_controller(user):
+        return (
+            user.removeprefix(ADD_ON_PREFIX) if user.startswith(ADD_ON_PREFIX) else "kube-controller-manager"
+        )
+    return "kube-apiserver" if user == APISERVER else user.removeprefix("system:")
+
+
 def writer_of(request: Request, kind: type[Resource], operation: str) -> Document:
     """The fields that identify the entry for the sender of a request."""
-    program = "kubelet" if request.user.startswith(NODE_PREFIX) else request.user.removeprefix("system:")
-    name = str(request.options.get("fieldManager") or program)
+    name = str(request.options.get("fieldManager") or program_of(request.user))
     writer = {"manager": name, "operation": operation, "apiVersion": kind.api_version}
     return {**writer, "subresource": request.subresource} if request.subresource else writer
 
@@ -247,8 +281,6 @@ def with_creator(
     request: Request, kind: type[Resource], new: Document, config: Document, now: str
 ) -> Document:
     """A new object with its first manager. It owns all fields, or after an apply only those in `config`."""
-    if not request.options.get("tracksFields"):
-        return new
     writer = writer_of(request, kind, APPLY if is_apply(request) else UPDATE)
     manager = Manager(writer)
     manager.owned = dict.fromkeys(fields_of(kind, config if is_apply(request) else new))
@@ -260,20 +292,31 @@ def with_writer(
 ) -> Document:
     """The object after an update: its sender becomes the only owner of the changed fields."""
     is_tracked = request.options.get("tracksFields") or get(current, "metadata.managedFields")
-    if not is_tracked or request.subresource == "status" or is_apply(request):
+    if not is_tracked or is_apply(request):
         return new
-    before, after = fields_of(kind, current), fields_of(kind, new)
+    if get(new, "metadata.managedFields") == [{}]:  # a client clears them this way
+        return without(new, "metadata.managedFields")
+    is_status = request.subresource == "status"
+    before, after = (fields_of(kind, each, is_status) for each in differing_parts(current, new))
     changed = {path: None for path, value in after.items() if path not in before or before[path] != value}
     lost = {**changed, **{path: None for path in before if path not in after}}
     if not lost:
         return new
     managers = managers_of(new)
     for manager in managers:
-        manager.owned = {path: None for path in manager.owned if path not in lost}
+        manager.release(lost)
     writer = writer_of(request, kind, UPDATE)
     if changed:
         entry_of(managers, writer).owned |= changed
     return with_managers(new, managers, writer, now)
+
+
+def differing_parts(current: Document, new: Document) -> list[Document]:
+    """Two versions of an object, without the top-level fields that they share."""
+    return [
+        {key: value for key, value in each.items() if current.get(key) is not new.get(key)}
+        for each in (current, new)
+    ]
 
 
 def applied(request: Request, kind: type[Resource], config: Document, live: Document, now: str) -> Document:
@@ -282,7 +325,8 @@ def applied(request: Request, kind: type[Resource], config: Document, live: Docu
     writer = writer_of(request, kind, APPLY)
     name = writer["manager"]
     managers = managers_of(live)
-    wanted, present = fields_of(kind, config), fields_of(kind, live)
+    is_status = request.subresource == "status"
+    wanted, present = fields_of(kind, config, is_status), fields_of(kind, live, is_status)
     if not managers:
         before = {"manager": BEFORE, "operation": UPDATE, "apiVersion": kind.api_version}
         entry_of(managers, before).owned = dict.fromkeys(present)

@@ -17,7 +17,7 @@ from ..api.document import Document
 from ..api.errors import NoSuchPath
 from ..api.resource import Resource
 from ..api.resources import SERVED
-from ..api.schema import PREFIX, RELEASE, SUBRESOURCE_KINDS, definition_name, definitions, types_of
+from ..api.schema import PREFIX, RELEASE, SUBRESOURCE_KINDS, definition_name, definitions, enums, types_of
 from .discovery import PART_KINDS, Kinds, kinds_in, path_name
 from .routes import PARTS, PATCH_TYPES
 
@@ -226,7 +226,7 @@ def custom_schemas(kind: type[CustomResource]) -> Document:
 def schemas_for(paths: Document, custom: Document) -> Document:
     """The `custom` schemas as their authors wrote them, and the published definitions that the paths refer
     to, directly or through other definitions."""
-    schemas, raw = dict(custom), definitions()
+    schemas, raw, known = dict(custom), definitions(), enums()
     waiting = sorted(references_in(paths)) + [f"{META}ObjectMeta", f"{META}ListMeta"] * bool(custom)
     while waiting:
         name = waiting.pop()
@@ -234,8 +234,17 @@ def schemas_for(paths: Document, custom: Document) -> Document:
             schema = schemas[name] = converted(raw[name])
             for field in ("apiVersion", "kind"):  # the API server does not publish these
                 schema.get("properties", {}).get(field, {}).pop("enum", None)
+            add_enums(schema.get("properties", {}), known.get(name, {}))
             waiting += references_in(schemas[name])
     return dict(sorted(schemas.items()))
+
+
+def add_enums(properties: Document, known: Document) -> None:
+    """Add the allowed values to the fields of a definition, or to the items of those that are lists."""
+    for field, schema in properties.items():
+        if field in known:
+            schema.get("items", schema)["enum"] = known[field]["values"]
+            schema["description"] = schema.get("description", "") + known[field]["text"]
 
 
 def references_in(value: Any) -> set[str]:

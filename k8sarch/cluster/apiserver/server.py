@@ -40,6 +40,7 @@ from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from . import component_status, storage
+from .api_services import Availability, check_available
 from .audit import Audit
 from .authentication import authenticated
 from .authorization import authorize, impersonated
@@ -91,6 +92,7 @@ class APIServer(Component):
         "watches",
         "writes",
         "definitions",
+        "availability",
         "restoration",
         "kubelets",
         "metrics",
@@ -117,6 +119,7 @@ class APIServer(Component):
             Writes(self),
         )
         self.definitions, self.restoration = Definitions(self), Restoration(self, originals)
+        self.availability = Availability(self)
         self.kubelets, self.metrics = Kubelets(self), Metrics(self)
         self.handlers = {
             "get": self.reads.read_one,
@@ -223,6 +226,8 @@ class APIServer(Component):
                 if self.cache.revision or is_from_outside:
                     authorize(user, request, objects)
                 stage = "routing"
+                if "." in request.resource:  # not a built-in kind
+                    check_available(request.resource.partition(".")[2], self.cache)
                 kind = METRICS.get(request.resource) or kind_of(request, self.cache)
                 stage = ""
                 if is_from_outside and request.body is not None:

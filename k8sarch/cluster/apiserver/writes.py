@@ -308,6 +308,7 @@ class Writes(Part):
             operation, *response_of(operation.request, operation.kind, outcome, stored), because
         )
         self.server.definitions.written(operation.kind, stored)
+        self.server.availability.written(operation.kind)
 
     def expire_events(self) -> None:
         """Delete the events that were not updated for an hour. Upstream's events share a lease of etcd for a

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.api.wall_time import moved, moved_object
+from k8sarch.cluster.api.wall_time import moved, moved_body, moved_object
 
 YEAR = 365 * 24 * 3600
 POD = {
@@ -50,3 +50,29 @@ def test_what_is_no_time_stays():
 )
 def test_an_object_that_is_wrong_stays(wrong):
     assert moved_object(wrong, 10) == wrong
+
+
+NEW, OLD = "2027-01-01T00:00:09Z", "2026-01-01T00:00:09Z"
+
+
+@pytest.mark.parametrize(
+    ("path", "patch"),
+    [
+        ("/api/v1/namespaces/a/pods/b/status", lambda time: {"status": {"startTime": time}}),
+        (
+            "/api/v1/namespaces/a/status",
+            lambda time: {"status": {"conditions": [{"lastTransitionTime": time}]}},
+        ),
+        (
+            "/api/v1/nodes/a",
+            lambda time: [{"op": "add", "path": "/spec/taints/-", "value": {"timeAdded": time}}],
+        ),
+        (
+            "/apis/coordination.k8s.io/v1/namespaces/a/leases/b",
+            lambda time: [{"op": "test", "path": "/spec/renewTime", "value": time}, {"op": "remove"}, 5],
+        ),
+        ("/apis/example.com/v1/nodes/a", lambda time: {"metadata": {"creationTimestamp": time}, "spec": NEW}),
+    ],
+)
+def test_the_times_in_a_patch_are_moved(path, patch):
+    assert moved_body(path, patch(NEW), -YEAR) == patch(OLD)

@@ -1,7 +1,17 @@
 """The Common Expression Language (CEL), in which users write rules for their objects."""
 
 from .evaluation import COST_MAX, Evaluation
-from .library import NONE, Failure, Maybe
+from .library import NONE, Authorizer, Decision, Failure, Maybe
 from .parser import CelError, parsed
 
-__all__ = ["COST_MAX", "NONE", "CelError", "Evaluation", "Failure", "Maybe", "parsed"]
+__all__ = [
+    "COST_MAX",
+    "NONE",
+    "Authorizer",
+    "CelError",
+    "Decision",
+    "Evaluation",
+    "Failure",
+    "Maybe",
+    "parsed",
+]

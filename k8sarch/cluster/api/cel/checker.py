@@ -1,9 +1,9 @@
 """Checks CEL expressions: finds their types and their errors without evaluating them.
 
 Source: cel-go `checker/checker.go`; apiserver `pkg/cel/common/schemas.go` for the types of schemas.
-Simplified: only the first error is reported. Types inside the results of some functions are unknown.
 """
 
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from ...kernel.cost import charge
@@ -14,8 +14,9 @@ from .parser import CelError, Node
 
 FORMATS = {"byte": "bytes", "date": "timestamp", "date-time": "timestamp", "duration": "duration"}
 NESTING_MAX = 8
+ERRORS_MAX = 10
 PLAIN = {"boolean": "bool", "integer": "int", "number": "double"}
-NEVER_NULL = frozenset(("bool", "int", "double", "string", "bytes", "list", "map"))
+NEVER_NULL = frozenset(("bool", "int", "uint", "double", "string", "bytes", "list", "map"))
 
 
 class Type(NamedTuple):
@@ -72,18 +73,31 @@ def checked(node: Node, names: Types) -> Type:
             found = field_type(node, checked(node.parts[0], names))
             return BOOL if node.kind == "has" else found
         case "list":
-            return holding("list", common([checked(part, names) for part in node.parts]))
+            return holding("list", common(all_checked(node.parts, names)))
         case "map":
-            return holding("map", common([checked(part, names) for part in node.parts][1::2]))
+            return holding("map", common(all_checked(node.parts, names)[1::2]))
         case "object":
             if node.value.partition(".")[0] not in CONSTRUCTED:
                 raise CelError(f"undeclared reference to '{node.value}' (in container '')", node.at)
-            for part in node.parts[1::2]:
-                checked(part, names)
+            all_checked(node.parts[1::2], names)
             return DYN
         case "each":
             return macro_type(node, names)
     return call_type(node, names)
+
+
+def all_checked(nodes: Sequence[Node], names: Types) -> list[Type]:
+    """The types of several expressions. Raises one CelError with the errors of all."""
+    types, errors = [], []
+    for node in nodes:
+        try:
+            types.append(checked(node, names))
+        except CelError as error:
+            errors += [error, *error.others]
+    if errors:
+        errors[0].others = errors[1:ERRORS_MAX]
+        raise errors[0]
+    return types
 
 
 def holding(kind: str, item: Type) -> Type:
@@ -111,6 +125,8 @@ def field_type(node: Node, target: Type) -> Type:
     is_optional = node.kind == "optional-select" or target.kind == "optional_type"
     if target.kind == "optional_type":
         target = target.item or DYN
+    if target.kind == "authorizer" and node.value == "requestResource":
+        return target
     if target.fields is not None:
         found = target.fields.get(node.value) or target.fields.get(unescaped(node.value))
         if found is None:
@@ -136,7 +152,7 @@ def macro_type(node: Node, names: Types) -> Type:
         inner = {**names, variables[0]: key, variables[1]: item}
     else:
         inner = {**names, variables[0]: STRING if target.kind == "map" else item}
-    found = [checked(body, inner) for body in node.parts[1:]]
+    found = all_checked(node.parts[1:], inner)
     conditions = found if macro in ("all", "exists", "exists_one", "existsOne", "filter") else found[:-1]
     for condition, body in zip(conditions, node.parts[1:], strict=False):
         if condition.kind not in ("bool", "dyn"):
@@ -163,7 +179,7 @@ def call_type(node: Node, names: Types) -> Type:
         owner = parts[0]
         if owner.kind == "name" and owner.value not in names and f"{owner.value}.{name}" in CALLABLE:
             name, parts, is_method = f"{owner.value}.{name}", parts[1:], False
-    types = [checked(part, names) for part in parts]
+    types = all_checked(parts, names)
     found = special_type(name, types) if not is_method else None
     if found is None:
         key = f".{name}" if is_method else name
@@ -222,12 +238,13 @@ def overload_type(name: str, types: list[Type]) -> Type | None:
             taken in (each.kind, "dyn") or each.kind == "dyn"
             for taken, each in zip(overload.takes, types, strict=True)
         ):
-            if overload.returns == "T":
-                found.append(types[0].item or DYN)
-            elif overload.returns == "list" and overload.takes[0] == "string":
-                found.append(Type("list", STRING))
-            elif overload.returns in ("list", "optional_type"):
-                found.append(Type(overload.returns, types[0].item if types else DYN))
-            else:
-                found.append(Type(overload.returns))
+            found.append(result_type(overload.returns, types[0] if types else DYN))
     return common(found) if found else None
+
+
+def result_type(returns: str, first: Type) -> Type:
+    """The type that a signature names, such as `list(string)`. `first`: that of the first argument."""
+    kind, _, inner = returns.removesuffix(")").partition("(")
+    if inner:
+        return holding(kind, result_type(inner, first))
+    return {"A": first, "T": first.item or DYN}.get(kind) or Type(kind)

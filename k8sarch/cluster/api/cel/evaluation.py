@@ -20,9 +20,11 @@ from .library import (
     TAKE_PATTERNS,
     TEXT_STEP,
     TYPES,
+    Authorizer,
     Failure,
     Maybe,
     Overload,
+    Uint,
     Url,
     deeper,
     to_text,
@@ -73,7 +75,7 @@ class Evaluation:
             name = variable["name"]
             charge(len(names["variables"]) // 50)
             try:
-                value = self.plain(self.result(variable["expression"], names))
+                value = self.result(variable["expression"], names)
                 names["variables"] = {**names["variables"], name: value}
             except Failure as error:
                 self.failed[name] = f'composited variable "{name}" fails to evaluate: {error}'[:MESSAGE_MAX]
@@ -88,6 +90,8 @@ class Evaluation:
             return [self.plain(each, deeper(depth)) for each in value]
         if isinstance(value, float) and not isfinite(value):
             raise Failure(f"json: unsupported value: {value}")
+        if isinstance(value, Uint):
+            return int(value)
         return value if value is None or isinstance(value, bool | int | float | str) else to_text(value)
 
     def value(self, node: Node, names: Names) -> Any:
@@ -148,6 +152,8 @@ class Evaluation:
             if not target.found:
                 return False if node.kind == "has" else NONE
             target = target.found[0]
+        if isinstance(target, Authorizer) and node.value == "requestResource":
+            return Authorizer(target.decide, {**target.attributes, node.value: "true"})
         if not isinstance(target, dict):
             raise Failure(NO_OVERLOAD)
         key = node.value if node.value in target else unescaped(node.value)

@@ -1,8 +1,6 @@
 """The functions of CEL and of Kubernetes' own libraries, with the types that they take and return.
 
 Source: cel-spec `doc/langdef.md`, cel-go `ext/strings.go`, apiserver `pkg/cel/library`.
-Simplified: unsigned integers are ints. The libraries `authorizer` and `semver` are missing, and timestamps
-know only UTC and fixed offsets. A CIDR loses its host bits: `cidr('10.0.0.5/8').ip()` is 10.0.0.0.
 """
 
 import base64
@@ -11,12 +9,14 @@ import math
 import operator
 import re
 from collections.abc import Callable
-from datetime import UTC, datetime, timedelta, timezone
-from itertools import islice
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
+from itertools import islice, product
 from typing import Any, NamedTuple
 from urllib.parse import parse_qs, urlsplit
+from zoneinfo import ZoneInfo
 
 from ...kernel.cost import charge, charge_bytes
+from ..cron import is_time_zone
 from ..document import FrozenDict, FrozenList
 from ..patterns import Pattern
 from ..quantity import thousandths
@@ -48,6 +48,47 @@ class Quantity(NamedTuple):
     size: int
 
 
+class Uint(int):
+    """An unsigned integer."""
+
+    __slots__ = ()
+
+
+class Semver(NamedTuple):
+    """A semantic version. `prerelease` is a key that sorts as the specification demands."""
+
+    major: int
+    minor: int
+    patch: int
+    prerelease: tuple[Any, ...]
+
+
+class Cidr(NamedTuple):
+    """An address with the length of its network prefix."""
+
+    address: ipaddress.IPv4Address | ipaddress.IPv6Address
+    network: ipaddress.IPv4Network | ipaddress.IPv6Network
+
+    def __str__(self) -> str:
+        return f"{self.address}/{self.network.prefixlen}"
+
+
+class Authorizer(NamedTuple):
+    """A question to the authorizers that is being put together. `decide` takes the `attributes`, such as
+    `group` and `verb`, and returns the answer."""
+
+    decide: Callable[[dict[str, str]], "Decision"]
+    attributes: dict[str, str]
+
+    def __str__(self) -> str:
+        return "authorizer"
+
+
+class Decision(NamedTuple):
+    is_allowed: bool
+    reason: str
+
+
 class Url(NamedTuple):
     """An absolute address."""
 
@@ -63,7 +104,6 @@ class Format(NamedTuple):
 NONE = Maybe(())
 PLAIN = (bool, int, float, str, bytes, datetime, timedelta)
 Address = ipaddress.IPv4Address | ipaddress.IPv6Address
-Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 BROADCAST = ipaddress.IPv4Address("255.255.255.255")
 # Python class → CEL type
 TYPES: dict[type, str] = {
@@ -85,14 +125,17 @@ TYPES: dict[type, str] = {
     Format: "format",
     ipaddress.IPv4Address: "ip",
     ipaddress.IPv6Address: "ip",
-    ipaddress.IPv4Network: "cidr",
-    ipaddress.IPv6Network: "cidr",
+    Cidr: "cidr",
+    Uint: "uint",
+    Semver: "semver",
+    Authorizer: "authorizer",
+    Decision: "decision",
 }
 
 
 class Overload(NamedTuple):
-    """One form of a function: what it takes and returns. `T` is the type of the items in its first list, and
-    `dyn` any type."""
+    """One form of a function: what it takes and returns. `A` is the type of its first argument, `T` that of
+    the items in it, and `dyn` any type."""
 
     takes: tuple[str, ...]
     returns: str
@@ -118,6 +161,24 @@ def in_range(value: int) -> int:
     if not -(2**63) <= value < 2**63:
         raise Failure("integer overflow")
     return value
+
+
+def unsigned(value: int) -> Uint:
+    """A result as an unsigned 64-bit integer."""
+    if not 0 <= value < 2**64:
+        raise Failure("unsigned integer overflow")
+    return Uint(value)
+
+
+def unsigned_operator(function: Callable[[int, int], int], if_zero: str = "") -> Callable[[int, int], Uint]:
+    """An operator for unsigned integers. `if_zero`: the error for a zero on its right."""
+
+    def checked(one: int, other: int) -> Uint:
+        if if_zero and not other:
+            raise Failure(if_zero)
+        return unsigned(function(one, other))
+
+    return checked
 
 
 def whole(function: Callable[[int, int], int]) -> Callable[[int, int], int]:
@@ -163,11 +224,14 @@ def moment(function: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
 
 for sign, work in (("+", operator.add), ("-", operator.sub), ("*", operator.mul)):
     add(f"_{sign}_(int, int) int", whole(work))
+    add(f"_{sign}_(uint, uint) uint", unsigned_operator(work))
     add(f"_{sign}_(double, double) double", work)
+add("_/_(uint, uint) uint", unsigned_operator(operator.floordiv, "division by zero"))
+add("_%_(uint, uint) uint", unsigned_operator(operator.mod, "modulus by zero"))
 add("_/_(int, int) int", quotient)
 add("_/_(double, double) double", ratio)
 add("_%_(int, int) int", remainder)
-add("_+_(string, string) string | _+_(bytes, bytes) bytes | _+_(list, list) list", operator.add)
+add("_+_(string, string) string | _+_(bytes, bytes) bytes | _+_(list, list) A", operator.add)
 add("_+_(duration, duration) duration | _+_(timestamp, duration) timestamp", moment(operator.add))
 add("_+_(duration, timestamp) timestamp", moment(operator.add))
 add("_-_(duration, duration) duration | _-_(timestamp, duration) timestamp", moment(operator.sub))
@@ -178,8 +242,8 @@ add("!_(bool) bool", operator.not_)
 for sign, work in (("<", operator.lt), ("<=", operator.le), (">", operator.gt), (">=", operator.ge)):
     for kind in ("bool", "string", "bytes", "timestamp", "duration"):
         add(f"_{sign}_({kind}, {kind}) bool", work)
-    for kinds in ("int, int", "double, double", "int, double", "double, int"):
-        add(f"_{sign}_({kinds}) bool", work)
+    for kinds in product(("int", "uint", "double"), repeat=2):
+        add(f"_{sign}_({', '.join(kinds)}) bool", work)
 
 # Conversions
 
@@ -191,6 +255,13 @@ def to_int(value: Any) -> int:
         return in_range(int(value))
     except (ValueError, OverflowError) as error:
         raise Failure("integer overflow" if isinstance(value, float) else "type conversion error") from error
+
+
+def to_uint(value: Any) -> Uint:
+    try:
+        return unsigned(int(value))
+    except (ValueError, OverflowError) as error:
+        raise Failure("type conversion error") from error
 
 
 def to_double(value: Any) -> float:
@@ -248,10 +319,10 @@ def to_duration(text: str) -> timedelta:
         raise Failure(f'time: invalid duration "{text}"') from error
 
 
-add("int(int) int | int(double) int | int(string) int | int(timestamp) int", to_int)
-add("uint(int) int | uint(double) int | uint(string) int", to_int)
-add("double(int) double | double(double) double | double(string) double", to_double)
-for kind in ("int", "double", "string", "bool", "bytes", "timestamp", "duration"):
+add("int(int) int | int(uint) int | int(double) int | int(string) int | int(timestamp) int", to_int)
+add("uint(int) uint | uint(uint) uint | uint(double) uint | uint(string) uint", to_uint)
+add("double(int) double | double(uint) double | double(double) double | double(string) double", to_double)
+for kind in ("int", "uint", "double", "string", "bool", "bytes", "timestamp", "duration"):
     add(f"string({kind}) string", to_text)
 add("bool(bool) bool", bool)
 add("bool(string) bool", to_bool)
@@ -381,14 +452,14 @@ add("string.lowerAscii() string", lambda text: text.encode().lower().decode())
 add("string.upperAscii() string", lambda text: text.encode().upper().decode())
 add("string.trim() string", str.strip)
 add("string.replace(string, string) string | string.replace(string, string, int) string", replace)
-add("string.split(string) list | string.split(string, int) list", split)
+add("string.split(string) list(string) | string.split(string, int) list(string)", split)
 add("list.join() string | list.join(string) string", join)
 add("string.substring(int) string | string.substring(int, int) string", substring)
 add("string.charAt(int) string", character)
 add("string.indexOf(string) int | string.indexOf(string, int) int", str.find)
 add("string.lastIndexOf(string) int", last_index)
 add("string.find(string) string", find)
-add("string.findAll(string) list | string.findAll(string, int) list", find_all)
+add("string.findAll(string) list(string) | string.findAll(string, int) list(string)", find_all)
 add("string.format(list) string", formatted)
 add("string.reverse() string", lambda text: text[::-1])
 add("strings::quote(string) string", lambda text: '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"')
@@ -426,7 +497,7 @@ add("list.isSorted() bool", of_plain(lambda items: all(map(operator.le, items, i
 add("list.min() T", of_plain(min))
 add("list.max() T", of_plain(max))
 add("list.sum() T", of_plain(total))
-add("list.reverse() list", lambda items: items[::-1])
+add("list.reverse() A", lambda items: items[::-1])
 add("sets::contains(list, list) bool", of_plain(lambda one, other: keys(other) <= keys(one)))
 add("sets::equivalent(list, list) bool", of_plain(lambda one, other: keys(other) == keys(one)))
 add("sets::intersects(list, list) bool", of_plain(lambda one, other: not keys(one).isdisjoint(keys(other))))
@@ -440,12 +511,15 @@ def keys(items: list[Any]) -> Any:
 # Timestamps and durations
 
 
-def zone(name: str) -> timezone:
+def zone(name: str) -> tzinfo:
     found = OFFSET.fullmatch(name)
     if name == "UTC":
         return UTC
     if found is None:
-        raise Failure(f"unknown time zone {name}")
+        charge(50)
+        if not is_time_zone(name):
+            raise Failure(f"unknown time zone {name}")
+        return ZoneInfo(name)
     away = timedelta(hours=int(found[2]) % 24, minutes=int(found[3]) % 60)
     return timezone(-away if found[1] == "-" else away)
 
@@ -492,12 +566,12 @@ def to_integer(quantity: Quantity) -> int:
     return in_range(quantity.size // 1000)
 
 
-def works(function: Callable[[str], Any]) -> Callable[[str], bool]:
+def works(function: Callable[..., Any]) -> Callable[..., bool]:
     """Whether a text can be converted."""
 
-    def checked(text: str) -> bool:
+    def checked(*arguments: Any) -> bool:
         try:
-            function(text)
+            function(*arguments)
         except Failure:
             return False
         return True
@@ -524,18 +598,20 @@ def to_address(text: str) -> Address:
         raise Failure(f'IP Address "{text}" parse error during conversion from string') from error
 
 
-def to_network(text: str) -> Network:
+def to_cidr(text: str) -> Cidr:
     charge(20 + len(text) // 5)
     try:
         if "/" in text:
-            return ipaddress.ip_network(text, strict=False)
+            return Cidr(
+                ipaddress.ip_address(text.partition("/")[0]), ipaddress.ip_network(text, strict=False)
+            )
     except ValueError:
         pass
     raise Failure("network address parse error during conversion from string: " + text)
 
 
-def contains(network: Network, inner: Network) -> bool:
-    return network.prefixlen <= inner.prefixlen and inner.network_address in network
+def contains(outer: Cidr, inner: Cidr) -> bool:
+    return outer.network.prefixlen <= inner.network.prefixlen and inner.address in outer.network
 
 
 def is_global_unicast(address: Address) -> bool:
@@ -569,7 +645,9 @@ add("url.getHost() string", lambda url: urlsplit(url.text).netloc.rpartition("@"
 add("url.getHostname() string", lambda url: urlsplit(url.text).hostname or "")
 add("url.getPort() string", lambda url: str(urlsplit(url.text).port or ""))
 add("url.getEscapedPath() string", lambda url: urlsplit(url.text).path)
-add("url.getQuery() map", lambda url: parse_qs(urlsplit(url.text).query, keep_blank_values=True))
+add(
+    "url.getQuery() map(list(string))", lambda url: parse_qs(urlsplit(url.text).query, keep_blank_values=True)
+)
 add("ip(string) ip", to_address)
 add("isIP(string) bool", works(to_address))
 add("ip::isCanonical(string) bool", lambda text: str(to_address(text)) == text)
@@ -579,15 +657,15 @@ add("ip.isUnspecified() bool", lambda address: address.is_unspecified)
 add("ip.isLinkLocalUnicast() bool", lambda address: address.is_link_local)
 add("ip.isGlobalUnicast() bool", is_global_unicast)
 add("string(ip) string | string(cidr) string", str)
-add("cidr(string) cidr", to_network)
-add("isCIDR(string) bool", works(to_network))
-add("cidr.containsIP(ip) bool", lambda network, address: address in network)
-add("cidr.containsIP(string) bool", lambda network, text: to_address(text) in network)
+add("cidr(string) cidr", to_cidr)
+add("isCIDR(string) bool", works(to_cidr))
+add("cidr.containsIP(ip) bool", lambda cidr, address: address in cidr.network)
+add("cidr.containsIP(string) bool", lambda cidr, text: to_address(text) in cidr.network)
 add("cidr.containsCIDR(cidr) bool", contains)
-add("cidr.containsCIDR(string) bool", lambda network, text: contains(network, to_network(text)))
-add("cidr.ip() ip", lambda network: network.network_address)
-add("cidr.masked() cidr", lambda network: network)
-add("cidr.prefixLength() int", lambda network: network.prefixlen)
+add("cidr.containsCIDR(string) bool", lambda cidr, text: contains(cidr, to_cidr(text)))
+add("cidr.ip() ip", lambda cidr: cidr.address)
+add("cidr.masked() cidr", lambda cidr: Cidr(cidr.network.network_address, cidr.network))
+add("cidr.prefixLength() int", lambda cidr: cidr.network.prefixlen)
 
 
 # The formats of `format.NAME()` → the rule for names (validation.py)
@@ -604,10 +682,65 @@ def format_problems(found: Format, text: str) -> Maybe:
     return NONE if problem is None else Maybe(([problem.detail],))
 
 
-add("format::named(string) optional_type", named_format)
+add("format::named(string) optional_type(format)", named_format)
 for name in FORMATS:
     add(f"format::{name}() format", lambda name=name: Format(name))
-add("format.validate(string) optional_type", format_problems)
+add("format.validate(string) optional_type(list(string))", format_problems)
+
+# Kubernetes: versions and the authorizer
+
+NUMBER, WORDS = r"(0|[1-9][0-9]{0,17})", r"[-0-9A-Za-z]{1,100}(?:\.[-0-9A-Za-z]{1,100}){0,20}"
+SEMVER = re.compile(rf"{NUMBER}\.{NUMBER}\.{NUMBER}(?:-({WORDS}))?(?:\+{WORDS})?")
+
+
+def to_semver(text: str, is_tolerant: bool = False) -> Semver:
+    """`is_tolerant`: accept a leading "v", leading zeros, and a missing minor or patch number."""
+    charge(10)
+    if is_tolerant:
+        parts = [re.sub(r"^0+(?=[0-9])", "", part) for part in text.removeprefix("v").split(".", 2)]
+        text = ".".join([*parts, "0", "0"][:3])
+    found = SEMVER.fullmatch(text)
+    if found is None:
+        raise Failure("No Major.Minor.Patch elements found")
+    words = (
+        [(0, int(each)) if each.isdigit() else (1, each) for each in found[4].split(".")]
+        if found[4]
+        else None
+    )
+    return Semver(int(found[1]), int(found[2]), int(found[3]), (1,) if words is None else (0, *words))
+
+
+def refined(*names: str) -> Callable[..., Authorizer]:
+    """A method that sets attributes of a question to the authorizers."""
+    return lambda asked, *values: Authorizer(
+        asked.decide, asked.attributes | dict(zip(names, values, strict=True))
+    )
+
+
+add("semver(string) semver | semver(string, bool) semver", to_semver)
+add("isSemver(string) bool | isSemver(string, bool) bool", works(to_semver))
+add("semver.isLessThan(semver) bool", operator.lt)
+add("semver.isGreaterThan(semver) bool", operator.gt)
+add("semver.compareTo(semver) int", lambda one, other: (one > other) - (one < other))
+for name in ("major", "minor", "patch"):
+    add(f"semver.{name}() int", operator.attrgetter(name))
+for name in (
+    "path",
+    "group",
+    "resource",
+    "subresource",
+    "namespace",
+    "name",
+    "fieldSelector",
+    "labelSelector",
+):
+    add(f"authorizer.{name}(string) authorizer", refined(name))
+add("authorizer.serviceAccount(string, string) authorizer", refined("accountNamespace", "account"))
+add("authorizer.check(string) decision", lambda asked, verb: asked.decide({**asked.attributes, "verb": verb}))
+add("decision.allowed() bool", lambda decision: decision.is_allowed)
+add("decision.reason() string", lambda decision: decision.reason)
+add("decision.errored() bool", lambda decision: False)
+add("decision.error() string", lambda decision: "")
 
 # Optional values
 
@@ -618,10 +751,10 @@ def value_of(maybe: Maybe) -> Any:
     return maybe.found[0]
 
 
-add("optional::of(dyn) optional_type", lambda value: Maybe((value,)))
+add("optional::of(dyn) optional_type(A)", lambda value: Maybe((value,)))
 add("optional::none() optional_type", lambda: NONE)
-add("optional::ofNonZeroValue(dyn) optional_type", lambda value: Maybe((value,)) if value else NONE)
+add("optional::ofNonZeroValue(dyn) optional_type(A)", lambda value: Maybe((value,)) if value else NONE)
 add("optional_type.hasValue() bool", lambda maybe: bool(maybe.found))
 add("optional_type.value() T", value_of)
 add("optional_type.orValue(dyn) T", lambda maybe, other: maybe.found[0] if maybe.found else other)
-add("optional_type.or(optional_type) optional_type", lambda maybe, other: maybe if maybe.found else other)
+add("optional_type.or(optional_type) A", lambda maybe, other: maybe if maybe.found else other)

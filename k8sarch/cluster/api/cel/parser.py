@@ -8,6 +8,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from ...kernel.cost import charge
+from .library import Uint
 
 DEPTH_MAX = 50  # of expressions in each other
 HEIGHT_MAX = 100  # of the tree
@@ -73,9 +74,13 @@ class CelError(Exception):
         super().__init__(why)
         self.why = why
         self.at = at
+        self.others: list[CelError] = []  # later errors in the same expression
 
     def shown(self, text: str) -> str:
-        """The error with its line, as cel-go prints it."""
+        """The errors with their lines, as cel-go prints them."""
+        return "\n".join(each.with_line(text) for each in (self, *self.others))
+
+    def with_line(self, text: str) -> str:
         start = text.rfind("\n", 0, self.at) + 1
         line, column = text.count("\n", 0, self.at) + 1, self.at - start
         source = text[start:].partition("\n")[0]
@@ -141,11 +146,15 @@ def tokens_of(text: str) -> list[Token]:
 
 
 def number_of(word: str, at: int) -> int | float:
-    """The value of a number. An unsigned one is an int, too."""
+    """The value of a number."""
     if not word.startswith("0x") and ("." in word or "e" in word.lower()):
         return float(word)
     digits = word.rstrip("uU")
     value = int(digits, 16) if digits.startswith("0x") else int(digits[:40])
+    if digits != word:
+        if value >= 2**64:
+            raise CelError("invalid uint literal", at)
+        return Uint(value)
     if value > 2**63:  # the minus of the smallest number is an operator
         raise CelError("invalid int literal", at)
     return value

@@ -10,6 +10,7 @@ from .admissionpolicy import (
     ValidatingAdmissionPolicyBinding,
     ValidatingWebhookConfiguration,
 )
+from .apiservice import APIService
 from .certificatesigningrequest import CertificateSigningRequest
 from .configmap import ConfigMap
 from .controllerrevision import ControllerRevision
@@ -78,6 +79,7 @@ RESOURCES: tuple[type[Resource], ...] = (
     StorageClass,
     VolumeAttachment,
     CustomResourceDefinition,
+    APIService,
     ValidatingAdmissionPolicy,
     ValidatingAdmissionPolicyBinding,
     MutatingAdmissionPolicy,
@@ -96,6 +98,7 @@ BY_KIND: dict[str, type[Resource]] = {resource.kind: resource for resource in RE
 KINDS_WITHOUT_EFFECT = tuple(sorted(resource.kind for resource in RESOURCES if not resource.has_effect))
 
 __all__ = [
+    "APIService",
     "BY_KIND",
     "BY_PLURAL",
     "SERVED",

@@ -50,33 +50,9 @@ def claim_state_cell(claim: Resource, now: Instant) -> str:
     return ",".join(words) or "pending"
 
 
-def available_cell(service: Resource, now: Instant) -> str:
-    """Whether an extension API server is available, and if not, why."""
-    condition = service.condition("Available") or {}
-    return condition.get("status", "Unknown") + (
-        f" ({condition['reason']})" if condition.get("status") == "False" and condition.get("reason") else ""
-    )
-
-
-def served_by_cell(service: Resource, now: Instant) -> str:
-    """The Service of an extension API server; Local for the built-in groups."""
-    found = get(service.document, "spec.service")
-    return f"{found.get('namespace', '')}/{found.get('name', '')}" if found else "Local"
-
-
 CLUSTER: dict[str, Any] = {"namespaced": False}
 
 ADMINISTRATION = (
-    kind(
-        "apiregistration.k8s.io/v1",
-        "APIService",
-        "apiservices",
-        (),
-        (Column("Service", served_by_cell), Column("Available", available_cell)),
-        subresources=WITH_STATUS,
-        categories=("api-extensions",),
-        **CLUSTER,
-    ),
     kind(
         "certificates.k8s.io/v1",
         "ClusterTrustBundle",

@@ -31,7 +31,13 @@ REQUEST = Type(
         **dict.fromkeys(("userInfo", "object", "oldObject", "dryRun", "options"), DYN),
     },
 )
-VARIABLES = {"object": DYN, "oldObject": DYN, "request": REQUEST, "namespaceObject": DYN}
+VARIABLES = {
+    "object": DYN,
+    "oldObject": DYN,
+    "request": REQUEST,
+    "namespaceObject": DYN,
+    "authorizer": Type("authorizer"),
+}
 
 
 def param_kind_cell(policy: Resource, now: Instant) -> str:

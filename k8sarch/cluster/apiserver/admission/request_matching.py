@@ -5,9 +5,10 @@ Source: apiserver `pkg/admission/plugin/policy/matching/matching.go`,
 """
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
-from ...api.cel import Evaluation, Failure
+from ...api.cel import Authorizer, Decision, Evaluation, Failure
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document, get
 from ...api.errors import shortened
@@ -16,10 +17,14 @@ from ...api.resource import Resource
 from ...api.resources import Namespace
 from ...api.selectors import Selector, from_label_selector, selects
 from ...kernel.cost import TooExpensive, charge
+from ..authentication import ACCOUNT_PREFIX, authenticated
+from ..authorization import decide
+from ..rbac import Asked
 from .attempt import Attempt, Objects
 
 # These kinds are exempt, so that nobody locks themselves out.
 EXEMPT = "admissionregistration.k8s.io"
+ATTRIBUTES = ("verb", "group", "resource", "subresource", "namespace", "name", "path")
 OUT_OF_BUDGET = "validation failed due to running out of cost budget"
 
 
@@ -157,7 +162,33 @@ def variables_for(attempt: Attempt, objects: Objects) -> dict[str, Any]:
         "options": None if attempt.verb == "connect" else options,
     }
     namespace = objects.find("namespaces", attempt.namespace) if attempt.namespace else None
-    return {"object": new, "oldObject": old, "request": request, "namespaceObject": namespace}
+    return {
+        "object": new,
+        "oldObject": old,
+        "request": request,
+        "namespaceObject": namespace,
+        "authorizer": Authorizer(partial(decision, attempt, objects), {}),
+    }
+
+
+def decision(attempt: Attempt, objects: Objects, attributes: dict[str, str]) -> Decision:
+    """The answer to `authorizer.check()`, for the sender of the request or for a service account."""
+    charge(20)
+    user = attempt.user
+    if "account" in attributes:
+        user = authenticated(f"{ACCOUNT_PREFIX}{attributes['accountNamespace']}:{attributes['account']}")
+    if "requestResource" in attributes:
+        own = {
+            "group": attempt.kind.group(),
+            "resource": attempt.kind.plural.partition(".")[0],
+            "subresource": attempt.subresource or "",
+            "namespace": attempt.namespace or "",
+            "name": attempt.name,
+        }
+        attributes = own | attributes
+    verb, group, resource, part, namespace, name, path = (attributes.get(each, "") for each in ATTRIBUTES)
+    asked = Asked(verb, group, f"{resource}/{part}" if part else resource, namespace, name, path)
+    return Decision(*decide(user, asked, objects)[:2])
 
 
 def place(api_version: str, **name: str) -> dict[str, str]:

@@ -4,7 +4,8 @@ The cluster stores and serves only one of them. The gateway converts requests an
 
 Source: `pkg/apis/autoscaling/v1/conversion.go`, `pkg/apis/events/v1/conversion.go`.
 Simplified: field names in JSON patches and in errors are those of the stored version. Events that are created
-through events.k8s.io/v1 may have the deprecated fields.
+through events.k8s.io/v1 may have the deprecated fields. Webhooks and policies with `matchPolicy: Exact`
+see all requests in the stored version.
 """
 
 import re

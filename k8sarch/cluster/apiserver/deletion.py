@@ -9,6 +9,7 @@ from ..api.conditions import with_condition
 from ..api.document import Document
 from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, NotFound, Problem
 from ..api.resource import Resource
+from ..api.resources import PodDisruptionBudget
 from ..api.resources.priorityclass import SYSTEM_CLASSES, PriorityClass
 from ..api.times import SECONDS_MAX, instant_of, timestamp
 from ..kernel.clock import seconds
@@ -16,7 +17,7 @@ from . import admission
 from .creation import subresource_body
 from .disruption import check_budget
 from .messages import Request
-from .outcome import Context, Keep, Outcome, Remove, Write
+from .outcome import Context, Keep, Outcome, Remove, Reserve, Write
 
 ORPHAN, FOREGROUND, BACKGROUND = "Orphan", "Foreground", "Background"
 FINALIZERS = {ORPHAN: "orphan", FOREGROUND: "foregroundDeletion"}
@@ -49,7 +50,7 @@ def delete_options(request: Request) -> Document:
 
 def deletion_outcome(
     request: Request, kind: type[Resource], current: Document | None, context: Context
-) -> Outcome:
+) -> Outcome | Reserve:
     """The outcome of a DELETE or an Eviction."""
     if current is None:
         raise NotFound(kind.qualified(), request.name or "")
@@ -58,14 +59,24 @@ def deletion_outcome(
             kind.qualified(), request.name, "this is a system priority class and cannot be deleted"
         )
     options = delete_options(request)
-    metadata = current["metadata"]
-    check_preconditions(kind, metadata, options.get("preconditions"))
+    check_preconditions(kind, current["metadata"], options.get("preconditions"))
     if request.subresource != "eviction":
         admission.review(context.attempt("delete", request, kind, current, current), context.objects)
     else:
         eviction = subresource_body(request, "policy/v1", "Eviction")
         admission.review(context.attempt("create", request, kind, eviction, current), context.objects)
-        check_budget(current, context.objects)
+        if budget := check_budget(current, context.objects):
+            return Reserve(
+                PodDisruptionBudget, budget, removal_outcome(request, kind, current, options, context)
+            )
+    return removal_outcome(request, kind, current, options, context)
+
+
+def removal_outcome(
+    request: Request, kind: type[Resource], current: Document, options: Document, context: Context
+) -> Outcome:
+    """The outcome of a deletion that is allowed."""
+    metadata = current["metadata"]
     default = ORPHAN if kind.orphans_by_default else None
     policy = (options.get("propagationPolicy") or default) if kind.is_collected(current) else None
     finalizers = finalizers_for(metadata.get("finalizers") or [], policy)

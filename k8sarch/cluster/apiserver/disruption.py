@@ -1,26 +1,25 @@
-"""Refuses an eviction that would violate a PodDisruptionBudget.
+"""Refuses an eviction that would violate a PodDisruptionBudget, or subtracts it from what the budget allows.
 
 Source: `pkg/registry/core/pod/storage/eviction.go`.
-
-Simplified: the API server counts the healthy pods itself instead of reserving an eviction in the status of
-the budget (disruptedPods).
 """
 
-from ..api.document import Document
+from ..api.document import Document, get
 from ..api.errors import StatusError, TooManyRequests
 from ..api.pod_state import is_active, is_ready
 from ..api.resources import PodDisruptionBudget
 from ..api.selectors import from_label_selector, selects
+from ..api.times import timestamp
 from .admission import Objects
 
 VIOLATION = "Cannot evict pod as it would violate the pod's disruption budget."
 RETRY_WHEN_SEEN = 10  # seconds
 
 
-def check_budget(pod: Document, objects: Objects) -> None:
-    """Raise TooManyRequests if the disruption budget does not allow the eviction of the pod now."""
+def check_budget(pod: Document, objects: Objects) -> Document | None:
+    """Return the budget with the eviction in its status, or None if no budget counts it. Raises
+    TooManyRequests if the disruption budget does not allow the eviction of the pod now."""
     if not is_active(pod) or (pod.get("status") or {}).get("phase") == "Pending":
-        return
+        return None
     namespace, labels = pod["metadata"]["namespace"], pod["metadata"].get("labels")
     budgets = [
         budget
@@ -28,7 +27,7 @@ def check_budget(pod: Document, objects: Objects) -> None:
         if budget.namespace == namespace and selects(from_label_selector(budget.selector), labels)
     ]
     if not budgets:
-        return
+        return None
     if len(budgets) > 1:
         raise StatusError(
             "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
@@ -38,21 +37,23 @@ def check_budget(pod: Document, objects: Objects) -> None:
     if not is_ready(pod) and (
         budget.unhealthy_policy == "AlwaysAllow" or budget.current_healthy >= needed > 0
     ):
-        return
+        return None
+    name, disrupted = pod["metadata"]["name"], get(budget.document, "status.disruptedPods", {})
+    if name in disrupted:  # an earlier attempt has counted it
+        return None
     if budget.observed_generation < budget.generation:
         raise violation(
             f"The disruption budget {budget.name} is still being processed by the server.", RETRY_WHEN_SEEN
         )
-    selector = from_label_selector(budget.selector)
-    healthy = sum(
-        is_active(other) and is_ready(other) and selects(selector, other["metadata"].get("labels"))
-        for other in objects.newest("pods")
-        if other["metadata"]["namespace"] == namespace
-    )
-    if not budget.disruptions_allowed or healthy <= needed:
-        raise violation(
-            f"The disruption budget {budget.name} needs {needed} healthy pods and has {healthy} currently", 0
-        )
+    if budget.disruptions_allowed <= 0:
+        why = f"needs {needed} healthy pods and has {budget.current_healthy} currently"
+        raise violation(f"The disruption budget {budget.name} {why}", 0)
+    status = {
+        **budget.document["status"],
+        "disruptionsAllowed": budget.disruptions_allowed - 1,
+        "disruptedPods": {**disrupted, name: timestamp(objects.now)},
+    }
+    return {**budget.document, "status": status}
 
 
 def violation(why: str, retry_after: int) -> TooManyRequests:

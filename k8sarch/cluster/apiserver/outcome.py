@@ -44,6 +44,16 @@ Outcome = Write | Remove | Keep
 
 
 @struct
+class Reserve:
+    """Store `document`, the new status of another object, before the outcome `then`. If that object has
+    changed meanwhile, the request is decided again."""
+
+    kind: type[Resource]
+    document: Document
+    then: Outcome
+
+
+@struct
 class Context:
     """The context in which the outcome of a write is computed, besides the request and the object."""
 

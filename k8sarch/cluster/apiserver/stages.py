@@ -5,9 +5,7 @@ exist. Preconditions (the object exists and has the requested version or uid) ar
 etcd compares last: the key must be unchanged since it was read, or still be free.
 Source: apiserver `pkg/server/config.go` (DefaultBuildHandlerChain), `pkg/registry/generic/registry/store.go`
 (Update compares the version after the mutating admission and before BeforeUpdate and the validating
-admission).
-Simplified: there is no stage for impersonation, audit, priority and fairness, or the validating phase of
-admission.
+admission). Impersonation counts as authorization.
 """
 
 from ..api.errors import StatusError
@@ -20,6 +18,7 @@ STAGES = (
     "admission",
     "precondition",
     "validation",
+    "validating admission",
     "etcd",
 )
 OF_REASON = {

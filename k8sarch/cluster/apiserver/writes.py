@@ -12,14 +12,14 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from ..api.document import Document, frozen, get, key_of
-from ..api.errors import AlreadyExists, Conflict, MethodNotAllowed, NotFound, StatusError
+from ..api.errors import AlreadyExists, Conflict, MethodNotAllowed, NotFound, StatusError, Timeout
 from ..api.resource import Resource
 from ..api.resources import Pod
 from ..api.resources.reviews import Binding
 from ..api.sizes import size_of
 from ..api.times import timestamp
 from ..etcd.messages import Compare, Delete, Get, Put, Range, RangeReply, Txn, TxnReply
-from ..kernel.clock import Duration, Instant, minutes
+from ..kernel.clock import Duration, Instant, minutes, ms, seconds
 from ..kernel.component import Part
 from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes
@@ -34,7 +34,7 @@ from .limits import WORKSTATION, check_values
 from .messages import Request, Response
 from .names import series_of
 from .operation import Operation
-from .outcome import Context, Keep, Outcome, Remove, Write, response_of
+from .outcome import Context, Keep, Outcome, Remove, Reserve, Write, response_of
 from .rbac import Asked
 from .reads import list_document, selection_of
 from .reviews import ANSWERS
@@ -47,6 +47,7 @@ if TYPE_CHECKING:
 
 EVENT_TTL = minutes(60)  # --event-ttl
 ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
+RESERVE_PAUSE, RESERVE_TIMEOUT = ms(20), seconds(10)
 NAME_ATTEMPTS_MAX = 8
 MUTATORS = ("mutatingadmissionpolicybindings", "mutatingwebhookconfigurations")
 EXPIRY_COST = 50  # of deleting one event
@@ -126,7 +127,10 @@ class Writes(Part):
             self.server.audit.admitted(request, operation.client, objects.changes, objects.answers)
             objects.changes = []
         if objects.waited:  # then decide again, because other objects may have changed meanwhile
-            self.server.after(objects.waited, self.webhooks_answered, (operation, objects.answers))
+            self.server.after(objects.waited, self.decide_again, (operation, objects.answers))
+            return
+        if isinstance(outcome, Reserve):
+            self.reserve(operation, outcome)
             return
         if request.subresource in CONNECTIONS:
             self.server.kubelets.begin(operation)
@@ -143,8 +147,48 @@ class Writes(Part):
         operation.outcome = outcome
         self.carry_out(operation, outcome)
 
-    def webhooks_answered(self, entry: tuple[Operation, dict[str, str]]) -> None:
-        """Decide with the answers of the webhooks."""
+    def reserve(self, operation: Operation, reservation: Reserve) -> None:
+        """Store the status of the other object, if it is unchanged since it was read."""
+        request, metadata = operation.request, reservation.document["metadata"]
+        operation.outcome = reservation.then
+        if request.options.get("dryRun"):
+            self.carry_out(operation, reservation.then)
+            return
+        key = storage.etcd_key(reservation.kind, metadata["namespace"], metadata["name"])
+        compare = Compare(key, "mod", int(metadata["resourceVersion"]))
+        put = self.put(key, storage.encoded(reservation.document, request.user))
+        message = Txn(self.server.next_id(), (compare,), (put,), (), self.note_of(operation))
+        self.server.ask(operation, message, self.reserved)
+
+    def reserved(self, operation: Operation, answer: TxnReply) -> None:
+        """Carry out the write, or decide again when the cache has the newer status."""
+        assert operation.outcome is not None, "it was decided before the reservation"
+        if answer.succeeded:
+            self.carry_out(operation, operation.outcome)
+        elif self.server.world.now < operation.asked + RESERVE_TIMEOUT:
+            self.server.after(RESERVE_PAUSE, self.decide_again, (operation, {}))
+        else:
+            raise Timeout("couldn't update PodDisruptionBudget due to conflicts", 10)
+
+    def put(self, key: str, value: Document) -> Put:
+        return Put(key, frozen(value) if self.server.reflector.is_guarded else value)
+
+    def note_of(self, operation: Operation) -> tuple[Any, ...]:
+        """Who asked for a transaction, for the journal."""
+        request = operation.request
+        what = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+        return (
+            operation.client,
+            self.server.address,
+            request.verb,
+            what,
+            operation.asked,
+            request.agent,
+            request.user,
+        )
+
+    def decide_again(self, entry: tuple[Operation, dict[str, str]]) -> None:
+        """Decide after a wait, with the answers of the webhooks."""
         operation, answers = entry
         self.server.proceed(operation, self.attempt, answers)
 
@@ -230,23 +274,12 @@ class Writes(Part):
         version = (
             int(operation.current["metadata"]["resourceVersion"]) if operation.current is not None else 0
         )
-        compare = Compare(key, "mod", version)
-        what = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
-        note = (
-            operation.client,
-            self.server.address,
-            request.verb,
-            what,
-            operation.asked,
-            request.agent,
-            request.user,
-        )
+        compare, note = Compare(key, "mod", version), self.note_of(operation)
         if isinstance(outcome, Remove):
             removals = tuple(Delete(each) for each in (key, *outcome.claims))
             message = Txn(self.server.next_id(), (compare,), removals, (Get(key),), note)
         else:
-            value = storage.encoded(kind.stored(document), request.user, operation.cached)
-            put = Put(key, frozen(value) if self.server.reflector.is_guarded else value)
+            put = self.put(key, storage.encoded(kind.stored(document), request.user, operation.cached))
             if outcome.claims or outcome.freed:
                 compares = (compare, *(Compare(claim, "mod", 0) for claim in outcome.claims))
                 puts: tuple[Put | Delete | Get, ...] = (
@@ -446,7 +479,7 @@ class Lookup:
         return None if took >= timeout else reply
 
 
-def outcome_of(operation: Operation, context: Context) -> Outcome:
+def outcome_of(operation: Operation, context: Context) -> Outcome | Reserve:
     """Compute the outcome of a write."""
     request, kind, current = operation.request, operation.kind, operation.current
     if request.subresource in CONNECTIONS:

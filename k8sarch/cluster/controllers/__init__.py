@@ -1,5 +1,6 @@
 """The list of controllers, and what their shared informers read and index."""
 
+from .admission_policy_status import AdmissionPolicyStatusController
 from .attach_detach import AttachDetachController
 from .certificate_approver import CertificateApprover
 from .certificate_cleaner import CertificateCleaner
@@ -73,6 +74,7 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     ClusterRoleAggregationController,
     DisruptionController,
     ResourceQuotaController,
+    AdmissionPolicyStatusController,
     VolumeBinder,
     LocalPathProvisioner,
     NetworkDiskProvisioner,
@@ -109,6 +111,8 @@ RARE = (
     "resourcequotas",
     "persistentvolumes",
     "volumeattachments",
+    "apiservices",
+    "validatingadmissionpolicies",
     DEFINITIONS,
 )
 # resource → the resource without which it is not needed; their informers start together

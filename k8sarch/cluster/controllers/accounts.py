@@ -38,6 +38,7 @@ ACCOUNTS = {
     "serviceaccount": "service-account-controller",
     "taint-eviction": "node-controller",
     "ttl-after-finished": "ttl-after-finished-controller",
+    "validatingadmissionpolicy-status": "validatingadmissionpolicy-status-controller",
 }
 WITHOUT_ACCOUNT = ("serviceaccount-token",)
 

@@ -6,19 +6,22 @@ Source: pkg/controller/disruption/disruption.go, v1.34.
 from collections.abc import Iterable, Iterator
 
 from ..api.conditions import find_condition, with_condition
-from ..api.document import Document
+from ..api.document import Document, get
 from ..api.pod_state import is_active, is_ready
 from ..api.resource import Resource
 from ..api.resources import PodDisruptionBudget
 from ..api.resources.deployment import resolve_int_or_percent
 from ..api.selectors import document_selects, from_label_selector, selects
+from ..api.times import instant_of
 from ..client.informer import Event
+from ..kernel.clock import minutes
 from .controller import Cache, Controller, Watch, controller_of, controller_uid, itself, transition_time
 from .facts import counted_in_words
-from .plan import Patch, Step, Why, WriteEvent
+from .plan import Patch, Requeue, Step, Why, WriteEvent
 from .scales import NoObject, NoScale, NotScalable, Scale, find_scale
 
 BUDGETS = "poddisruptionbudgets"
+DELETION_TIMEOUT = minutes(2)
 UNMANAGED = (
     "Pods selected by this PodDisruptionBudget (selector: {}) were found to be unmanaged. As a result, the "
     "status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account "
@@ -66,9 +69,21 @@ class DisruptionController(Controller):
         if unmanaged:
             message = UNMANAGED.format(go_text(budget.selector or {}))
             yield WriteEvent(document, "Warning", "UnmanagedPods", message)
-        healthy = sum(is_active(pod) and is_ready(pod) for pod in pods)
+        evicted = get(document, "status.disruptedPods", {})
+        # The API server has allowed these evictions, and the pods do not show it yet.
+        pending = {
+            name
+            for pod in filter(is_active, pods)
+            if (name := pod["metadata"]["name"]) in evicted
+            and cache.now < (instant_of(evicted[name]) or 0) + DELETION_TIMEOUT
+        }
+        if pending:
+            yield Requeue(DELETION_TIMEOUT)
+        healthy = sum(
+            is_active(pod) and is_ready(pod) and pod["metadata"]["name"] not in pending for pod in pods
+        )
         allowed = max(healthy - desired, 0) if expected > 0 else 0
-        status = {
+        status: Document = {
             "observedGeneration": budget.generation,
             "disruptionsAllowed": allowed,
             "currentHealthy": healthy,
@@ -78,11 +93,20 @@ class DisruptionController(Controller):
         known = document.get("status") or {}
         reason = "SufficientPods" if allowed else "InsufficientPods"
         condition = {**allowance(document, reason, "", cache), "observedGeneration": budget.generation}
-        if {field: known.get(field) for field in status} == status and condition in budget.conditions:
+        is_known = {field: known.get(field) for field in status} == status and condition in budget.conditions
+        if is_known and len(pending) == len(evicted):
             return
+        if evicted:
+            status["disruptedPods"] = (
+                {name: None for name in evicted if name not in pending} if pending else None
+            )
         yield Why(f"PodDisruptionBudget {key} allows {counted_in_words(allowed, 'eviction')} now")
         conditions = with_condition(document, condition)
-        yield Patch(BUDGETS, key, {"status": {**status, "conditions": conditions}}, "status")
+        # With the version, the patch cannot undo an eviction that the cache has not seen.
+        version = {"resourceVersion": budget.resource_version}
+        yield Patch(
+            BUDGETS, key, {"metadata": version, "status": {**status, "conditions": conditions}}, "status"
+        )
 
 
 def forbid_evictions(budget: PodDisruptionBudget, error: str, cache: Cache) -> Iterator[Step]:

@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator
 
 from ..api.conditions import find_condition
 from ..api.document import Document, get, replaced, without
-from ..api.resources import BY_PLURAL, RESOURCES
+from ..api.resources import BY_PLURAL, RESOURCES, APIService
 from ..client.informer import Event
-from ..kernel.clock import Instant, seconds
+from ..kernel.clock import seconds
 from .controller import DEFINITIONS, OWNED, Cache, Controller, Watch, transition_time
 from .facts import counted_in_words
 from .plan import Empty, Requeue, Step, Update, Why
@@ -57,9 +57,31 @@ def if_terminating(event: Event, cache: Cache) -> Iterable[str]:
     return (event.key,) if event.new and "deletionTimestamp" in event.new["metadata"] else ()
 
 
-def verdicts_on(kept: list[tuple[str, Document]]) -> Iterator[tuple[str, str, str, str]]:
-    """Yield type, status, reason and message of the conditions. `kept`: what finalizers keep."""
-    yield from SUCCEEDED
+def all_terminating(event: Event, cache: Cache) -> Iterable[str]:
+    return [key for key, each in cache.all("namespaces").items() if "deletionTimestamp" in each["metadata"]]
+
+
+def discovery_failure(cache: Cache) -> str:
+    """Return why some kinds are unknown, or "". A namespace could still contain objects of them."""
+    services = [
+        each for each in map(APIService, cache.all(APIService.plural).values()) if each.is_unavailable
+    ]
+    versions = sorted(f"{each.group_name}/{each.version}" for each in services)
+    if not versions:
+        return ""
+    errors = ", ".join(f"{each}: stale GroupVersion discovery: {each}" for each in versions)
+    return (
+        f"Discovery failed for some groups, {len(versions)} failing: "
+        f"unable to retrieve the complete list of server APIs: {errors}"
+    )
+
+
+def verdicts_on(kept: list[tuple[str, Document]], failure: str) -> Iterator[tuple[str, str, str, str]]:
+    """Yield type, status, reason and message of the conditions. `kept`: what finalizers keep. `failure`: that
+    of discovery."""
+    discovered, *others = SUCCEEDED
+    yield (discovered[0], "True", "DiscoveryFailed", failure) if failure else discovered
+    yield from others
     content, waiting = "NamespaceContentRemaining", "NamespaceFinalizersRemaining"
     if not kept:
         yield content, "False", "ContentRemoved", "All content successfully removed"
@@ -74,17 +96,17 @@ def verdicts_on(kept: list[tuple[str, Document]]) -> Iterator[tuple[str, str, st
     yield waiting, "True", "SomeFinalizersRemain", message
 
 
-def report(namespace: Document, kept: list[tuple[str, Document]], now: Instant) -> Iterator[Update]:
+def report(namespace: Document, kept: list[tuple[str, Document]], cache: Cache) -> Iterator[Update]:
     """Write the conditions if they have changed."""
     conditions = [
         {
             "type": type_,
             "status": status,
-            "lastTransitionTime": transition_time(find_condition(namespace, type_) or {}, status, now),
+            "lastTransitionTime": transition_time(find_condition(namespace, type_) or {}, status, cache.now),
             "reason": reason,
             "message": message,
         }
-        for type_, status, reason, message in verdicts_on(kept)
+        for type_, status, reason, message in verdicts_on(kept, discovery_failure(cache))
     ]
     if conditions != get(namespace, "status.conditions"):
         yield Update("namespaces", replaced(namespace, "status.conditions", conditions), "status")
@@ -96,13 +118,16 @@ class NamespaceController(Controller):
     name = "namespace"
     source = "namespace-controller"
     workers = 10
-    watches = (Watch("namespaces", if_terminating, GRACE_PERIOD),)
+    watches = (
+        Watch("namespaces", if_terminating, GRACE_PERIOD),
+        Watch(APIService.plural, all_terminating, GRACE_PERIOD),
+    )
 
     def on_kept(self, key: str, kept: list[tuple[str, Document]], cache: Cache) -> Update | None:
         namespace = cache.find("namespaces", key)
         # While pods remain, upstream reports no remaining content.
         others = [(resource, each) for resource, each in kept if resource != "pods"]
-        return None if namespace is None else next(report(namespace, others, cache.now), None)
+        return None if namespace is None else next(report(namespace, others, cache), None)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         namespace = cache.find("namespaces", key)
@@ -116,7 +141,7 @@ class NamespaceController(Controller):
             graces = [remaining_grace(pod) for pod in pods.values()]
             yield Why(f"Namespace {key} is being deleted: first its {counted_in_words(len(pods), 'pod')}")
             yield Empty("pods", key)
-            yield from report(namespace, [], cache.now)
+            yield from report(namespace, [], cache)
             yield Requeue(seconds(max(graces) // 2 + 1))
             return
         yield Why(f"Namespace {key} is being deleted: everything in it goes")
@@ -128,7 +153,9 @@ class NamespaceController(Controller):
             yield Requeue(seconds(1))
             return
         left = [finalizer for finalizer in finalizers if finalizer != "kubernetes"]
-        yield from report(namespace, [], cache.now)
+        yield from report(namespace, [], cache)
+        if discovery_failure(cache):
+            return
         finalized = without(replaced(namespace, "spec.finalizers", left), "metadata.resourceVersion")
         yield Update("namespaces", finalized, "finalize")
 

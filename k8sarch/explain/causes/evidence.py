@@ -8,7 +8,7 @@ None.
 from collections.abc import Iterable
 from typing import Any
 
-from k8sarch.cluster.apiserver.admission import plugin_names
+from k8sarch.cluster.apiserver.admission import plugin_names, refusing_stage
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.stages import STAGES, is_read_first
 from k8sarch.cluster.controllers.facts import PlanMade
@@ -138,8 +138,9 @@ def request(change: Change) -> list[Table]:
         return []
     client, server, verb, resource, asked, agent = fact.request
     plural, _, part = resource.partition("/")
-    plugins = plugin_names(
-        "delete" if verb == "delete" else "create" if verb == "create" else "update", plural, part or None
+    asked_as = verb if verb in ("create", "delete") else "update"
+    mutating, validating = (
+        plugin_names(phase, asked_as, plural, part or None) for phase in ("admit", "validate")
     )
     is_new = verb == "create" and not part
     stored = "removed" if fact.verb == "deleted" else "stored"
@@ -149,7 +150,8 @@ def request(change: Change) -> list[Table]:
         "routing": f"{VERBS.get(verb, verb)} {resource}",
         "authorization": f"may {verb} {resource}",
         "decoding": "understood",
-        "admission": f"{', '.join(plugins)} had no objection" if plugins else "no plugin is asked about it",
+        "admission": f"{', '.join(mutating)} had no objection",
+        "validating admission": f"{', '.join(validating)} had no objection",
         "validation": "no rule broken",
         "precondition": "none: it is new" if is_new else "it is there, and is what the request names",
         "etcd": f"{stored} as rev {fact.revision}: the key "
@@ -219,6 +221,7 @@ def refused(change: Change) -> Table:
     """Return the stages that a refused write has passed, and the one that refused it."""
     fact: RequestRefused = change.fact
     ended, _, plugin = fact.stage.partition(": ")
+    ended = refusing_stage(plugin) if plugin else ended
     rows = []
     for stage in STAGES:
         if stage == ended:

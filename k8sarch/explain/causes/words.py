@@ -22,6 +22,7 @@ CONTROLLERS = {
     "horizontal-pod-autoscaler": "the HorizontalPodAutoscaler controller",
     "job": "the Job controller",
     "ttl-after-finished": "the controller of finished Jobs",
+    "validatingadmissionpolicy-status": "the controller that checks admission policies",
     "endpoints": "the Endpoints controller",
     "endpointslice": "the EndpointSlice controller",
     "endpointslicemirroring": "the EndpointSlice mirroring controller",

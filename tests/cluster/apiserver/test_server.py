@@ -368,8 +368,8 @@ def test_who_may_not_is_told_so_even_of_what_is_not_there(context):
 
 
 def test_admission_plugins_bear_their_upstream_names():
-    assert plugin_names("create", "pods", None)[-1] == "ResourceQuota"
-    assert "TaintNodesByCondition" in plugin_names("create", "nodes", None)
+    assert plugin_names("validate", "create", "pods", None)[-1] == "ResourceQuota"
+    assert "TaintNodesByCondition" in plugin_names("admit", "create", "nodes", None)
 
 
 def test_a_new_node_takes_no_pods_before_it_was_ready(context):

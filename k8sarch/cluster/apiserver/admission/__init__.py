@@ -134,13 +134,17 @@ def plugin_name(plugin: Plugin) -> str:
     return OTHERWISE_NAMED.get(module) or "".join(map(str.capitalize, module.split("_")))
 
 
-def plugin_names(verb: str, plural: str, subresource: str | None) -> tuple[str, ...]:
-    """The names of the plugins for such a write, in order."""
-    plural = plural if plural in BY_PLURAL else ""
-    plugins = [
-        each for phase in ("admit", "validate") for each in plugins_for(phase, verb, plural, subresource)
-    ]
-    return tuple(dict.fromkeys(map(plugin_name, plugins)))
+def plugin_names(phase: str, verb: str, plural: str, subresource: str | None) -> tuple[str, ...]:
+    """The names of the plugins of a phase for such a write, in order."""
+    return tuple(
+        map(plugin_name, plugins_for(phase, verb, plural if plural in BY_PLURAL else "", subresource))
+    )
+
+
+def refusing_stage(name: str) -> str:
+    """The stage in which the plugin of this name refuses a write."""
+    validating = (plugin_name(plugin.validate) for plugin in PLUGINS if hasattr(plugin, "validate"))
+    return "validating admission" if name in validating else "admission"
 
 
 __all__ = ["PLUGINS", "Attempt", "Objects", "Plugin", "admit", "review", "validate"]

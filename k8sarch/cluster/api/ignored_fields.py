@@ -1,25 +1,31 @@
 """Fields that the API server stores, and on which no component acts. Setting one returns a warning.
 
-Simplified: these fields have no effect. Of a pod: `resourceClaims`, `resources` (those of its containers
-count), `runtimeClassName` and `shareProcessNamespace`. Of a container:
-`volumeDevices`; `RestartAllContainers` restarts only that container. Of a Service: `externalIPs`,
-`loadBalancerSourceRanges` and `trafficDistribution`. Of a claim: `dataSource` and `dataSourceRef`. A pod's
-volume of the type `csi`, `image`, `iscsi` or `nfs` is an empty folder.
+Simplified: these fields have no effect. Of a pod: `resources` (those of its containers count) and
+`shareProcessNamespace`. Of a container: `volumeDevices`; `RestartAllContainers` restarts only that container.
+Of a claim: `dataSource` and `dataSourceRef`. Of a Service: the annotation `topology-mode`. Of an Ingress: the
+annotations of ingress-nginx, except `rewrite-target` and `use-regex`. A pod's volume that names a disk, a
+file server, an image or a CSI driver without a claim is an empty folder.
 """
 
 from collections.abc import Iterator
 
 from .document import Document, get
+from .ingress_controllers import NGINX_ANNOTATIONS, REWRITE_TARGET, USE_REGEX
 
 OF_SPEC = {
-    "services": ("externalIPs", "loadBalancerSourceRanges", "trafficDistribution"),
     "persistentvolumeclaims": ("dataSource", "dataSourceRef"),
 }
-OF_POD = ("resourceClaims", "resources", "runtimeClassName", "shareProcessNamespace")
+# the prefixes of annotations without effect
+OF_ANNOTATIONS = {
+    "services": ("service.kubernetes.io/topology-",),
+    "ingresses": (NGINX_ANNOTATIONS,),
+}
+OF_POD = ("resources", "shareProcessNamespace")
+DISKS = ("awsElasticBlockStore", "azureDisk", "cinder", "fc", "gcePersistentDisk", "iscsi", "rbd")
 OF_POD_LISTS = {
     "containers": ("volumeDevices",),
     "initContainers": ("volumeDevices",),
-    "volumes": ("csi", "image", "iscsi", "nfs"),
+    "volumes": ("csi", "image", "nfs", "azureFile", *DISKS),
 }
 TEMPLATED = ("daemonsets", "deployments", "jobs", "replicasets", "replicationcontrollers", "statefulsets")
 POD_SPECS = {
@@ -32,6 +38,9 @@ POD_SPECS = {
 def ignored_paths(plural: str, document: Document) -> Iterator[str]:
     """The paths of the fields without effect that an object sets."""
     yield from (f"spec.{name}" for name in OF_SPEC.get(plural, ()) if get(document, ("spec", name)))
+    for key in get(document, "metadata.annotations", ()) if plural in OF_ANNOTATIONS else ():
+        if key.startswith(OF_ANNOTATIONS[plural]) and key not in (REWRITE_TARGET, USE_REGEX):
+            yield f"metadata.annotations[{key}]"
     if (path := POD_SPECS.get(plural)) is None:
         return
     spec = get(document, path, {})

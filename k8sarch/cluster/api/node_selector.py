@@ -54,6 +54,19 @@ def term_matches(term: Document, name: str, labels: Mapping[str, str]) -> bool:
     return all(holds(expression, {"metadata.name": name}) for expression in fields)
 
 
+def named_nodes(required: Document | None) -> tuple[str, ...] | None:
+    """Return the only nodes that a required node affinity can match, or None if a term names no node."""
+    names: list[str] = []
+    for term in (required or {}).get("nodeSelectorTerms") or [{}]:
+        lists = [
+            each.get("values") or () for each in term.get("matchFields") or () if each["operator"] == "In"
+        ]
+        if not lists:
+            return None
+        names += [name for name in lists[0] if all(name in other for other in lists)]
+    return tuple(names)
+
+
 def matches(
     node_selector: Mapping[str, str], required: Document | None, name: str, labels: Mapping[str, str]
 ) -> bool:

@@ -25,6 +25,8 @@ PART = re.compile(
 )
 OPTIONS = re2.Options()
 OPTIONS.log_errors, OPTIONS.never_capture, OPTIONS.max_mem = False, True, MEMORY_MAX
+CAPTURING = re2.Options()
+CAPTURING.log_errors, CAPTURING.max_mem = False, MEMORY_MAX
 
 
 def compile_cost(text: str) -> Cost:
@@ -82,6 +84,19 @@ class Pattern:
                 return
             rest -= len(match[0])
             yield match[0]
+
+
+def groups_of(pattern: str, text: str) -> tuple[str, ...] | None:
+    """The groups of the first match; None without one, or if the pattern is invalid. Raises TooExpensive."""
+    charge(len(pattern))
+    charge(compile_cost(pattern))
+    try:
+        program = re2.compile(pattern, CAPTURING)
+    except re2.error:
+        return None
+    charge(6 + (30 + program.programsize) * (1 + program.groups) * len(text.encode()) // STEPS_A_UNIT)
+    found = program.search(text)
+    return None if found is None else found.groups("")
 
 
 class Patterns(dict[str, Pattern | None]):

@@ -158,6 +158,16 @@ def with_requests(container: Document) -> Document:
     return {**container, "resources": {**resources, "requests": {**limits, **requests}}}
 
 
+def port_mappings(spec: Document) -> tuple[tuple[str, int, int], ...]:
+    """The protocol, the port of the node and the port of the pod, for each `hostPort`."""
+    return tuple(
+        (port.get("protocol", "TCP"), port["hostPort"], port["containerPort"])
+        for container in spec["containers"]
+        for port in container.get("ports") or ()
+        if port.get("hostPort")
+    )
+
+
 def defaulted_template(template: Document) -> Document:
     """The pod template with all default values."""
     spec = template.get("spec") or {}

@@ -83,6 +83,7 @@ class Resource:
     verbs: ClassVar[tuple[str, ...]] = ALL_VERBS
     counts_generation: ClassVar[bool] = False  # whether a changed spec increments metadata.generation
     counts_annotations: ClassVar[bool] = False  # whether changed annotations do so, too
+    counts_labels: ClassVar[bool] = False  # whether changed labels do so, too
     name_rule: ClassVar[str] = "subdomain"  # subdomain, label, label-1035 or path
     stored_as: ClassVar[str] = ""  # the folder in etcd, if it is not the plural
     selectable: ClassVar[tuple[str, ...]] = ()  # field selectors besides metadata.name and metadata.namespace
@@ -159,6 +160,11 @@ class Resource:
     def is_true(self, type: str) -> bool:
         """Whether the condition of that type has the status True."""
         return condition_status(self.document, type) == "True"
+
+    @classmethod
+    def with_times(cls, document: Document, current: Document | None, now: str) -> Document:
+        """The object with the timestamps that the API server sets. `current` is None for a new one."""
+        return document
 
     @classmethod
     def group(cls) -> str:

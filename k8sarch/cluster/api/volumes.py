@@ -6,7 +6,7 @@ Source: component-helpers `storage/volume/helpers.go`, `pkg/controller/volume/pe
 from collections.abc import Iterable, Mapping
 
 from ..kernel.cost import charge
-from .document import Document, get
+from .document import Document, get, key_of
 from .node_selector import matches
 from .quantity import thousandths
 from .selectors import from_label_selector, selects
@@ -95,7 +95,8 @@ def best_volume(
     claim: Document, volumes: Iterable[Document], node: tuple[str, Mapping[str, str]] | None = None
 ) -> Document | None:
     """The volume that is reserved for the claim, or else the smallest available one that satisfies it. With
-    `node` (name and labels), only volumes that this node can access."""
+    `node` (name and labels), only volumes that this node can access. Without, those with the fewest access
+    modes come first, so that the more versatile ones stay free."""
     selector = from_label_selector(get(claim, "spec.selector") or {})
     found: list[Document] = []
     for volume in volumes:
@@ -113,7 +114,11 @@ def best_volume(
             found.append(volume)
     return min(
         found,
-        key=lambda volume: (storage_of(volume, "spec.capacity.storage"), volume["metadata"]["name"]),
+        key=lambda volume: (
+            0 if node else len(volume["spec"]["accessModes"]),
+            storage_of(volume, "spec.capacity.storage"),
+            volume["metadata"]["name"],
+        ),
         default=None,
     )
 
@@ -137,6 +142,29 @@ def claims_by_volume(pod: Document) -> dict[str, str]:
 def claim_names(pod: Document) -> list[str]:
     """The names of the claims that a pod uses."""
     return list(claims_by_volume(pod).values())
+
+
+def ephemeral_claims(pod: Document) -> dict[str, Document]:
+    """The names of the claims that are created for a pod, each with its volume."""
+    volumes = pod["spec"].get("volumes") or ()
+    return {f"{pod['metadata']['name']}-{each['name']}": each for each in volumes if each.get("ephemeral")}
+
+
+def foreign_owner(claim: Document, pod: Document) -> str:
+    """The error if a claim has the name of a pod's ephemeral volume by accident; otherwise empty."""
+    owners = claim["metadata"].get("ownerReferences") or ()
+    if any(owner.get("controller") and owner["uid"] == pod["metadata"]["uid"] for owner in owners):
+        return ""
+    return f"PVC {key_of(claim)} was not created for pod {key_of(pod)} (pod is not owner)"
+
+
+def is_allowed_topology(storage: Document, labels: Mapping[str, str]) -> bool:
+    """Whether a StorageClass may provision volumes for a node with these labels."""
+    terms = [term.get("matchLabelExpressions") or () for term in storage.get("allowedTopologies") or ()]
+    charge(sum(map(len, terms)))
+    return not terms or any(
+        term and all(labels.get(each["key"]) in each.get("values", ()) for each in term) for term in terms
+    )
 
 
 def is_attachable(volume: Document) -> bool:

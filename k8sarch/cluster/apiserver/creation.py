@@ -162,6 +162,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         warnings = (*warnings, *name_warnings(kind, name), *object_warnings(kind, document))
     if not kind.has_effect:
         warnings = (*warnings, f"this cluster stores a {kind.kind}, but no component acts on it")
+    document = kind.with_times(document, None, metadata["creationTimestamp"])
     if request.options.get("tracksFields") or has_tracked_owner(kind, document, context.objects):
         document = with_creator(request, kind, document, config, timestamp(context.now))
     return Write(document, kind.claims(document), (), (*warnings, *attempt.warnings), is_new=True)

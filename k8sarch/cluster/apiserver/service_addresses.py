@@ -60,6 +60,9 @@ def with_addresses(service: Document, services: Iterable[Document], taken: froze
     if spec["type"] in OUTSIDE:
         changes["ports"] = ports_with_node_ports(service, held)
     if spec["type"] == "LoadBalancer" and spec.get("externalTrafficPolicy") == "Local":
+        if f"{PORT_CLAIMS}{spec.get('healthCheckNodePort')}" in held:
+            asked = f"requested HealthCheck NodePort {spec['healthCheckNodePort']}"
+            raise InternalError(f"failed to allocate {asked}: provided port is already allocated")
         changes["healthCheckNodePort"] = spec.get("healthCheckNodePort") or next(free_ports(held))
     return {**service, "spec": {**spec, **changes}}
 
@@ -127,7 +130,7 @@ def ports_with_node_ports(service: Document, held: dict[str, bool]) -> list[Docu
                         f"{PORTS.start}-{PORTS.stop - 1}",
                     ),
                 )
-            if f"{PORT_CLAIMS}{number}" in held and number not in own.values():
+            if f"{PORT_CLAIMS}{number}" in held and own.get(port["port"]) != number:
                 raise refused(service, invalid(path, number, "provided port is already allocated"))
         elif not assigns:
             ports.append(port)

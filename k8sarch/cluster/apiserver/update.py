@@ -21,6 +21,7 @@ from ..api.errors import (
     invalid,
 )
 from ..api.field_rules import field_problems, object_metadata_problems, status_problems
+from ..api.ignored_fields import OF_ANNOTATIONS
 from ..api.patches import patched
 from ..api.resource import Resource
 from ..api.resources import CertificateSigningRequest, Pod
@@ -117,11 +118,16 @@ def update_outcome(
         new = with_accepted_names(new, context.objects.newest(DEFINITIONS), timestamp(context.now))
     admission.validate(attempt._replace(document=new), context.objects)
     warnings = (*warnings, *attempt.warnings)
+    if request.subresource == "status":
+        new = kind.with_times(new, current, timestamp(context.now))
     if is_removable(kind, new):
         return Remove(new, kind.claims(current))
     if new == current:
         return Keep(current, warnings)
-    if context.is_from_outside and not request.subresource and new.get("spec") is not current.get("spec"):
+    # Some kinds are configured by annotations.
+    is_configured = kind.plural in OF_ANNOTATIONS and kind.annotations.of(new) != kind.annotations.of(current)
+    is_configured |= new.get("spec") is not current.get("spec")
+    if context.is_from_outside and not request.subresource and is_configured:
         warnings = (*warnings, *object_warnings(kind, new))
     new = with_writer(request, kind, new, current, timestamp(context.now))
     if not kind.needs_addresses or new["spec"] is current["spec"]:
@@ -293,6 +299,8 @@ def validated_update(
         problems += first_problems(view.problems())
     elif kind.counts_annotations:
         is_changed = kind(new).annotations != kind(current).annotations
+    elif kind.counts_labels:
+        is_changed = kind(new).labels != kind(current).labels
     if is_changed and kind.counts_generation:
         generation = current["metadata"].get("generation", 0) + 1
         new = {**new, "metadata": {**new["metadata"], "generation": generation}}

@@ -115,7 +115,9 @@ class Watches(Part):
     ) -> None:
         """Acknowledge a watch, and send its first events."""
         heard = self.in_form(watcher, tuple(event for event in events if event is not None))
-        self.server.answer(watcher.client, Response(watcher.id, 200, {}), operation.because)
+        self.server.answer(
+            watcher.client, Response(watcher.id, 200, {}, {}, watcher.kind.deprecations), operation.because
+        )
         if heard:
             self.server.answer(watcher.client, WatchEvents(watcher.id, heard), operation.because)
         watcher.since = max(watcher.since, self.server.cache.revision)

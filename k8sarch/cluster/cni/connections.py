@@ -3,9 +3,9 @@
 `connect` applies the packet rules of the source node, and returns the pod that the packets reach. It does not
 check whether a program listens there.
 
-Simplified: the result is known at once, even if a real connection would time out. A pod with
-`hostNetwork` still has an address of its own. Neither it nor a `hostPort` can be reached at the address of
-the node; only the scheduler respects these ports. Containers of one pod can listen on the same port.
+Simplified: a connection that would time out fails at once. A pod with `hostNetwork` has an address of its
+own, and only the ports that it declares can be reached at the address of its node. Containers of one pod can
+listen on the same port.
 """
 
 from typing import NamedTuple
@@ -53,7 +53,9 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
         if is_silent(component, node):
             return Trace(fault="no_entry", node=node)
         rules = component.world.machines[node].component("dataplane", Dataplane)
-        reached = through_service(rules, source, "", port, protocol) or Trace(fault="refused", node=node)
+        reached = through_service(rules, source, address, port, protocol) or to_host_port(
+            rules, port, protocol
+        )
     elif rules is None:
         return Trace(fault="no_entry")
     elif address.startswith(POD_PREFIX):
@@ -73,18 +75,26 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
 
 
 def through_service(rules: Dataplane, client: str, address: str, port: int, protocol: str) -> Trace | None:
-    """Apply the rules of a node to a cluster IP, or to its node ports if `address` is empty.
+    """Apply the rules of a node to a cluster IP, an external IP, or the node's own address.
 
     Returns None if no rule matches.
     """
+    is_node = address.startswith(NODE_PREFIX)
     for key, service in rules.services.items():
-        if address and address != service.cluster_ip:
-            continue
-        for each in service.ports():
-            number = each["port"] if address else each.get("nodePort")
-            if number == port and each.get("protocol", "TCP") == protocol:
-                return to_endpoint(rules, key, service.targets(each), client, not address)
+        is_inside = address == service.cluster_ip
+        is_own = is_inside or service.takes(address, client)
+        for each in service.ports() if is_own or is_node else ():
+            is_port = (is_own and each["port"] == port) or (is_node and each.get("nodePort") == port)
+            if is_port and each.get("protocol", "TCP") == protocol:
+                return to_endpoint(rules, key, service.targets(each), client, not is_inside)
     return None
+
+
+def to_host_port(rules: Dataplane, port: int, protocol: str) -> Trace:
+    """Follow a port of a node to the pod that has it as a `hostPort`."""
+    ip, inner = rules.host_ports.get((protocol, port), ("", 0))
+    node = rules.machine.name
+    return Trace(node=node, ip=ip, port=inner) if ip else Trace(fault="refused", node=node)
 
 
 def to_endpoint(

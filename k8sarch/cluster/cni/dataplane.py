@@ -29,12 +29,14 @@ class Policy(NamedTuple):
     """Restricts the choice of an endpoint.
 
     `keeps`: the timeout of session affinity; 0 without affinity. `is_local_inside`, `is_local_outside`:
-    whether internalTrafficPolicy and externalTrafficPolicy are Local.
+    whether internalTrafficPolicy and externalTrafficPolicy are Local. `preferred`: the addresses to which
+    the hints of trafficDistribution lead this node.
     """
 
     keeps: Duration = 0
     is_local_inside: bool = False
     is_local_outside: bool = False
+    preferred: tuple[str, ...] = ()
 
 
 class Rule(NamedTuple):
@@ -55,7 +57,9 @@ class Dataplane(Component):
         # Service → address → number of connections sent there; "" counts refused connections
         self.counts: dict[str, dict[str, int]] = {}
         self.services: dict[str, KnownService] = {}  # including those without a rule
+        self.host_ports: dict[tuple[str, int], tuple[str, int]] = {}  # (protocol, port) → (pod address, port)
         self.ingresses: dict[str, Document] = {}
+        self.ingress_classes: dict[str, Document] = {}
         self.policies: Policies | None = None  # None if there has been no NetworkPolicy
         # (Service, client) → its last endpoint, and when it was used
         self.clients: dict[tuple[str, str], tuple[Endpoint, Instant]] = {}
@@ -74,6 +78,11 @@ class Dataplane(Component):
         """Remove the rule of a Service."""
         self.rules.pop(service, None)
         self.counts.pop(service, None)
+
+    def map_ports(self, ip: str, ports: tuple[tuple[str, int, int], ...]) -> None:
+        """Set the ports of the node that lead to the pod with the address `ip`, as the CNI plugin portmap."""
+        self.host_ports = {port: target for port, target in self.host_ports.items() if target[0] != ip}
+        self.host_ports |= {(protocol, outer): (ip, inner) for protocol, outer, inner in ports}
 
     def endpoint_for(self, question: Question) -> Question | None:
         """Return the request with an endpoint chosen by the rules, or None if there is none."""
@@ -108,6 +117,9 @@ class Dataplane(Component):
             endpoints = tuple(endpoint for endpoint in endpoints if machine_of(endpoint.ip) == here)
             if not endpoints:
                 return None
+        elif policy.preferred:
+            preferred = frozenset(policy.preferred)
+            endpoints = tuple(each for each in endpoints if each.ip in preferred) or endpoints
         if not policy.keeps:
             return self.rng.pick(endpoints)
         endpoint, used = self.clients.pop((service, client), (None, 0))

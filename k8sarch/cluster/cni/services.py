@@ -4,9 +4,11 @@
 """
 
 from collections.abc import Iterator
+from ipaddress import ip_address, ip_network
 from typing import NamedTuple
 
-from ..api.document import Document
+from ..api.document import Document, get
+from ..kernel.cost import charge
 
 HEADLESS = "None"
 
@@ -21,6 +23,19 @@ class KnownService(NamedTuple):
     def cluster_ip(self) -> str:
         """The cluster IP, "None" for a headless Service, or empty for an external name."""
         return self.document["spec"].get("clusterIP") or ""
+
+    def takes(self, address: str, client: str) -> bool:
+        """Whether connections of `client` to an address outside the cluster's ranges lead to this Service."""
+        spec = self.document["spec"]
+        if address in get(spec, "externalIPs", ()):
+            return self.cluster_ip not in ("", HEADLESS)
+        if all(each.get("ip") != address for each in get(self.document, "status.loadBalancer.ingress", ())):
+            return False
+        ranges = get(spec, "loadBalancerSourceRanges", ())
+        charge(10 * len(ranges))
+        return not ranges or any(
+            ip_address(client) in ip_network(each.strip(), strict=False) for each in ranges
+        )
 
     def ports(self) -> list[Document]:
         return self.document["spec"].get("ports") or []

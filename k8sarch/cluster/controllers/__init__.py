@@ -35,6 +35,7 @@ from .network_disks import NetworkDiskAttacher, NetworkDiskProvisioner, NetworkD
 from .node_lifecycle import NodeLifecycleController
 from .pod_garbage_collector import PodGarbageCollector
 from .replicaset import ReplicaSetController, ReplicationControllerController
+from .resource_claim import ResourceClaimController
 from .resource_quota import ResourceQuotaController
 from .root_ca_publisher import RootCAPublisher
 from .service_account import ServiceAccountController
@@ -82,6 +83,7 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     NetworkDiskResizer,
     AttachDetachController,
     EphemeralVolumeController,
+    ResourceClaimController,
 )
 
 # resource → the field selector of its informer, or None for all objects
@@ -103,6 +105,7 @@ WATCHED: dict[str, str | None] = {
 # resources that most clusters do not use; their informers start when the first object is created
 RARE = (
     "ingresses",
+    "ingressclasses",
     *(resource for resource in OWNED if resource not in WATCHED),
     "poddisruptionbudgets",
     "secrets",
@@ -113,6 +116,9 @@ RARE = (
     "volumeattachments",
     "apiservices",
     "validatingadmissionpolicies",
+    "csidrivers",
+    "resourceclaims",
+    "resourceclaimtemplates",
     DEFINITIONS,
 )
 # resource → the resource without which it is not needed; their informers start together

@@ -33,6 +33,7 @@ ACCOUNTS = {
     "pod-garbage-collector": "pod-garbage-collector",
     "replicaset": "replicaset-controller",
     "replicationcontroller": "replication-controller",
+    "resourceclaim": "resource-claim-controller",
     "resourcequota": "resourcequota-controller",
     "root-ca-certificate-publisher": "root-ca-cert-publisher",
     "serviceaccount": "service-account-controller",

@@ -6,8 +6,6 @@ taint out-of-service. Until then, no other node can use a volume with the access
 
 Source: pkg/controller/volume/attachdetach (attach_detach_controller.go, reconciler/reconciler.go),
 pkg/volume/csi/csi_attacher.go.
-
-Simplified: only PersistentVolumes of CSI drivers are attached, not volumes that a pod names without a claim.
 """
 
 from collections.abc import Iterable, Iterator
@@ -109,7 +107,7 @@ class AttachDetachController(Controller):
             if VolumeAttachment.volume.of(attachment) == key
             and attachment["metadata"]["name"].startswith(PREFIX)
         }
-        if volume is None or not is_attachable(volume):
+        if volume is None or not needs_attachment(volume, cache):
             self.memories.pop(key, None)
             for attachment in attached.values():
                 yield from detach(attachment, "", Memory(), cache)
@@ -136,6 +134,12 @@ class AttachDetachController(Controller):
             else:
                 users = [pod for other in attached for pod in wanted.get(other, ())]
                 yield from refuse(key, pods, users, memory.told.setdefault(node, []))
+
+
+def needs_attachment(volume: Document, cache: Cache) -> bool:
+    """Return whether a volume has a CSI driver, and its CSIDriver does not decline attachments."""
+    driver = cache.find("csidrivers", get(volume, "spec.csi.driver", "")) or {}
+    return is_attachable(volume) and get(driver, "spec.attachRequired", True)
 
 
 def detach(attachment: Document, volume: str, memory: Memory, cache: Cache) -> Iterator[Step]:

@@ -21,6 +21,7 @@ from .service_pods import (
     identity_of,
     labels_of,
     pods_of,
+    reachable,
     selects_pods,
     services_of_pod,
     with_annotations,
@@ -60,7 +61,7 @@ class EndpointsController(Controller):
             return
         if not selects_pods(service):
             return
-        pods = pods_of(service, cache)
+        pods = reachable(pods_of(service, cache))
         trigger_time = self.trigger_times.advance(service, pods)
         if not service["spec"].get("publishNotReadyAddresses"):
             pods = [pod for pod in pods if not Pod(pod).is_being_deleted]

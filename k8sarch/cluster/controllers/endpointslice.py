@@ -9,8 +9,9 @@ from collections.abc import Iterable, Iterator
 from ..api.document import Document, get
 from ..api.resources import Pod, Service
 from ..client.informer import Event
+from ..kernel.clock import seconds
 from .controller import Cache, Controller, Watch, itself, service_of
-from .plan import Step, Why
+from .plan import Create, Requeue, Step, Why
 from .service_pods import (
     TRIGGER_TIME,
     TriggerTimes,
@@ -18,12 +19,14 @@ from .service_pods import (
     identity_of,
     labels_of,
     pods_of,
+    reachable,
     selects_pods,
     services_of_pod,
 )
 from .slice_packing import MANAGED_BY_LABEL, Group, Template, managed_slices, slice_steps
 
 ENDPOINTS_MAX = 100  # --max-endpoints-per-slice
+SLICE_CHANGE_DELAY = seconds(1)  # endpointSliceChangeMinSyncDelay
 MANAGED_BY = "endpointslice-controller.k8s.io"
 ZONE_LABEL = "topology.kubernetes.io/zone"
 
@@ -49,7 +52,8 @@ def endpoint_of(pod: Document, service: Document, cache: Cache) -> Document:
     zone = get(cache.find("nodes", view.node_name) or {}, ("metadata", "labels", ZONE_LABEL))
     if zone is not None:
         endpoint["zone"] = zone
-    if hints := hints_of(service["spec"].get("trafficDistribution"), view.node_name, zone):
+    hints = hints_of(service["spec"].get("trafficDistribution"), view.node_name, zone)
+    if hints and endpoint["conditions"]["ready"]:
         endpoint["hints"] = hints
     return endpoint
 
@@ -90,7 +94,7 @@ class EndpointSliceController(Controller):
         )
         groups = [
             Group([endpoint_of(pod, service, cache) for pod in group], ports)
-            for ports, group in by_ports(service, pods)
+            for ports, group in by_ports(service, reachable(pods))
         ]
         slices = managed_slices(key, MANAGED_BY, cache)
         # An empty slice shows that the controller has seen the Service.
@@ -108,3 +112,6 @@ class EndpointSliceController(Controller):
                 ),
             )
             yield from steps
+        if any(isinstance(step, Create) for step in steps):
+            # Upstream takes a new slice for somebody else's change if its event overtakes the response.
+            yield Requeue(SLICE_CHANGE_DELAY)

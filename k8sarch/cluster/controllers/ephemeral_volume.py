@@ -8,9 +8,10 @@ from collections.abc import Iterable, Iterator
 from ..api.document import get
 from ..api.resource import owner_reference
 from ..api.resources import Pod
+from ..api.volumes import ephemeral_claims, foreign_owner
 from ..client.informer import Event
 from .controller import Cache, Controller, Watch
-from .plan import Create, Step, Why
+from .plan import Create, Step, Why, WriteEvent
 
 
 def with_ephemeral_volume(event: Event, cache: Cache) -> Iterable[str]:
@@ -19,22 +20,29 @@ def with_ephemeral_volume(event: Event, cache: Cache) -> Iterable[str]:
     return (event.key,) if event.old is None and any("ephemeral" in volume for volume in volumes) else ()
 
 
+def pods_of_claim(event: Event, cache: Cache) -> Iterable[str]:
+    """Return the pods that have lost a claim, or whose claim this controller has created."""
+    pods = cache.group("pods", "claims", event.key) if event.new is None or event.old is None else {}
+    return [key for key, pod in pods.items() if ephemeral_claims(pod)]
+
+
 class EphemeralVolumeController(Controller):
     """The keys are pods."""
 
     name = "ephemeral-volume"
     source = "ephemeral_volume"
-    watches = (Watch("pods", with_ephemeral_volume),)
+    watches = (Watch("pods", with_ephemeral_volume), Watch("persistentvolumeclaims", pods_of_claim))
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find("pods", key)
         if document is None or "deletionTimestamp" in document["metadata"]:
             return
         pod = Pod(document)
-        for volume in document["spec"].get("volumes") or ():
-            name = f"{pod.name}-{volume['name']}"
-            claims = cache.all("persistentvolumeclaims")
-            if "ephemeral" not in volume or f"{pod.namespace}/{name}" in claims:
+        for name, volume in ephemeral_claims(document).items():
+            if claim := cache.find("persistentvolumeclaims", f"{pod.namespace}/{name}"):
+                if why := foreign_owner(claim, document):
+                    message = f"ephemeral volume {volume['name']}: {why}"
+                    yield WriteEvent(document, "Warning", "FailedBinding", message)
                 continue
             template = volume["ephemeral"].get("volumeClaimTemplate") or {}
             metadata = {

@@ -2,25 +2,24 @@
 
 Source: the flag --publish-status-address of ingress-nginx, internal/ingress/status.
 
-Simplified: upstream the ingress controller does this, which is not a part of Kubernetes. Its address is that
-of its node, and it takes Ingresses of every class.
+Simplified: the address of an Ingress is always that of its controller's node, never that of a load balancer.
+The controller manager writes it, not the ingress controller itself.
 """
 
 from collections.abc import Iterable, Iterator
 
 from ..api.document import get
+from ..api.ingress_controllers import controller_in
 from ..api.resources import Pod
-from ..api.resources.ingress import is_ingress_controller
 from ..client.informer import Event
 from .controller import Cache, Controller, Watch, itself
 from .plan import Patch, Step, Why
 
 
 def all_ingresses(event: Event, cache: Cache) -> Iterable[str]:
-    """Return all Ingresses if the pod of an ingress controller changed."""
-    pod = event.document
-    known = cache.all("ingresses")
-    return list(known) if known and pod is not None and is_ingress_controller(pod) else ()
+    """Return all Ingresses if an IngressClass or the pod of an ingress controller changed."""
+    known, is_pod = cache.all("ingresses"), "containers" in event.document["spec"]
+    return list(known) if known and (not is_pod or controller_in(event.document)) else ()
 
 
 class IngressStatusController(Controller):
@@ -28,13 +27,21 @@ class IngressStatusController(Controller):
 
     name = "ingress-status"
     source = "nginx-ingress-controller"
-    watches = (Watch("ingresses", itself), Watch("pods", all_ingresses))
+    watches = (
+        Watch("ingresses", itself),
+        Watch("ingressclasses", all_ingresses),
+        Watch("pods", all_ingresses),
+    )
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         ingress = cache.find("ingresses", key)
         if ingress is None or "deletionTimestamp" in ingress["metadata"]:
             return
-        pods = [Pod(pod) for pod in cache.all("pods").values() if is_ingress_controller(pod)]
+        pods = [
+            Pod(pod)
+            for pod in cache.all("pods").values()
+            if (controller := controller_in(pod)) and controller.serves(ingress, cache.all("ingressclasses"))
+        ]
         addresses = sorted({pod.host_ip: True for pod in pods if pod.is_ready and not pod.is_being_deleted})
         wanted = [{"ip": address} for address in addresses]
         if wanted != (get(ingress, "status.loadBalancer.ingress") or []):

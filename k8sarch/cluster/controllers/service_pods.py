@@ -49,12 +49,14 @@ def selects_pods(service: Document) -> bool:
 
 
 def pods_of(service: Document, cache: Cache) -> list[Document]:
-    """Return the selected pods that have an address and have not ended, sorted by name."""
+    """Return the selected pods, sorted by name."""
     pods = cache.group("pods", "namespace", service["metadata"]["namespace"]).values()
-    return sorted(
-        (pod for pod in pods if is_selected(service, pod) and Pod(pod).ip and not Pod(pod).is_terminal),
-        key=key_of,
-    )
+    return sorted((pod for pod in pods if is_selected(service, pod)), key=key_of)
+
+
+def reachable(pods: list[Document]) -> list[Document]:
+    """Return the pods that have an address and have not ended."""
+    return [pod for pod in pods if Pod(pod).ip and not Pod(pod).is_terminal]
 
 
 def labels_of(service: Service) -> dict[str, str]:
@@ -115,18 +117,20 @@ class TriggerTimes:
     how long a change takes to reach its rules."""
 
     def __init__(self) -> None:
-        self.seen: dict[str, dict[str, str]] = {}  # Service → pod → the last change of its readiness
+        # Service → pod → the time and status of its condition Ready; two changes can share a second
+        self.seen: dict[str, dict[str, tuple[str, str]]] = {}
 
     def advance(self, service: Document, pods: list[Document]) -> str | None:
         """Return the earliest change of readiness since the last call, or the creation of a new Service."""
         times = {
-            pod["metadata"]["name"]: (find_condition(pod, "Ready") or {}).get("lastTransitionTime") or ""
+            pod["metadata"]["name"]: (ready["lastTransitionTime"], ready.get("status", ""))
             for pod in pods
+            if (ready := find_condition(pod, "Ready")) and ready.get("lastTransitionTime")
         }
         before, self.seen[key_of(service)] = self.seen.get(key_of(service)), times
         if before is None:
             return service["metadata"]["creationTimestamp"]
-        return min((time for name, time in times.items() if time > before.get(name, "")), default=None)
+        return min((state[0] for name, state in times.items() if state != before.get(name)), default=None)
 
     def forget(self, service: str) -> None:
         self.seen.pop(service, None)

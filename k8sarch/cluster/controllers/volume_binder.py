@@ -7,8 +7,8 @@ node.
 Source: pkg/controller/volume/persistentvolume/pv_controller.go, pkg/controller/volume/pvcprotection,
 pkg/controller/volume/pvprotection.
 
-Simplified: a claim that cannot be bound is tried again when something changes, not every 15 s. The reclaim
-policy Recycle frees a volume at once. Claims do not have the condition Unused.
+Simplified: the reclaim policy Recycle frees a volume at once, without a pod that empties it. Claims do not
+have the condition Unused.
 """
 
 from collections.abc import Iterable, Iterator
@@ -31,10 +31,12 @@ from ..api.volumes import (
     reference_to,
 )
 from ..client.informer import Event
+from ..kernel.clock import seconds
 from .controller import Cache, Controller, Watch, claims_of
-from .plan import Delete, Patch, Step, VerifyGone, Why, WriteEvent
+from .plan import Delete, Patch, Requeue, Step, VerifyGone, Why, WriteEvent
 
 CLAIMS, VOLUMES, CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses"
+SYNC_PERIOD = seconds(15)  # --pvclaimbinder-sync-period
 EXTERNAL = (
     "Waiting for a volume to be created either by the external provisioner '{}' or manually by the system "
     "administrator. If volume creation is delayed, please verify that the provisioner is running and "
@@ -62,7 +64,8 @@ def volume_and_claims(event: Event, cache: Cache) -> Iterable[str]:
     if get(event.new or {}, "status.phase") != "Available":
         return (event.key,)
     for key, claim in cache.all(CLAIMS).items():
-        if not claim["spec"].get("volumeName") and best_volume(claim, (volume,)):
+        named = claim["spec"].get("volumeName")
+        if named == event.key or (not named and best_volume(claim, (volume,))):
             return event.key, key
     return (event.key,)
 
@@ -113,6 +116,8 @@ class VolumeBinder(Controller):
         document = cache.find(CLAIMS if is_claim else VOLUMES, key)
         if document is not None:
             yield from (sync_claim if is_claim else sync_volume)(document, cache)
+            if is_claim and get(document, "status.phase") != "Bound":
+                yield Requeue(SYNC_PERIOD)
 
 
 # Claims
@@ -228,7 +233,7 @@ def volume_steps(volume: Document, claim: Document) -> Iterator[Step]:
             changes["annotations"] = {BOUND_BY_CONTROLLER: "yes"}
         yield Patch(VOLUMES, name, {"metadata": changes, "spec": {"claimRef": reference_to(claim)}})
     if get(volume, "status.phase") != "Bound":
-        yield Patch(VOLUMES, name, {"status": {"phase": "Bound"}}, "status")
+        yield Patch(VOLUMES, name, {"status": {"phase": "Bound", "message": None}}, "status")
 
 
 def claim_steps(volume: Document, claim: Document) -> Iterator[Step]:
@@ -305,7 +310,7 @@ def with_phase(volume: PersistentVolume, phase: str, why: str) -> Iterator[Step]
     """Set the phase of a volume if it differs."""
     if volume.phase != phase:
         yield Why(f"Volume {volume.name} {why}")
-        yield Patch(VOLUMES, volume.name, {"status": {"phase": phase}}, "status")
+        yield Patch(VOLUMES, volume.name, {"status": {"phase": phase, "message": None}}, "status")
 
 
 def reclaim(volume: PersistentVolume) -> Iterator[Step]:

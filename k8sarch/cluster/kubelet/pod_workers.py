@@ -13,6 +13,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ..api.document import Document, key_of
+from ..api.pod_spec import port_mappings
 from ..api.pod_state import is_finished
 from ..api.times import instant_of
 from ..client.client import Reply
@@ -433,7 +434,8 @@ class PodWorkers:
                 for container in worker.having(INIT):
                     if container.stage == EXITED:
                         self.renew(container)
-                self.send_request(RunPodSandbox(worker.uid, worker.key), worker.because)
+                ports = port_mappings(worker.pod["spec"])
+                self.send_request(RunPodSandbox(worker.uid, worker.key, ports), worker.because)
             case Pull(name):
                 self.pull_image(worker, worker.containers[name])
             case Start(name):

@@ -1,8 +1,9 @@
-"""Copies the Ingresses to the node, for the ingress controllers that run on it.
+"""Copies the Ingresses and their classes to the node, for the ingress controllers that run on it.
 
 Simplified: a real ingress controller watches the API itself, with the service account of its pod.
 """
 
+from ..api.document import Document
 from ..apiserver.authentication import ADD_ON_PREFIX
 from ..client.client import Client
 from ..client.informer import Event, Informer
@@ -22,10 +23,19 @@ class IngressAgent:
         self.informer = Informer(
             client, "ingresses", then=self.ingress_changed, woken_by=woken_by, agent=AGENT
         )
+        self.classes = Informer(
+            client, "ingressclasses", then=self.class_changed, woken_by=woken_by, agent=AGENT
+        )
 
     def ingress_changed(self, event: Event) -> None:
-        """Keep the newest version of an Ingress."""
-        if event.new is None:
-            self.dataplane.ingresses.pop(event.key, None)
-        else:
-            self.dataplane.ingresses[event.key] = event.new
+        keep(self.dataplane.ingresses, event)
+
+    def class_changed(self, event: Event) -> None:
+        keep(self.dataplane.ingress_classes, event)
+
+
+def keep(objects: dict[str, Document], event: Event) -> None:
+    if event.new is None:
+        objects.pop(event.key, None)
+    else:
+        objects[event.key] = event.new

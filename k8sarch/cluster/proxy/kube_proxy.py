@@ -11,6 +11,7 @@ Simplified: writing rules takes no time; the full resync every 30 s is left out 
 rules.
 """
 
+from ..api.document import Document, get
 from ..client.client import Client
 from ..client.informer import Event, Informer
 from ..cni.dataplane import dataplane_of
@@ -23,10 +24,11 @@ from ..kernel.machine import Machine
 from .facts import RulesRemoved, RulesSynced
 from .ingress_agent import IngressAgent
 from .policy_agent import PolicyAgent
-from .rules import endpoints_of, has_rules, policy_of, services_of
+from .rules import endpoints_of, has_rules, hinted_endpoints, policy_of, preferred_addresses, services_of
 
 SYNC_PERIOD_MIN = seconds(1)
 SYNC_COST_MAX = 20_000
+ZONE = ("metadata", "labels", "topology.kubernetes.io/zone")
 BY_SERVICE = "by service"
 
 
@@ -42,11 +44,12 @@ class KubeProxy(Component):
         )
         self.by_service = self.slices.index(BY_SERVICE, services_of)
         self.due_services: dict[str, tuple[int, ...]] = {}  # Services to update → causes
+        self.node: Informer | None = None  # of its own Node; it starts with the first hints
         self.synced_at: Instant = -SYNC_PERIOD_MIN
 
     def start(self) -> None:
         dataplane = dataplane_of(self)
-        dataplane.policies, dataplane.ingresses = None, {}
+        dataplane.policies, dataplane.ingresses, dataplane.ingress_classes = None, {}, {}
         self.policy_agent = PolicyAgent(self, self.client, dataplane, self.services)
         self.ingress_agent = IngressAgent(self, self.client, dataplane, self.services)
         self.client.start()
@@ -71,6 +74,21 @@ class KubeProxy(Component):
         """Update the rules of the Service of a changed slice."""
         for service in services_of(event.document):
             self.make_due(service, event.because)
+
+    def node_changed(self, event: Event) -> None:
+        """Update all rules when the zone of the node has changed."""
+        if get(event.old or {}, ZONE) != get(event.new or {}, ZONE):
+            for service in dataplane_of(self).rules:
+                self.make_due(service, event.because)
+
+    def preferred(self, slices: tuple[Document, ...]) -> tuple[str, ...]:
+        """Return the addresses to which the hints in the slices of a Service lead this node."""
+        hinted, name = hinted_endpoints(slices), self.machine.name
+        if not hinted:
+            return ()
+        if self.node is None:
+            self.node = Informer(self.client, "nodes", None, f"metadata.name={name}", then=self.node_changed)
+        return preferred_addresses(hinted, name, get(self.node.cache.get(name) or {}, ZONE))
 
     def make_due(self, service: str, because: Causes) -> None:
         """Include `service` in the next sync."""
@@ -112,7 +130,7 @@ class KubeProxy(Component):
                     self.record(RulesRemoved(node, key), because)
                 continue
             endpoints = endpoints_of(slices)
-            policy = policy_of(service)
+            policy = policy_of(service, self.preferred(slices))
             if rule is None or rule.endpoints != endpoints or rule.policy != policy:
                 change = self.record(
                     RulesSynced(node, key, tuple(endpoint.ip for endpoint in endpoints)), because

@@ -233,6 +233,7 @@ class Containers(Component):
         while len(self.kept) > KEPT_MAX:
             del self.kept[next(iter(self.kept))]
         del self.sandboxes[uid], self.by_ip[sandbox.ip]
+        dataplane_of(self).map_ports(sandbox.ip, ())
         self.programs.recount()
         change = self.record(SandboxRemoved(self.machine.name, sandbox.pod, sandbox.ip))
         self.released[sandbox.ip] = change

@@ -19,6 +19,7 @@ class RunPodSandbox(NamedTuple):
 
     uid: str
     pod: str
+    host_ports: tuple[tuple[str, int, int], ...] = ()  # protocol, port of the node, port of the pod
 
 
 class SandboxRunning(NamedTuple):

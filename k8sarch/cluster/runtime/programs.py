@@ -14,11 +14,11 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from ..api.resources.ingress import CONTROLLERS
+from ..api.ingress_controllers import IngressController, ingress_controller
 from ..cni.address_plan import machine_of
 from ..cni.connections import REFUSED, TIMED_OUT, follow
 from ..cni.dataplane import dataplane_of
-from ..cni.ingresses import backend_for
+from ..cni.ingresses import route_for
 from ..cni.names import LOOKUP_TIMEOUT, NAME_MAX
 from ..kernel.clock import FOREVER, Instant, ms, seconds
 from ..kernel.cost import Cost, charge, meter
@@ -48,6 +48,7 @@ if TYPE_CHECKING:
 
 PASSED_ON = "passed on"  # replaces the host in requests of an ingress controller, which prevents a loop
 UNAVAILABLE = HttpResponse(503, "503 Service Temporarily Unavailable")
+BAD_GATEWAY = HttpResponse(502, "502 Bad Gateway")
 START_TIME = ms(20)  # until a new process executes its first instruction
 EXEC_TIME_MAX = seconds(3_600)
 EXEC_PAUSES_MAX = 300
@@ -437,9 +438,10 @@ class Programs:
         if sandbox is None:
             return HttpResponse(error=TIMED_OUT)
         for process in sandbox.processes.values():
-            if process.is_serving and CONTROLLERS.search(process.reference) and port in (80, 443):
-                unknown = "404 page not found" if process.image.name == "traefik" else "default backend - 404"
-                return self.pass_on(ip, host.partition(":")[0], path, unknown)
+            if process.is_serving and port in (80, 443):
+                arguments = (*process.config.command, *process.config.args)
+                if controller := ingress_controller(process.reference, arguments):
+                    return self.pass_on(sandbox, process, controller, host.partition(":")[0], path)
             if process.is_serving and self.listens(sandbox, process, port):
                 files, surroundings = (
                     self.files(sandbox, process),
@@ -463,25 +465,33 @@ class Programs:
                 return HttpResponse(status, text, took=took)
         return HttpResponse(error=REFUSED)
 
-    def pass_on(self, ip: str, host: str, path: str, unknown: str) -> HttpResponse:
-        """Respond as an ingress controller: pass the request to the Service for its host and path. `unknown`:
-        the answer if there is none."""
-        node = dataplane_of(self.containers)
-        found = None if host == PASSED_ON else backend_for(node.ingresses.values(), host, path)
-        if found is None or "service" not in found[1]:
-            return HttpResponse(404, unknown)
-        namespace, target = found[0], found[1]["service"]
-        service = node.services.get(f"{namespace}/{target['name']}")
+    def pass_on(
+        self, sandbox: Sandbox, process: Process, controller: IngressController, host: str, path: str
+    ) -> HttpResponse:
+        """Respond as an ingress controller: pass the request to the Service for its host and path."""
+        node, ip = dataplane_of(self.containers), sandbox.ip
+        own = (each for each in node.ingresses.values() if controller.serves(each, node.ingress_classes))
+        route = None if host == PASSED_ON else route_for(own, host, path, controller.rewrites)
+        if route is None or "service" not in route.backend:
+            is_traefik = process.image.name == "traefik"
+            return HttpResponse(404, "404 page not found" if is_traefik else "default backend - 404")
+        target = route.backend["service"]
+        service = node.services.get(f"{route.namespace}/{target['name']}")
+        if service is not None and not service.cluster_ip:
+            name, number = service.document["spec"]["externalName"], target["port"].get("number", 80)
+            request = HttpRequest(name, number, route.path, named=PASSED_ON)
+            reply = Surroundings(self.containers, sandbox, process).fetch(request)
+            return BAD_GATEWAY if reply.error else reply
         port = None if service is None else service.port(target["port"])
         if service is not None and port is not None:
             trace = follow(self.containers, ip, service.cluster_ip, port)
-            pod, asked = self.containers.by_ip[ip].pod, f"{host}{path}"[:NAME_MAX]
+            pod, asked = sandbox.pod, f"{host}{path}"[:NAME_MAX]
             trace = trace._replace(at=self.containers.now, client=pod, source=ip, ingress=asked)
             if trace.fault:
                 return UNAVAILABLE._replace(onward=trace)
-            reply = self.ask_pod(trace.ip, trace.port, ip, path, PASSED_ON)
+            reply = self.ask_pod(trace.ip, trace.port, ip, route.path, PASSED_ON)
             trace = with_reply(trace, reply)
-            return (HttpResponse(502, "502 Bad Gateway") if reply.error else reply)._replace(onward=trace)
+            return (BAD_GATEWAY if reply.error else reply)._replace(onward=trace)
         return UNAVAILABLE
 
     def listens(self, sandbox: Sandbox, process: Process, port: int) -> bool:

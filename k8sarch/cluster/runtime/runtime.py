@@ -7,6 +7,7 @@ stopped or listed on its node.
 Source: cri-api, runtime.v1; containerd with one shim for each pod.
 """
 
+from ..cni.dataplane import dataplane_of
 from ..kernel.clock import ms
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.machine import Machine
@@ -77,6 +78,7 @@ class Runtime(Component):
         """Create the sandbox of a pod."""
         message, sender = entry
         sandbox = containers_of(self).make_sandbox(message.uid, message.pod)
+        dataplane_of(self).map_ports(sandbox.ip, message.host_ports)
         self.send(sender, SandboxRunning(message.uid, sandbox.ip), (sandbox.change,))
 
     def start_container(self, entry: tuple[StartContainer, str]) -> None:

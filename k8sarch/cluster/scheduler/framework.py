@@ -10,8 +10,6 @@ Source: pkg/scheduler/schedule_one.go (v1.34), findNodesThatFitPod and prioritiz
 Most plugins look only at the pod and one node. Their results are cached until the node changes, and are valid
 for every pod with the same signature. This makes it cheap to schedule the next pod of a ReplicaSet. Upstream
 has such signatures too (OpportunisticBatching, KEP-5598).
-
-Simplified: there are no permit or reserve plugins, and a nominated node is not tried first.
 """
 
 from itertools import chain
@@ -27,6 +25,7 @@ SCORE_MAX = 100
 NODES_ALL = 100  # clusters with fewer nodes are searched completely
 PERCENTAGE_MIN = 5
 TABLE_MAX = 8  # rows of the score table that are returned
+NOT_NAMED = ("node(s) didn't satisfy plugin(s) [NodeAffinity]",)
 
 
 class Refusal(NamedTuple):
@@ -67,6 +66,10 @@ class Cycle:
         self.volumes = volumes
         self.prepared: dict[str, Any] = {}
 
+    def cached(self, resource: str) -> dict[str, Document]:
+        """Return all known objects of a kind."""
+        return self.volumes.cached(resource)
+
 
 class Plugin:
     """Base class of the scheduler plugins. A derived class implements `filter`, `score`, or both."""
@@ -78,6 +81,10 @@ class Plugin:
     looks_at_one_node = False
     # events that may make a refused pod schedulable
     retry_on: tuple[str, ...] = ()
+
+    def may_help(self, pod: PodInfo, other: PodInfo, cycle: Cycle) -> bool:
+        """Return whether it matters to a refused pod that `other` came, left or changed (a queueing hint)."""
+        return True
 
     def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool | Refusal:
         """Prepare for filtering. Returns False if this plugin has nothing to check for the pod, or a Refusal
@@ -193,8 +200,9 @@ class Framework:
         self.rng = rng
         self.start = 0  # index of the node at which the next search starts
 
-    def choose(self, pod: PodInfo, cycle: Cycle) -> Choice | NoFit:
-        """Filter and score the nodes, then choose the best one. Ties are broken at random."""
+    def choose(self, pod: PodInfo, cycle: Cycle, nominated: str = "") -> Choice | NoFit:
+        """Filter and score the nodes, then choose the best one. Ties are broken at random. The node that was
+        `nominated` for the pod is chosen if it fits, without a look at the others."""
         filters = []
         for plugin in self.filters:
             is_needed = plugin.prepare_filter(pod, cycle)
@@ -202,6 +210,9 @@ class Framework:
                 return refused_everywhere(plugin, is_needed, cycle.nodes)
             if is_needed:
                 filters.append(plugin)
+        node = cycle.snapshot.nodes.get(nominated)
+        if node is not None and node.is_known and first_refusal(pod, node, cycle, filters) is None:
+            return Choice(nominated, ((nominated, 0, ()),), ())
         results = cycle.snapshot.results_for(pod, len(self.lone_scorers))
         places, verdicts = self.filter_nodes(pod, cycle, filters, results)
         if not places:
@@ -267,6 +278,16 @@ class Framework:
                 return refusal.reasons
         return ()
 
+    def may_help(self, name: str, pod: PodInfo, changed: NodeInfo | PodInfo, cycle: Cycle) -> bool:
+        """Return whether the plugin that refused `pod` may accept it after the change of a node or a pod."""
+        plugin = self.plugins[name]
+        if isinstance(changed, PodInfo):
+            return plugin.may_help(pod, changed, cycle)
+        if not plugin.looks_at_one_node or plugin.prepare_filter(pod, cycle) is not True:
+            return True
+        refusal = plugin.filter(pod, changed, cycle)
+        return refusal is None or refusal.is_resolvable
+
     def score_nodes(
         self, pod: PodInfo, nodes: list[NodeInfo], known: dict[Plugin, list[int]], cycle: Cycle
     ) -> list[Column]:
@@ -282,6 +303,8 @@ class Framework:
 
 def first_refusal(pod: PodInfo, node: NodeInfo, cycle: Cycle, filters: list[Plugin]) -> Verdict | None:
     """Return the first refusal of the node, or None if the pod fits."""
+    if pod.named_nodes is not None and node.name not in pod.named_nodes:
+        return Verdict(node.name, "NodeAffinity", NOT_NAMED)
     for plugin in filters:
         refusal = plugin.filter(pod, node, cycle)
         if refusal is not None:

@@ -1,18 +1,15 @@
 """The terms of pod affinity and anti-affinity: which pods they select, and in which domain.
 
 Source: pkg/scheduler/framework/types.go (AffinityTerm).
-
-Simplified: a namespaceSelector can only select by the label kubernetes.io/metadata.name.
 """
 
 from typing import NamedTuple
 
-from ..api.document import Document
+from ..api.document import Document, get
 from ..api.selectors import Requirement, Selector, from_label_selector, selects
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
-NAME_LABEL = "kubernetes.io/metadata.name"
 
 
 class Term(NamedTuple):
@@ -25,10 +22,11 @@ class Term(NamedTuple):
     namespace_selector: Selector | None
     weight: int = 0
 
-    def takes(self, namespace: str, labels: dict[str, str]) -> bool:
-        """Return whether the term selects a pod."""
+    def takes(self, namespace: str, labels: dict[str, str], namespaces: dict[str, Document]) -> bool:
+        """Return whether the term selects a pod with these labels in `namespace`."""
         is_in = namespace in self.namespaces or (
-            self.namespace_selector is not None and selects(self.namespace_selector, {NAME_LABEL: namespace})
+            self.namespace_selector is not None
+            and selects(self.namespace_selector, get(namespaces.get(namespace) or {}, "metadata.labels"))
         )
         return is_in and selects(self.selector, labels)
 
@@ -39,6 +37,11 @@ class Terms(NamedTuple):
     near: tuple[Term, ...]
     apart: tuple[Term, ...]
     preferred: tuple[Term, ...]
+
+    @property
+    def need_namespaces(self) -> bool:
+        """Whether a term selects namespaces by their labels."""
+        return any(term.namespace_selector for term in (*self.near, *self.apart, *self.preferred))
 
 
 def term_of(term: Document, namespace: str, labels: dict[str, str], weight: int = 0) -> Term:

@@ -5,9 +5,6 @@ fits, they are put back one by one, the most important first, as long as it stil
 the victims. The node whose victims matter least is chosen.
 
 Source: pkg/scheduler/framework/preemption, pkg/scheduler/framework/plugins/defaultpreemption (v1.34).
-
-Simplified: the search always starts at the first node, not at a random one, and the age of a pod is counted
-from its creation, not from its start. The search skips the remaining nodes after about 0.1 s of computing.
 """
 
 from typing import NamedTuple
@@ -22,6 +19,7 @@ from .snapshot import NodeInfo, PodInfo
 CANDIDATES_MAX = 100  # minCandidateNodesAbsolute
 TRIAL_COST = 40  # of taking one pod away and putting it back, besides what the plugins charge
 PRIORITY_OFFSET = 2**31  # makes every priority positive, so that fewer victims have a smaller sum
+NOT_STARTED = 2**62
 NEVER = "not eligible due to preemptionPolicy=Never."
 WAITING = "not eligible due to a terminating pod on the nominated node."
 NO_VICTIMS = ("No preemption victims found for incoming pod",)
@@ -46,8 +44,10 @@ def find_candidate(
     has_victims = any(priority < pod.priority for priority in cycle.snapshot.priorities)
     candidates: list[Candidate] = []
     refused: list[Verdict] = []
-    begun = meter.spent
-    for verdict in verdicts:
+    begun = meter.spent  # all nodes share one budget; the message counts those that were skipped
+    # The search starts at a random node, so that the same nodes do not always lose their pods.
+    start = framework.rng.below(len(verdicts)) if has_victims else 0
+    for verdict in (*verdicts[start:], *verdicts[:start]):
         found: Candidate | tuple[str, ...] = NOT_HELPFUL
         if verdict.is_resolvable and not has_victims:
             found = NO_VICTIMS
@@ -108,8 +108,9 @@ def importance(pod: PodInfo) -> tuple[int, int, str]:
 
 
 def started(pod: PodInfo) -> int:
-    """Return when the pod was created."""
-    return instant_of(pod.document["metadata"].get("creationTimestamp")) or 0
+    """Return when the kubelet started the pod. One that has not started counts as the youngest."""
+    start = instant_of(get(pod.document, "status.startTime"))
+    return NOT_STARTED if start is None else start
 
 
 def protected(pods: list[PodInfo], budgets: list[Document]) -> dict[str, bool]:

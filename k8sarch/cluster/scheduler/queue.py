@@ -7,10 +7,9 @@ not wait until its back-off has ended.
 
 Source: pkg/scheduler/backend/queue/scheduling_queue.go (v1.34), with the feature gates SchedulerQueueingHints
 and SchedulerPopFromBackoffQ on.
-
-Simplified: the queueing hints of the plugins look only at the type of an event, not at its values.
 """
 
+from collections.abc import Callable
 from heapq import heappop, heappush
 from typing import NamedTuple
 
@@ -117,17 +116,23 @@ class SchedulingQueue:
         return True
 
     def retry_pods(
-        self, event: str, retry_on: dict[str, tuple[str, ...]], now: Instant, because: Causes
+        self,
+        event: str,
+        retry_on: dict[str, tuple[str, ...]],
+        now: Instant,
+        because: Causes,
+        may_help: Callable[[str, str], bool] | None = None,
     ) -> bool:
         """Retry the pods that `event` may have made schedulable. Returns whether there were any.
 
-        `retry_on`: plugin name → events that may resolve its refusals.
+        `retry_on`: plugin name → events that may resolve its refusals. `may_help(key, plugin)`: whether this
+        very event can (the queueing hint).
         """
         found = False
         for key in self.unschedulable():
             pod = self.pods[key]
             for plugin in pod.refused_by:
-                if event in retry_on[plugin]:
+                if event in retry_on[plugin] and (may_help is None or may_help(key, plugin)):
                     found = True
                     pod = self.pods[key] = pod._replace(because=merge(because, pod.because))
                     if pod.tried + back_off(pod.attempts) > now:

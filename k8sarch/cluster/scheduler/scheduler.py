@@ -24,16 +24,27 @@ from ..client.informer import Event, Informer
 from ..client.leader_election import LeaderElection
 from ..kernel.clock import minutes, ms, seconds
 from ..kernel.component import Component
-from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, meter
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from .facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
 from .framework import Choice, Cycle, Framework, NoFit, Verdict
 from .plugins import PLUGINS
+from .plugins.dynamic_resources import DEVICE_CLAIMS, DEVICE_CLASSES, device_claims
 from .preemption import WAITING, find_candidate
 from .queue import QueuedPod, SchedulingQueue
-from .snapshot import PodInfo, Snapshot
-from .volumes import CLAIMS, CLASSES, VOLUMES, Decision, Volumes, is_bound
+from .snapshot import NodeInfo, PodInfo, Snapshot
+from .volumes import (
+    CLAIMS,
+    CLASSES,
+    CSI_CAPACITIES,
+    CSI_DRIVERS,
+    CSI_NODES,
+    VOLUMES,
+    Decision,
+    Volumes,
+    is_bound,
+)
 
 LEASE = "kube-scheduler"
 NAME = "default-scheduler"
@@ -42,6 +53,7 @@ CYCLE_TIME = ms(1)
 FLUSH_PERIOD = seconds(30)
 TOO_EXPENSIVE = "Finding a node for this pod takes too long to simulate."
 REASONS_MAX = 500  # characters that are recorded for each node
+HINTS_COST_MAX = 10_000  # for one event; the pods that are left are retried without a hint
 THEN_FLUSH = "Then pods that were unschedulable for five minutes are tried again."
 WATCHED = ("nodes", "pods", "services", "replicasets")
 BUDGETS = "poddisruptionbudgets"
@@ -75,6 +87,8 @@ class Scheduler(Component):
         self.queue = SchedulingQueue()
         # pods for which others were deleted, and the nodes where this makes room
         self.nominated: dict[str, tuple[PodInfo, str]] = {}
+        self.refused: dict[str, PodInfo] = {}  # the unschedulable pods, for the queueing hints
+        self.gated: dict[str, bool] = {}  # pods that enter the queue when their ResourceClaims exist
         self.is_busy = False  # whether a scheduling cycle is planned or running
         # Counts the terms as leader. Replies that belong to an earlier term are ignored.
         self.term = 0
@@ -116,13 +130,24 @@ class Scheduler(Component):
                 self.client, resource, then=handler, then_synced=self.synced, begins_with=claims
             )
         self.volumes = Volumes(self.informers)
-        self.informers[BUDGETS] = Informer(
-            self.client, BUDGETS, then_synced=self.synced, woken_by=self.informers["nodes"]
-        )
+        rare = {
+            BUDGETS: None,
+            **dict.fromkeys((CSI_NODES, CSI_DRIVERS, CSI_CAPACITIES), self.class_changed),
+            **dict.fromkeys((DEVICE_CLAIMS, DEVICE_CLASSES), self.devices_changed),
+        }
+        for resource, then in rare.items():
+            self.informers[resource] = Informer(
+                self.client, resource, then=then, then_synced=self.synced, woken_by=self.informers["nodes"]
+            )
+
+    def watch_namespaces_for(self, pod: PodInfo) -> None:
+        """Start to watch the namespaces when the first pod selects them by their labels."""
+        if pod.terms is not None and pod.terms.need_namespaces and "namespaces" not in self.informers:
+            self.informers["namespaces"] = Informer(self.client, "namespaces", then_synced=self.synced)
 
     def end(self) -> None:
         """Stop to lead: drop the informers and all state."""
-        self.nominated = {}
+        self.nominated, self.refused, self.gated = {}, {}, {}
         for informer in self.informers.values():
             informer.stop()
         self.informers, self.waiting = {}, {}
@@ -142,6 +167,7 @@ class Scheduler(Component):
     def node_changed(self, event: Event) -> None:
         """Update the snapshot, and retry pods that the change may help."""
         self.snapshot.update(event.key, event.new)
+        node = self.snapshot.nodes.get(event.key)
         if event.new is None:
             self.retry_pods("node left", event.because)
         elif event.old is None:
@@ -149,34 +175,68 @@ class Scheduler(Component):
         else:
             old, new = event.old, event.new
             if old.get("spec") != new.get("spec"):
-                self.retry_pods("node taints changed", event.because)
+                self.retry_pods("node taints changed", event.because, node)
             if old["metadata"].get("labels") != new["metadata"].get("labels"):
-                self.retry_pods("node labels changed", event.because)
+                self.retry_pods("node labels changed", event.because, node)
             if get(old, "status.allocatable") != get(new, "status.allocatable"):
-                self.retry_pods("node room changed", event.because)
+                self.retry_pods("node room changed", event.because, node)
 
     def pod_changed(self, event: Event) -> None:
         """Count a pod that has a node on that node; queue the others."""
         pod = event.new
+        was_gated = self.gated.pop(event.key, False)
+        if pod is None or pod["spec"].get("nodeName"):
+            self.refused.pop(event.key, None)
         if pod is None or is_finished(pod):
             self.queue.remove(event.key)
             self.waiting.pop(event.key, None)
+            placed = self.snapshot.find(event.key)
             if self.snapshot.remove(event.key):
-                self.retry_pods("pod left", event.because)
+                self.retry_pods("pod left", event.because, placed)
         elif pod["spec"].get("nodeName"):
             self.queue.remove(event.key)
             self.bound_pod_changed(event.key, pod, event)
-        elif self.is_responsible_for(pod) and (event.old is None or differs(event.old, pod)):
-            self.queue.add(
-                event.key,
-                pod["metadata"]["uid"],
-                pod["spec"].get("priority") or 0,
-                self.world.now,
-                event.because,
-            )
-            self.start_cycle()
+        elif self.is_responsible_for(pod) and (event.old is None or was_gated or differs(event.old, pod)):
+            if event.old is None or not self.stays_refused(event.old, pod):
+                self.enqueue(pod, event.because)
         elif pod["metadata"].get("deletionTimestamp"):
             self.queue.remove(event.key)
+
+    def enqueue(self, pod: Document, because: Causes) -> None:
+        """Add a pod to the queue, unless it must wait for its ResourceClaims."""
+        key, spec = key_of(pod), pod["spec"]
+        if spec.get("resourceClaims") and device_claims(pod, self.informers[DEVICE_CLAIMS].cache) is None:
+            self.gated[key] = True
+            return
+        if spec.get("affinity"):
+            self.watch_namespaces_for(PodInfo(pod))
+        if key not in self.nominated and (node := get(pod, "status.nominatedNodeName")):
+            self.nominated[key] = PodInfo(pod), node  # by an earlier leader
+        self.queue.add(key, pod["metadata"]["uid"], spec.get("priority") or 0, self.world.now, because)
+        self.start_cycle()
+
+    def stays_refused(self, old: Document, new: Document) -> bool:
+        """Return whether an unschedulable pod changed only in ways that do not matter to the plugins that
+        refused it."""
+        key = key_of(new)
+        if self.queue.states.get(key) != "unschedulable" or old["metadata"]["uid"] != new["metadata"]["uid"]:
+            return False
+        before, after = self.refused[key], PodInfo(new)
+        self.refused[key] = after
+        like = {  # the event to which a change of the pod amounts
+            "node taints changed": before.tolerations != after.tolerations,
+            "node room changed": before.requests != after.requests,
+            "pod labels changed": before.labels != after.labels,
+        }
+        plugins = self.queue.pods[key].refused_by
+        return not any(like.get(event) for plugin in plugins for event in self.retry_on[plugin])
+
+    def devices_changed(self, event: Event) -> None:
+        """Retry the pods that wait for a ResourceClaim or a DeviceClass."""
+        gated, self.gated = self.gated, {}
+        for key in gated:
+            self.enqueue(self.informers["pods"].cache[key], event.because)
+        self.retry_pods("devices changed", event.because)
 
     def claim_changed(self, event: Event) -> None:
         """Bind the pods whose claims are now all bound, and retry others."""
@@ -191,7 +251,7 @@ class Scheduler(Component):
         self.retry_pods("volume changed", event.because)
 
     def class_changed(self, event: Event) -> None:
-        """Retry the pods whose StorageClass was missing."""
+        """Retry the pods that a StorageClass, or what its driver reports, may help."""
         self.retry_pods("class changed", event.because)
 
     def bound_pod_changed(self, key: str, pod: Document, event: Event) -> None:
@@ -199,9 +259,16 @@ class Scheduler(Component):
         snapshot, node = self.snapshot, pod["spec"]["nodeName"]
         is_new = snapshot.placed.get(key) != node or key in snapshot.assumed
         if not is_new and event.old is not None and not differs(event.old, pod):
-            return  # only the status changed
-        snapshot.place(PodInfo(pod), node)
-        self.retry_pods("pod came" if is_new else "pod labels changed", event.because)
+            snapshot.nodes[node].pods[key].document = pod  # only the status changed
+            return
+        before, placed = snapshot.find(key), PodInfo(pod)
+        self.watch_namespaces_for(placed)
+        snapshot.place(placed, node)
+        self.retry_pods("pod came" if is_new else "pod labels changed", event.because, placed)
+        if before is not None and before.labels != placed.labels:
+            self.retry_pods("pod labels changed", event.because, before)
+        if before is not None and before.requests != placed.requests:
+            self.retry_pods("pod left", event.because, before)  # it was resized
 
     def is_responsible_for(self, pod: Document) -> bool:
         """Return whether this scheduler is responsible for finding a node for the pod."""
@@ -214,10 +281,27 @@ class Scheduler(Component):
             and self.snapshot.placed.get(key_of(pod)) is None
         )
 
-    def retry_pods(self, event: str, because: Causes) -> None:
-        """Retry the pods that `event` may have made schedulable."""
-        if self.queue.states and self.queue.retry_pods(event, self.retry_on, self.world.now, because):
+    def retry_pods(self, event: str, because: Causes, changed: NodeInfo | PodInfo | None = None) -> None:
+        """Retry the pods that `event` may have made schedulable. `changed`: its node or pod."""
+        if not self.queue.states:
+            return
+        cycle, limit = self.new_cycle(), meter.spent + HINTS_COST_MAX
+
+        def may_help(key: str, plugin: str) -> bool:
+            if changed is None or key not in self.refused or meter.spent > limit:
+                return True
+            try:
+                with budget(HINTS_COST_MAX):
+                    return self.framework.may_help(plugin, self.refused[key], changed, cycle)
+            except TooExpensive:
+                return True
+
+        if self.queue.retry_pods(event, self.retry_on, self.world.now, because, may_help):
             self.start_cycle()
+
+    def new_cycle(self) -> Cycle:
+        services, replica_sets = self.volumes.cached("services"), self.volumes.cached("replicasets")
+        return Cycle(self.snapshot, self.snapshot.known_nodes(), services, replica_sets, self.volumes)
 
     # Scheduling one pod
 
@@ -232,23 +316,17 @@ class Scheduler(Component):
         if term != self.term or not self.election.leads:
             return
         self.is_busy = False
-        queued = self.queue.pop()
+        queued = self.queue.pop() if self.is_ready() else None
         if queued is None:
             return
         document = self.informers["pods"].cache.get(queued.key)
         if document is not None and document["metadata"]["uid"] == queued.uid:
             pod = PodInfo(document)
-            cycle = Cycle(
-                self.snapshot,
-                self.snapshot.known_nodes(),
-                self.informers["services"].cache,
-                self.informers["replicasets"].cache,
-                self.volumes,
-            )
+            cycle = self.new_cycle()
             held = self.reserve_nominated(pod) if self.nominated else []
             try:
                 with budget(EVENT_COST_MAX):
-                    outcome = self.framework.choose(pod, cycle)
+                    outcome = self.framework.choose(pod, cycle, self.nominated.get(pod.key, (pod, ""))[1])
             except TooExpensive:
                 outcome = NoFit(TOO_EXPENSIVE, ())
             addition = "" if isinstance(outcome, Choice) else self.preempt(pod, queued, outcome, cycle)
@@ -444,6 +522,7 @@ class Scheduler(Component):
             "type": "DisruptionTarget",
             "status": "True",
             "reason": "PreemptionByScheduler",
+            "observedGeneration": victim["metadata"].get("generation", 1),
             "message": f"{NAME}: preempting to accommodate a higher priority pod",
             "lastProbeTime": None,
             "lastTransitionTime": timestamp(self.now),
@@ -461,14 +540,18 @@ class Scheduler(Component):
         """
         message, nominated = outcome.message + addition, self.nominated.get(pod.key, (pod, None))[1]
         plugins = tuple(dict.fromkeys(verdict.plugin for verdict in outcome.verdicts)) or tuple(self.retry_on)
+        self.refused[pod.key] = pod
         self.queue.add_unschedulable(queued, plugins, self.world.now)
         if self.due("scheduler: flush") is None:
             self.arm("scheduler: flush", FLUSH_PERIOD, self.flush, then=THEN_FLUSH)
-        current = find_condition(pod.document, "PodScheduled")
+        current, generation = (
+            find_condition(pod.document, "PodScheduled"),
+            get(pod.document, "metadata.generation"),
+        )
         if (
             current is not None
             and current.get("status") == "False"
-            and current.get("message") == message
+            and (current.get("message"), current.get("observedGeneration")) == (message, generation)
             and nominated == pod.document["status"].get("nominatedNodeName")
         ):
             return
@@ -484,6 +567,7 @@ class Scheduler(Component):
             "type": "PodScheduled",
             "status": "False",
             "reason": "Unschedulable",
+            "observedGeneration": generation,
             "message": message,
             "lastProbeTime": None,
             "lastTransitionTime": current.get("lastTransitionTime", now)

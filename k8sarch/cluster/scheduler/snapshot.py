@@ -5,8 +5,6 @@ fails, it is removed again. Terminated pods do not count. Requests are in thousa
 
 Source: pkg/scheduler/framework/types.go (NodeInfo), component-helpers resource/helpers.go,
 pkg/scheduler/util/pod_resources.go.
-
-Simplified: images are not counted.
 """
 
 from collections.abc import Iterator
@@ -15,6 +13,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from ..api.document import Document, get, key_of
+from ..api.node_selector import named_nodes
 from ..api.pod_spec import host_ports
 from ..api.quantity import thousandths, units
 from ..api.selectors import Selector, selects
@@ -108,6 +107,7 @@ class PodInfo:
         "tolerations",
         "node_selector",
         "required_affinity",
+        "named_nodes",
         "preferred_affinity",
         "terms",
         "spread_constraints",
@@ -130,6 +130,7 @@ class PodInfo:
         self.tolerations: list[Document] = spec.get("tolerations") or []
         self.node_selector: dict[str, str] = spec.get("nodeSelector") or {}
         self.required_affinity: Document | None = affinity.get(REQUIRED)
+        self.named_nodes = named_nodes(self.required_affinity)
         self.preferred_affinity: list[Document] = affinity.get(PREFERRED) or []
         self.terms = terms_of(affinities, self.namespace, self.labels) if affinities else None
         self.spread_constraints: list[Document] = spec.get("topologySpreadConstraints") or []
@@ -334,6 +335,10 @@ class Snapshot:
         if not node.pods and not node.is_known:
             del self.nodes[name]
         return True
+
+    def find(self, key: str) -> PodInfo | None:
+        """Return the pod `key` if it is counted on a node."""
+        return self.nodes[self.placed[key]].pods[key] if key in self.placed else None
 
     def pods_with_terms(self) -> Iterator[tuple[PodInfo, NodeInfo]]:
         """Yield the pods with pod affinity or anti-affinity, and their nodes."""

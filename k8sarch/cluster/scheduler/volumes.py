@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from ..api.document import Document, get, key_of
 from ..api.resources.storageclass import WAIT
+from ..api.selectors import from_label_selector, selects
 from ..api.volumes import (
     BIND_COMPLETED,
     BOUND_BY_CONTROLLER,
@@ -18,14 +19,17 @@ from ..api.volumes import (
     SELECTED_NODE,
     best_volume,
     claim_names,
+    is_allowed_topology,
     is_reserved_for,
     reference_to,
+    storage_of,
 )
 from ..client.informer import Informer
 from ..kernel.cost import charge
 from .snapshot import NodeInfo, PodInfo
 
 CLAIMS, VOLUMES, CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses"
+CSI_NODES, CSI_DRIVERS, CSI_CAPACITIES = "csinodes", "csidrivers", "csistoragecapacities"
 
 
 class Decision(NamedTuple):
@@ -45,12 +49,14 @@ class Volumes:
 
     def cached(self, resource: str) -> dict[str, Document]:
         """Return all known objects of a kind."""
-        return self.informers[resource].cache
+        informer = self.informers.get(resource)
+        return {} if informer is None else informer.cache
 
     def waits(self, claim: Document) -> bool:
         """Return whether the claim is bound only when a pod needs it."""
         storage = self.cached(CLASSES).get(claim["spec"].get("storageClassName") or "")
-        return storage is not None and storage.get("volumeBindingMode") == WAIT
+        is_named = bool(claim["spec"].get("volumeName"))
+        return not is_named and storage is not None and storage.get("volumeBindingMode") == WAIT
 
     def decide(self, claims: list[Document], node: NodeInfo) -> list[Decision] | None:
         """Return what to do with the unbound claims if their pod runs on `node`. None if one of them gets no
@@ -64,10 +70,25 @@ class Volumes:
                 return None
             volume = None if selected else self.free_volume(claim, node, decisions)
             storage = self.cached(CLASSES).get(claim["spec"].get("storageClassName") or "") or {}
-            if volume is None and storage.get("provisioner", NO_PROVISIONER) == NO_PROVISIONER:
+            provisions = storage.get("provisioner", NO_PROVISIONER) != NO_PROVISIONER
+            if volume is None and not (provisions and is_allowed_topology(storage, node.labels)):
                 return None
             decisions.append(Decision(claim, volume))
         return decisions
+
+    def has_capacity(self, claim: Document, node: NodeInfo) -> bool:
+        """Return whether the driver of a claim has room for it near `node`, or reports no capacities."""
+        name, size = claim["spec"]["storageClassName"], storage_of(claim, "spec.resources.requests.storage")
+        driver = self.cached(CSI_DRIVERS).get(self.cached(CLASSES)[name]["provisioner"]) or {}
+        if not get(driver, "spec.storageCapacity"):
+            return True
+        charge(3 * len(self.cached(CSI_CAPACITIES)))
+        return any(
+            each.get("storageClassName") == name
+            and (storage_of(each, "maximumVolumeSize") or storage_of(each, "capacity")) >= size
+            and selects(from_label_selector(each.get("nodeTopology")), node.labels)
+            for each in self.cached(CSI_CAPACITIES).values()
+        )
 
     def free_volume(self, claim: Document, node: NodeInfo, decisions: list[Decision]) -> Document | None:
         """Return the best volume that was not chosen for another claim."""

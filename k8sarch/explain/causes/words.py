@@ -42,6 +42,7 @@ CONTROLLERS = {
     "disruption": "the disruption controller",
     "resourcequota": "the quota controller",
     "persistentvolume-binder": "the volume binder",
+    "resourceclaim": "the ResourceClaim controller",
     "ephemeral-volume": "the ephemeral volume controller",
     "local-path-provisioner": "the provisioner of the StorageClass standard",
     "persistentvolume-attach-detach": "the attach/detach controller",

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.cni.ingresses import backend_for
+from k8sarch.cluster.cni.ingresses import route_for
 
 
 def rule(host, *routes):
@@ -38,15 +38,28 @@ RULES = [
 def test_the_most_specific_rule_wins(host, path, backend):
     ingress = {"metadata": {"namespace": "shop"}, "spec": {"rules": RULES}}
 
-    assert backend_for([ingress], host, path) == ("shop", backend)
+    assert route_for([ingress], host, path) == ("shop", backend, path)
 
 
 def test_without_a_matching_rule_there_is_only_the_default_backend():
     spec = {"rules": RULES[2:]}
     ingress = {"metadata": {"namespace": "shop"}, "spec": spec}
 
-    assert backend_for([ingress], "other.org", "/") is None
-    assert backend_for([{**ingress, "spec": {**spec, "defaultBackend": "default"}}], "other.org", "/") == (
+    assert route_for([ingress], "other.org", "/") is None
+    assert route_for([{**ingress, "spec": {**spec, "defaultBackend": "default"}}], "other.org", "/") == (
         "shop",
         "default",
+        "/",
     )
+
+
+@pytest.mark.parametrize(
+    ("path", "onward"), [("/api/cart?id=1", "/cart?id=1"), ("/API", "/"), ("/apis", None), ("/", None)]
+)
+def test_ingress_nginx_rewrites_paths_with_the_groups_of_a_pattern(path, onward):
+    metadata = {"namespace": "shop", "annotations": {"nginx.ingress.kubernetes.io/rewrite-target": "/$2"}}
+    rules = [rule("", ("/api(/|$)(.*)", "ImplementationSpecific", "api"))]
+    ingress = {"metadata": metadata, "spec": {"rules": rules}}
+
+    assert route_for([ingress], "shop", path, rewrites=True) == (onward and ("shop", "api", onward))
+    assert route_for([ingress], "shop", path) is None

@@ -115,6 +115,7 @@ def test_an_ingress_controller_passes_requests_to_the_service_of_their_host(smal
         rules.append({"host": f"{name}.example.com", "http": {"paths": [route]}})
     metadata = {"name": "shop"}
     controller = {"name": "main", "image": "registry.k8s.io/ingress-nginx/controller:v1.12.0"}
+    controller["args"] = ["--watch-ingress-without-class"]
     for resource, api, kind, spec in (
         ("ingresses", "networking.k8s.io/v1", "Ingress", {"rules": rules}),
         ("pods", "v1", "Pod", {"containers": [controller]}),

@@ -9,6 +9,7 @@ def a_slice(*endpoints):
     return {
         "metadata": {"namespace": "shop", "name": "web-1", "labels": {"kubernetes.io/service-name": "web"}},
         "addressType": "IPv4",
+        "ports": [{"name": "", "port": 80}],
         "endpoints": [
             {
                 "addresses": [address],

@@ -1,4 +1,4 @@
-# rule: Without an ingress controller an Ingress has no address. A controller passes requests on by host and path.
+# rule: Without an ingress controller for its class, an Ingress has no address. A controller passes requests on by host and path.
 # source: kubernetes.io/docs/concepts/services-networking/ingress; github.com/kubernetes/ingress-nginx, internal/ingress/status
 # shows: PlanMade TerminalPrinted
 
@@ -7,7 +7,7 @@ run 10s
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl run web --image=nginx --port=80 --expose
-kubectl apply -f - {"apiVersion":"networking.k8s.io/v1","kind":"Ingress","metadata":{"name":"shop"},"spec":{"rules":[{"host":"shop.example.com","http":{"paths":[{"path":"/","pathType":"Prefix","backend":{"service":{"name":"web","port":{"number":80}}}}]}}]}}
+kubectl apply -f - {"apiVersion":"networking.k8s.io/v1","kind":"Ingress","metadata":{"name":"shop"},"spec":{"ingressClassName":"nginx","rules":[{"host":"shop.example.com","http":{"paths":[{"path":"/","pathType":"Prefix","backend":{"service":{"name":"web","port":{"number":80}}}}]}}]}}
 run 5s
     Service default/web now has 0 ready of 0 endpoints
     service/web created
@@ -17,8 +17,8 @@ run 5s
 
 kubectl get ingress
 run 1s
-    NAME   CLASS    HOSTS              ADDRESS   PORTS   AGE
-    shop   <none>   shop.example.com             80      5s
+    NAME   CLASS   HOSTS              ADDRESS   PORTS   AGE
+    shop   nginx   shop.example.com             80      5s
 must not *192.168.0.1*
 
 kubectl run edge --image=registry.k8s.io/ingress-nginx/controller:v1.12.1 --port=80 --expose
@@ -27,12 +27,27 @@ run 15s
     service/edge created
     pod/edge created
     Service default/edge now has 1 ready of 1 endpoints
+
+kubectl get ingress
+run 1s
+    NAME   CLASS   HOSTS              ADDRESS   PORTS   AGE
+    shop   nginx   shop.example.com             80      21s
+must not *192.168.0.1*
+
+kubectl exec web -- curl -s -H 'Host: shop.example.com' http://edge
+run 2s
+    default backend - 404
+must *default backend - 404*
+
+kubectl apply -f - {"apiVersion":"networking.k8s.io/v1","kind":"IngressClass","metadata":{"name":"nginx"},"spec":{"controller":"k8s.io/ingress-nginx"}}
+run 2s
+    ingressclass.networking.k8s.io/nginx created
     Ingress default/shop can be reached at 192.168.0.1
 
 kubectl get ingress
 run 1s
-    NAME   CLASS    HOSTS              ADDRESS       PORTS   AGE
-    shop   <none>   shop.example.com   192.168.0.1   80      21s
+    NAME   CLASS   HOSTS              ADDRESS       PORTS   AGE
+    shop   nginx   shop.example.com   192.168.0.1   80      26s
 must *192.168.0.1*
 
 kubectl exec web -- curl -s -H 'Host: shop.example.com' http://edge

@@ -1,12 +1,12 @@
 """The rules of Services, their endpoints, Ingresses and NetworkPolicies.
 
 Source: the `validation` packages in `pkg/apis/core`, `pkg/apis/discovery` and `pkg/apis/networking`.
-Simplified: an Endpoints object has at most 100 subsets.
 """
 
 from collections.abc import Iterator
 from ipaddress import ip_address, ip_network
 
+from ..addresses import endpoint_address_problems
 from ..document import Document
 from ..errors import Problem, forbidden, invalid, required
 from ..validation import label_problems
@@ -16,8 +16,6 @@ from .rule import (
     WHOLE,
     Required,
     Rules,
-    address,
-    at_most,
     between,
     check,
     domain_prefixed,
@@ -80,20 +78,6 @@ def backend(backend: Document, path: str) -> Iterator[Problem]:
         yield required(path, "port name or number is required")
 
 
-def routable(text: str, path: str) -> Iterator[Problem]:
-    """Refuse the addresses that mean something else on every machine."""
-    if not parses(ip_address)(text):
-        return
-    found = ip_address(text)
-    for is_special, detail in (
-        (found.is_unspecified, f"may not be unspecified ({text})"),
-        (found.is_loopback, "may not be in the loopback range (127.0.0.0/8, ::1/128)"),
-        (found.is_link_local, "may not be in the link-local range (169.254.0.0/16, fe80::/10)"),
-    ):
-        if is_special:
-            yield invalid(path, text, detail)
-
-
 def type_fields(spec: Document, path: str) -> Iterator[Problem]:
     """Refuse the fields of a Service that belong to another type."""
     is_balancer = spec.get("type") == "LoadBalancer"
@@ -144,7 +128,7 @@ RULES: dict[str, Rules] = {
         "selector": (label_problems,),
         "sessionAffinity": (one_of("ClientIP", "None"),),
         WHOLE: (type_fields,),
-        "externalIPs": (each(address, routable),),
+        "externalIPs": (each(endpoint_address_problems),),
         "loadBalancerSourceRanges": (each(lambda text, path: network(text.strip(), path)),),
         "externalTrafficPolicy": (traffic_policy,),
         "internalTrafficPolicy": (traffic_policy,),
@@ -160,10 +144,9 @@ RULES: dict[str, Rules] = {
         "appProtocol": (qualified_name,),
     },
     "ClientIPConfig": {"timeoutSeconds": (between(1, 86400, "must be greater than 0 and less than 86400"),)},
-    "EndpointAddress": {**ENDPOINT, "ip": (routable,)},
+    "EndpointAddress": ENDPOINT,
     "Endpoint": ENDPOINT,
     "EndpointSlice": {"ports": (unique("name"),)},
-    "Endpoints": {"subsets": (at_most(100),)},
     "EndpointSubset": {"ports": (each(lambda port, path: port_number(port["port"], f"{path}.port")),)},
     # Endpoints and EndpointSlices each have a struct of this name.
     "EndpointPort": {

@@ -36,8 +36,10 @@ from .poddisruptionbudget import PodDisruptionBudget
 from .priorityclass import PriorityClass
 from .replicaset import ReplicaSet
 from .replicationcontroller import ReplicationController
+from .resourceclaim import ResourceClaim, ResourceClaimTemplate
 from .resourcequota import ResourceQuota
 from .reviews import REVIEWS
+from .runtimeclass import RuntimeClass
 from .secret import Secret
 from .service import Service
 from .serviceaccount import ServiceAccount
@@ -76,6 +78,9 @@ RESOURCES: tuple[type[Resource], ...] = (
     PodDisruptionBudget,
     PriorityClass,
     ResourceQuota,
+    ResourceClaim,
+    ResourceClaimTemplate,
+    RuntimeClass,
     StorageClass,
     VolumeAttachment,
     CustomResourceDefinition,

@@ -8,7 +8,7 @@ Source of the columns: k8s `pkg/printers/internalversion/printers.go`, kube-aggr
 from typing import Any
 
 from ...kernel.clock import Instant
-from ..document import Document, get
+from ..document import get
 from ..resource import AGE, NAME, Column, Resource, name_cell
 from .stored import WITH_STATUS, Cell, count, kind, text
 
@@ -37,17 +37,6 @@ def decision_cell(request: Resource, now: Instant) -> str:
     """The state of a pod's certificate request: "Issued", "Denied", "Failed" or "Pending"."""
     types = [condition.get("type") for condition in request.conditions]
     return next((word for word in ("Issued", "Denied", "Failed") if word in types), "Pending")
-
-
-def claim_state_cell(claim: Resource, now: Instant) -> str:
-    """The state of a claim for devices: "allocated,reserved", "pending"."""
-    status: Document = claim.document.get("status") or {}
-    words = [
-        *(["deleted"] if claim.is_being_deleted else []),
-        *(["allocated"] if status.get("allocation") else []),
-        *(["reserved"] if status.get("reservedFor") else []),
-    ]
-    return ",".join(words) or "pending"
 
 
 CLUSTER: dict[str, Any] = {"namespaced": False}
@@ -139,6 +128,7 @@ ADMINISTRATION = (
             truth("RequiresRepublish", "spec.requiresRepublish"),
             text("Modes", "spec.volumeLifecycleModes", "Persistent"),
         ),
+        has_effect=True,
         returns_deleted=True,
         **CLUSTER,
     ),
@@ -148,6 +138,7 @@ ADMINISTRATION = (
         "csinodes",
         (),
         (Column("Drivers", count("spec.drivers"), type="integer"),),
+        has_effect=True,
         returns_deleted=True,
         **CLUSTER,
     ),
@@ -160,6 +151,7 @@ ADMINISTRATION = (
             text("StorageClassName", "storageClassName"),
             text("Capacity", "capacity", "<unset>"),
         ),
+        has_effect=True,
     ),
     kind(
         STORAGE,
@@ -170,17 +162,7 @@ ADMINISTRATION = (
         returns_deleted=True,
         **CLUSTER,
     ),
-    kind(DEVICES, "DeviceClass", "deviceclasses", returns_deleted=True, **CLUSTER),
-    kind(
-        DEVICES,
-        "ResourceClaim",
-        "resourceclaims",
-        (),
-        (Column("State", claim_state_cell),),
-        returns_deleted=True,
-        subresources=WITH_STATUS,
-    ),
-    kind(DEVICES, "ResourceClaimTemplate", "resourceclaimtemplates", returns_deleted=True),
+    kind(DEVICES, "DeviceClass", "deviceclasses", returns_deleted=True, has_effect=True, **CLUSTER),
     kind(
         DEVICES,
         "ResourceSlice",

@@ -6,10 +6,11 @@ Users write one for a Service without a selector. For the others, the endpoints 
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
+from ..addresses import endpoint_address_problems
 from ..document import Document
 from ..errors import Problem, required
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
-from .endpointslice import address_problems, with_protocols
+from .endpointslice import with_protocols
 
 MANAGED_BY = {"endpoints.kubernetes.io/managed-by": "endpoint-controller"}
 
@@ -34,6 +35,8 @@ class Endpoints(Resource):
 
     deprecations = ("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",)
 
+    values_max = 12_000  # the endpoints controller writes up to 1,000 addresses
+
     subsets = Field("subsets", list, default=())
 
     columns = (NAME, Column("Endpoints", endpoints_cell), AGE)
@@ -55,4 +58,8 @@ class Endpoints(Resource):
                 yield required(path, "must specify `addresses` or `notReadyAddresses`")
             for field in ("addresses", "notReadyAddresses"):
                 for place, address in enumerate(subset.get(field) or ()):
-                    yield from address_problems(address["ip"], f"{path}.{field}[{place}].ip")
+                    yield from endpoint_address_problems(address["ip"], f"{path}.{field}[{place}].ip")
+            ports = subset.get("ports") or ()
+            for place, port in enumerate(ports):
+                if len(ports) > 1 and not port.get("name"):
+                    yield required(f"{path}.ports[{place}].name")

@@ -1,12 +1,13 @@
 """EndpointSlice: the current addresses behind a Service."""
 
 from collections.abc import Iterator
-from ipaddress import AddressValueError, IPv4Address
 
 from ...kernel.clock import Instant
+from ..addresses import endpoint_address_problems, family_of
 from ..document import Document
 from ..errors import Problem, invalid, required, too_many, unsupported
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
+from ..validation import immutable
 
 ENDPOINTS_MAX = 1000
 ADDRESS_TYPES = ("FQDN", "IPv4", "IPv6")
@@ -30,14 +31,6 @@ def with_protocols(holder: Document) -> Document:
     return {**holder, "ports": [{"protocol": "TCP", **port} for port in ports]}
 
 
-def address_problems(address: str, path: str) -> Iterator[Problem]:
-    """Validate an IPv4 address."""
-    try:
-        IPv4Address(address)
-    except AddressValueError:
-        yield invalid(path, address, "must be a valid IPv4 address, (e.g. 10.9.8.7)")
-
-
 class EndpointSlice(Resource):
     """Up to 1,000 of the addresses behind a Service, with their conditions: ready, serving, terminating."""
 
@@ -49,6 +42,7 @@ class EndpointSlice(Resource):
         "endpointslice",
     )
     counts_generation = True
+    counts_labels = True
 
     address_type = Field("addressType", str, default="")
     endpoints = Field("endpoints", list, default=())
@@ -79,6 +73,13 @@ class EndpointSlice(Resource):
         for number, endpoint in enumerate(self.endpoints):
             if not endpoint.get("addresses"):
                 yield required(f"endpoints[{number}].addresses", "must contain at least 1 address")
-            if self.address_type == "IPv4":
-                for place, address in enumerate(endpoint.get("addresses") or ()):
-                    yield from address_problems(address, f"endpoints[{number}].addresses[{place}]")
+            if self.address_type not in ("IPv4", "IPv6"):
+                continue
+            for place, address in enumerate(endpoint.get("addresses") or ()):
+                path = f"endpoints[{number}].addresses"
+                yield from endpoint_address_problems(address, f"{path}[{place}]")
+                if family_of(address) not in (None, self.address_type):
+                    yield invalid(path, address, f"must be an {self.address_type} address")
+
+    def problems_of_update(self, old: "EndpointSlice") -> Iterator[Problem]:
+        yield from immutable("addressType", self.address_type, old.address_type)

@@ -1,6 +1,5 @@
 """Ingress: which host names and paths lead to which Services. IngressClass: their controller."""
 
-import re
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
@@ -11,13 +10,6 @@ from ..validation import immutable
 
 CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 GROUP = "networking.k8s.io/v1"
-# the images of ingress controllers
-CONTROLLERS = re.compile(r"ingress-nginx/controller|nginx-ingress|kubernetes-ingress|(^|/)traefik($|[:@])")
-
-
-def is_ingress_controller(pod: Document) -> bool:
-    """Whether a pod runs an ingress controller."""
-    return any(CONTROLLERS.search(each.get("image") or "") for each in pod["spec"]["containers"])
 
 
 def hosts_cell(ingress: "Ingress", now: Instant) -> str:

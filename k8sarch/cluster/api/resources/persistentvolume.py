@@ -6,7 +6,7 @@ Source: `pkg/apis/core/v1/defaults.go`, `pkg/apis/core/validation/validation.go`
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
-from ..document import Document, get
+from ..document import Document, get, replaced
 from ..errors import Problem, forbidden, required
 from ..resource import AGE, NAME, Column, Field, Resource
 from ..validation import immutable
@@ -81,6 +81,15 @@ class PersistentVolume(Resource):
     @classmethod
     def prepare_for_create(cls, document: Document) -> Document:
         return {**document, "status": {"phase": "Pending"}}
+
+    @classmethod
+    def with_times(cls, document: Document, current: Document | None, now: str) -> Document:
+        path = "status.lastPhaseTransitionTime"
+        before = get(current or {}, path)
+        if get(document, path) not in (None, before):
+            return document
+        has_changed = current is None or cls.phase.of(document) != cls.phase.of(current)
+        return replaced(document, path, now if has_changed else before or now)
 
     @classmethod
     def defaulted(cls, document: Document) -> Document:

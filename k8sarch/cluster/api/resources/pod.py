@@ -223,6 +223,13 @@ class Pod(Resource):
             filled["conditions"] = [GATED]
         return {**document, "spec": spec, "status": filled}
 
+    @classmethod
+    def with_times(cls, document: Document, current: Document | None, now: str) -> Document:
+        if current is None and document["status"].get("conditions") == [GATED]:
+            conditions = [{**GATED, "lastTransitionTime": now}]
+            return {**document, "status": {**document["status"], "conditions": conditions}}
+        return document
+
     def grace_period(self, asked: int | None) -> int:
         """Only a pod that is bound to a node and has not finished gets time to end."""
         if not self.node_name or self.is_terminal:

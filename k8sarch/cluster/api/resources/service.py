@@ -142,14 +142,12 @@ class Service(Resource):
                 spec[field] = old[field]
             elif not is_needed and spec.get(field) == old.get(field):
                 spec.pop(field, None)
-        numbers = {
-            (port["port"], port.get("protocol", "TCP")): port.get("nodePort")
-            for port in old.get("ports") or ()
-        }
+        numbers = {port.get("name", ""): port.get("nodePort") for port in old.get("ports") or ()}
+        asked = frozenset(port.get("nodePort") for port in new.get("ports") or ())
         ports = []
         for port in new.get("ports") or ():
-            number = numbers.get((port.get("port"), port.get("protocol", "TCP")))
-            if type_ in OUTSIDE and number and not port.get("nodePort"):
+            number = numbers.get(port.get("name", ""))
+            if type_ in OUTSIDE and number and number not in asked and not port.get("nodePort"):
                 port = {**port, "nodePort": number}
             elif type_ not in OUTSIDE and number and port.get("nodePort") == number:
                 port = {key: value for key, value in port.items() if key != "nodePort"}
@@ -159,6 +157,10 @@ class Service(Resource):
         return document if spec == new else {**document, "spec": spec}
 
     def problems(self) -> Iterator[Problem]:
+        addresses = get(self.document, "spec.clusterIPs")
+        if addresses and not self.cluster_ip:
+            yield invalid("spec.clusterIPs", addresses, "must be empty when `clusterIP` is not specified")
+            return
         if not self.ports and self.cluster_ip != "None" and self.type != "ExternalName":
             yield required("spec.ports")
         if self.type == "ExternalName":
@@ -184,6 +186,20 @@ class Service(Resource):
                     f"spec.ports[{number}].nodePort", f"may not be used when `type` is '{self.type}'"
                 )
 
+    def warnings(self) -> Iterator[str]:
+        """Source: `pkg/api/service/warnings.go`."""
+        spec = self.document["spec"]
+        if self.cluster_ip == "None":
+            for field in ("loadBalancerIP", "externalIPs"):
+                if spec.get(field):
+                    yield f"spec.{field} is ignored for headless services"
+            if spec["sessionAffinity"] != "None":
+                yield "spec.SessionAffinity is ignored for headless services"
+        if self.type == "ExternalName" and spec.get("externalIPs"):
+            yield 'spec.externalIPs is ignored when spec.type is "ExternalName"'
+        if self.type != "ExternalName" and spec.get("externalName"):
+            yield 'spec.externalName is ignored when spec.type is not "ExternalName"'
+
     def problems_of_update(self, old: "Service") -> Iterator[Problem]:
         if (
             old.cluster_ip
@@ -194,6 +210,12 @@ class Service(Resource):
             yield invalid(
                 "spec.clusterIPs[0]", [self.cluster_ip] if self.cluster_ip else [], "may not change once set"
             )
+        spec, before = self.document["spec"], old.document["spec"]
+        balancer, port = spec.get("loadBalancerClass"), spec.get("healthCheckNodePort")
+        if self.type == old.type == "LoadBalancer" and balancer != before.get("loadBalancerClass"):
+            yield invalid("spec.loadBalancerClass", balancer, "may not change once set")
+        if port and before.get("healthCheckNodePort") not in (None, port):
+            yield forbidden("spec.healthCheckNodePort", "field is immutable")
 
 
 def is_headless_without_selector(spec: Document) -> bool:
@@ -219,12 +241,11 @@ def family_problems(spec: Document) -> Iterator[Problem]:
 
 
 def duplicate_ports(ports: Sequence[Document]) -> Iterator[Problem]:
-    """Validate that each port and each node port is used once for a protocol."""
-    seen: dict[tuple[str, str, int], bool] = {}
+    """Validate that each port is used once for a protocol. The allocation checks the node ports."""
+    seen: dict[tuple[str, int], bool] = {}
     for number, port in enumerate(ports):
-        for field, path in (("port", ""), ("nodePort", ".nodePort")):
-            if port.get(field):
-                key = field, port.get("protocol", "TCP"), port[field]
-                if key in seen:
-                    yield duplicate(f"spec.ports[{number}]{path}", port[field])
-                seen[key] = True
+        key = port.get("protocol", "TCP"), port.get("port", 0)
+        if key in seen:
+            shown = {"Name": "", "Protocol": key[0], "AppProtocol": None, "Port": key[1]}
+            yield duplicate(f"spec.ports[{number}]", {**shown, "TargetPort": 0, "NodePort": 0})
+        seen[key] = True

@@ -15,7 +15,6 @@ from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Resource
 from ..role_validation import binding_problems, binding_update_problems, defaulted_binding, role_problems
 from ..selectors import format_selector, from_map
-from ..validation import immutable
 
 Cell = Callable[[Any, Instant], str | int]
 
@@ -87,7 +86,9 @@ def kind(
         "has_effect": False,
         **facts,
     }
-    return type(name, (Resource,), attributes)
+    # pickle looks for a class under its name in its module
+    made = globals()[name] = type(name, (Resource,), attributes)
+    return made
 
 
 def containers_field(field: str) -> Cell:
@@ -159,17 +160,6 @@ ClusterRoleBinding = kind(
     namespaced=False,
     **BINDS,
 )
-RuntimeClass = kind(
-    "node.k8s.io/v1",
-    "RuntimeClass",
-    "runtimeclasses",
-    (),
-    (text("Handler", "handler"),),
-    namespaced=False,
-    problems_of_update=lambda new, old: immutable(
-        "handler", new.document.get("handler"), old.document["handler"]
-    ),
-)
 
 STORED = (
     PodTemplate,
@@ -177,5 +167,4 @@ STORED = (
     ClusterRole,
     RoleBinding,
     ClusterRoleBinding,
-    RuntimeClass,
 )

@@ -57,6 +57,7 @@ PLUGINS: tuple[ModuleType, ...] = (
     storage_object_in_use_protection,
     persistent_volume_claim_resize,
     runtime_class,
+    runtime_class,
     certificate_approval,
     certificate_signing,
     certificate_subject_restriction,

@@ -1,11 +1,12 @@
-"""RuntimeClass: refuses a pod whose class does not exist, and gives it the overhead, node selector and
-tolerations of its class.
+"""RuntimeClass: gives a pod the overhead, the node selector and the tolerations of its runtime class.
 
 Source: `plugin/pkg/admission/runtimeclass/admission.go`.
 """
 
+from ...api.amounts import amounts_of
 from ...api.document import Document, get
 from ...api.errors import Forbidden
+from ...kernel.cost import charge
 from .attempt import Attempt, Objects
 
 VERBS = ("create",)
@@ -13,39 +14,41 @@ RESOURCES = ("pods",)
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
-    """Copy the settings of the class to the pod."""
-    document = attempt.document
-    spec = document["spec"]
+    """Refuse a pod whose class does not exist or contradicts it."""
+    spec = attempt.document["spec"]
     name = spec.get("runtimeClassName")
+    if not name and not spec.get("overhead"):
+        return attempt.document
     found = objects.find("runtimeclasses", name) if name else {}
-    why = f'pod rejected: RuntimeClass "{name}" not found' if found is None else conflict(spec, found)
-    if why:
+    if found is None:
+        raise Forbidden("pods", attempt.name_so_far, f'pod rejected: RuntimeClass "{name}" not found')
+    if why := conflict(spec, found):
         raise Forbidden("pods", attempt.name_so_far, why)
-    if not found:
-        return document
-    own = spec.get("tolerations") or []
-    settings = {
+    own, added = spec.get("tolerations") or [], get(found, "scheduling.tolerations", ())
+    charge(len(own) * len(added) // 20)
+    fields = {
         "overhead": get(found, "overhead.podFixed"),
-        "nodeSelector": {**get(found, "scheduling.nodeSelector", {}), **spec.get("nodeSelector", {})},
-        "tolerations": [
-            *own,
-            *(each for each in get(found, "scheduling.tolerations", ()) if each not in own),
-        ],
+        "nodeSelector": {**get(found, "scheduling.nodeSelector", {}), **get(spec, "nodeSelector", {})},
+        "tolerations": [*own, *(each for each in added if each not in own)],
     }
-    return {**document, "spec": {**spec, **{field: value for field, value in settings.items() if value}}}
+    return {**attempt.document, "spec": {**spec, **{key: value for key, value in fields.items() if value}}}
 
 
 def conflict(spec: Document, runtime_class: Document) -> str:
-    """How a pod contradicts its class, or ""."""
-    overhead = get(runtime_class, "overhead.podFixed")
-    if spec.get("overhead") and not overhead:
+    """Return in what a pod contradicts its class, or an empty text."""
+    own, fixed = spec.get("overhead"), get(runtime_class, "overhead.podFixed")
+    if own and not fixed:
         return "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead"
-    if spec.get("overhead") and spec["overhead"] != overhead:
+    if own and sizes(own) != sizes(fixed):
         return "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
     for key, value in get(runtime_class, "scheduling.nodeSelector", {}).items():
-        if (own := get(spec, ("nodeSelector", key), value)) != value:
+        if (asked := get(spec, ("nodeSelector", key), value)) != value:
             return (
                 f"conflict: runtimeClass.scheduling.nodeSelector[{key}] = {value}; "
-                f"pod.spec.nodeSelector[{key}] = {own}"
+                f"pod.spec.nodeSelector[{key}] = {asked}"
             )
     return ""
+
+
+def sizes(quantities: Document) -> dict[str, int]:
+    return {name: amount.size for name, amount in amounts_of(quantities).items()}

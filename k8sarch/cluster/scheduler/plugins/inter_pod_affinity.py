@@ -33,6 +33,10 @@ def is_in(domains: Domains, term: Term, node: NodeInfo) -> bool:
     return domains.get((term.key, node.labels.get(term.key, "")), 0) > 0
 
 
+def takes(term: Term, pod: PodInfo, cycle: Cycle) -> bool:
+    return term.takes(pod.namespace, pod.labels, cycle.cached("namespaces"))
+
+
 def placed_pods(cycle: Cycle) -> Iterator[tuple[PodInfo, NodeInfo]]:
     """Yield all pods on known nodes."""
     return ((other, node) for node in cycle.nodes for other in node.pods.values())
@@ -45,6 +49,14 @@ class InterPodAffinity(Plugin):
     weight = 2
     retry_on = ("node added", "node labels changed", "pod came", "pod left", "pod labels changed")
 
+    def may_help(self, pod: PodInfo, other: PodInfo, cycle: Cycle) -> bool:
+        own = (*pod.terms.near, *pod.terms.apart) if pod.terms else ()
+        theirs = other.terms.apart if other.terms else ()
+        charge(TERM_COST * (len(own) + len(theirs)))
+        return any(takes(term, other, cycle) for term in own) or any(
+            takes(term, pod, cycle) for term in theirs
+        )
+
     def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool:
         terms, others = pod.terms, cycle.snapshot.with_terms
         if not others and (terms is None or not (terms.near or terms.apart)):
@@ -55,16 +67,16 @@ class InterPodAffinity(Plugin):
         for other, node in cycle.snapshot.pods_with_terms():
             for term in other.terms.apart if other.terms is not None else ():
                 charge(TERM_COST)
-                if term.takes(pod.namespace, pod.labels):
+                if takes(term, pod, cycle):
                     add(unwanted, term, node, 1)
         if terms is not None and (terms.near or terms.apart):
             charge(TERM_COST * len(terms.near + terms.apart) * len(cycle.snapshot.placed))
             for other, node in placed_pods(cycle):
-                if terms.near and all(term.takes(other.namespace, other.labels) for term in terms.near):
+                if terms.near and all(takes(term, other, cycle) for term in terms.near):
                     for term in terms.near:
                         add(near, term, node, 1)
                 for term in terms.apart:
-                    if term.takes(other.namespace, other.labels):
+                    if takes(term, other, cycle):
                         add(apart, term, node, 1)
         cycle.prepared["pod affinity"] = near, apart, unwanted
         return True
@@ -72,7 +84,7 @@ class InterPodAffinity(Plugin):
     def filter(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> Refusal | None:
         near, apart, unwanted = cycle.prepared["pod affinity"]
         if pod.terms is not None:
-            if not self.is_near(pod, pod.terms.near, node, near):
+            if not self.is_near(pod, pod.terms.near, node, near, cycle):
                 return NOT_NEAR
             if any(is_in(apart, term, node) for term in pod.terms.apart):
                 return NOT_APART
@@ -80,7 +92,9 @@ class InterPodAffinity(Plugin):
             return UNWANTED
         return None
 
-    def is_near(self, pod: PodInfo, terms: tuple[Term, ...], node: NodeInfo, near: Domains) -> bool:
+    def is_near(
+        self, pod: PodInfo, terms: tuple[Term, ...], node: NodeInfo, near: Domains, cycle: Cycle
+    ) -> bool:
         """Return whether every term finds a pod in the domain of `node`.
 
         The first pod of a group that selects itself may run anywhere.
@@ -89,7 +103,7 @@ class InterPodAffinity(Plugin):
             return False
         if all(is_in(near, term, node) for term in terms):
             return True
-        return not near and all(term.takes(pod.namespace, pod.labels) for term in terms)
+        return not near and all(takes(term, pod, cycle) for term in terms)
 
     def prepare_score(self, pod: PodInfo, nodes: list[NodeInfo], cycle: Cycle) -> bool:
         own = pod.terms.preferred if pod.terms is not None else ()
@@ -98,12 +112,12 @@ class InterPodAffinity(Plugin):
         domains: Domains = {}
         for other, node in placed_pods(cycle) if own else ():
             for term in own:
-                if term.takes(other.namespace, other.labels):
+                if takes(term, other, cycle):
                     add(domains, term, node, term.weight)
         for other, node in cycle.snapshot.pods_with_terms():
             assert other.terms is not None, "the snapshot found its terms"
             for term in (*other.terms.near, *other.terms.preferred):
-                if term.takes(pod.namespace, pod.labels):
+                if takes(term, pod, cycle):
                     add(domains, term, node, term.weight or REQUIRED_WEIGHT)
         cycle.prepared["preferred domains"] = domains
         return bool(domains)

@@ -8,6 +8,7 @@ from ..framework import SCORE_MAX, Cycle, Plugin, Refusal
 from ..snapshot import NodeInfo, PodInfo
 
 REFUSAL = Refusal(("node(s) didn't match Pod's node affinity/selector",))
+CONFLICT = Refusal(("pod affinity terms conflict",))
 
 
 class NodeAffinity(Plugin):
@@ -19,7 +20,9 @@ class NodeAffinity(Plugin):
     looks_at_one_node = True
     retry_on = ("node added", "node labels changed")
 
-    def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool:
+    def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool | Refusal:
+        if pod.named_nodes == ():
+            return CONFLICT
         return bool(pod.node_selector) or pod.required_affinity is not None
 
     def filter(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> Refusal | None:

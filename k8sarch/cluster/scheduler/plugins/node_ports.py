@@ -18,6 +18,9 @@ class NodePorts(Plugin):
     looks_at_one_node = True
     retry_on = ("node added", "pod left")
 
+    def may_help(self, pod: PodInfo, other: PodInfo, cycle: Cycle) -> bool:
+        return not {port[1:] for port in pod.host_ports}.isdisjoint(port[1:] for port in other.host_ports)
+
     def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool:
         wanted: dict[tuple[str, int], dict[str, None]] = {}  # (protocol, port) → addresses
         for address, protocol, port in pod.host_ports:

@@ -4,9 +4,6 @@ A pod without constraints gets the default ones: maxSkew 3 over hostname and 5 o
 that match the selectors of the pod's Services and ReplicaSet.
 
 Source: pkg/scheduler/framework/plugins/podtopologyspread (filtering.go, scoring.go, common.go), v1.34.
-
-Simplified: the logarithm in the weights comes from a table in thousandths, so that every machine computes the
-same score.
 """
 
 from math import log
@@ -31,7 +28,8 @@ HOSTNAME = "kubernetes.io/hostname"
 REASON = "node(s) didn't match pod topology spread constraints"
 REFUSAL = Refusal((REASON,), is_resolvable=True)
 REFUSAL_WITHOUT_LABEL = Refusal((f"{REASON} (missing required label)",))
-WEIGHTS = tuple(round(log(size + 2) * 1000) for size in range(5001))  # thousandths
+# In whole thousandths, so that every machine computes the same score.
+WEIGHTS = tuple(round(log(size + 2) * 1000) for size in range(5001))
 
 
 class Constraint(NamedTuple):
@@ -158,6 +156,11 @@ class PodTopologySpread(Plugin):
         "pod left",
         "pod labels changed",
     )
+
+    def may_help(self, pod: PodInfo, other: PodInfo, cycle: Cycle) -> bool:
+        return other.namespace == pod.namespace and any(
+            selects(each.selector, other.labels) for each in constraints_of(pod, "DoNotSchedule")
+        )
 
     def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool:
         constraints = constraints_of(pod, "DoNotSchedule") if pod.spread_constraints else []

@@ -1,18 +1,19 @@
 """Checks that a node can reach the volumes of a pod, and that its unbound claims can get volumes there.
 
 Source: pkg/scheduler/framework/plugins/volumebinding (volume_binding.go, binder.go).
-
-Simplified: the allowed topologies of a StorageClass and the capacity that a CSI driver reports are ignored.
 """
 
 from ...api.document import get
-from ...api.volumes import claim_names, reaches
+from ...api.volumes import claim_names, ephemeral_claims, foreign_owner, reaches
 from ..framework import Cycle, Plugin, Refusal
 from ..snapshot import NodeInfo, PodInfo
-from ..volumes import VOLUMES, is_bound
+from ..volumes import CLAIMS, VOLUMES, is_bound
 
 NO_VOLUME = Refusal(("node(s) didn't find available persistent volumes to bind",))
 OUT_OF_REACH = Refusal(("node(s) didn't match PersistentVolume's node affinity",))
+NO_SUCH_VOLUME = Refusal(("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)",))
+NO_CAPACITY = Refusal(("node(s) did not have enough free storage",))
+NOT_CREATED = "waiting for ephemeral volume controller to create the persistentvolumeclaim"
 UNBOUND = Refusal(("pod has unbound immediate PersistentVolumeClaims",))
 
 
@@ -24,8 +25,11 @@ class VolumeBinding(Plugin):
 
     def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool | Refusal:
         claims = []
+        ephemeral = ephemeral_claims(pod.document)
         for name in claim_names(pod.document):
-            claim = cycle.volumes.cached("persistentvolumeclaims").get(f"{pod.namespace}/{name}")
+            claim = cycle.cached(CLAIMS).get(f"{pod.namespace}/{name}")
+            if claim is None and name in ephemeral:
+                return Refusal((f'{NOT_CREATED} "{name}"',))
             if claim is None:
                 return Refusal((f'persistentvolumeclaim "{name}" not found',))
             if "deletionTimestamp" in claim["metadata"]:
@@ -34,6 +38,8 @@ class VolumeBinding(Plugin):
                 volume = get(claim, "spec.volumeName", "")
                 message = f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
                 return Refusal((message,))
+            if name in ephemeral and (why := foreign_owner(claim, pod.document)):
+                return Refusal((why,))
             claims.append(claim)
         if any(not is_bound(claim) and not cycle.volumes.waits(claim) for claim in claims):
             return UNBOUND
@@ -44,6 +50,12 @@ class VolumeBinding(Plugin):
         claims = cycle.prepared["claims"]
         for claim in filter(is_bound, claims):
             volume = cycle.volumes.cached(VOLUMES).get(claim["spec"]["volumeName"])
-            if volume is not None and not reaches(volume, node.name, node.labels):
+            if volume is None:
+                return NO_SUCH_VOLUME
+            if not reaches(volume, node.name, node.labels):
                 return OUT_OF_REACH
-        return NO_VOLUME if cycle.volumes.decide(claims, node) is None else None
+        decisions = cycle.volumes.decide(claims, node)
+        if decisions is None:
+            return NO_VOLUME
+        fits = all(volume or cycle.volumes.has_capacity(claim, node) for claim, volume in decisions)
+        return None if fits else NO_CAPACITY

@@ -1,0 +1,17 @@
+# rule: A pod waits for its ResourceClaim, then for the DeviceClass, and then for a device.
+# source: pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go
+# shows: PodUnschedulable
+
+cluster control_planes=1 workers=1 zones=1 seed=7 app=none
+run 15s
+kubectl run trainer --image=nginx --overrides='{"spec":{"resourceClaims":[{"name":"gpu","resourceClaimName":"gpu"}]}}'
+run 2s
+must not *default/trainer*
+
+kubectl apply -f - {"apiVersion":"resource.k8s.io/v1","kind":"ResourceClaim","metadata":{"name":"gpu"},"spec":{"devices":{"requests":[{"name":"gpu","exactly":{"deviceClassName":"gpu"}}]}}}
+run 2s
+must *device class gpu does not exist*
+
+kubectl apply -f - {"apiVersion":"resource.k8s.io/v1","kind":"DeviceClass","metadata":{"name":"gpu"},"spec":{}}
+run 2s
+must *cannot allocate all claims*

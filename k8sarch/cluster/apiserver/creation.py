@@ -111,7 +111,8 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     if asked.get("resourceVersion") and request.verb != "update":
         raise BadRequest("resourceVersion should not be set on objects to be created")
     name = asked.get("name") or request.name or ""
-    if not name and asked.get("generateName"):
+    is_generated = not name and bool(asked.get("generateName"))
+    if is_generated:
         name = generated_name(asked["generateName"], context.rng)
     if issubclass(kind, CustomResource) and get(
         context.objects.find(DEFINITIONS, kind.plural) or {}, "metadata.deletionTimestamp"
@@ -141,7 +142,8 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     else:
         document = {**document, "spec": known.defaulted["spec"], "status": known.defaulted["status"]}
     as_defaulted = document
-    attempt = context.attempt("create", request, kind, document, None)._replace(name=name)
+    attempt = context.attempt("create", request, kind, document, None)
+    attempt = attempt._replace(name=name, is_name_generated=is_generated)
     document = admission.admit(attempt, context.objects)
     if kind is CertificateSigningRequest:
         document = CertificateSigningRequest.requested_by(document, *context.user)

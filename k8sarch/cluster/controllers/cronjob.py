@@ -80,7 +80,7 @@ class CronJobController(Controller):
                     end = "Complete" if job.is_true("Complete") else "Failed"
                     message = f"Saw completed job: {job.name}, condition: {end}"
                     yield WriteEvent(document, "Normal", "SawCompletedJob", message)
-            elif SCHEDULED in job.annotations or job.uid in known:
+            elif job.uid in known or is_scheduled_by(cron_job, job):
                 status["active"].append(reference_to(job))
             else:
                 message = f"Saw a job that the controller did not create or forgot: {job.name}"
@@ -156,6 +156,12 @@ class CronJobController(Controller):
 
     def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         return event_of(step, cache, message)
+
+
+def is_scheduled_by(cron_job: CronJob, job: Job) -> bool:
+    """Return whether a Job has the name and the annotation that the controller gives its own."""
+    prefix, _, minute = job.name.rpartition("-")
+    return SCHEDULED in job.annotations and prefix == cron_job.name and minute.isdigit()
 
 
 def job_from(cron_job: CronJob, name: str, due: datetime) -> Document:

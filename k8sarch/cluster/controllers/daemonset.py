@@ -19,7 +19,7 @@ from ..api.taints import is_tolerated, taint_of
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
 from ..kernel.cost import charge
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, controller_uid, itself
 from .facts import counted_in_words
 from .ownership import (
     OwnerOf,
@@ -47,11 +47,21 @@ TOLERATED = (
 NETWORK_UNAVAILABLE = ("node.kubernetes.io/network-unavailable", "NoSchedule")
 
 
-def all_after_node_change(event: Event, cache: Cache) -> Iterable[str]:
-    """Return all DaemonSets if a node was added or deleted, or if its labels or taints changed."""
-    if event.old is not None and event.new is not None and placement(event.old) == placement(event.new):
-        return ()
-    return list(cache.all("daemonsets"))
+def affected_by_node(event: Event, cache: Cache) -> Iterable[str]:
+    """Return the DaemonSets to check after a node was added, or its labels or taints changed.
+
+    As upstream, a NoSchedule taint on a node that has its pod is no reason. The pod counts as misscheduled
+    only after the next check.
+    """
+    node = event.new
+    if node is None or (event.old is not None and placement(event.old) == placement(node)):
+        return
+    served = {uid for pod in cache.group("pods", "node", event.key).values() for uid in controller_uid(pod)}
+    for key, document in cache.all("daemonsets").items():
+        view = DaemonSet(document)
+        may_only_stay = fit_of(node, pod_template(view)["spec"]) == Fit(starts=False, stays=True)
+        if not (may_only_stay and view.uid in served) or get(document, "status.numberMisscheduled"):
+            yield key
 
 
 def placement(node: Document) -> tuple[object, ...]:
@@ -175,7 +185,7 @@ class DaemonSetController(Controller):
     watches = (
         Watch("daemonsets", itself),
         Watch("pods", OwnerOf("daemonsets")),
-        Watch("nodes", all_after_node_change),
+        Watch("nodes", affected_by_node),
         Watch("controllerrevisions", OwnerOf("daemonsets")),
     )
 

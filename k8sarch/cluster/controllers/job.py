@@ -32,6 +32,7 @@ BACK_OFF_FIRST, BACK_OFF_MAX = seconds(10), minutes(10)
 TRACKING = "batch.kubernetes.io/job-tracking"
 INDEX = "batch.kubernetes.io/job-completion-index"
 FAILURES = "batch.kubernetes.io/job-index-failure-count"
+IGNORED = "batch.kubernetes.io/job-index-ignored-failure-count"
 
 
 def after_orphaning(event: Event, cache: Cache) -> Iterable[str]:
@@ -112,6 +113,7 @@ class Run:
         "succeeded_indexes",
         "failed_indexes",
         "failures",
+        "ignored",
         "in_a_row",
     )
 
@@ -142,6 +144,7 @@ class Run:
         self.new_failed = [pod for pod in failed if failure_action(job.failure_rules, pod)[0] != "Ignore"]
         self.succeeded_indexes = self.failed_indexes = Indexes()
         self.failures: dict[int, tuple[int, Instant]] = {}  # index → failures, and when the last one was
+        self.ignored: dict[int, int] = {}  # index → failures that the pod failure policy ignored
         self.in_a_row = self.failures_in_a_row(failed, failures)
         if job.is_indexed:
             self.count_indexes()
@@ -170,6 +173,8 @@ class Run:
                 count = failures_before(pod) + (action != "Ignore")
                 known = self.failures.get(index, (0, 0))
                 self.failures[index] = max(count, known[0]), max(ended_at(pod), known[1])
+                ignored = max(annotated_number(pod, IGNORED, 0), 0) + (action == "Ignore")
+                self.ignored[index] = max(ignored, self.ignored.get(index, 0))
                 if count > limit or action == "FailIndex":
                     failed.append(index)
         self.failed_indexes = Indexes.parse(job.failed_indexes, completions).plus(failed)
@@ -284,9 +289,20 @@ class Run:
         for index in free:
             if index in self.failures:
                 failures, last = self.failures[index]
-                waits[index] = max(last + back_off(failures) - self.now, 0)
+                waits[index] = max(last + back_off(failures + self.ignored[index]) - self.now, 0)
         due = [index for index in free if not waits[index]]
         return due, 0 if due or not waits else min(waits.values())
+
+    def awaiting_replacement(self) -> set[str]:
+        """Return the uids of the failed pods that must stay until the next pod of their index exists. Only
+        they tell how often the index has failed."""
+        retried = self.failures.keys() - {index_of(pod) for pod in self.pods if not self.has_failed(pod)}
+        latest = {
+            index_of(pod): pod["metadata"]["uid"]
+            for pod in sorted(self.pods, key=lambda pod: pod["metadata"]["creationTimestamp"])
+            if index_of(pod) in retried and index_of(pod) not in self.failed_indexes
+        }
+        return set(latest.values())
 
     def pod(self, spec: Document, index: int | None) -> Document:
         """Return a new pod. `spec`: that of the template, the same object for all pods without an index."""
@@ -300,6 +316,8 @@ class Run:
             annotations = {**annotations, INDEX: str(index)}
             if job.backoff_limit_per_index is not None:
                 annotations[FAILURES] = str(self.failures.get(index, (0, 0))[0])
+                if self.ignored.get(index):
+                    annotations[IGNORED] = str(self.ignored[index])
             spec = {**spec, "hostname": f"{job.name}-{index}"}
         return new_pod(
             job,
@@ -449,9 +467,13 @@ class JobController(Controller):
         old = document.get("status") or {}
         ends_badly = verdict is not None and verdict[0] == "FailureTarget"
         tracked = [pod for pod in run.pods if is_tracked(pod)]
-        if verdict is None and not job.is_being_deleted:
-            tracked = [pod for pod in tracked if is_finished(pod) or run.has_failed(pod)]
         failed = [*run.new_failed, *(deleted if ends_badly else ())]
+        if verdict is None and not job.is_being_deleted:
+            held = run.awaiting_replacement()
+            tracked = [pod for pod in tracked if is_finished(pod) or run.has_failed(pod)]
+            tracked, failed = (
+                [pod for pod in pods if pod["metadata"]["uid"] not in held] for pods in (tracked, failed)
+            )
         status = {**old, "conditions": list(old.get("conditions") or ())}
         if job.start_time is None and not job.suspend:
             status["startTime"] = timestamp(run.now)

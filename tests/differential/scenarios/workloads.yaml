@@ -394,3 +394,199 @@ steps:
 - k: delete node $NS
 - sleep: 8
 - {look: events@default, only: ^Node/node-without}
+---
+name: daemonset-on-tainted-node
+alone: tainted-daemons
+cleanup: [taint node worker-1 test-]
+steps:
+- make: {DaemonSet: agent}
+- until: daemonsets status.numberReady=3 1
+- k: taint node worker-1 test=yes:NoSchedule
+- {look: daemonsets, only: status}
+- k: set image daemonset/agent app=nginx:1.28
+- {look: daemonsets pods, only: "^agent status|of them", quiet: 6, seconds: 40}
+- k: taint node worker-1 test-
+- until: daemonsets status.numberAvailable=3 1
+- {look: daemonsets, only: status}
+---
+name: daemonset-history-limit
+steps:
+- make: {DaemonSet: agent, pod: {nodeSelector: {kubernetes.io/hostname: worker-1}}, spec: {revisionHistoryLimit: 0}}
+- until: daemonsets status.numberReady=1 1
+- k: set image daemonset/agent app=nginx:1.28
+- {look: daemonsets controllerrevisions, quiet: 5}
+- k: label controllerrevisions --all app=other --overwrite
+- look: daemonsets controllerrevisions
+---
+name: daemonset-on-delete
+steps:
+- make: {DaemonSet: agent, pod: {nodeSelector: {kubernetes.io/hostname: worker-1}}, spec: {updateStrategy: {type: OnDelete}, minReadySeconds: 600}}
+- until: daemonsets status.numberReady=1 1
+- k: set image daemonset/agent app=nginx:1.28
+- look: daemonsets controllerrevisions pods
+- k: delete pod $(name pods)
+- {look: daemonsets pods events, quiet: 5, omit: ^Pod/}
+---
+name: daemonset-refused-pods
+steps:
+- make: {DaemonSet: agent, pod: {serviceAccountName: robot}}
+- until: events reason=FailedCreate 1
+- look: daemonsets events
+---
+name: statefulset-refused-pods
+steps:
+- make: {StatefulSet: db, pod: {serviceAccountName: robot}}
+- look: statefulsets events
+---
+name: statefulset-history-limit
+steps:
+- make: {StatefulSet: db, spec: {revisionHistoryLimit: 0}}
+- until: statefulsets status.readyReplicas=1 1
+- k: set image statefulset/db app=nginx:1.28
+- {look: statefulsets controllerrevisions, quiet: 5}
+- k: delete controllerrevisions --all
+- {look: statefulsets controllerrevisions, quiet: 4}
+---
+name: statefulset-made-again
+steps:
+- make: {StatefulSet: db, spec: {replicas: 2}}
+- until: statefulsets status.readyReplicas=2 1
+- k: delete statefulset db --cascade=orphan
+- make: {StatefulSet: db, container: {image: "nginx:1.28"}, spec: {replicas: 2, updateStrategy: {rollingUpdate: {partition: 1}}}}
+- until: statefulsets status.updatedReplicas=1 status.readyReplicas=2 1
+- {look: statefulsets controllerrevisions pods, omit: tolerations}
+---
+name: statefulset-scales-down-unready
+steps:
+- make: {StatefulSet: db, spec: {replicas: 3}}
+- until: statefulsets status.readyReplicas=3 1
+- k: set image statefulset/db app=nginx:doesnotexist
+- until: statefulsets status.updatedReplicas=1 1
+- {look: statefulsets, quiet: 5}
+- k: scale statefulset db --replicas=2
+- {look: statefulsets, quiet: 5}
+- k: scale statefulset db --replicas=0
+- {look: statefulsets, quiet: 5}
+---
+name: replicaset-failure-ends
+steps:
+- make: {ResourceQuota: few, spec: {hard: {pods: "2"}}}
+- until: resourcequotas status.used.pods=0 1
+- make: {Deployment: web, spec: {replicas: 3}}
+- until: deployments status.availableReplicas=2 1
+- look: deployments replicasets
+- k: scale deployment web --replicas=2
+- look: deployments replicasets
+---
+name: deploy-overlapping-selectors
+steps:
+- make: {Deployment: one, labels: {app: web}}
+- until: deployments status.availableReplicas=1 1
+- make: {Deployment: two, labels: {app: web}, container: {image: "nginx:1.28"}}
+- until: deployments status.availableReplicas=1 2
+- look: deployments replicasets
+- k: delete deployment one --cascade=orphan
+- {look: deployments replicasets, quiet: 5}
+---
+name: deploy-scaled-while-paused
+lasts: 40
+steps:
+- make: {Deployment: web, spec: {replicas: 4}}
+- until: deployments status.availableReplicas=4 1
+- k: set image deployment/web app=nginx:doesnotexist
+- until: replicasets status.replicas=2 1
+- k: rollout pause deployment/web
+- k: scale deployment web --replicas=8
+- {look: deployments replicasets, only: eplicas|conditions, quiet: 5}
+- k: scale deployment web --replicas=0
+- {look: deployments replicasets, only: eplicas|conditions}
+- k: scale deployment web --replicas=2
+- {look: deployments replicasets, only: eplicas|conditions, quiet: 5}
+---
+name: job-deleted-in-foreground
+steps:
+- make: {Job: work}
+- until: jobs status.ready=1 1
+- k: patch pod $(name pods) -p '{"metadata":{"finalizers":["example.com/hold"]}}'
+- k: delete job work --cascade=foreground --wait=false
+- {look: jobs pods, only: "^work status|finalizers|of them", quiet: 5}
+- k: patch pod $(name pods) -p '{"metadata":{"finalizers":null}}'
+- until: jobs 0
+---
+name: job-elastic
+steps:
+- make: {Job: work, spec: {completions: 3, parallelism: 3, completionMode: Indexed}}
+- until: jobs status.ready=3 1
+- k: patch job work -p '{"spec":{"completions":1,"parallelism":1}}'
+- {look: jobs pods, only: "^work status|of them", quiet: 4}
+- k: patch job work -p '{"spec":{"completions":0,"parallelism":0}}'
+- {look: jobs pods, only: "^work status|of them", quiet: 4}
+---
+name: job-ignores-failures
+lasts: 50
+steps:
+- make:
+    Job: work
+    run: exit 3
+    spec:
+      backoffLimit: 0
+      backoffLimitPerIndex: 1
+      completions: 1
+      completionMode: Indexed
+      podFailurePolicy: {rules: [{action: Ignore, onExitCodes: {operator: In, values: [3]}}]}
+- until: pods status.phase=Failed 2
+- k: patch job work -p '{"spec":{"suspend":true}}'
+- {look: jobs pods, only: "^work status|annotations", omit: startTime, quiet: 4}
+---
+name: job-index-retries
+lasts: 50
+steps:
+- make:
+    Job: work
+    run: exit 1
+    spec: {backoffLimitPerIndex: 1, completions: 1, completionMode: Indexed}
+- until: pods status.phase=Failed 1
+- sleep: 3
+- {look: jobs pods, only: "^work status|finalizers", quiet: 0.5}
+- until: jobs status.conditions[Failed].status=True 1
+- {look: jobs pods events, only: "^work status|annotations|^Job"}
+---
+name: cronjob-unexpected-job
+steps:
+- make: {CronJob: tick, spec: {schedule: "0 3 29 2 *", failedJobsHistoryLimit: 0, successfulJobsHistoryLimit: 0}}
+- make:
+    Job: stray
+    run: sleep 4; exit 0
+    meta:
+      annotations: {batch.kubernetes.io/cronjob-scheduled-timestamp: "2020-01-01T00:00:00Z"}
+      ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: tick, controller: true, uid: $(uid cronjobs)}]
+- until: jobs 0
+- {look: cronjobs events, only: ^tick status|^CronJob}
+---
+name: budget-odd-selectors
+steps:
+- make: {ReplicaSet: web, spec: {replicas: 2}}
+- until: replicasets status.readyReplicas=2 1
+- make:
+  - {PodDisruptionBudget: all, spec: {maxUnavailable: 0, selector: {}}}
+  - {PodDisruptionBudget: none, spec: {minAvailable: 1}}
+  - {PodDisruptionBudget: unbounded, spec: {selector: {matchLabels: {app: web}}}}
+  - {PodDisruptionBudget: greedy, spec: {minAvailable: 5, selector: {matchLabels: {app: web}}}}
+- look: poddisruptionbudgets
+- {look: events, only: ^PodDis}
+---
+name: taint-evicts-again
+alone: tainted-daemons
+cleanup: [taint node worker-1 test-]
+lasts: 40
+steps:
+- make:
+  - {Pod: patient, pod: {nodeName: worker-1, tolerations: [{key: test, effect: NoExecute, operator: Exists, tolerationSeconds: 600}]}}
+  - {Pod: brief, pod: {nodeName: worker-1, tolerations: [{key: test, effect: NoExecute, operator: Exists, tolerationSeconds: 8}]}}
+  - {Pod: done, run: exit 0, pod: {nodeName: worker-1}}
+- until: pods status.phase=Running 2
+- until: pods status.phase=Succeeded 1
+- k: taint node worker-1 test=yes:NoExecute
+- {until: pods 1, takes: [7, 14]}
+- k: taint node worker-1 test-
+- {look: events, only: Taint}

@@ -30,6 +30,7 @@ class Attempt(NamedTuple):
     reinvoked: list[str]
     reinvocable: list[str]
     is_dry_run: bool
+    is_name_generated: bool = False
     is_repeated: bool = False
     matched_version: str = ""  # the apiVersion in which a policy or a webhook sees it, if that is another
 
@@ -45,7 +46,7 @@ class Attempt(NamedTuple):
     @property
     def name_so_far(self) -> str:
         """The name for the errors of mutating plugins, which run before a name is generated."""
-        return self.document["metadata"].get("generateName") or self.name
+        return self.document["metadata"]["generateName"] if self.is_name_generated else self.name
 
 
 class Objects(Protocol):

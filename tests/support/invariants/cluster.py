@@ -21,6 +21,7 @@ from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.apiserver.messages import Request, Response
 from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
 from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
+from k8sarch.cluster.client.informer import Informer
 from k8sarch.cluster.client.leader_election import LEASE_DURATION
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers.facts import PlanRefused
@@ -589,10 +590,15 @@ def copies_are_true(known: Known) -> Violations:
     broken = []
     for machine in known.world.machines.values():
         for component in machine.components.values():
-            client = getattr(component, "client", None)
-            for informer in getattr(client, "informers", ()):
+            for informer in informers_of(component):
                 broken += informer_differences(known, component.address, informer)
     return broken
+
+
+def informers_of(component: Any) -> list[Informer]:
+    """The informers of a component. The other watches of its client, such as kubectl's, keep no copies."""
+    watches = getattr(getattr(component, "client", None), "informers", ())
+    return [each for each in watches if isinstance(each, Informer)]
 
 
 def informer_differences(known: Known, address: str, informer: Any) -> list[str]:
@@ -791,7 +797,7 @@ def copies_are_new(known: Known) -> Violations:
     """Every informer has seen the newest version of everything (W4, liveness)."""
     for machine in known.world.machines.values():
         for component in machine.components.values():
-            for informer in getattr(getattr(component, "client", None), "informers", ()):
+            for informer in informers_of(component):
                 newest = max(
                     (
                         numbers[-1]

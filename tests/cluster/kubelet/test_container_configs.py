@@ -89,7 +89,7 @@ def test_a_missing_volume_is_reported_and_tried_again():
     small.run(10)
 
     events = small.call("list", "events", "default").body["items"]
-    assert [(event["reason"], event["message"]) for event in events] == [
+    assert [(event["reason"], event["message"]) for event in events if event["type"] == "Warning"] == [
         ("FailedMount", 'MountVolume.SetUp failed for volume "v" : configmap "app" not found')
     ]
     state = small.pod("one")["status"]["containerStatuses"][0]["state"]

@@ -83,7 +83,7 @@ def scores(fact: PodScheduledTo) -> list[Table]:
             if len(rows) == 1
             else [
                 "A score lies between 0 and 100; the total is the sum of score × weight.",
-                "Simplified: ImageLocality and InterPodAffinity, which score upstream, give no points here.",
+                "Simplified: ImageLocality, which scores upstream, gives no points here.",
             ]
         )
         found.append(

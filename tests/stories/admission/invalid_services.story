@@ -11,13 +11,13 @@ must *may not be set to 'None' for NodePort services*
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": {"ports": [{"name": "a", "port": 80}, {"name": "b", "port": 80}]}}
 run 1s
-    The Service "web" is invalid: spec.ports[1]: Duplicate value: 80
+    The Service "web" is invalid: spec.ports[1]: Duplicate value: {"Name":"","Protocol":"TCP","AppProtocol":null,"Port":80,"TargetPort":0,"NodePort":0}
 must *spec.ports?1?: Duplicate value*
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": {"type": "NodePort", "ports": [{"name": "a", "port": 80, "nodePort": 30001}, {"name": "b", "port": 81, "nodePort": 30001}]}}
 run 1s
-    The Service "web" is invalid: spec.ports[1].nodePort: Duplicate value: 30001
-must *spec.ports?1?.nodePort: Duplicate value*
+    The Service "web" is invalid: spec.ports[1].nodePort: Invalid value: 30001: provided port is already allocated
+must *spec.ports?1?.nodePort: *provided port is already allocated*
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": {"type": "ExternalName", "externalName": "https://example.com"}}
 run 1s

@@ -18,6 +18,9 @@ const FILTERS = {
   NodePorts: t('the host port is taken'),
   VolumeRestrictions: t('the volume is in use'),
   VolumeBinding: t('no volume is available here'),
+  NodeVolumeLimits: t('it can attach no more disks'),
+  VolumeZone: t('the volume is in another zone'),
+  DynamicResources: t('no device is available here'),
   PodTopologySpread: t('the spread would be uneven'),
   InterPodAffinity: t('a rule about other pods fails'),
 };

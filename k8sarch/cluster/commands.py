@@ -350,8 +350,11 @@ def command_from(line: str) -> Command:
 def command_typed(text: str) -> Kubectl | Etcdctl | Script:
     """Return the command for what was typed into the terminal, where `kubectl` can be left out."""
     text = text.strip()
-    if text.startswith(("etcdctl ", "etcdutl ")) and "\n" not in text:
-        return Etcdctl(text)
+    plain = (
+        text.removeprefix("sudo ").removeprefix("ETCDCTL_API=3 ").replace("\\\n", " ")
+    )  # as guides write it
+    if plain.startswith(("etcdctl ", "etcdutl ")) and "\n" not in plain:
+        return Etcdctl(plain)
     if begins_program(text):
         return Script(text)
     text = text if text.split()[0] == "kubectl" else f"kubectl {text}"

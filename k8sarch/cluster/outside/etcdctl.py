@@ -19,7 +19,7 @@ import re
 from typing import Any, NamedTuple
 
 from ..apiserver.direct_reads import indented
-from ..apiserver.storage import decoded
+from ..apiserver.storage import HEALTH_KEY, decoded
 from ..etcd.facts import bytes_for_people, machine_of
 from ..etcd.messages import (
     Alarm,
@@ -38,6 +38,7 @@ from ..etcd.messages import (
     StatusReply,
     Txn,
     TxnReply,
+    prefix_end,
 )
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
@@ -54,11 +55,21 @@ API_SERVER = "api-server"
 VERSION, STORAGE_VERSION = "3.7.0", "3.7.0"  # of kubeadm 1.37
 GREP = re.compile(r" *grep (?P<quote>['\"]?)(?P<word>[^'\"|]+)(?P=quote)")
 OPTION = re.compile(r"--?(?P<name>[a-z-]+)(?:=(?P<value>\S*))?")
-OPTIONS = {"w": "write-out", "write-out": "write-out", "endpoints": "endpoints", "rev": "rev", "cluster": ""}
+OPTIONS = {"w": "write-out", **{name: name for name in ("write-out", "endpoints", "rev", "limit")}}
+OPTIONS |= {name: name for name in ("cacert", "cert", "key")}  # the workstation has its certificate anyway
+SWITCHES = ("cluster", "prefix", "keys-only", "print-value-only")
+OUTPUT_MAX = 100_000  # characters
+STATUS_TITLES = (
+    "ENDPOINT,ID,VERSION,STORAGE VERSION,DB SIZE,IN USE,PERCENTAGE NOT IN USE,QUOTA,IS LEADER,IS LEARNER,"
+    "RAFT TERM,RAFT INDEX,RAFT APPLIED INDEX,ERRORS,DOWNGRADE TARGET VERSION,DOWNGRADE ENABLED"
+)
+MEMBER_TITLES = "ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER"
 NUMBER = re.compile(r"\d{1,15}", re.ASCII)
 USAGE = """Usage:
-  etcdctl endpoint status [-w fields]
-  etcdctl get KEY [--rev=REVISION]
+  etcdctl member list [-w table]
+  etcdctl endpoint status [-w table|fields]
+  etcdctl endpoint health
+  etcdctl get KEY [--prefix] [--keys-only|--print-value-only] [--limit=N] [--rev=REVISION]
   etcdctl alarm list
   etcdctl alarm disarm
   etcdctl compact REVISION
@@ -88,12 +99,14 @@ def parse(line: str) -> Typed | None:
         found = OPTION.fullmatch(word)
         if found is None:
             words.append(word)
+        elif found["name"] in SWITCHES:
+            options[found["name"]] = "true"
         elif found["name"] not in OPTIONS:
             return None
-        elif name := OPTIONS[found["name"]]:
-            options[name] = next(given, "") if found["value"] is None else found["value"]
-    format_, revision = options.get("write-out", "simple"), options.get("rev", "0")
-    if format_ not in ("simple", "fields") or not NUMBER.fullmatch(revision):
+        else:
+            options[OPTIONS[found["name"]]] = next(given, "") if found["value"] is None else found["value"]
+    are_numbers = all(NUMBER.fullmatch(options.get(name, "0")) for name in ("rev", "limit"))
+    if options.get("write-out", "simple") not in ("simple", "fields", "table") or not are_numbers:
         return None
     return Typed(tuple(words), options, grep["word"] if grep else "")
 
@@ -139,8 +152,15 @@ class Etcdctl(Component):
         """Return the addresses of the running members that accept a connection."""
         machines = [machine for machine in self.world.machines.values() if not machine.has_expired]
         running = [f"{machine.name}/etcd" for machine in machines if "etcd" in machine.components]
+        return self.named(running)
+
+    def all_members(self) -> list[str]:
+        return [f"{name}/etcd" for name, machine in self.world.machines.items() if "etcd" in machine.programs]
+
+    def named(self, members: list[str]) -> list[str]:
+        """Return those of the members that --endpoints names, or all."""
         named = self.typed.options.get("endpoints", "").replace("https://", "").split(",")
-        return [member for member in running if named == [""] or endpoint(member) in named]
+        return [member for member in members if named == [""] or endpoint(member) in named]
 
     def execute(self, line: str) -> None:
         """Execute a line such as `etcdctl snapshot save backup.db`."""
@@ -155,12 +175,28 @@ class Etcdctl(Component):
             case ("endpoint", "status"):
                 for member in self.asked:
                     self.send(member, Status(number))
+            case ("endpoint", "health"):
+                self.begun = self.world.now
+                for member in self.asked:
+                    self.send(member, Range(number, HEALTH_KEY))
+                self.asked = self.named(self.all_members())
+            case ("member", "list"):
+                self.ask(Range(number, HEALTH_KEY))  # it needs a majority, too
             case ("get", key) if key.startswith("/"):
-                self.ask(Range(number, key, revision=int(self.typed.options.get("rev", "0"))))
+                revision, limit = (int(self.typed.options.get(name, "0")) for name in ("rev", "limit"))
+                self.ask(
+                    Range(
+                        number,
+                        key,
+                        prefix_end(key) if "prefix" in self.typed.options else "",
+                        revision,
+                        limit,
+                    )
+                )
             case ("alarm", "list" | "disarm" as action):
                 self.ask(Alarm(number, action))
-            case ("compact" | "compaction", revision) if NUMBER.fullmatch(revision):
-                self.ask(Compact(number, int(revision)))
+            case ("compact" | "compaction", word) if NUMBER.fullmatch(word):
+                self.ask(Compact(number, int(word)))
             case ("defrag",) if self.asked:
                 self.defragment_next()
             case ("snapshot", "save", _):
@@ -206,6 +242,10 @@ class Etcdctl(Component):
         if self.typed.words == ("defrag",):
             self.next_id()  # a late answer does not count
             self.defragmented("Failed to defragment etcd member[{}]. took {}. (context deadline exceeded)")
+        elif self.typed.words == ("endpoint", "health"):
+            why = "is unhealthy: failed to commit proposal: context deadline exceeded"
+            silent = [f"{endpoint(member)} {why}" for member in self.asked]
+            self.end("\n".join([*self.lines, *silent, "Error: unhealthy cluster"]), 1)
         else:
             self.end("Error: context deadline exceeded", 1)
 
@@ -218,7 +258,11 @@ class Etcdctl(Component):
             case StatusReply():
                 self.take_status(message, sender)
             case RangeReply() if self.typed.words[0] == "get":
-                self.end("\n".join(f"{each.key}\n{value_text(each)}" for each in message.key_values))
+                self.end(listing(message.key_values, self.typed))
+            case RangeReply() if self.typed.words[0] == "member":
+                self.end(self.formatted(MEMBER_TITLES, sorted(map(member_row, self.all_members()))))
+            case RangeReply() if self.typed.words[0] == "endpoint":
+                self.take_health(sender)
             case RangeReply() if self.typed.words[1] == "save":
                 self.save(message)
             case RangeReply():
@@ -231,15 +275,32 @@ class Etcdctl(Component):
                 self.end(f"compacted revision {self.typed.words[1]}")
             case DefragmentReply():
                 self.defragmented("Finished defragmenting etcd member[{}]. took {}")
-            case Refused():
+            case Refused() if self.typed.words != ("endpoint", "health"):
                 self.end(f"Error: {message.why}", 1)
 
     def take_status(self, message: StatusReply, sender: str) -> None:
         """Print the status of all members when the last one has answered."""
         self.statuses[sender] = message
         if len(self.statuses) == len(self.asked):
-            text_of = fields_of if self.typed.options.get("write-out") == "fields" else row_of
-            self.end("\n".join(text_of(member, status) for member, status in sorted(self.statuses.items())))
+            statuses = sorted(self.statuses.items())
+            if self.typed.options.get("write-out") == "fields":
+                self.end("\n".join(fields_of(*each) for each in statuses))
+            else:
+                self.end(self.formatted(STATUS_TITLES, [row_of(*each) for each in statuses]))
+
+    def take_health(self, sender: str) -> None:
+        """Note that a member has answered a read, for which it needs a majority."""
+        self.asked.remove(sender)
+        took = f"{(self.world.now - self.begun) / 1000:g}ms"
+        self.lines.append(f"{endpoint(sender)} is healthy: successfully committed proposal: took = {took}")
+        if not self.asked:
+            self.end("\n".join(self.lines))
+
+    def formatted(self, titles: str, rows: list[list[str]]) -> str:
+        """Rows in the format of --write-out."""
+        if self.typed.options.get("write-out") == "table":
+            return table(titles.split(","), rows)
+        return "\n".join(map(", ".join, rows))
 
     # Defragmentation
 
@@ -306,8 +367,29 @@ class Etcdctl(Component):
             self.end(f"restored snapshot {self.file_name}")
 
 
-def row_of(member: str, status: StatusReply) -> str:
-    """The status of a member as one line."""
+def table(titles: list[str], rows: list[list[str]]) -> str:
+    widths = [max(map(len, column)) for column in zip(titles, *rows, strict=True)]
+    rule = f"+-{'-+-'.join('-' * width for width in widths)}-+"
+    head = f"| {' | '.join(map(str.center, titles, widths))} |"
+    return "\n".join(
+        [rule, head, rule, *(f"| {' | '.join(map(str.rjust, row, widths))} |" for row in rows), rule]
+    )
+
+
+def member_row(member: str) -> list[str]:
+    name = machine_of(member)
+    return [
+        f"{member_id(member):x}",
+        "started",
+        name,
+        f"https://{name}:2380",
+        f"https://{name}:2379",
+        "false",
+    ]
+
+
+def row_of(member: str, status: StatusReply) -> list[str]:
+    """The columns of the status of a member."""
     unused = 100 - status.in_use * 100 // status.size
     size, in_use, quota = map(bytes_for_people, (status.size, status.in_use, status.quota))
     columns = [
@@ -321,7 +403,7 @@ def row_of(member: str, status: StatusReply) -> str:
     ]
     columns += [quota, str(status.role == "leader").lower(), "false"]
     columns += [str(number) for number in (status.term, status.commit, status.applied)]
-    return ", ".join([*columns, ", ".join(map(alarm_text, status.alarms)), "", "false"])
+    return [*columns, ", ".join(map(alarm_text, status.alarms)), "", "false"]
 
 
 def fields_of(member: str, status: StatusReply) -> str:
@@ -344,6 +426,19 @@ def fields_of(member: str, status: StatusReply) -> str:
         "Endpoint": f'"{endpoint(member)}"',
     }
     return "".join(f'"{name}" : {value}\n' for name, value in fields.items())
+
+
+def listing(key_values: tuple[KeyValue, ...], typed: Typed) -> str:
+    """What `get` prints."""
+    texts, size = [], 0
+    for each in key_values:
+        if size > OUTPUT_MAX:
+            texts.append(f"({len(key_values) - len(texts)} more keys are too much for this terminal)")
+            break
+        value = "" if "keys-only" in typed.options else value_text(each)
+        texts.append(value if "print-value-only" in typed.options else f"{each.key}\n{value}")
+        size += len(texts[-1])
+    return "\n".join(texts)
 
 
 def value_text(key_value: KeyValue) -> str:

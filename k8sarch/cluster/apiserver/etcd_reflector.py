@@ -28,7 +28,6 @@ from .change_descriptions import describe_change, is_routine
 from .facts import CacheFilled, ObjectStored, RoutineStored
 from .messages import Request
 from .operation import Operation
-from .restoration import ALWAYS
 
 if TYPE_CHECKING:
     from .server import APIServer
@@ -144,8 +143,6 @@ class EtcdReflector(Part):
                 value = event.key_value.value
                 cached_event = cache.stored(plural, key, revision, document, causes, value, world.now)
             server.watches.notify(plural, cached_event)
-            if place in ALWAYS:
-                server.restoration.changed(causes)
         if not is_known:
             cache.revision = revision
         for operation in server.writes.done.pop(revision, ()):

@@ -2,8 +2,6 @@
 components create them in the first second. restoration.py restores those that belong to the API server.
 
 All clusters share these documents.
-
-Simplified: the Service `kubernetes` always lists all API servers, also those that are down.
 """
 
 from dataclasses import replace

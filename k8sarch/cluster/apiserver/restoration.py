@@ -1,9 +1,14 @@
 """Restores the objects that belong to the API server, after somebody has deleted or changed them.
 
 The default roles and bindings and the system priority classes are restored when the server starts. The
-Service `kubernetes` with its endpoints, and the server's two ConfigMaps, are restored within ten seconds.
+Service `kubernetes` with its endpoints, and the server's two ConfigMaps, are checked every ten seconds.
+
+The endpoints are the API servers that have a lease. A server renews its own if it has received a revision
+from etcd since the last check. Upstream the leases are keys in etcd; here they are kept beside it, to save
+writes.
 Source: k8s `pkg/registry/rbac/rest/storage_rbac.go`, `pkg/registry/scheduling/rest/storage_scheduling.go`,
-`pkg/controlplane/controller`; component-helpers `auth/rbac/reconciliation`.
+`pkg/controlplane/controller`, `pkg/controlplane/reconcilers/lease.go`; component-helpers
+`auth/rbac/reconciliation`.
 """
 
 from __future__ import annotations
@@ -13,6 +18,7 @@ from typing import TYPE_CHECKING
 
 from ..api.document import Document, get, key_of, split_key
 from ..api.resources import BY_KIND
+from ..api.resources.service import api_server_address
 from ..etcd.messages import KeyValue
 from ..kernel.clock import seconds
 from ..kernel.component import Part
@@ -28,6 +34,7 @@ if TYPE_CHECKING:
     from .server import APIServer
 
 PERIOD = seconds(10)  # DefaultEndpointReconcilerInterval
+LEASE_LIFE = seconds(15)  # DefaultEndpointReconcilerTTL
 AT_START = (*PROTECTED, "priorityclasses")
 # (resource, key) → the fields that are restored if they differ
 ALWAYS = {
@@ -37,42 +44,86 @@ ALWAYS = {
     ("configmaps", "kube-system/extension-apiserver-authentication"): ("data",),
     ("configmaps", "kube-system/kube-apiserver-legacy-service-account-token-tracking"): (),
 }
-THEN = "Then it restores the objects that belong to it, such as the Service kubernetes."
+THEN = "Then it checks the Service kubernetes, and the other objects that belong to it."
 
 
 class Restoration(Part):
     """`originals`: the first entries in etcd."""
 
-    __slots__ = ("server", "originals", "has_started")
+    __slots__ = ("server", "originals", "checked", "revision")
 
     def __init__(self, server: APIServer, originals: tuple[KeyValue, ...]) -> None:
         self.server = server
         self.originals = originals
-        self.has_started = False
+        self.checked = tuple(entry for entry in originals if place_of(entry.key) in ALWAYS)
+        self.revision = 0  # of the cache at the last check
 
     def start(self) -> None:
-        """Restore everything, once the server has read all objects for the first time."""
-        if not self.has_started:
-            self.has_started = True
-            self.server.world.because = self.server.reflector.filled_by
-            self.restore(AT_START)
-
-    def changed(self, because: Causes) -> None:
-        """One of the objects in ALWAYS was written or deleted."""
+        """Restore the roles, once the server has read all objects for the first time."""
         server = self.server
-        if "restoration" not in server.armed:
-            server.arm("restoration", PERIOD - server.world.now % PERIOD, self.restore, (), because, THEN)
+        if self.originals and not self.revision:
+            self.revision = server.cache.revision
+            server.world.because = server.reflector.filled_by
+            self.restore(AT_START)
+            self.renew_lease()
+            server.arm("restoration", PERIOD, self.check, then=THEN)
 
     def restore(self, resources: tuple[str, ...]) -> None:
-        """Restore the objects in ALWAYS, and those of `resources`."""
+        """Restore the objects of these resources."""
         world = self.server.world
         because = world.because
         for entry in self.originals:
             place = place_of(entry.key)
-            if place is not None and (place in ALWAYS or place[0] in resources):
+            if place is not None and place[0] in resources:
                 world.because = because
-                with suppress(TooExpensive), budget(EVENT_COST_MAX // 10):  # a role can be very large
-                    self.restore_one(decoded(entry), self.server.cache.find(*place), ALWAYS.get(place, ()))
+                self.restore_bounded(decoded(entry), place)
+
+    def renew_lease(self) -> None:
+        world = self.server.world
+        world.milestones[f"lease of {self.server.machine.name}"] = world.now + LEASE_LIFE
+
+    def has_lease(self, machine: str) -> bool:
+        world = self.server.world
+        return world.milestones.get(f"lease of {machine}", LEASE_LIFE) > world.now
+
+    def check(self, _: None) -> None:
+        """Renew the lease, and restore the objects in ALWAYS."""
+        server, world, cache = self.server, self.server.world, self.server.cache
+        server.arm("restoration", PERIOD, self.check, then=THEN)
+        if self.revision == cache.revision or not server.is_ready:
+            return
+        self.revision, had_lease = cache.revision, self.has_lease(server.machine.name)
+        self.renew_lease()
+        if not had_lease:
+            return  # after a failure of etcd, the others have yet to renew theirs
+        machines = [name for name, machine in world.machines.items() if machine.role == "control-plane"]
+        absent = [
+            api_server_address(number) for number, name in enumerate(machines, 1) if not self.has_lease(name)
+        ]
+        for entry in self.checked:
+            place = place_of(entry.key)
+            assert place is not None, "it is in ALWAYS"
+            wanted, current = without_addresses(decoded(entry), absent), cache.of_kind(place[0]).get(place[1])
+            if current is None or any(
+                current.document.get(field) != wanted[field] for field in ALWAYS[place]
+            ):
+                world.because = self.causes(place, machines)
+                self.restore_bounded(wanted, place)
+
+    def causes(self, place: tuple[str, str], machines: list[str]) -> Causes:
+        """Why an object is not as it should be: somebody wrote it, or a server has stopped or returned."""
+        server, (resource, key) = self.server, place
+        current = server.cache.of_kind(resource).get(key)
+        if current is None:
+            return server.cache.removals(resource).get(key, ())
+        names = (
+            name for machine in machines for name in (machine, f"{machine}/api-server", f"{machine}/etcd")
+        )
+        return server.changed_since(max(current.because, default=0), *names) or current.because
+
+    def restore_bounded(self, original: Document, place: tuple[str, str]) -> None:
+        with suppress(TooExpensive), budget(EVENT_COST_MAX // 10):  # a role can be very large
+            self.restore_one(original, self.server.cache.find(*place), ALWAYS.get(place, ()))
 
     def restore_one(self, original: Document, current: Document | None, fields: tuple[str, ...]) -> None:
         if current is original:
@@ -96,6 +147,20 @@ class Restoration(Part):
         resource, body = BY_KIND[document["kind"]].plural, None if verb == "delete" else document
         request = Request(0, verb, resource, *split_key(key_of(document)), body=body, user=APISERVER)
         self.server.handle(request, "")
+
+
+def without_addresses(document: Document, absent: list[str]) -> Document:
+    """Endpoints or an EndpointSlice without some addresses. Other objects are returned as they are."""
+    if absent and "subsets" in document:
+        subset = document["subsets"][0]
+        left = [each for each in subset["addresses"] if each["ip"] not in absent]
+        return {**document, "subsets": [{**subset, "addresses": left}]}
+    if absent and "endpoints" in document:
+        return {
+            **document,
+            "endpoints": [each for each in document["endpoints"] if each["addresses"][0] not in absent],
+        }
+    return document
 
 
 def with_defaults(current: Document, original: Document) -> Document:

@@ -8,8 +8,8 @@ When the database file reaches its quota, a member raises the alarm NOSPACE thro
 disarmed, all members refuse transactions that put keys, and still serve reads and deletions.
 Source: etcd `server/etcdserver` (raft.go, v3_server.go, server.go, api/v3rpc/quota.go, apply/apply.go).
 
-Simplified: the store is rebuilt from the last snapshot and the log; etcd also keeps the store itself on disk.
-A read without a known leader waits for one, like a write, up to the request time-out.
+After a start, the store is rebuilt from the last snapshot and the log; etcd also keeps the store itself on
+disk. A read without a known leader waits for one, like a write, up to the request time-out.
 """
 
 from collections import deque

@@ -6,8 +6,8 @@ single key.
 Source: etcd `api/etcdserverpb/rpc.proto` and raft `raftpb/raft.proto`. The messages between members are named
 as in the Raft paper.
 
-Simplified: a transaction can compare only for equality, and only the three revisions. There are no leases,
-nested transactions or watch filters.
+There is only what the API server and etcdctl need: a transaction compares the three revisions for equality,
+and there are no leases, nested transactions or watch filters.
 """
 
 from typing import Any

@@ -7,7 +7,7 @@ calls it before its state can be read. Quiescence ends when a machine, cable or 
 when a write could overlap a heartbeat. Entries are always replicated message by message.
 Measured: a quiet cluster has 42 events in a simulated second, instead of 98.
 
-Simplified: while all members of etcd work, a heartbeat or an answer without news is certain to arrive once it
+While all members of etcd work, a heartbeat or an answer without news is certain to arrive once it
 is sent. A failure during the two milliseconds of such an exchange takes effect only after it, and the
 answer does not make the leader repeat an append that has begun in the meantime.
 """

@@ -4,7 +4,7 @@ Every watcher gets each change of its keys once, in order, and all changes of on
 module only returns the messages; `member.py` sends them, each with the causes of its revision.
 Source: etcd `server/storage/mvcc/watchable_store.go`.
 
-Simplified: a watcher that is behind catches up at once; etcd synchronizes such watchers every 100 ms, up to
+A watcher that is behind catches up at once; etcd synchronizes such watchers every 100 ms, up to
 512 at a time. A watch does not end when its member loses the leader (clients of etcd can ask for that).
 """
 

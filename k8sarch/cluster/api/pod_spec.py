@@ -30,8 +30,6 @@ POD_DEFAULTS: Document = {
     "restartPolicy": "Always",
     "terminationGracePeriodSeconds": 30,
     "dnsPolicy": "ClusterFirst",
-    "serviceAccountName": "default",
-    "serviceAccount": "default",
     "securityContext": {},
     "schedulerName": "default-scheduler",
     "enableServiceLinks": True,

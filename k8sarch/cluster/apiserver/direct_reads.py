@@ -23,7 +23,6 @@ from .messages import Request
 from .rbac import Asked
 from .reads import list_document, selection_of
 from .server import APIServer
-from .tokens import bearer
 
 
 class ForbiddenPath(StatusError):
@@ -43,7 +42,7 @@ def read_api(world: World, target: str, token: str, method: str = "GET") -> tupl
     if server is None:
         return None
     try:
-        user = bearer(token, server.writes.objects, server.now) if token else authenticated(ANONYMOUS)
+        user = server.bearer(token) if token else authenticated(ANONYMOUS)
         document = answer_of(server, target, user, method)
     except StatusError as error:
         return error.code, indented(error.status())

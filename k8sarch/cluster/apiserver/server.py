@@ -42,7 +42,7 @@ from ..kernel.machine import Machine
 from . import component_status, storage
 from .api_services import Availability, check_available
 from .audit import Audit
-from .authentication import authenticated
+from .authentication import User, authenticated
 from .authorization import authorize, impersonated
 from .certificates import LOG, LOG_LINES, refusal, unreachable_etcd
 from .connections import CONNECTIONS
@@ -60,7 +60,7 @@ from .reads import Reads
 from .restoration import Restoration
 from .routes import kind_of
 from .stages import stage_of
-from .tokens import bearer
+from .tokens import note_of_use, verified
 from .watch_cache import WatchCache
 from .watches import BOOKMARK_PERIOD, THEN_BOOKMARKS, Watches
 from .writes import Writes
@@ -215,14 +215,14 @@ class APIServer(Component):
                 process = self.world.process(client)
                 if process is not None and process.expires <= self.world.now and not token:
                     self.refuse_certificate(process)
-                user = bearer(token, objects, self.now) if token else authenticated(request.user)
+                user = self.bearer(token) if token else authenticated(request.user)
                 stage = "authorization"
                 if token or "impersonateUser" in options:
                     user = impersonated(user, request, objects)
                     request = replace(request, user=user.name)
                 self.audit.identified(request, client, user, objects)
-                # A real server takes no requests before it has read the roles. Here its components wait in
-                # it.
+                # A real server accepts no connections until it has read the roles. Here components can
+                # connect.
                 if self.cache.revision or is_from_outside:
                     authorize(user, request, objects)
                 stage = "routing"
@@ -246,6 +246,13 @@ class APIServer(Component):
         except StatusError as error:
             error.stage = error.stage or stage
             self.refuse(request, client, error, self.world.because, self.world.now)
+
+    def bearer(self, token: str) -> User:
+        """The user of a token. Raises Unauthorized."""
+        claims = verified(token, self.writes.objects, self.now)
+        if note := note_of_use(claims, self.writes.objects, self.now):
+            self.handle(note, "")
+        return authenticated(claims["sub"])
 
     def proceed(self, operation: Operation, step: Callable[..., None], *arguments: object) -> None:
         """Call `step(operation, *arguments)` under a budget, and answer the client if it fails."""

@@ -21,10 +21,12 @@ from ..api.schema import conformed
 from ..api.times import EPOCH, instant_of, timestamp
 from ..kernel.clock import Instant, minutes, seconds
 from .admission.attempt import Objects
-from .authentication import ACCOUNT_PREFIX, User, authenticated
+from .authentication import ACCOUNT_PREFIX, APISERVER
+from .messages import Request
 
 ISSUER = "https://kubernetes.default.svc.cluster.local"
 LEGACY_ISSUER, LEGACY_PREFIX = "kubernetes/serviceaccount", "kubernetes.io/serviceaccount/"
+LAST_USED = "kubernetes.io/legacy-token-last-used"
 HEADER = {"alg": "HS256", "typ": "JWT"}
 LIFE, LIFE_MIN, LIFE_MAX = 3600, 600, 2**32  # seconds
 EXTENDED_LIFE = 365 * 24 * 3600  # of the tokens in pods (--service-account-extend-token-expiration)
@@ -180,6 +182,11 @@ def verified(token: str, objects: Objects, now: Instant, audiences: Sequence[str
     return claims
 
 
-def bearer(token: str, objects: Objects, now: Instant) -> User:
-    """The user of a token for the API server. Raises Unauthorized."""
-    return authenticated(verified(token, objects, now)["sub"])
+def note_of_use(claims: Document, objects: Objects, now: Instant) -> Request | None:
+    """The patch that labels the Secret of a legacy token with today's date, if it needs one."""
+    namespace, name = (claims.get(LEGACY_PREFIX + key) for key in ("namespace", "secret.name"))
+    secret, today = objects.find("secrets", f"{namespace}/{name}"), timestamp(now)[:10]
+    if secret is None or get(secret, ("metadata", "labels", LAST_USED)) == today:
+        return None
+    patch = {"metadata": {"labels": {LAST_USED: today}}}
+    return Request(0, "patch", "secrets", namespace, name, None, patch, {"patchType": "merge"}, APISERVER)

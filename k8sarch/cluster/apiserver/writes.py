@@ -24,6 +24,7 @@ from ..kernel.component import Part
 from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes
 from . import admission, storage
+from .admission.attempt import NotYet
 from .authentication import APISERVER, User
 from .authorization import decide
 from .connections import CONNECTIONS, connection_outcome
@@ -46,6 +47,7 @@ if TYPE_CHECKING:
 
 
 EVENT_TTL = minutes(60)  # --event-ttl
+RETRY_PAUSE, PATIENCE = ms(150), ms(1500)  # for NotYet: ten attempts
 ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
 RESERVE_PAUSE, RESERVE_TIMEOUT = ms(20), seconds(10)
 NAME_ATTEMPTS_MAX = 8
@@ -118,7 +120,9 @@ class Writes(Part):
             if operation.kind.plural in PROTECTED and request.verb != "delete":
                 check_escalation(request, operation.user, outcome.document, operation.current, objects)
         except StatusError as error:
-            if objects.waited:
+            if isinstance(error, NotYet) and world.now - operation.asked < PATIENCE:
+                self.server.after(RETRY_PAUSE, self.decide_again, (operation, objects.answers))
+            elif objects.waited:
                 self.server.after(objects.waited, self.refused_by_webhook, (operation, error))
             elif operation.is_fresh or not self.read_newest(operation):
                 raise

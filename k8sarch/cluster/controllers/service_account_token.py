@@ -2,9 +2,7 @@
 account is gone.
 
 Source: pkg/controller/serviceaccount/tokens_controller.go.
-
-Simplified: such a Secret is not labelled with the day of its last use, and is never cleaned up for being
-unused, which a real cluster does after a year.
+The cleaner of legacy tokens is left out: it acts only on tokens that were not used for a year.
 """
 
 from base64 import b64encode

@@ -119,6 +119,7 @@ class Context:
 
     def open_shop(self):
         self.ask("create", "namespaces", body={"metadata": {"name": "shop"}})
+        self.ask("create", "serviceaccounts", "shop", body={"metadata": {"name": "default"}})
         return self
 
 

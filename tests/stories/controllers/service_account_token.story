@@ -16,16 +16,19 @@ run 1s
     Secret default/key asks for a token of the ServiceAccount default/robot
 must *asks for a token of the ServiceAccount default/robot
 
-shell "T=$(kubectl get secret key -o jsonpath={.data.token} | base64 -d); kubectl auth whoami --token=$T; kubectl delete serviceaccount robot; kubectl auth whoami --token=$T"
-run 2s
+shell "T=$(kubectl get secret key -o jsonpath={.data.token} | base64 -d); kubectl auth whoami --token=$T; sleep 1; kubectl get secrets --show-labels; kubectl delete serviceaccount robot; kubectl auth whoami --token=$T"
+run 3s
     Secret default/key holds a token of the ServiceAccount default/robot, which does not exist
     ATTRIBUTE   VALUE
     Username    system:serviceaccount:default:robot
     Groups      [system:serviceaccounts system:serviceaccounts:default system:authenticated]
+    NAME   TYPE                                  DATA   AGE   LABELS
+    key    kubernetes.io/service-account-token   3      2s    kubernetes.io/legacy-token-last-used=2026-01-01
     serviceaccount "robot" deleted from default namespace
     error: You must be logged in to the server (Unauthorized)
 must *system:serviceaccount:default:robot*
 must *You must be logged in*
+must *legacy-token-last-used=2026-01-01*
 
 kubectl get secrets
 run 1s

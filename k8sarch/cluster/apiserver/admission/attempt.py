@@ -3,9 +3,14 @@
 from typing import Any, NamedTuple, Protocol
 
 from ...api.document import Document
+from ...api.errors import Forbidden
 from ...api.resource import Resource
 from ...kernel.clock import Duration, Instant
 from ..authentication import User
+
+
+class NotYet(Forbidden):
+    """A plugin misses an object that a controller is about to create. The server tries again for a moment."""
 
 
 class Attempt(NamedTuple):

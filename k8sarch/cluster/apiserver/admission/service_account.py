@@ -3,8 +3,7 @@ account does not exist.
 
 Source: `plugin/pkg/admission/serviceaccount/admission.go`.
 
-Simplified: a pod can be created before the account `default` of its namespace exists; upstream waits for the
-account. In all pods of a ReplicaSet, the volume with the token has the same name.
+Simplified: in all pods of a ReplicaSet, the volume with the token has the same name.
 """
 
 from ...api.document import Document
@@ -13,7 +12,7 @@ from ...api.pod_references import references
 from ...api.resources.serviceaccount import DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_PATH, TOKEN_SECONDS
 from ...kernel.rng import Rng
 from ..names import generated_name
-from .attempt import Attempt, Objects
+from .attempt import Attempt, NotYet, Objects
 from .node_restriction import MIRROR
 
 VERBS = ("create",)
@@ -50,13 +49,12 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         return document
     name = spec.get("serviceAccountName") or DEFAULT_ACCOUNT
     account = objects.find("serviceaccounts", f"{attempt.namespace}/{name}")
-    if account is None and name != DEFAULT_ACCOUNT:
-        raise Forbidden(
+    if account is None:
+        raise (NotYet if name == DEFAULT_ACCOUNT else Forbidden)(
             "pods",
             attempt.name_so_far,
             f'error looking up service account {attempt.namespace}/{name}: serviceaccount "{name}" not found',
         )
-    account = account or {}
     if spec.get("automountServiceAccountToken", account.get("automountServiceAccountToken", True)):
         spec = with_token(spec, Rng(0, f"{attempt.namespace}/{attempt.name_so_far}"))
     secrets = account.get("imagePullSecrets")

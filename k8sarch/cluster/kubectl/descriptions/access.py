@@ -25,7 +25,10 @@ def service_account(document: Document, related: Related, now: Instant) -> list[
 
 def certificate_request(document: Document, related: Related, now: Instant) -> list[str]:
     view, metadata = CertificateSigningRequest(document), document["metadata"]
-    request = parse_request(view.request)
+    try:
+        request = parse_request(view.request)
+    except ValueError as error:
+        return [f"Name:\t{view.name}", f"Error parsing CSR: {error}"]
     lines = [
         f"Name:\t{view.name}",
         *(

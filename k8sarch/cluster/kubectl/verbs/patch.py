@@ -46,9 +46,7 @@ class Patch(Verb):
             super().visit(target)
         else:
             part = self.arguments.flags.get("subresource")
-            self.request(
-                "get", target, self.handle_read, target, subresource=part if part == "scale" else None
-            )
+            self.request("get", target, self.handle_read, target, subresource=part)
 
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
         patch = self.recorded(self.content) if isinstance(self.content, dict) else self.content

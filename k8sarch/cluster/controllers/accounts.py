@@ -37,6 +37,7 @@ ACCOUNTS = {
     "resourcequota": "resourcequota-controller",
     "root-ca-certificate-publisher": "root-ca-cert-publisher",
     "serviceaccount": "service-account-controller",
+    "statefulset": "statefulset-controller",
     "taint-eviction": "node-controller",
     "ttl-after-finished": "ttl-after-finished-controller",
     "validatingadmissionpolicy-status": "validatingadmissionpolicy-status-controller",

@@ -77,6 +77,12 @@ class CustomResource(Resource):
     def problems_of_update(self, old: CustomResource) -> Iterator[Problem]:
         return self.all_problems(old.document)
 
+    def ratcheting_warnings(self, old: Document) -> list[str]:
+        """The rules that an update breaks only with values that it keeps."""
+        return (
+            [] if self.rules is None else list(map(str, broken_rules(self.rules, self.document, old, True)))
+        )
+
     def all_problems(self, old: Document | None) -> Iterator[Problem]:
         """Validate the object against the schema and then, if it has no serious errors, against the rules."""
         names = {

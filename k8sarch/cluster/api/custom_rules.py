@@ -89,12 +89,15 @@ def is_blocking(problem: Problem) -> bool:
     return problem.type in BLOCKING or " in body must be of type " in problem.detail
 
 
-def broken_rules(rules: Rules, value: Any, old: Any) -> list[Problem]:
+def broken_rules(rules: Rules, value: Any, old: Any, are_ratcheted: bool = False) -> list[Problem]:
     """Return the rules that an object breaks, and those that cannot be evaluated. `old`: the object before
-    the update, or None. Raises TooExpensive if the budget ends between two rules."""
+    the update, or None. `are_ratcheted`: check the rules that the update may break, instead of the others.
+    Raises TooExpensive if the budget ends between two rules."""
     found = []
     with budget(COST_MAX):
-        for problem in islice(rules_broken_by(rules, value, old, "", Evaluation()), PROBLEMS_MAX):
+        for problem in islice(
+            rules_broken_by(rules, value, old, "", Evaluation(), are_ratcheted), PROBLEMS_MAX
+        ):
             found.append(problem)
             if not units_left():
                 break
@@ -102,7 +105,7 @@ def broken_rules(rules: Rules, value: Any, old: Any) -> list[Problem]:
 
 
 def rules_broken_by(
-    rules: Rules, value: Any, old: Any, path: str, evaluation: Evaluation
+    rules: Rules, value: Any, old: Any, path: str, evaluation: Evaluation, are_ratcheted: bool
 ) -> Iterator[Problem]:
     """Yield the rules that a value at `path` breaks, or a value in it."""
     if value is None:
@@ -111,22 +114,28 @@ def rules_broken_by(
     if rules.own:
         self, old_self = (typed(rules.schema, each, not path) for each in (value, old))
         for rule in rules.own:
-            if is_unchanged(value, old) and "oldSelf" not in evaluation.parsed(rule["rule"]).names:
-                continue
-            yield from broken_rule(rule, rules.schema, (value, self, old_self), path, evaluation)
+            is_ratcheted = is_unchanged(value, old) and "oldSelf" not in evaluation.parsed(rule["rule"]).names
+            if is_ratcheted == are_ratcheted:
+                yield from broken_rule(rule, rules.schema, (value, self, old_self), path, evaluation)
     if isinstance(value, list) and rules.items:
         known = correlated(rules.schema, old)
         for place, each in enumerate(value):
             before = known.get(mark_of(rules.schema, each)) if known else None
-            yield from rules_broken_by(rules.items, each, before, f"{path}[{place}]", evaluation)
+            yield from rules_broken_by(
+                rules.items, each, before, f"{path}[{place}]", evaluation, are_ratcheted
+            )
     elif isinstance(value, dict):
         olds = old if isinstance(old, dict) else {}
         for name, each in value.items():
             if name in rules.properties:
                 here = f"{path}.{name}".removeprefix(".")
-                yield from rules_broken_by(rules.properties[name], each, olds.get(name), here, evaluation)
+                yield from rules_broken_by(
+                    rules.properties[name], each, olds.get(name), here, evaluation, are_ratcheted
+                )
             elif rules.others:
-                yield from rules_broken_by(rules.others, each, olds.get(name), f"{path}[{name}]", evaluation)
+                yield from rules_broken_by(
+                    rules.others, each, olds.get(name), f"{path}[{name}]", evaluation, are_ratcheted
+                )
 
 
 def broken_rule(

@@ -35,7 +35,7 @@ POD_DEFAULTS: Document = {
     "enableServiceLinks": True,
 }
 TEMPLATE_DEFAULTS: Document = {
-    key: value for key, value in POD_DEFAULTS.items() if not key.startswith(("serviceAccount", "enable"))
+    key: value for key, value in POD_DEFAULTS.items() if key != "enableServiceLinks"
 }
 CONTAINER_DEFAULTS: Document = {
     "resources": {},

@@ -129,6 +129,8 @@ def update_outcome(
     is_configured |= new.get("spec") is not current.get("spec")
     if context.is_from_outside and not request.subresource and is_configured:
         warnings = (*warnings, *object_warnings(kind, new))
+    if issubclass(kind, CustomResource) and without_meta(new) != without_meta(current):
+        warnings = (*warnings, *kind(new).ratcheting_warnings(current))
     new = with_writer(request, kind, new, current, timestamp(context.now))
     if not kind.needs_addresses or new["spec"] is current["spec"]:
         return Write(new, (), (), warnings)

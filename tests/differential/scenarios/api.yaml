@@ -244,7 +244,9 @@ steps:
 - k: patch crd cups.$NS.org --type=json -p '[{"op":"add","path":"/spec/versions/0/schema/openAPIV3Schema/properties/size/maximum","value":5},{"op":"add","path":"/spec/versions/0/schema/openAPIV3Schema/properties/heat/x-kubernetes-validations","value":[{"rule":"self < 90"}]}]'
 - sleep: 2
 - k: patch cup big --type=merge -p '{"tea":"green"}'
+  omit: Warning
 - k: patch cup big --type=merge -p '{"size":8}'
+  omit: Warning
 - {k: "patch cup big --type=merge -p '{\"heat\":98}'", only: exit}
 ---
 name: api-service

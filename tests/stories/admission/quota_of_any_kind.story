@@ -18,7 +18,7 @@ run 1s
 
 kubectl apply -f - {"apiVersion": "example.com/v1", "kind": "Lamp", "metadata": {"name": "floor"}}
 run 1s
-    Error from server (Forbidden): lamps.example.com "floor" is forbidden: exceeded quota: few, requested: count/lamps.example.com=1, used: count/lamps.example.com=1, limited: count/lamps.example.com=1
+    Error from server (Forbidden): error when creating "STDIN": lamps.example.com "floor" is forbidden: exceeded quota: few, requested: count/lamps.example.com=1, used: count/lamps.example.com=1, limited: count/lamps.example.com=1
 must *exceeded quota: few, requested: count/lamps.example.com=1*
 
 kubectl get quota
@@ -29,5 +29,5 @@ must few *count/lamps.example.com: 1/1*count/serviceaccounts: 1/5*
 
 kubectl create quota typo --hard=limit.cpu=1
 run 1s
-    error: failed to create resourcequota: ResourceQuota "typo" is invalid: spec.hard[limit.cpu]: Invalid value: "limit.cpu": must be a standard resource for quota
-must *must be a standard resource for quota
+    error: failed to create quota: ResourceQuota "typo" is invalid: [spec.hard[limit.cpu]: Invalid value: "limit.cpu": must be a standard resource type or fully qualified, spec.hard[limit.cpu]: Invalid value: "limit.cpu": must be a standard resource for quota]
+must *must be a standard resource for quota*

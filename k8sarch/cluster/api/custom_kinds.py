@@ -14,7 +14,7 @@ from typing import Any, ClassVar, NamedTuple
 from ..kernel.clock import Instant
 from ..kernel.cost import TooExpensive, budget, charge, unmetered
 from .custom_rules import NOT_CHECKED, Rules, broken_rules, is_blocking, rules_in
-from .document import Document, get
+from .document import Document, get, without
 from .errors import Problem, first_problems
 from .jsonpath import steps_of, values_at
 from .resource import AGE, NAME, Column, Resource, human_age
@@ -56,6 +56,10 @@ class CustomResource(Resource):
     def decoded(cls, document: Document) -> tuple[Document, tuple[str, ...]]:
         """The document with its defaults and without unknown fields, and their paths. Raises BadRequest."""
         return conformed(cls.kind, with_defaults(cls.schema(), document), None, cls.shape)
+
+    @classmethod
+    def prepare_for_create(cls, document: Document) -> Document:
+        return without(document, "status") if "status" in cls.subresources else document
 
     @classmethod
     def served(cls, document: Document) -> Document:

@@ -317,6 +317,12 @@ class StoreError(StatusError):
     code, reason = 500, ""
 
 
+class PatchError(StatusError):
+    """500 without a reason: a patch does not fit the schema. Upstream reports that as its own error."""
+
+    code, reason = 500, ""
+
+
 class BackendError(StatusError):
     """500 without a reason: a kubelet or another server behind the API server cannot be reached."""
 

@@ -17,6 +17,7 @@ import orjson
 
 from .document import Document, get
 from .errors import Problem, duplicate, forbidden, invalid, required, too_many
+from .quantity import thousandths
 from .validation import name_problem
 
 CONTAINER_FIELDS = ("containers", "initContainers", "ephemeralContainers")
@@ -186,9 +187,10 @@ def quality_of_service(spec: Document) -> str:
         resources = container.get("resources") or {}
         limits, requests = resources.get("limits") or {}, resources.get("requests") or {}
         for name in ("cpu", "memory"):
-            asks = asks or name in limits or name in requests
-            if name not in limits or str(requests.get(name, limits[name])) != str(limits[name]):
-                guaranteed = False
+            limit = thousandths(limits.get(name, 0))  # a zero counts as not set
+            request = thousandths(requests[name]) if name in requests else limit
+            asks = asks or limit > 0 or request > 0
+            guaranteed = guaranteed and request == limit > 0
     if not asks:
         return "BestEffort"
     return "Guaranteed" if guaranteed else "Burstable"

@@ -8,7 +8,7 @@ from typing import Any, ClassVar, NamedTuple
 
 from ..kernel.clock import Instant
 from .conditions import condition_status, find_condition
-from .document import Document, Path, key_of, keys_of, replaced, without
+from .document import Document, Path, key_of, keys_of, replaced
 from .errors import Problem
 from .selectors import format_selector, selector_of
 from .times import human_duration, instant_of
@@ -207,7 +207,7 @@ class Resource:
     @classmethod
     def prepare_for_create(cls, document: Document) -> Document:
         """The new object without the fields that a create request cannot set."""
-        return without(document, "status") if "status" in cls.subresources else document
+        return {**document, "status": {}} if "status" in cls.subresources else document
 
     @classmethod
     def prepare_for_update(cls, document: Document, current: Document) -> Document:

@@ -6,7 +6,7 @@ process and are never part of a world.
 Simplified: the format byte and required fields that hold an object or a list are checked only by the
 validation of each kind. A duration is an int32, also where upstream has an int64 (SECONDS_MAX in times.py). A
 list or a map has at most 1,000 items, because the cluster compares some of them with each other; upstream
-only limits the bytes of an object. Empty maps and lists are stored as they were sent; upstream drops them.
+only limits the bytes of an object.
 """
 
 from collections.abc import Sized
@@ -248,6 +248,7 @@ class Decoding(NamedTuple):
 
     unknown: list[str]  # the paths of the unknown fields so far
     is_partial: bool
+    drops_empty: bool = False
 
 
 def conformed(
@@ -256,6 +257,7 @@ def conformed(
     old: dict[str, Any] | None = None,
     shape: Shape | None = None,
     is_partial: bool = False,
+    drops_empty: bool = False,
 ) -> tuple[dict[str, Any], tuple[str, ...]]:
     """Return the normalized document and the paths of the unknown fields. A custom kind
     passes its own `shape`.
@@ -263,8 +265,9 @@ def conformed(
     Nulls, unknown fields and the zeros of UNSET_IF_ZERO are dropped, and missing required fields get zeros.
     With `is_partial`, for a server-side apply, zeros are neither dropped nor added. Parts that are the same
     object in `old`, which is valid, are not checked again. Raises BadRequest when a value has the wrong type.
+    `drops_empty`: also drop empty maps and lists, as Go does.
     """
-    decoding = Decoding([], is_partial)
+    decoding = Decoding([], is_partial, drops_empty)
     try:
         result = conform(shape or shapes()[kind], document, old, "", "", decoding)
     except WrongType as wrong:
@@ -396,7 +399,10 @@ def conform_struct(shape: Shape, value: Any, old: Any, path: str, decoding: Deco
             del changed[key]
             continue
         new = conform(inner, each, olds.get(key), here, shape.name, decoding)
-        if new is not each:
+        if not new and decoding.drops_empty and inner.kind in ("list", "map"):
+            changed = dict(value) if changed is None else changed
+            del changed[key]
+        elif new is not each:
             changed = dict(value) if changed is None else changed
             changed[key] = new
     result = value if changed is None else changed

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from ..api.accepted_names import with_accepted_names
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get
-from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, first_problems
+from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, PatchError, first_problems
 from ..api.field_rules import field_problems, object_metadata_problems
 from ..api.resource import Resource
 from ..api.resources import BY_KIND, CertificateSigningRequest
@@ -18,7 +18,7 @@ from ..api.times import timestamp
 from ..api.warnings import name_warnings, object_warnings
 from . import admission
 from .admission import Objects
-from .managed_fields import with_creator
+from .managed_fields import is_apply, with_creator
 from .messages import Request
 from .names import generated_name
 from .outcome import Context, Write
@@ -27,10 +27,15 @@ from .watch_cache import DEFINITIONS
 
 
 def decode_body(
-    request: Request, kind: type[Resource], body: Any, old: Document | None = None, is_partial: bool = False
+    request: Request,
+    kind: type[Resource],
+    body: Any,
+    old: Document | None = None,
+    is_partial: bool = False,
+    drops_empty: bool = False,
 ) -> tuple[Document, tuple[str, ...]]:
     """Check the body of a request. Returns the document without nulls and unknown fields, and warnings about
-    the unknown fields. See `conformed` for `old` and `is_partial`.
+    the unknown fields. See `conformed` for the other arguments.
 
     Raises BadRequest when the body is not a document of this kind, or has unknown fields under
     fieldValidation=Strict.
@@ -52,17 +57,26 @@ def decode_body(
             f"({kind.api_version})"
         )
     if "apiVersion" not in body or "kind" not in body:
+        if is_apply(request):
+            raise BadRequest(
+                f"invalid object type: {body.get('apiVersion', '/')}, Kind={body.get('kind', '')}"
+            )
         body = {"apiVersion": kind.api_version, "kind": kind.kind, **body}
     if not is_partial:  # the result of the apply is paid for
         charge_document(body)
     if issubclass(kind, CustomResource):
         document, unknown = kind.decoded(body)
     else:
-        document, unknown = conformed(kind.kind, body, old, is_partial=is_partial)
+        document, unknown = conformed(kind.kind, body, old, is_partial=is_partial, drops_empty=drops_empty)
     if not isinstance(document.get("metadata", {}), dict):
         raise BadRequest(f"the object provided is unrecognized (must be of type {kind.kind})")
     kind.check_decoded(document)
     warnings: tuple[str, ...] = ()
+    if unknown and is_apply(request):
+        version = kind.api_version if kind.group() else f"/{kind.api_version}"
+        named = f"{get(body, 'metadata.namespace', '')}/{request.name}; {version}"
+        why = f".{unknown[0]}: field not declared in schema"
+        raise PatchError(f"failed to create typed patch object ({named}, Kind={kind.kind}): {why}")
     if unknown:
         validation = request.options.get("fieldValidation", "Warn")
         if validation == "Strict":
@@ -78,6 +92,8 @@ def subresource_body(request: Request, api_version: str, kind: str) -> Document:
         raise BadRequest(f"the object provided is unrecognized (must be of type {kind})")
     body, _ = conformed(kind, request.body or {})
     metadata = {"name": request.name, "namespace": request.namespace, **body.get("metadata", {})}
+    if kind != "TokenRequest" and metadata["name"] != request.name:
+        raise BadRequest(f"name in URL does not match name in {kind} object")
     return {**body, "apiVersion": api_version, "kind": kind, "metadata": metadata}
 
 
@@ -102,7 +118,9 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     """The outcome of a create request."""
     body = request.body
     known = known_spec(body) if kind.shares_specs else None
-    document, warnings = decode_body(request, kind, body, None if known is None else known.as_asked)
+    document, warnings = decode_body(
+        request, kind, body, None if known is None else known.as_asked, drops_empty=context.is_from_outside
+    )
     config, asked = document, document.get("metadata") or {}
     check_path(request, kind, asked)
     if request.verb == "update" and asked.get("uid"):  # a PUT of an object that was deleted meanwhile
@@ -166,7 +184,9 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         warnings = (*warnings, f"this cluster stores a {kind.kind}, but no component acts on it")
     document = kind.with_times(document, None, metadata["creationTimestamp"])
     if request.options.get("tracksFields") or has_tracked_owner(kind, document, context.objects):
-        document = with_creator(request, kind, document, config, timestamp(context.now))
+        document = with_creator(
+            request, kind, document, config if is_apply(request) else as_defaulted, timestamp(context.now)
+        )
     return Write(document, kind.claims(document), (), (*warnings, *attempt.warnings), is_new=True)
 
 

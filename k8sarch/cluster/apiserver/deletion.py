@@ -36,6 +36,8 @@ def delete_options(request: Request) -> Document:
         raise BadRequest(f"gracePeriodSeconds is {grace!r}; it must be a whole number of seconds")
     if grace is not None and grace > SECONDS_MAX:
         raise BadRequest(f"gracePeriodSeconds is {grace}; it can be at most {SECONDS_MAX}")
+    if (orphans := options.get("orphanDependents")) is not None:  # the deprecated form of the policy
+        options.setdefault("propagationPolicy", ORPHAN if orphans in (True, "true") else BACKGROUND)
     policy = options.get("propagationPolicy")
     if policy not in (None, ORPHAN, FOREGROUND, BACKGROUND):
         problem = Problem(
@@ -161,7 +163,7 @@ def repeated_deletion_outcome(
         return Keep(current)
     if not finalizers and not kind.has_own_finalizers(current):
         return Remove(current, kind.claims(current))
-    if finalizers != metadata.get("finalizers"):
+    if finalizers != metadata.get("finalizers", []):
         return Write({**current, "metadata": {**metadata, "finalizers": finalizers}})
     return Keep(current)
 

@@ -50,6 +50,17 @@ UNOWNED_METADATA = (
     "deletionGracePeriodSeconds",
 )
 ORDER = ("operation", "time", "manager", "apiVersion", "subresource")  # of the entries
+# The structs that an empty object has in Go, so that no update adds them
+ALWAYS_PRESENT = (
+    "f:metadata",
+    "f:spec",
+    "f:status",
+    "f:template",
+    "f:jobTemplate",
+    "f:strategy",
+    "f:updateStrategy",
+)
+CLEARED: list[Document] = [{}]  # removes all entries; an update without entries keeps the stored ones
 MISSING_KEYS = {"protocol": "TCP"}  # the defaults of keys that identify list items
 PRESENT = object()  # stands for an item or a key whose own fields have entries too
 
@@ -65,8 +76,11 @@ def shape_for(kind: type[Resource]) -> Shape:
     return kind.shape if issubclass(kind, CustomResource) else shapes()[kind.kind]
 
 
-def fields_of(kind: type[Resource], document: Document, is_status: bool = False) -> Fields:
-    """All fields that a write can own, with their values. `is_status`: it is a write of /status."""
+def fields_of(
+    kind: type[Resource], document: Document, is_status: bool = False, is_update: bool = False
+) -> Fields:
+    """All fields that a write can own, with their values. `is_status`: it is a write of /status.
+    `is_update`: it is no apply, and so also owns the maps, lists and structs that it adds."""
     metadata = document.get("metadata") or {}
     if is_status:
         owned = {"status": document["status"]} if document.get("status") else {}
@@ -76,7 +90,7 @@ def fields_of(kind: type[Resource], document: Document, is_status: bool = False)
     owned["metadata"] = {key: value for key, value in metadata.items() if key not in UNOWNED_METADATA}
     if not owned["metadata"]:
         del owned["metadata"]
-    return dict(walk(shape_for(kind), owned, ())) if owned else {}
+    return dict(walk(shape_for(kind), owned, (), is_update)) if owned else {}
 
 
 def inner_of(shape: Shape, key: str) -> Shape:
@@ -113,16 +127,18 @@ def parts_of(shape: Shape, value: Any) -> Iterator[tuple[str, Shape, Any]]:
             yield mark_of(shape, each), shape.item or ANY, each
 
 
-def walk(shape: Shape, value: Any, path: Path) -> Iterator[tuple[Path, Any]]:
+def walk(shape: Shape, value: Any, path: Path, is_update: bool) -> Iterator[tuple[Path, Any]]:
     """Yield the path and value of every field that a manager owns after setting `value` at `path`."""
     charge(2 + len(path) // 4)
     if not is_merged(shape, value):
-        yield path, value
+        yield path, PRESENT if is_update and value == {} and not shape.is_atomic else value
         return
+    if is_update and path and path[-1] not in ALWAYS_PRESENT:
+        yield path, PRESENT
     for mark, inner, each in parts_of(shape, value):
         if shape.kind != "struct":
             yield (*path, mark), PRESENT
-        yield from walk(inner, each, (*path, mark))
+        yield from walk(inner, each, (*path, mark), is_update)
 
 
 def readable(path: Path) -> str:
@@ -234,7 +250,11 @@ def with_managers(document: Document, managers: list[Manager], writer: Document,
     entries.sort(key=lambda entry: [entry.get(key, "") for key in ORDER])
     if entries == get(document, "metadata.managedFields", []):
         return document
-    return replaced(document, "metadata.managedFields", entries)
+    return (
+        replaced(document, "metadata.managedFields", entries)
+        if entries
+        else without(document, "metadata.managedFields")
+    )
 
 
 def entry_of(managers: list[Manager], writer: Document) -> Manager:
@@ -280,10 +300,10 @@ def is_apply(request: Request) -> bool:
 def with_creator(
     request: Request, kind: type[Resource], new: Document, config: Document, now: str
 ) -> Document:
-    """A new object with its first manager. It owns all fields, or after an apply only those in `config`."""
+    """A new object with its first manager. It owns the fields in `config`, not those that admission added."""
     writer = writer_of(request, kind, APPLY if is_apply(request) else UPDATE)
     manager = Manager(writer)
-    manager.owned = dict.fromkeys(fields_of(kind, config if is_apply(request) else new))
+    manager.owned = dict.fromkeys(fields_of(kind, config, is_update=not is_apply(request)))
     return with_managers(new, [manager], writer, now)
 
 
@@ -292,12 +312,14 @@ def with_writer(
 ) -> Document:
     """The object after an update: its sender becomes the only owner of the changed fields."""
     is_tracked = request.options.get("tracksFields") or get(current, "metadata.managedFields")
+    if get(new, "metadata.managedFields") == CLEARED:
+        return without(new, "metadata.managedFields")
     if not is_tracked or is_apply(request):
         return new
-    if get(new, "metadata.managedFields") == [{}]:  # a client clears them this way
-        return without(new, "metadata.managedFields")
     is_status = request.subresource == "status"
-    before, after = (fields_of(kind, each, is_status) for each in differing_parts(current, new))
+    before, after = (
+        fields_of(kind, each, is_status, is_update=True) for each in differing_parts(current, new)
+    )
     changed = {path: None for path, value in after.items() if path not in before or before[path] != value}
     lost = {**changed, **{path: None for path in before if path not in after}}
     if not lost:
@@ -364,7 +386,12 @@ def applied(request: Request, kind: type[Resource], config: Document, live: Docu
     if name == KUBECTL and get(live, ("metadata", "annotations", LAST_APPLIED)):
         text = orjson.dumps(without(config, ("metadata", "annotations", LAST_APPLIED))).decode()
         merged = replaced(merged, ("metadata", "annotations", LAST_APPLIED), text + "\n")
-    return with_managers(merged, managers, writer, now)
+    merged = with_managers(merged, managers, writer, now)
+    return (
+        merged
+        if get(merged, "metadata.managedFields")
+        else replaced(merged, "metadata.managedFields", CLEARED)
+    )
 
 
 def last_applied(kind: type[Resource], live: Document) -> Fields:

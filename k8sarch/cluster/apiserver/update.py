@@ -6,6 +6,8 @@ Source: apiserver `pkg/registry/rest/update.go`, `pkg/registry/generic/registry/
 in `pkg/registry`.
 """
 
+from functools import partial
+
 from ..api.accepted_names import with_accepted_names
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get, replaced, sharing, without
@@ -72,12 +74,13 @@ def update_outcome(
     warnings: tuple[str, ...] = ()
     if request.subresource == "scale":
         return scale_outcome(request, kind, current, context)
+    decode = partial(decode_body, request, kind, old=current, drops_empty=context.is_from_outside)
     if is_apply(request):
         config, warnings = decode_body(request, kind, request.body, is_partial=True)
         if get(config, "metadata.managedFields"):
             raise BadRequest("metadata.managedFields must be nil")
         new = applied(request, kind, config, current, timestamp(context.now))
-        new, _ = decode_body(request, kind, sharing(current, new), current)
+        new, _ = decode(sharing(current, new))
     elif request.verb == "patch":
         patch_type = request.options.get("patchType", "strategic")
         if patch_type == "strategic" and issubclass(kind, CustomResource):
@@ -86,13 +89,13 @@ def update_outcome(
                 "application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml"
             )
         body = patched(kind.kind, current, request.body, patch_type)
-        new, warnings = decode_body(request, kind, sharing(current, body), current)
+        new, warnings = decode(sharing(current, body))
         check_patched_metadata(kind, new, current)
     elif not context.is_from_outside and kind.is_renewal(request.body, current):
         new = {**current, "spec": request.body["spec"]}
         return renewal_outcome(request, kind, new, current, context)
     else:
-        new, warnings = decode_body(request, kind, sharing(current, request.body), current)
+        new, warnings = decode(sharing(current, request.body))
         if context.is_from_outside:
             check_name(new, current)
 

@@ -79,10 +79,6 @@ class CronJob(Resource):
             filled["jobTemplate"] = {**replaced(job, "spec.template", template), "metadata": metadata}
         return document if filled == spec else {**document, "spec": filled}
 
-    @classmethod
-    def prepare_for_create(cls, document: Document) -> Document:
-        return {**document, "status": {}}
-
     def problems(self) -> Iterator[Problem]:
         if not self.schedule:
             yield required("spec.schedule")

@@ -7,10 +7,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..apiserver.messages import Options
+from ..apiserver.messages import Options, Request
 from ..client.client import Client, OnReply, Reply, Watcher
 from ..kernel.clock import Duration
 from ..kernel.journal import Causes
+from .request_log import LOGS_REQUESTS, LoggedRequest
 
 if TYPE_CHECKING:
     from .verb import Verb
@@ -47,6 +48,10 @@ class CommandClient(Client):
     ) -> None:
         """Send a request. The methods for each verb call this one."""
         writing = {"tracksFields": True, "fieldManager": self.verb.manager} if verb in WRITES else {}
+        options, logged = {**writing, **(options or {}), **self.identity}, None
+        if self.verb.verbosity >= LOGS_REQUESTS:
+            request = Request(0, verb, resource, namespace, name, subresource, body, options)
+            logged = LoggedRequest(request, self.verb.kubectl.now)
         self.client.call(
             verb,
             resource,
@@ -54,16 +59,19 @@ class CommandClient(Client):
             name,
             subresource,
             body,
-            {**writing, **(options or {}), **self.identity},
+            options,
             self.replied,
-            (then or self.ignore_reply, argument),
+            (then or self.ignore_reply, argument, logged),
             because,
             min(self.timeout or timeout, timeout),
         )
 
-    def replied(self, reply: Reply, asked: tuple[OnReply, object]) -> None:
+    def replied(self, reply: Reply, asked: tuple[OnReply, object, LoggedRequest | None]) -> None:
         """Print the warnings, and pass the reply on."""
-        then, argument = asked
+        then, argument, logged = asked
+        if logged is not None:
+            with self.verb.printing():
+                self.verb.notice(logged.text(reply, self.verb.kubectl.world, self.verb.verbosity))
         for warning in reply.warnings:
             self.verb.warn(warning)
         then(reply, argument)

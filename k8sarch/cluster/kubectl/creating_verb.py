@@ -27,6 +27,7 @@ VALIDATIONS = {"true": "Strict", "strict": "Strict", "warn": "Warn", "false": "I
 EMPTY_STATUS: dict[str, Document] = {
     **dict.fromkeys(("Deployment", "Pod", "Job", "CronJob", "ResourceQuota", "Namespace"), {}),
     **dict.fromkeys(("Service", "Ingress"), {"loadBalancer": {}}),
+    "HorizontalPodAutoscaler": {"currentMetrics": None, "desiredReplicas": 0},
     "PodDisruptionBudget": dict.fromkeys(
         ("currentHealthy", "desiredHealthy", "disruptionsAllowed", "expectedPods"), 0
     ),
@@ -85,7 +86,7 @@ class CreatingVerb(Verb):
         self, kind: type[Resource], document: Document, operation: str, then: OnReply | None = None
     ) -> None:
         """Create an object that was made from flags, or only print it with `--dry-run=client`."""
-        if kind.namespaced and "namespace" in self.arguments.flags:
+        if kind.namespaced and "namespace" in self.arguments.flags and self.arguments.verb != "autoscale":
             document = replaced(document, "metadata.namespace", self.namespace)
         namespace = get(document, "metadata.namespace") or self.namespace_for(kind)
         with self.printing():

@@ -12,6 +12,7 @@ import orjson
 
 from ..api.document import Document, replaced
 from ..api.role_validation import RBAC
+from ..api.validation import config_key_name_problems
 from .key_values import encoded, name_hash
 from .parser import Arguments, UsageError, int_or_string, kind_named
 
@@ -54,25 +55,26 @@ def container_of(image: str, arguments: Arguments, name: str = "") -> Document:
     container: Document = {"name": name or own, "image": image}
     if arguments.command:
         container["command"] = arguments.command
-    port = arguments.number("port")
-    if port is not None:
-        container["ports"] = [{"containerPort": port}]
     return container
 
 
 def deployment(name: str, arguments: Arguments) -> Document:
-    required(arguments, "image")
     images = arguments.separated("image")
     if len(images) > 1 and arguments.command:
         raise UsageError("error: cannot specify multiple --image options and command")
     replicas = arguments.number("replicas")
+    containers = [container_of(image, arguments) for image in images]
+    if not containers:
+        raise UsageError('error: required flag(s) "image" not set')
+    if port := arguments.number("port"):
+        containers[0]["ports"] = [{"containerPort": port}]
     labels = {"app": name}
     spec = {
         "replicas": 1 if replicas is None else replicas,
         "selector": {"matchLabels": labels},
         "template": {
             "metadata": {"labels": labels},
-            "spec": {"containers": [container_of(image, arguments) for image in images]},
+            "spec": {"containers": containers},
         },
     }
     return {
@@ -107,13 +109,20 @@ def cron_job(name: str, arguments: Arguments) -> Document:
     return document("batch/v1", "CronJob", name, spec=spec)
 
 
-def literals(arguments: Arguments, holder: str) -> dict[str, str]:
+def literals(arguments: Arguments, kind: str = "Secret", name: str = "") -> dict[str, str]:
     """The keys and values of a ConfigMap or a Secret. Raises UsageError."""
     found: dict[str, str] = {}
     for value in arguments.values("from-literal"):
         ((key, text),) = pairs([value], "literal source").items()
+        for problem in config_key_name_problems(key, ""):
+            raise UsageError(f'error: "{key}" is not a valid key name for a {kind}: {problem.detail}')
+        if key in found and kind == "Secret":
+            raise UsageError(f"error: cannot add key {key}, another key by that name already exists")
         if key in found:
-            raise UsageError(f"error: cannot add key {key}, another key by that name already exists{holder}")
+            raise UsageError(
+                f'error: cannot add key "{key}", another key by that name already exists in Data for '
+                f'ConfigMap "{name}"'
+            )
         found[key] = text
     return found
 
@@ -127,11 +136,11 @@ def with_data(kind: str, name: str, arguments: Arguments, data: Document, **fiel
 
 
 def config_map(name: str, arguments: Arguments) -> Document:
-    return with_data("ConfigMap", name, arguments, literals(arguments, f' in Data for ConfigMap "{name}"'))
+    return with_data("ConfigMap", name, arguments, literals(arguments, "ConfigMap", name))
 
 
 def secret(name: str, arguments: Arguments) -> Document:
-    data = {key: encoded(value) for key, value in literals(arguments, "").items()}
+    data = {key: encoded(value) for key, value in literals(arguments).items()}
     fields = {"type": arguments.flags["type"]} if "type" in arguments.flags else {}
     return with_data("Secret", name, arguments, data, **fields)
 
@@ -150,7 +159,7 @@ def tls_secret(name: str, arguments: Arguments) -> Document:
 def docker_registry(name: str, arguments: Arguments) -> Document:
     kind = "kubernetes.io/dockerconfigjson"
     if "from-file" in arguments.flags:
-        content = next(iter(literals(arguments, "").values()), "")
+        content = next(iter(literals(arguments).values()), "")
         return with_data("Secret", name, arguments, {".dockerconfigjson": encoded(content)}, type=kind)
     user, password = (arguments.flags.get(f"docker-{part}") for part in ("username", "password"))
     if not user or not password:

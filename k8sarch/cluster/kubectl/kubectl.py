@@ -5,7 +5,7 @@ while it runs is also a TerminalWrote.
 
 Simplified: lines that run at the same time share one connection, where each real kubectl opens its own; it is
 closed after the last one. Discovery and the download of schemas are left out. The output is cut after
-PRINTED_MAX characters.
+PRINTED_MAX characters, a command waits for at most an hour, and one that needs too much work is refused.
 """
 
 from hashlib import blake2b
@@ -23,6 +23,7 @@ from .kubeconfig import Kubeconfig
 from .output import joined
 from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
+from .raw_request import Raw
 from .refusals import NO_ANSWER_TO_DIAL
 from .script import SCRIPTS_MAX, Run, Script, Shell
 from .typed import kubectl_in, needs_shell
@@ -112,7 +113,7 @@ class Kubectl(Component):
         if len(self.running) >= RUNNING_MAX:
             raise UsageError(NO_PROCESS)
         DISCOVERED.set(kinds_defined_in(self.world))
-        verb = VERBS[arguments.verb](self, arguments)
+        verb = (Raw if arguments.flags.get("raw") else VERBS[arguments.verb])(self, arguments)
         self.begun += 1
         verb.run, verb.number = run, self.begun
         with budget(EVENT_COST_MAX):

@@ -50,7 +50,7 @@ BOOLEANS = {
 }
 EVERYWHERE = (
     *("namespace", "as", "as-group", "token", "context", "user", "insecure-skip-tls-verify"),
-    *("request-timeout", "warnings-as-errors", "help"),
+    *("request-timeout", "warnings-as-errors", "v", "help"),
 )
 # Verbs that this terminal does not support, and why
 UNSUPPORTED = {

@@ -23,15 +23,16 @@ from ..kernel.cost import Cost, charge, charge_bytes
 
 GAP = 3
 LINE_END = re.compile("[\f\n\r]")
+NO_LETTERS = re.compile(r"([0-9]+)|[\W_]")
+# Go takes these for a boolean or a number, and PyYAML does not.
+NO_TEXT = re.compile(r"[yYnN]|[-+]?(0o[0-7]+|(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?)")
 CELL_WIDTH_MIN = 6
 # Characters per command. This limit is our own: the output is stored, and sent to every page that shows the
 # cluster.
 PRINTED_MAX = 256 * 1024
 OUTPUT_MAX = 2 * 1024 * 1024  # characters that a command keeps; a script can read more than is shown
-LINE_MAX = 1_000_000  # strings in YAML are not wrapped, as in kubectl
-FOLDED_WIDTH = 80  # Kustomize wraps them
-TEXT = "tag:yaml.org,2002:str"
-MARK = "tag:yaml.org,2002:yaml"  # of the signs * & !
+YAML_WIDTH = 80  # a longer text is folded at its next space
+PLAIN = [f"tag:yaml.org,2002:{name}" for name in ("str", "yaml", "value")]  # texts, the signs * & !, and =
 RESOLVER, REPRESENTER = Resolver(), SafeRepresenter()
 SHORT_TEXT = 20  # characters that cost nothing besides their value
 YAML_VALUE_COST = 3
@@ -165,16 +166,16 @@ def charge_values(value: Any, units: Cost, depth: int = 0) -> None:
                 charge_values(each, units, depth + 1)
 
 
-def yaml_text(value: Any, width: int = LINE_MAX) -> str:
+def yaml_text(value: Any) -> str:
     """Format a value as YAML, sorted by key."""
-    return emitted(value, StringIO(), width)
+    return emitted(value, StringIO())
 
 
-def emitted(value: Any, written: StringIO, width: int = LINE_MAX) -> str:
+def emitted(value: Any, written: StringIO) -> str:
     """Write a value as YAML, and return all that is `written`. `yaml.dump` takes four times as long."""
     start = yaml.StreamStartEvent(), yaml.DocumentStartEvent()
     events = chain(start, events_of(value), (yaml.DocumentEndEvent(), yaml.StreamEndEvent()))
-    yaml.emit(events, written, yaml.CSafeDumper, width=width, allow_unicode=True)
+    yaml.emit(events, written, yaml.CSafeDumper, width=YAML_WIDTH, allow_unicode=True)
     return written.getvalue()
 
 
@@ -191,7 +192,11 @@ def events_of(value: Any) -> Iterator[yaml.Event]:
             elif isinstance(each, dict | list | tuple | Iterator):
                 charge(YAML_VALUE_COST + (len(each) // 4 if isinstance(each, dict) else 0))
                 start, end = MAPPING if isinstance(each, dict) else SEQUENCE
-                inner = chain.from_iterable(sorted(each.items())) if isinstance(each, dict) else each
+                inner = (
+                    chain.from_iterable(sorted(each.items(), key=key_order))
+                    if isinstance(each, dict)
+                    else each
+                )
                 yield start
                 waiting.append(chain(inner, (end,)))
                 break
@@ -202,6 +207,15 @@ def events_of(value: Any) -> Iterator[yaml.Event]:
             waiting.pop()
 
 
+def key_order(entry: tuple[str, Any]) -> str:
+    """Return the place of a key in Go's YAML: signs come first, then numbers by their value, then letters."""
+    key = entry[0]
+    if key.isalpha():
+        return key
+    charge(1 + len(key) // 4)
+    return NO_LETTERS.sub(lambda found: f"\2{found[1]:0>20}" if found[1] else f"\1{found[0]}", key)
+
+
 def style_of(text: str) -> str | None:
     """Return how Go writes a text: as a block if it has several lines, in double quotes if YAML would take it
     for a number or a date, and otherwise as libyaml chooses.
@@ -210,10 +224,7 @@ def style_of(text: str) -> str | None:
     """
     if "\n" in text:
         return "|"
-    if text in ("y", "Y", "n", "N") or RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) not in (
-        TEXT,
-        MARK,
-    ):
+    if NO_TEXT.fullmatch(text) or RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) not in PLAIN:
         return '"'
     return None
 

@@ -1,19 +1,23 @@
-"""Requests to any path of the API server, for `kubectl proxy` and `kubectl get --raw`."""
+"""Requests to any path of the API server, for `kubectl proxy` and the flag `--raw`."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from ..api.errors import BadRequest, NoSuchPath
+import orjson
+
+from ..api.errors import BadRequest, NoSuchPath, StatusError
 from ..apiserver import routes
 from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import discovered
 from ..apiserver.health import HEALTH, health_text
 from ..apiserver.proxied import PROXY_PATH
 from ..client.client import Reply
+from .local_port import reply_from
 from .parser import UsageError, json_of
 from .verb import REQUEST_TIMEOUT, Verb
 
+METHODS = {"get": "GET", "create": "POST", "replace": "PUT", "delete": "DELETE"}  # by verb
 ROOT = ("/api", "/api/v1", "/apis", *HEALTH, "/openapi/v2", "/openapi/v3", "/version")
 
 
@@ -69,3 +73,34 @@ class RawRequest:
         elif "text" in reply.body and "kind" not in reply.body:
             body = reply.body["text"]
         self.then(reply, body, self.argument)
+
+
+class Raw(Verb):
+    """Takes the place of a verb with `--raw PATH`: sends one request, and prints the answer as it comes.
+
+    Source: `k8s.io/kubectl/pkg/rawhttp/raw.go`.
+    """
+
+    def check(self) -> None:
+        if self.arguments.words:
+            raise UsageError("error: arguments may not be passed when --raw is specified")
+        if self.arguments.verb in ("create", "replace") and len(self.arguments.documents) != 1:
+            raise self.arguments.mistake("--raw can only use a single local file or stdin")
+
+    def begin(self) -> None:
+        arguments = self.arguments
+        text = orjson.dumps(arguments.documents[0]).decode() if arguments.documents else ""
+        try:
+            RawRequest(self, self.answered).send(METHODS[arguments.verb], arguments.flags["raw"], text)
+        except StatusError as error:
+            self.fail(f"Error from server ({error.reason}): {error.message}")
+
+    def answered(self, reply: Reply, body: Any, _: object) -> None:
+        if not reply.ok:
+            self.print_refusal(reply)
+        elif isinstance(body, dict):
+            is_proxied = "response" in body and "kind" not in body
+            self.output(reply_from(body["response"]).text if is_proxied else orjson.dumps(body).decode())
+        else:
+            self.output(body.removesuffix("\n"))
+        self.end()

@@ -67,6 +67,7 @@ class Verb:
     usage: ClassVar[str] = ""
     flags: ClassVar[tuple[str, ...]] = ()  # those of the real command that it implements; see flags.py
     formats: ClassVar[tuple[str, ...]] = ()  # of --output, besides the usual ones
+    mentions_dry_run: ClassVar[bool] = True  # after its result
     exit_code: int = 1  # if it has failed
     takes_command: ClassVar[bool] = False  # whether a command may follow after "--"
     ports: dict[int, int] = {}  # on which it listens → the port that it forwards to; see local_port.py
@@ -96,6 +97,7 @@ class Verb:
         flags, config = self.arguments.flags, self.kubectl.config
         context = config.context_for(self.arguments)
         self.namespace = flags.get("namespace") or context.namespace or "default"
+        self.verbosity = self.arguments.number("v") or 0
         self.request_timeout = request_timeout(flags.get("request-timeout", "0"))
         self.client: Client = CommandClient(
             self, config.identity(context, self.arguments), self.request_timeout
@@ -390,17 +392,15 @@ class Verb:
     def show(self, kind: type[Resource], document: Document, operation: str) -> None:
         """Print an object in the format of --output, or a line such as "pod/web created"."""
         if not self.format.shows_objects:
-            self.output(self.result_line(kind, document, operation))
+            name = full_name(kind, get(document, "metadata.name", ""))
+            suffix = DRY_RUNS[self.dry_run] if self.mentions_dry_run else ""
+            self.output(name if self.format.name else f"{name} {operation}{suffix}")
             return
         if self.has_shown and self.format.name == "yaml":
             self.output("---")
         self.has_shown = True
         with self.printing():
             self.output(self.format.formatted([document]))
-
-    def result_line(self, kind: type[Resource], document: Document, operation: str) -> str:
-        name = full_name(kind, get(document, "metadata.name", ""))
-        return name if self.format.name else f"{name} {operation}{DRY_RUNS[self.dry_run]}"
 
     @contextmanager
     def printing(self) -> Iterator[None]:

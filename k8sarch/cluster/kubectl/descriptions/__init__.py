@@ -1,11 +1,9 @@
 """Describes objects as `kubectl describe` does.
 
 Each function returns lines with tabs, which are aligned afterwards. `related` has the documents that belong
-to the object, by resource.
+to the object, by resource. Times are in UTC, the time zone of the workstation.
 
 Source: `k8s.io/kubectl/pkg/describe/describe.go`.
-
-Simplified: times are in UTC.
 """
 
 from collections.abc import Callable
@@ -15,7 +13,7 @@ from ...api.resources import BY_KIND
 from ...kernel.clock import Instant
 from ...kernel.cost import charge
 from .access import binding, certificate_request, role, service_account
-from .network import endpoint_slice, endpoints, ingress, network_policy
+from .network import endpoint_slice, endpoints, ingress, ingress_class, network_policy
 from .nodes import node
 from .others import anything, namespace, secret, service, settings
 from .pods import deployment, pod
@@ -46,6 +44,7 @@ DESCRIBED: dict[str, Callable[[Document, Related, Instant], list[str]]] = {
     "Endpoints": endpoints,
     "EndpointSlice": endpoint_slice,
     "Ingress": ingress,
+    "IngressClass": ingress_class,
     "NetworkPolicy": network_policy,
     "Namespace": namespace,
     "ConfigMap": settings,

@@ -1,17 +1,23 @@
 """Describes the containers and volumes of pods and pod templates.
 
-Simplified: of the volumes, only the usual types have their fields. Variables from resources have no value.
+Simplified: `kubectl describe pod` shows no details of the volume types for storage hardware and for single
+clouds, such as iscsi and azureFile.
 """
 
 from collections.abc import Callable
 
 from ...api.document import Document, get
+from ...api.quantity import thousandths
 from ...kernel.cost import charge_bytes
-from .text import annotations, labels, seccomp, time_text, tolerations
+from .text import annotations, in_one_line, labels, seccomp, time_text, tolerations
 
 
 def ports_line(title: str, ports: list[Document], field: str) -> str:
-    text = ", ".join(f"{port.get(field, 0)}/{port.get('protocol', 'TCP')}" for port in ports)
+    text = ", ".join(
+        f"{port.get(field, 0)}/{port.get('protocol', 'TCP')}"
+        + (f" ({port['name']})" if port.get("name") else "")
+        for port in ports
+    )
     return f"    {title}{'s' if len(ports) > 1 else ''}:\t{text or '<none>'}"
 
 
@@ -55,7 +61,7 @@ def probe_text(probe: Document) -> str:
     return f"grpc <pod>:{get(probe, 'grpc.port', 0)} {get(probe, 'grpc.service', '')} {numbers}"
 
 
-def variable_lines(variable: Document, pod: Document | None) -> list[str]:
+def variable_lines(variable: Document, spec: Document, pod: Document | None) -> list[str]:
     """An environment variable: its value, or where it comes from."""
     name, source = variable["name"], variable.get("valueFrom")
     if not source:
@@ -74,7 +80,13 @@ def variable_lines(variable: Document, pod: Document | None) -> list[str]:
         value = get(pod or {}, path, "") if field.startswith("metadata.") else ""
         charge_bytes(len(str(value)))
         return [f"      {name}:\t{value} ({asked.get('apiVersion', 'v1')}:{asked['fieldPath']})"]
-    return [f"      {name}:\t ({get(source, 'resourceFieldRef.resource', '')})"]
+    if "resourceFieldRef" not in source:
+        return []
+    resource, divisor = source["resourceFieldRef"]["resource"], source["resourceFieldRef"].get("divisor")
+    amount = thousandths(get(spec, ("resources", *resource.split(".", 1)), 0))
+    value = -(-amount // (thousandths(divisor or 0) or 1_000))
+    is_unlimited = not value and resource in ("limits.cpu", "limits.memory")
+    return [f"      {name}:\t{'node allocatable' if is_unlimited else value} ({resource})"]
 
 
 def container(spec: Document, status: Document | None, indent: str, pod: Document | None) -> list[str]:
@@ -119,7 +131,7 @@ def container(spec: Document, status: Document | None, indent: str, pod: Documen
             lines.append(f"      {source.get('name', '')}\t{kind}{prefix}\tOptional: {optional}")
     variables = spec.get("env") or ()
     lines.append("    Environment:" + ("" if variables else "\t<none>"))
-    lines += [line for variable in variables for line in variable_lines(variable, pod)]
+    lines += [line for variable in variables for line in variable_lines(variable, spec, pod)]
     mounts = sorted(spec.get("volumeMounts") or (), key=lambda mount: mount["mountPath"])
     lines.append("    Mounts:" + ("" if mounts else "\t<none>"))
     for mount in mounts:
@@ -186,6 +198,22 @@ def projected(source: Document) -> list[str]:
     return lines
 
 
+def ephemeral(source: Document) -> list[str]:
+    """The template of the claim of an ephemeral volume."""
+    claim = source.get("volumeClaimTemplate") or {}
+    return [
+        "Type:\tEphemeralVolume (an inline specification for a volume that gets created and deleted "
+        "with the pod)",
+        f"StorageClass:\t{get(claim, 'spec.storageClassName', '')}",
+        f"Volume:\t{get(claim, 'spec.volumeName', '')}",
+        *labels("Labels", get(claim, "metadata.labels")),
+        *annotations("Annotations", get(claim, "metadata.annotations")),
+        "Capacity:\t",
+        "Access Modes:\t",
+        f"VolumeMode:\t{get(claim, 'spec.volumeMode', 'Filesystem')}",
+    ]
+
+
 VOLUMES: dict[str, Callable[[Document], list[str]]] = {
     "emptyDir": lambda source: [
         "Type:\tEmptyDir (a temporary directory that shares a pod's lifetime)",
@@ -203,6 +231,33 @@ VOLUMES: dict[str, Callable[[Document], list[str]]] = {
         f"Optional:\t{optional(source)}",
     ],
     "projected": projected,
+    "ephemeral": ephemeral,
+    "downwardAPI": lambda source: [
+        "Type:\tDownwardAPI (a volume populated by information about the pod)",
+        "Items:",
+        *(
+            f"  {get(each, 'fieldRef.fieldPath') or get(each, 'resourceFieldRef.resource')} -> {each['path']}"
+            for each in source.get("items") or ()
+        ),
+    ],
+    "nfs": lambda source: [
+        "Type:\tNFS (an NFS mount that lasts the lifetime of a pod)",
+        f"Server:\t{source.get('server', '')}",
+        f"Path:\t{source.get('path', '')}",
+        f"ReadOnly:\t{str(bool(source.get('readOnly'))).lower()}",
+    ],
+    "csi": lambda source: [
+        "Type:\tCSI (a Container Storage Interface (CSI) volume source)",
+        f"Driver:\t{source.get('driver', '')}",
+        f"FSType:\t{source.get('fsType', '')}",
+        f"ReadOnly:\t{str(bool(source.get('readOnly'))).lower()}",
+        f"VolumeAttributes:\t{in_one_line(source.get('volumeAttributes') or {})}",
+    ],
+    "image": lambda source: [
+        "Type:\tImage (a container image or OCI artifact)",
+        f"Reference:\t{source.get('reference', '')}",
+        f"PullPolicy:\t{source.get('pullPolicy', '')}",
+    ],
     "persistentVolumeClaim": lambda source: [
         "Type:\tPersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)",
         f"ClaimName:\t{source.get('claimName', '')}",

@@ -160,3 +160,11 @@ def endpoint_slice(document: Document, related: Related, now: Instant) -> list[s
         lines.append(f"    NodeName:\t{each.get('nodeName') or '<unset>'}")
         lines.append(f"    Zone:\t{each.get('zone') or '<unset>'}")
     return lines
+
+
+def ingress_class(document: Document, related: Related, now: Instant) -> list[str]:
+    lines = [*head(document, with_namespace=False), f"Controller:\t{get(document, 'spec.controller', '')}"]
+    if parameters := get(document, "spec.parameters"):
+        group = [f"  APIGroup:\t{parameters['apiGroup']}"] if parameters.get("apiGroup") else []
+        lines += ["Parameters:", *group, f"  Kind:\t{parameters['kind']}", f"  Name:\t{parameters['name']}"]
+    return lines

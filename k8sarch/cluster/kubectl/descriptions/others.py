@@ -1,7 +1,7 @@
 """Describes the other kinds.
 
-Simplified: a kind without a function of its own is described field by field, although the real kubectl has
-its own form for some of them.
+Simplified: `kubectl describe` lists a few rare kinds field by field, such as CertificateSigningRequest and
+CSINode. The real one has a shorter form for them.
 """
 
 import re
@@ -25,8 +25,12 @@ def service(document: Document, related: Related, now: Instant) -> list[str]:
         f"IP Families:\t{','.join(spec.get('ipFamilies') or ()) or '<none>'}",
         f"IP:\t{spec.get('clusterIP', '')}",
         f"IPs:\t{','.join(spec.get('clusterIPs') or ()) or '<none>'}",
+        *([f"External IPs:\t{','.join(spec['externalIPs'])}"] if spec.get("externalIPs") else []),
+        *([f"Desired LoadBalancer IP:\t{spec['loadBalancerIP']}"] if spec.get("loadBalancerIP") else []),
         *([f"External Name:\t{spec['externalName']}"] if spec.get("externalName") else []),
     ]
+    if points := get(document, "status.loadBalancer.ingress"):
+        lines.append(f"LoadBalancer Ingress:\t{', '.join(map(ingress_point, points))}")
     for port in spec.get("ports") or ():
         name, protocol = port.get("name") or "<unset>", port.get("protocol", "TCP")
         lines.append(f"Port:\t{name}\t{port['port']}/{protocol}")
@@ -36,7 +40,18 @@ def service(document: Document, related: Related, now: Instant) -> list[str]:
     lines.append(f"Session Affinity:\t{spec.get('sessionAffinity', '')}")
     for title, field in (("External", "externalTrafficPolicy"), ("Internal", "internalTrafficPolicy")):
         lines += [f"{title} Traffic Policy:\t{spec[field]}"] if spec.get(field) else []
+    for title, value in (
+        ("HealthCheck NodePort", spec.get("healthCheckNodePort")),
+        ("LoadBalancer Source Ranges", ",".join(spec.get("loadBalancerSourceRanges") or ())),
+        ("Traffic Distribution", spec.get("trafficDistribution")),
+    ):
+        lines += [f"{title}:\t{value}"] if value else []
     return lines
+
+
+def ingress_point(point: Document) -> str:
+    """An address of a load balancer."""
+    return (point["ip"] or point["hostname"]) + (f" ({point['ipMode']})" if point["ipMode"] else "")
 
 
 def endpoints_text(slices: list[Document], port_name: str) -> str:

@@ -166,10 +166,10 @@ class Apply(CreatingVerb):
         shape = ANY if is_custom else shapes().get(kind.kind, ANY)
         patch = three_way_patch(last_applied(live), self.configuration(target), live, shape)
         patch_type = "merge" if is_custom else "strategic"
-        if not patch:
-            self.done(target, "unchanged", live, live)
-        elif self.dry_run == "client":
+        if self.dry_run == "client":
             self.done(target, "configured", live, patched(kind.kind, live, patch, patch_type))
+        elif not patch:
+            self.done(target, "unchanged", live, live)
         else:
             context = f"error when applying patch:\n{go_json(patch)}\nto:\n{identity_of(target)}\n"
             context += f'for: "{target.source}": {when("patching", target.source)}'

@@ -1,16 +1,18 @@
 """`kubectl auth`: asks who the user is, and what may be done.
 
 Source: `k8s.io/kubectl/pkg/cmd/auth/cani.go`, `whoami.go`.
-Simplified: `auth reconcile` is missing.
+Simplified: `kubectl auth reconcile` is missing, and tells you so. `kubectl apply` also creates roles.
 """
 
 from ...api.document import Document, get
 from ...client.client import Reply
 from ..descriptions.access import RULE_TITLES, rule_rows
-from ..parser import UsageError, kind_named
+from ..output import OUTPUT_FLAGS
+from ..parser import UsageError, kind_named, lacking
 from ..printers import aligned
-from ..verb import REQUEST_TIMEOUT, Verb
+from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb
 
+VERBS = "* get list watch create update patch delete deletecollection use bind impersonate"
 FORM = "error: you must specify two arguments: verb resource or verb resource/resourceName.\n"
 HINT = "See 'kubectl auth can-i -h' for help and examples."
 
@@ -23,7 +25,7 @@ class Auth(Verb):
         "kubectl auth can-i --list [--as=USER]\n"
         "kubectl auth whoami"
     )
-    flags = ("all-namespaces", "subresource", "quiet", "list")
+    flags = ("all-namespaces", "subresource", "quiet", "list", "no-headers", *OUTPUT_FLAGS, *FILE_FLAGS)
 
     def check(self) -> None:
         self.asked: Document
@@ -38,6 +40,8 @@ class Auth(Verb):
                 raise UsageError(FORM + HINT)
             case ["whoami"]:
                 self.asked = {}
+            case ["reconcile", *_]:
+                raise lacking("kubectl auth reconcile")
             case _:
                 raise UsageError("error: say what to ask: kubectl auth can-i, or kubectl auth whoami")
 
@@ -45,6 +49,8 @@ class Auth(Verb):
         """What a question is about."""
         if text.startswith("/"):
             return {"nonResourceAttributes": {"verb": verb, "path": text}}
+        if verb not in VERBS.split():
+            self.warn(f"verb '{verb}' is not a known verb\n")
         word, _, name = text.partition("/")
         resource: Document = {"verb": verb, "resource": word, "name": name}
         is_namespaced = True
@@ -52,14 +58,14 @@ class Auth(Verb):
             try:
                 kind = kind_named(word)
             except UsageError:
-                self.output(f"Warning: the server doesn't have a resource type '{word}'\n")
+                self.warn(f"the server doesn't have a resource type '{word}'\n")
             else:
                 plural = kind.plural.partition(".")[0]
                 resource |= {"resource": plural, "group": kind.group()}
                 is_namespaced = kind.namespaced
-                if not is_namespaced:
+                if not is_namespaced and not self.arguments.has("all-namespaces"):
                     group = f" in group '{kind.group()}'" if kind.group() else ""
-                    self.output(f"Warning: resource '{plural}' is not namespace scoped{group}\n")
+                    self.warn(f"resource '{plural}' is not namespace scoped{group}\n")
         if is_namespaced and not self.arguments.has("all-namespaces"):
             resource["namespace"] = self.namespace
         if "subresource" in self.arguments.flags:
@@ -82,6 +88,9 @@ class Auth(Verb):
         """Print the answer."""
         if not reply.ok:
             self.print_refusal(reply)
+        elif self.format.shows_objects:
+            with self.printing():
+                self.output(self.format.formatted([reply.body]))
         elif not self.asked:
             user = get(reply.body, "status.userInfo") or {}
             rows = [["ATTRIBUTE", "VALUE"], ["Username", user.get("username", "")]]
@@ -90,7 +99,8 @@ class Auth(Verb):
             status = reply.body["status"]
             with self.printing():
                 allowed = rule_rows((*status.get("resourceRules", ()), *status.get("nonResourceRules", ())))
-                self.output(aligned([list(RULE_TITLES), *map(list, allowed)]))
+                header = [] if self.arguments.has("no-headers") else [list(RULE_TITLES)]
+                self.output(aligned([*header, *map(list, allowed)]))
         else:
             is_allowed = get(reply.body, "status.allowed")
             reason = get(reply.body, "status.reason")

@@ -35,7 +35,7 @@ class Create(CreatingVerb):
         "kubectl create token SERVICEACCOUNT [--duration=10m]\n"
         "kubectl create -f FILE|-k FOLDER"
     )
-    flags = (*FLAGS, *CREATE_FLAGS, *FILE_FLAGS, *TOKEN_FLAGS)
+    flags = (*FLAGS, *CREATE_FLAGS, *FILE_FLAGS, *TOKEN_FLAGS, "raw")
     takes_command = True
 
     def check(self) -> None:
@@ -43,14 +43,14 @@ class Create(CreatingVerb):
         self.what = arguments.path.partition(" ")[2]
         names = arguments.words[len(self.what.split()) :]
         if not self.what:
-            if not self.has_files:
-                raise UsageError("error: must specify one of -f and -k") if not names else self.unknown(names)
             if names:
                 raise arguments.mistake(f"Unexpected args: [{' '.join(names)}]")
+            if not self.has_files:
+                raise UsageError("error: must specify one of -f and -k")
             self.wanted = self.manifests()
             return
         if self.what not in (*GENERATORS, "token"):
-            raise self.unknown(names)
+            raise arguments.mistake(f'unknown command "{names[0]}"' if names else "a type is required")
         if self.what == "job" and "from" in arguments.flags:
             if "image" in arguments.flags:
                 raise UsageError("error: either --image or --from must be specified")
@@ -65,10 +65,6 @@ class Create(CreatingVerb):
         if len(names) != 1:
             raise arguments.mistake(f"exactly one NAME is required, got {len(names)}")
         self.name = names[0]
-
-    def unknown(self, names: list[str]) -> UsageError:
-        """Return the error for words that name no kind that can be created from flags."""
-        return self.arguments.mistake(f'unknown command "{names[0]}"' if names else "a type is required")
 
     def begin(self) -> None:
         self.pending += 1

@@ -24,7 +24,7 @@ class Delete(Verb):
     )
     flags = (
         *(*FILE_FLAGS, *SELECTORS, *DELETE_FLAGS),
-        *("all", "all-namespaces", "now", "ignore-not-found", "dry-run", "output"),
+        *("all", "all-namespaces", "now", "ignore-not-found", "dry-run", "output", "raw"),
     )
 
     def check(self) -> None:

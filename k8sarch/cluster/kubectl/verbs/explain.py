@@ -43,6 +43,9 @@ class Explain(ClusterInfo):
             self.kind = kind_named(word)
         except UsageError as error:
             raise UsageError(error.text.removeprefix("error: ")) from error
+        group = self.kind.group().split(".")
+        if self.fields[: len(group)] == group:  # as in deployments.apps.spec
+            self.fields = self.fields[len(group) :]
 
     def text(self) -> str:
         """The description. A missing field is an error."""

@@ -3,24 +3,18 @@
 Source: `k8s.io/kubectl/pkg/cmd/get/get.go`.
 """
 
-import re
 from typing import Any
-
-import orjson
 
 from ...api import jsonpath
 from ...api.document import Document
-from ...api.errors import StatusError
 from ...api.quantity import thousandths
 from ...api.resource import Resource
 from ...apiserver.tables import TABLE
 from ...client.client import Reply
 from ...kernel.cost import charge
-from ..local_port import reply_from
 from ..output import OUTPUT_FLAGS
 from ..parser import UsageError
 from ..printers import aligned, full_name, table
-from ..raw_request import RawRequest
 from ..stream import Stream
 from ..verb import FILE_FLAGS, SELECTORS, Verb
 
@@ -52,11 +46,6 @@ class Get(Verb):
 
     def check(self) -> None:
         arguments = self.arguments
-        self.raw = arguments.flags.get("raw", "")
-        if self.raw:
-            if arguments.words:
-                raise UsageError("error: arguments may not be passed when --raw is specified")
-            return
         if not arguments.words and not self.has_files:
             raise UsageError(NO_TYPE)
         self.columns = columns_in(self.format.name, self.format.text) if self.format.name in COLUMNS else []
@@ -85,12 +74,6 @@ class Get(Verb):
             )
 
     def begin(self) -> None:
-        if self.raw:
-            try:
-                RawRequest(self, self.raw_answered).send("GET", self.raw)
-            except StatusError as error:
-                self.fail(f"Error from server ({error.reason}): {error.message}")
-            return
         self.found: list[tuple[type[Resource], Document] | None] = [None] * len(self.wanted)
         for number, target in enumerate(self.wanted):
             if target.name:
@@ -98,17 +81,6 @@ class Get(Verb):
                 self.request("get", target, self.answered, number, options=self.form, subresource=part)
             else:
                 self.request("list", target, self.answered, number, options={**self.selectors, **self.form})
-
-    def raw_answered(self, reply: Reply, body: Any, _: object) -> None:
-        """Print an answer as it came."""
-        if not reply.ok:
-            self.print_refusal(reply)
-        elif isinstance(body, dict):
-            is_proxied = "response" in body and "kind" not in body
-            self.output(reply_from(body["response"]).text if is_proxied else orjson.dumps(body).decode())
-        else:
-            self.output(body.removesuffix("\n"))
-        self.end()
 
     def answered(self, reply: Reply, number: int) -> None:
         """Handle the reply for one target. After the last one, print everything."""
@@ -185,6 +157,8 @@ class Get(Verb):
         objects = [each.get("object", each) if self.form else each for each in found]
         values = [next(iter(jsonpath.values_at(path[0].value, each)), None) for each in objects]
         if found and all(value is None for value in values):
+            if self.form:
+                return []
             text = relaxed(self.arguments.flags["sort-by"])
             raise UsageError(f'error: couldn\'t find any field with path "{text}" in the list of objects')
         return [
@@ -268,7 +242,7 @@ def columns_in(format: str, text: str) -> list[tuple[str, list[jsonpath.Node]]]:
 
 
 def sort_key(value: Any) -> tuple[int, Any]:
-    """Missing values come first, then numbers and quantities, then texts. In these, 9 is before 10."""
+    """Missing values come first, then numbers and quantities, then texts."""
     if value is None or isinstance(value, int | float):
         return value is not None, 1000 * (value or 0)
     text = jsonpath.text_of(value)[:SORTED_MAX]
@@ -276,4 +250,4 @@ def sort_key(value: Any) -> tuple[int, Any]:
     try:
         return 1, thousandths(text)
     except ValueError:
-        return 2, re.sub(r"[0-9]+", lambda number: number[0].zfill(20), text)
+        return 2, text

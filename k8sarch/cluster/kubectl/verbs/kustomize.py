@@ -8,7 +8,7 @@ import posixpath
 from ...runtime.shell.files import FileFault
 from ..output import Fragment
 from ..parser import UsageError
-from ..printers import FOLDED_WIDTH, yaml_text
+from ..printers import yaml_text
 from ..verb import Verb
 
 
@@ -28,7 +28,7 @@ class Kustomize(Verb):
     def begin(self) -> None:
         name = self.arguments.flags.get("output")
         with self.printing():
-            text = "---\n".join(yaml_text(each, FOLDED_WIDTH) for each in self.arguments.documents)
+            text = "---\n".join(map(yaml_text, self.arguments.documents))
             if name and self.run is not None:
                 self.save(name, posixpath.join(self.run.task.folder, name), text)
             else:

@@ -21,6 +21,7 @@ class Patch(Verb):
     """Applies a patch to objects."""
 
     usage = "kubectl patch TYPE NAME -p PATCH|--patch-file=FILE [--type=strategic|merge|json]"
+    mentions_dry_run = False
     flags = (*FILE_FLAGS, *WRITE_FLAGS, "patch", "patch-file", "type", "subresource", "local")
 
     def check(self) -> None:
@@ -74,11 +75,10 @@ class Patch(Verb):
 
     def report(self, kind: type[Resource], before: Document, after: Document) -> None:
         is_same = without(before, "metadata.managedFields") == without(after, "metadata.managedFields")
-        self.show(kind, after, "patched (no change)" if is_same else "patched")
-
-    def result_line(self, kind: type[Resource], document: Document, operation: str) -> str:
-        """Unlike other verbs, patch does not mention a dry run."""
-        return super().result_line(kind, document, operation).partition(operation)[0] + operation
+        if self.arguments.flags.get("subresource") == "scale" and not self.format.name:
+            self.output(f"scale.autoscaling/{after['metadata']['name']} patched")
+        else:
+            self.show(kind, after, "patched (no change)" if is_same else "patched")
 
 
 def patch_in(text: str) -> Any:

@@ -7,7 +7,6 @@ from ...api.document import get, replaced, without
 from ...client.client import Reply
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..deletion import DELETE_FLAGS, Deletion
-from ..last_applied import ANNOTATION, with_last_applied
 from ..parser import UsageError
 from ..refusals import when
 from ..verb import FILE_FLAGS, Reference
@@ -19,7 +18,7 @@ class Replace(CreatingVerb):
     """Replaces objects."""
 
     usage = "kubectl replace -f FILE [--force]"
-    flags = (*FILE_FLAGS, *CREATE_FLAGS, *DELETE_FLAGS, "subresource")
+    flags = (*FILE_FLAGS, *CREATE_FLAGS, *DELETE_FLAGS, "subresource", "raw")
 
     def check(self) -> None:
         if not self.has_files:
@@ -42,8 +41,6 @@ class Replace(CreatingVerb):
     def send(self, target: Reference) -> None:
         """Replace an object. Without a version in the manifest, get the stored one first."""
         manifest = target.manifest or {}
-        if get(manifest, ANNOTATION):
-            target = target._replace(manifest=with_last_applied(manifest))
         if self.arguments.has("force"):
             self.deletion.delete_and_wait(target, self.create_again)
         elif self.dry_run == "client":

@@ -102,6 +102,8 @@ class Run(CreatingVerb):
             metadata = {"name": self.name}
             service = {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}
             self.make(Service, service, "created")
+            if self.dry_run == "client" and self.format.name == "yaml":
+                self.output("---")  # kubectl prints this separator twice
         self.make(Pod, self.document, "created", self.created)
         self.request_done()
 

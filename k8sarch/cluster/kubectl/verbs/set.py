@@ -16,7 +16,6 @@ from ...client.client import Reply
 from ...kernel.cost import TooExpensive, charge
 from ..generators import subjects_of
 from ..parser import UsageError, target_of
-from ..printers import full_name
 from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb
 
 RESOURCES_NEEDED = "error: one or more resources must be specified as <resource> <name> or <resource>/<name>"
@@ -87,7 +86,7 @@ class Set(Verb):
         self.work = 0  # the cost of all patches so far, which stay in memory until they are sent
         self.taken: list[Document] = []  # variables whose values are in a ConfigMap or a Secret
         is_change = VARIABLE.fullmatch if self.what == "env" else lambda word: "=" in word
-        self.changes = [word for word in words if is_change(word)] + self.arguments.values("env")
+        self.changes = self.arguments.values("env") + [word for word in words if is_change(word)]
         resources = [word for word in words if not is_change(word)]
         if not resources and not self.has_files:
             raise UsageError(RESOURCES_NEEDED)
@@ -163,7 +162,8 @@ class Set(Verb):
             return
         if known not in POD_SPECS:
             raise UsageError(
-                f"error: {full_name(kind, name)} the object is not a pod or does not have a pod template"
+                f"error: {kind.plural}/{name} the object is not a pod or does not have a pod template: "
+                f"*{kind.api_version.rpartition('/')[2]}.{kind.kind}"
             )
         path = POD_SPECS[known]
         if self.what == "serviceaccount":

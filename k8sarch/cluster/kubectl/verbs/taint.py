@@ -18,6 +18,7 @@ class Taint(Verb):
     """Changes taints."""
 
     usage = "kubectl taint nodes NAME KEY=VALUE:EFFECT… KEY:EFFECT-… [--overwrite]"
+    mentions_dry_run = False
     flags = ("overwrite", "all", "selector", "validate", *WRITE_FLAGS)
 
     def check(self) -> None:

@@ -74,7 +74,9 @@ class Wait(Verb):
         """Wait for the objects first."""
         awaited, self.awaited = self.awaited, []
         if awaited:
-            Waiter(self, self.is_met, self.met).start(awaited, self.limit)
+            Waiter(self, self.is_met, self.met, names_objects=self.what != "create").start(
+                awaited, self.limit
+            )
         else:
             super().end()
 

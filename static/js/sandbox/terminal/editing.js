@@ -43,7 +43,7 @@ export async function editObject(session, line, get) {
   const print = session.echo(line);
   const output = await session.query(`${get} -o yaml`);
   if (!output.startsWith('apiVersion:')) return print(output);
-  const identity = line.match(/\s--(as|as-group|token)[= ]\S+/g)?.join('') ?? '';
+  const identity = line.match(/\s--(as|as-group|token|context|user)[= ]\S+/g)?.join('') ?? '';
   let stored = `${output}\n`;
   let result = 'Edit cancelled, no changes made.';
   await edit(session, {

@@ -1,0 +1,23 @@
+# rule: a context names a user and a namespace; kubectl acts as the user of the current context, or of --context.
+# source: kubernetes.io, "Organizing Cluster Access Using kubeconfig Files"
+# shows: TerminalPrinted
+
+cluster control_planes=1 workers=1 zones=1 seed=63 app=none
+run 10s
+shell "kubectl config set-credentials robot --token=$(kubectl create token default); kubectl config set-context robot --cluster=kubernetes --user=robot --namespace=kube-public"
+run 2s
+must Context "robot" created.
+
+kubectl get pods --context=robot
+run 1s
+must *User "system:serviceaccount:default:default" cannot list resource "pods" * in the namespace "kube-public"
+
+kubectl config use-context robot
+run 1s
+kubectl config get-contexts
+run 1s
+must ?*robot*kubernetes*robot*kube-public
+
+kubectl get pods --user=kubernetes-admin
+run 1s
+must No resources found in kube-public namespace.

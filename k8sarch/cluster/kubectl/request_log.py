@@ -34,9 +34,10 @@ class LoggedRequest(NamedTuple):
         head = f"I{(EPOCH + timedelta(microseconds=world.now)):%m%d %H:%M:%S.%f}    1001"
         is_answered = reply.ok or is_from_server(reply)
         status = f"{reply.code} {HTTPStatus(reply.code).phrase}" if is_answered else ""
+        took = (world.now - self.sent) // ms(1)
         line = (
             f'{head} round_trippers.go:632] "Response" verb="{METHODS.get(request.verb, "GET")}" '
-            f'url="{url_of(request, world)}" status="{status}" milliseconds={(world.now - self.sent) // ms(1)}'
+            f'url="{url_of(request, world)}" status="{status}" milliseconds={took}'
         )
         if level < LOGS_BODIES:
             return line

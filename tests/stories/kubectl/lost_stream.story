@@ -8,4 +8,7 @@ kubectl get configmaps --watch
 run 1s
 fault power_off machine=cp-1
 run 60s
+    NAME               DATA   AGE
+    kube-root-ca.crt   1      10s
+    Error from server (InternalError): an error on the server ("unable to decode an event from the watch stream: http2: client connection lost") has prevented the request from succeeding
 must *http2: client connection lost*

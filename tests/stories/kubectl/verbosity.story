@@ -6,8 +6,11 @@ cluster control_planes=1 workers=1 zones=1 seed=63 app=none
 run 10s
 kubectl create configmap note -v=6
 run 1s
+    I0101 00:00:10.002560    1001 round_trippers.go:632] "Response" verb="POST" url="https://load-balancer:6443/api/v1/namespaces/default/configmaps?fieldManager=kubectl-create&fieldValidation=Strict" status="201 Created" milliseconds=2
+    configmap/note created
 must *verb="POST" url="https://load-balancer:6443/api/v1/namespaces/default/configmaps?fieldManager=kubectl-create*status="201 Created"*
 
 kubectl delete --raw /api/v1/namespaces/default/configmaps/note
 run 1s
+    {"kind":"Status","apiVersion":"v1","metadata":{},"status":"Success","details":{"name":"note","kind":"configmaps","uid":"148d9ef0-9282-4b4a-ac4c-c1bc32e2caa1"}}
 must *"status":"Success"*

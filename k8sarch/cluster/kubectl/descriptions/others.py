@@ -1,7 +1,7 @@
 """Describes the other kinds.
 
-Simplified: `kubectl describe` lists a few rare kinds field by field, such as CertificateSigningRequest and
-CSINode. The real one has a shorter form for them.
+Simplified: `kubectl describe` lists a few rare kinds field by field, such as CSINode and ServiceCIDR.
+The real one has a shorter form for them.
 """
 
 import re

@@ -188,6 +188,8 @@ def service_of(type_: str) -> Generator:
             if not port.isdecimal() or len(port) > 5:
                 raise UsageError(f"error: invalid port format: {pair}")
             aim = int_or_string(target) or int(port)
+            if not all(0 < each < 2**16 for each in (int(port), aim) if isinstance(each, int)):
+                raise UsageError("error: must be between 1 and 65535, inclusive")
             name_ = pair.replace(":", "-")
             entry = {"name": name_, "port": int(port), "protocol": "TCP", "targetPort": aim}
             if node_port := arguments.number("node-port"):

@@ -3,18 +3,22 @@
 Source: `k8s.io/cli-runtime/pkg/genericclioptions/print_flags.go`, `kube_template_flags.go`, `pkg/printers`.
 """
 
+from collections.abc import Sequence
+from typing import Any
+
 from ..api import jsonpath
 from ..api.document import Document, without
 from ..kernel.cost import charge
 from . import go_template
 from .parser import Arguments, UsageError
-from .printers import document_text, json_text
+from .printers import document_text, go_json, json_text
 
 DOCUMENTS = ("json", "yaml")
 GO_TEMPLATES = ("go-template", "go-template-file", "template", "templatefile")
 TEMPLATES = (*GO_TEMPLATES, "jsonpath", "jsonpath-as-json", "jsonpath-file")
 FORMATS = (*DOCUMENTS, *TEMPLATES, "name")
 OUTPUT_FLAGS = ("output", "template", "show-managed-fields")
+SHOWN_MAX = 2_000  # characters of an object in an error
 MANAGED_FIELDS = ("metadata", "managedFields")
 
 
@@ -89,8 +93,27 @@ class OutputFormat:
             paths = [node.value for node in self.jsonpath if node.kind != "text"]
             return "\n".join(json_text(jsonpath.values_at(path, value)) for path in paths)
         if self.name not in GO_TEMPLATES:
+            if problem := index_problem(self.jsonpath, value):
+                raise UsageError(
+                    f"error: error executing jsonpath {go_json(self.text)}: Error executing template: {problem}. "
+                    f"Printing more information for debugging the template:\n\ttemplate was:\n\t\t{self.text}\n"
+                    f"\tobject given to jsonpath engine was:\n\t\t{go_json(value)[:SHOWN_MAX]}"
+                )
             return Fragment(jsonpath.rendered(self.jsonpath, value))
         try:
             return Fragment(go_template.rendered(self.go_template, value))
         except go_template.Invalid as error:
             raise UsageError(f'error: error executing template "{self.text}": {error}') from error
+
+
+def index_problem(nodes: Sequence[jsonpath.Node], value: Any) -> str:
+    """Return why a template cannot be filled in, or "". A key may be missing, but not the item of a list."""
+    for node in nodes:
+        for place, (kind, index) in enumerate(node.value if node.kind != "text" else ()):
+            for found in jsonpath.values_at(node.value[:place], value) if kind == "index" else ():
+                if isinstance(found, list) and not -len(found) <= index < len(found):
+                    return f"array index out of bounds: index {index}, length {len(found)}"
+        for each in jsonpath.values_at(node.value, value) if node.body else ():
+            if problem := index_problem(node.body, each):
+                return problem
+    return ""

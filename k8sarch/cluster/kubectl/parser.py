@@ -496,21 +496,17 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
     )
 
 
-def category_all() -> list[type[Resource]]:
-    """Return the kinds of `kubectl get all`, ordered by their groups."""
+def category(name: str) -> list[type[Resource]]:
+    """Return the kinds of a category such as `all`, ordered by their groups."""
     charge(len(RESOURCES) + len(DISCOVERED.get()))
-    found = [kind for kind in (*RESOURCES, *DISCOVERED.get()) if "all" in (kind.categories or ())]
+    found = [kind for kind in (*RESOURCES, *DISCOVERED.get()) if name in (kind.categories or ())]
     return sorted(found, key=lambda kind: (issubclass(kind, CustomResource), kind.group(), kind.plural))
 
 
 def kinds_named(word: str) -> list[type[Resource]]:
     """Return the kinds for a word such as `pods`, `pods,svc` or `all`."""
-    found: list[type[Resource]] = []
-    for part in word.split(","):
-        for kind in category_all() if part.lower() == "all" else (kind_named(part),):
-            if kind not in found:
-                found.append(kind)
-    return found
+    found = [kind for part in word.split(",") for kind in category(part.lower()) or (kind_named(part),)]
+    return list(dict.fromkeys(found))
 
 
 def targets(words: list[str]) -> list[Target]:

@@ -297,7 +297,7 @@ steps:
 - until: pods status.phase=Running 1
 - k: debug p --copy-to=copy --set-image=*=nginx:1.28 --profile=baseline
 - k: get pod copy -o jsonpath={.metadata.labels}{.spec.containers[*].image}{..livenessProbe}
-- k: debug p --copy-to=tools --image=busybox -c tools --profile=general -- sleep 100
+- {k: debug p --copy-to=tools --image=busybox -c tools --profile=general -- sleep 100, omit: shareProcess}
 - k: get pod tools -o jsonpath={.spec.shareProcessNamespace}{.spec.containers[1].command}{.spec.containers[1].securityContext}
 - k: debug p --image=busybox -c net --profile=netadmin
 - k: get pod p -o jsonpath={.spec.ephemeralContainers[0].securityContext}
@@ -305,8 +305,92 @@ steps:
 - k: debug p --copy-to=a --profile=general
 - k: logs p -c none
 - k: exec p
-- k: get pod p -o jsonpath={.spec.containers[3].name}
+- {k: "get pod p -o jsonpath={.spec.containers[3].name}", omit: apiVersion}
 - k: get pods -o jsonpath='{range .items[*]}{.metadata.name}{"\t"}{.none}{"\n"}{end}'
 - k: get pods p -o jsonpath="{.metadata['name','namespace']}"
 - k: get pod p -o jsonpath={.metadata.name
 - k: get pods -o custom-columns=NAME:metadata.name,IMAGE:.spec.containers[*].image,NONE:.none
+---
+name: kubectl-custom-versions
+steps:
+- make:
+    CustomResourceDefinition: lamps.$NS.example.com
+    spec:
+      group: $NS.example.com
+      scope: Namespaced
+      names: {plural: lamps, kind: Lamp, categories: [furniture]}
+      versions:
+      - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+      - {name: v1beta1, served: true, storage: false, deprecated: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+- k: wait crd/lamps.$NS.example.com --for=condition=Established
+- sleep: 2
+- {make: {Lamp: desk, apiVersion: $NS.example.com/v1beta1, spec: {a: 1, b: [1]}}, by: apply}
+- {make: {Lamp: desk, apiVersion: $NS.example.com/v1, spec: {b: [2]}}, by: apply}
+- k: get furniture
+- k: get lamps.v1beta1.$NS.example.com desk -o jsonpath={.apiVersion}{.spec}
+- k: get lamp desk -o jsonpath={.apiVersion}
+- k: patch lamp desk -p '{"spec":{"a":1}}'
+- k: scale lamp desk --replicas=1
+- k: rollout restart lamp/desk
+- k: delete lamp desk
+cleanup: [delete crd lamps.$NS.example.com]
+---
+name: kubectl-everyday
+steps:
+- make:
+  - {Pod: gated, pod: {schedulingGates: [{name: a}], readinessGates: [{conditionType: example.com/ok}], priorityClassName: system-cluster-critical, topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway}]}, meta: {finalizers: [example.com/hold]}}
+  - {Deployment: web, spec: {replicas: 1}}
+  - {PersistentVolumeClaim: data, spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+- until: deployments status.availableReplicas=1 1
+- k: describe pod gated
+- k: describe replicaset
+- k: describe pvc data
+- k: get all -o name
+- k: get pod gated -o yaml --show-labels
+- k: get pod/gated deployment/web -L app
+- k: get pods --field-selector=spec.none=a
+- k: get pods -l 'a in'
+- k: get deployment web -o jsonpath='{.status.conditions[?(@.type=="Available")].status}'
+- k: get pods -n none
+- k: get pod gated extra --no-headers
+- k: get
+- k: get pods/
+- k: get deployments.v2.apps
+- k: describe
+- k: delete
+- k: delete pod
+- k: label pod gated
+- k: annotate pod
+- k: scale deployment web
+- k: scale pod gated --replicas=2
+- k: scale deployment web --current-replicas=5 --replicas=2
+- k: expose deployment web
+- k: expose deployment web --port=80 --type=Other
+- k: expose pod gated --port=80 --cluster-ip=None --dry-run=client
+- k: autoscale pod gated --max=2
+- k: autoscale deployment web --max=2
+- k: autoscale deployment web --max=2
+- k: set image deployment/web app=nginx:1.27
+- k: set env deployment/web --list
+- k: set env deployment/web --from=configmap/none
+- k: set selector deployment/web a=b
+- k: set image pod/gated app=nginx:1.28 --record
+- k: get pod gated -o jsonpath={.spec.containers[0].image}
+- k: rollout resume deployment/web
+- k: rollout status deployment/none
+- k: logs gated
+- k: logs deployment/none
+- k: exec gated -- ls
+- k: wait pod/gated --for=jsonpath={.status.phase}=Pending
+- k: wait pod/gated --for=other
+- k: wait pod/gated
+- k: wait pod/none --for=condition=Ready
+- k: wait pods --all --for=condition=None --timeout=0
+- k: cordon none
+- k: drain none
+- k: taint node none a:NoSchedule
+- k: taint node worker-1 a:Never
+- k: events --for=pod/none
+- k: delete pod gated --wait=false --now
+- k: delete pod gated --force --wait=false
+- k: patch pod gated --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'

@@ -52,7 +52,7 @@ def subjects_cell(kind: str) -> Cell:
     def cell(binding: Resource, now: Instant) -> str:
         subjects = binding.document.get("subjects") or ()
         names = (
-            f"{each['namespace']}/{each['name']}" if each.get("namespace") else each["name"]
+            f"{each.get('namespace', '')}/{each['name']}" if kind == "ServiceAccount" else each["name"]
             for each in subjects
             if each.get("kind") == kind
         )

@@ -19,7 +19,9 @@ Rule = tuple[str, str, str, str]  # group, resource, non-resource URL, name
 
 
 def service_account(document: Document, related: Related, now: Instant) -> list[str]:
-    secrets = (each["name"] for each in document.get("imagePullSecrets") or ())
+    known = {each["metadata"]["name"] for each in related.get("secrets", ())}
+    names = (each["name"] for each in document.get("imagePullSecrets") or ())
+    secrets = (name if name in known or "secrets" not in related else f"{name} (not found)" for name in names)
     return [*head(document), *several("Image pull secrets", secrets)]
 
 

@@ -8,8 +8,9 @@ from collections.abc import Callable
 
 from ...api.document import Document, get
 from ...api.quantity import thousandths
+from ...api.selectors import format_selector, from_label_selector
 from ...kernel.cost import charge_bytes
-from .text import annotations, in_one_line, labels, seccomp, time_text, tolerations
+from .text import annotations, in_one_line, labels, seccomp, several, time_text, tolerations
 
 
 def ports_line(title: str, ports: list[Document], field: str) -> str:
@@ -271,6 +272,19 @@ VOLUMES: dict[str, Callable[[Document], list[str]]] = {
 }
 
 
+def spread_constraints(spec: Document, space: str = "") -> list[str]:
+    """The topology spread constraints of a pod or a template."""
+    texts = []
+    for each in sorted(spec.get("topologySpreadConstraints") or (), key=lambda each: each["topologyKey"]):
+        text = (
+            f"{each['topologyKey']}:{each['whenUnsatisfiable']} when max skew {each['maxSkew']} is exceeded"
+        )
+        if each.get("labelSelector") is not None:
+            text += f" for selector {format_selector(from_label_selector(each['labelSelector'])) or '<none>'}"
+        texts.append(text)
+    return several(f"{space}Topology Spread Constraints", texts) if texts else []
+
+
 def template(document: Document) -> list[str]:
     """The pod template of a workload."""
     found = get(document, "spec.template") or {}
@@ -283,6 +297,8 @@ def template(document: Document) -> list[str]:
         *([f"  Service Account:\t{account}"] if account else []),
         *containers(spec, None, "  "),
         *volumes(spec, "  "),
+        *spread_constraints(spec, "  "),
+        *([f"  Priority Class Name:\t{spec['priorityClassName']}"] if spec.get("priorityClassName") else []),
         *labels("  Node-Selectors", spec.get("nodeSelector")),
         *tolerations("  Tolerations", spec.get("tolerations")),
     ]

@@ -10,6 +10,7 @@ from ...api.document import Document, get
 from ...api.selectors import format_selector, from_map
 from ...kernel.clock import Instant
 from ...kernel.cost import charge
+from .storage import scope_lines
 from .text import Related, head, prepared, time_text
 
 ENDPOINTS_SHOWN = 3
@@ -104,7 +105,8 @@ def namespace(document: Document, related: Related, now: Instant) -> list[str]:
     lines += ["", "Resource Quotas" if related["resourcequotas"] else "No resource quota."]
     for quota in prepared(related["resourcequotas"]):
         used, hard = get(quota, "status.used") or {}, get(quota, "status.hard") or {}
-        lines += [f"  Name:\t{quota['metadata']['name']}", "  Resource\tUsed\tHard", "  --------\t---\t---"]
+        lines += [f"  Name:\t{quota['metadata']['name']}", *scope_lines(quota, "  ")]
+        lines += ["  Resource\tUsed\tHard", "  --------\t---\t---"]
         lines += [f"  {name}\t{used.get(name, 0)}\t{hard[name]}" for name in sorted(hard)]
     if not related["limitranges"]:
         return [*lines, "", "No LimitRange resource."]

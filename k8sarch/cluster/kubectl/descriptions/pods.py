@@ -6,7 +6,7 @@ from ...api.document import Document, get
 from ...api.resource import human_age
 from ...api.selectors import format_selector, from_label_selector
 from ...kernel.clock import Instant
-from .containers import containers, template, volumes
+from .containers import containers, spread_constraints, template, volumes
 from .text import (
     Related,
     annotations,
@@ -56,6 +56,7 @@ def pod(document: Document, related: Related, now: Instant) -> list[str]:
         f"QoS Class:\t{status.get('qosClass', '')}",
         *labels("Node-Selectors", spec.get("nodeSelector")),
         *tolerations("Tolerations", spec.get("tolerations")),
+        *spread_constraints(spec),
     ]
 
 

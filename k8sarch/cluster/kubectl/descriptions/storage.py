@@ -126,13 +126,30 @@ def priority_class(document: Document, related: Related, now: Instant) -> list[s
     ]
 
 
+SCOPES = {
+    "Terminating": "have an active deadline. These pods have a limited lifespan on a node before being "
+    "actively terminated by the system.",
+    "NotTerminating": "do not have an active deadline. These pods usually include long running pods whose "
+    "container command is not expected to terminate.",
+    "BestEffort": "do not have resource requirements set. These pods have a best effort quality of service.",
+    "NotBestEffort": "have at least one resource requirement set. These pods have a burstable or guaranteed "
+    "quality of service.",
+}
+
+
+def scope_lines(quota: Document, indent: str = "") -> list[str]:
+    """The scopes of a quota, and what they mean."""
+    scopes = sorted(get(quota, "spec.scopes", ()))
+    meanings = [f"{indent or ' '}* Matches all pods that {SCOPES[each]}" for each in scopes if each in SCOPES]
+    return [f"{indent}Scopes:\t{', '.join(scopes)}", *meanings] if scopes else []
+
+
 def quota(document: Document, related: Related, now: Instant) -> list[str]:
     view = ResourceQuota(document)
-    scopes = [f"Scopes:\t{', '.join(sorted(view.scopes))}"] if view.scopes else []
     return [
         f"Name:\t{view.name}",
         f"Namespace:\t{view.namespace}",
-        *scopes,
+        *scope_lines(document),
         "Resource\tUsed\tHard",
         "--------\t----\t----",
         *(f"{name}\t{view.used.get(name, 0)}\t{view.status_hard[name]}" for name in sorted(view.status_hard)),

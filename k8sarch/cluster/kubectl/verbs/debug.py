@@ -107,9 +107,11 @@ class Debug(PodVerb):
         return result | {flag: True for flag in ("stdin", "tty") if arguments.has(flag)}
 
     def copy(self, pod: Document) -> None:
-        """Create a copy that nothing selects, and that no probe restarts. Raises UsageError."""
+        """Create a copy. A debug container is in one without labels and probes. Raises UsageError."""
         has, flags = self.arguments.has, self.arguments.flags
-        dropped = [f"{probe}Probe" for probe in PROBES if not has(f"keep-{probe}")]
+        keeps_all = not {"container", "image"} & flags.keys()  # kubectl only changes images then
+        kept = [part for part in ("labels", "annotations", *PROBES) if keeps_all or has(f"keep-{part}")]
+        dropped = [f"{probe}Probe" for probe in PROBES if probe not in kept]
         containers = {
             each["name"]: {key: value for key, value in each.items() if key not in dropped}
             | {"image": self.images.get(each["name"]) or self.images.get("*") or each["image"]}
@@ -129,9 +131,7 @@ class Debug(PodVerb):
             )
         if not has("same-node"):
             spec.pop("nodeName", None)
-        metadata = {
-            part: pod["metadata"].get(part) for part in ("labels", "annotations") if has(f"keep-{part}")
-        }
+        metadata = {part: value for part, value in pod["metadata"].items() if part in kept}
         document = {
             "apiVersion": "v1",
             "kind": "Pod",

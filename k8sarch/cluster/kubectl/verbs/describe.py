@@ -126,9 +126,11 @@ class Describe(Verb):
             )
 
     def collected(self, reply: Reply, asked: tuple[Described, str]) -> None:
-        """Keep a list of related objects. It is empty if the user may not read them."""
+        """Keep a list of related objects. It is empty if the user may not read them, but a Secret is then not
+        reported as missing."""
         described, resource = asked
-        described.related[resource] = reply.body["items"] if reply.ok else []
+        if reply.ok or resource != "secrets":
+            described.related[resource] = reply.body["items"] if reply.ok else []
         self.finish_request()
 
     def finish_request(self) -> None:
@@ -161,6 +163,8 @@ def related_lists(document: Document) -> dict[str, tuple[str | None, dict[str, s
         lists = {}
     elif kind == "PersistentVolumeClaim":
         lists["pods"] = (namespace, {})
+    elif kind == "ServiceAccount" and document.get("imagePullSecrets"):
+        lists["secrets"] = (namespace, {})
     elif kind == "Namespace":
         lists = {"resourcequotas": (name, {}), "limitranges": (name, {})}
     elif kind == "Service":

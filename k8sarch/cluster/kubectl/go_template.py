@@ -220,7 +220,7 @@ def called(name: str, arguments: list[Any]) -> Any:
         return FUNCTIONS[name](*arguments)
     except IndexError:
         raise Invalid(f"error calling {name}: index out of range") from None
-    except (TypeError, ValueError, KeyError):
+    except (TypeError, ValueError, KeyError, AttributeError):
         raise Invalid(f"error calling {name}: wrong number or type of arguments") from None
 
 

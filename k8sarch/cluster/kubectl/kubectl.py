@@ -11,6 +11,7 @@ PRINTED_MAX characters, a command waits for at most an hour, and one that needs 
 from hashlib import blake2b
 
 from ..apiserver.definitions import kinds_defined_in
+from ..apiserver.discovery import rank
 from ..client.client import Client
 from ..kernel.clock import seconds
 from ..kernel.component import Component
@@ -112,7 +113,8 @@ class Kubectl(Component):
         """Begin a command. `run`: its place in a script. Raises UsageError."""
         if len(self.running) >= RUNNING_MAX:
             raise UsageError(NO_PROCESS)
-        DISCOVERED.set(kinds_defined_in(self.world))
+        defined = kinds_defined_in(self.world)  # a name without a version means the first of these
+        DISCOVERED.set(tuple(sorted(defined, key=lambda kind: rank(kind.api_version))))
         verb = (Raw if arguments.flags.get("raw") else VERBS[arguments.verb])(self, arguments)
         self.begun += 1
         verb.run, verb.number = run, self.begun

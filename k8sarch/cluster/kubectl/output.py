@@ -95,8 +95,9 @@ class OutputFormat:
         if self.name not in GO_TEMPLATES:
             if problem := index_problem(self.jsonpath, value):
                 raise UsageError(
-                    f"error: error executing jsonpath {go_json(self.text)}: Error executing template: {problem}. "
-                    f"Printing more information for debugging the template:\n\ttemplate was:\n\t\t{self.text}\n"
+                    f"error: error executing jsonpath {go_json(self.text)}: Error executing template: "
+                    f"{problem}. Printing more information for debugging the template:\n"
+                    f"\ttemplate was:\n\t\t{self.text}\n"
                     f"\tobject given to jsonpath engine was:\n\t\t{go_json(value)[:SHOWN_MAX]}"
                 )
             return Fragment(jsonpath.rendered(self.jsonpath, value))

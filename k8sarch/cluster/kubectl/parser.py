@@ -499,7 +499,8 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
 def category(name: str) -> list[type[Resource]]:
     """Return the kinds of a category such as `all`, ordered by their groups."""
     charge(len(RESOURCES) + len(DISCOVERED.get()))
-    found = [kind for kind in (*RESOURCES, *DISCOVERED.get()) if name in (kind.categories or ())]
+    preferred = {kind.plural: kind for kind in reversed(DISCOVERED.get())}
+    found = [kind for kind in (*RESOURCES, *preferred.values()) if name in (kind.categories or ())]
     return sorted(found, key=lambda kind: (issubclass(kind, CustomResource), kind.group(), kind.plural))
 
 

@@ -235,7 +235,7 @@ class Verb:
             self.client.list(
                 target.kind.plural,
                 target.namespace,
-                self.selectors,
+                in_version(target.kind, self.selectors),
                 then=self.selected,
                 argument=target.kind,
                 because=self.because,
@@ -304,7 +304,7 @@ class Verb:
             target.name or None,
             subresource,
             body,
-            options,
+            in_version(target.kind, options),
             then,
             argument,
             self.because,
@@ -480,6 +480,12 @@ class Verb:
 def reference(kind: type[Resource], document: Document) -> Reference:
     """Return the reference to a stored object."""
     return Reference(kind, document["metadata"]["name"], document["metadata"].get("namespace"))
+
+
+def in_version(kind: type[Resource], options: Options | None) -> Options:
+    """Return the options of a request, with the version if the kind is a custom one."""
+    version = {"apiVersion": kind.api_version.rpartition("/")[2]} if issubclass(kind, CustomResource) else {}
+    return {**version, **(options or {})}
 
 
 def request_timeout(text: str) -> Duration:

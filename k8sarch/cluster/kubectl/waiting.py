@@ -11,7 +11,7 @@ from ..client.client import Reply
 from ..kernel.clock import Duration, seconds
 from .refusals import is_from_server
 from .stream import Stream
-from .verb import Reference, Verb
+from .verb import Reference, Verb, in_version
 
 RETRY = seconds(1)  # after a watch has ended, or a server has not answered
 
@@ -64,6 +64,7 @@ class Waiter:
             self.give_up()
         elif verb in verb.kubectl.running:
             options = {**self.options, "resourceVersion": get(reply.body, "metadata.resourceVersion")}
+            options = in_version(target.kind, options)
             stream = Stream(verb, target.kind.plural, target.namespace, options, self.changed_to)
             stream.resume = self.resume
             stream.end_after(left, self.give_up)

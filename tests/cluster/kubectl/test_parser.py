@@ -3,6 +3,7 @@
 import pytest
 
 from k8sarch.cluster.api.resources import Deployment, Node, Pod, ReplicaSet, Service
+from k8sarch.cluster.kubectl.flags import COMMANDS, flags_of
 from k8sarch.cluster.kubectl.parser import UsageError, int_or_string, kind_named, parse, targets
 from k8sarch.cluster.kubectl.verbs import VERBS
 
@@ -59,6 +60,29 @@ def test_a_document_stands_in_the_line():
 )
 def test_what_cannot_be_understood_is_refused_in_kubectls_words(line, sentence):
     assert refused(line).startswith(sentence)
+
+
+@pytest.mark.parametrize("verb", VERBS)
+def test_each_verb_is_a_command_of_the_real_kubectl(verb):
+    assert verb in COMMANDS
+
+
+def test_a_real_flag_is_accepted_or_said_to_be_lacking():
+    for command in COMMANDS:
+        for written, flag in flags_of(command).items() if command.partition(" ")[0] in VERBS else ():
+            try:
+                parse(f"kubectl {command} {written}{'' if flag.is_switch else '=a'} --as=a", VERBS)
+            except UsageError as error:
+                assert flag.name == "help" or "Connect kubectl" in error.text
+
+
+def test_a_flag_belongs_to_its_subcommand():
+    assert parse("kubectl create --dry-run=client svc nodeport a --node-port 1", VERBS).path == (
+        "create service nodeport"
+    )
+    assert refused("kubectl create job a --node-port=1").endswith(
+        "See 'kubectl create job --help' for usage."
+    )
 
 
 def test_a_near_verb_is_offered():

@@ -35,6 +35,13 @@ def cluster() -> Cluster:
         ("kubectl frobnicate ", []),
         ("kubectl get pods | awk", ["awk"]),
         ("kubectl apply -f we", ["web.yaml"]),
+        ("kubectl create secret t", ["tls"]),
+        ("kubectl create quota q --sc", ["--scopes"]),
+        ("kubectl create job j --sc", []),
+        ("kubectl apply --server-side -f we", ["web.yaml"]),
+        ("kubectl config use-context ", ["kubernetes-admin@kubernetes"]),
+        ("kubectl top nodes worker-1", ["worker-1"]),
+        ("kubectl kus", ["kustomize"]),
         ("cat w", ["web.yaml"]),
     ],
 )

@@ -280,7 +280,8 @@ def spread_constraints(spec: Document, space: str = "") -> list[str]:
             f"{each['topologyKey']}:{each['whenUnsatisfiable']} when max skew {each['maxSkew']} is exceeded"
         )
         if each.get("labelSelector") is not None:
-            text += f" for selector {format_selector(from_label_selector(each['labelSelector'])) or '<none>'}"
+            selector = format_selector(from_label_selector(each["labelSelector"]))
+            text += f" for selector {selector or '<none>'}"
         texts.append(text)
     return several(f"{space}Topology Spread Constraints", texts) if texts else []
 

@@ -11,7 +11,7 @@ from ...api.selectors import format_selector, selector_of
 from ...client.client import Reply
 from ..descriptions import Related, built_in_kind, description
 from ..parser import UsageError
-from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb
+from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb, in_version
 
 WITHOUT_EVENTS = (
     "Secret",
@@ -65,16 +65,16 @@ class Describe(Verb):
                     argument=(number, target.kind, target.name),
                     because=self.because,
                     timeout=REQUEST_TIMEOUT,
+                    options=in_version(target.kind, None),
                 )
 
     def list_kind(self, number: int, kind: type[Resource], prefix: str, missing: Reply | None = None) -> None:
         """List the objects of a kind whose names begin with `prefix`. `missing`: the answer to print if there
         are none."""
-        selector = self.arguments.flags.get("selector")
         self.client.list(
             kind.plural,
             None if self.everywhere else self.namespace_for(kind),
-            {"labelSelector": selector} if selector else {},
+            in_version(kind, self.selectors),
             then=self.listed,
             argument=(number, prefix, missing),
             because=self.because,

@@ -16,7 +16,7 @@ from ..output import OUTPUT_FLAGS
 from ..parser import UsageError
 from ..printers import aligned, full_name, table
 from ..stream import Stream
-from ..verb import FILE_FLAGS, SELECTORS, Verb
+from ..verb import FILE_FLAGS, SELECTORS, Verb, in_version
 
 NO_TYPE = (
     'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of '
@@ -110,7 +110,7 @@ class Get(Verb):
         options = {**self.selectors, **self.form, "resourceVersion": body["metadata"]["resourceVersion"]}
         if target.name:
             options["fieldSelector"] = f"metadata.name={target.name}"
-        Stream(self, kind.plural, target.namespace, options, self.changed_to)
+        Stream(self, kind.plural, target.namespace, in_version(kind, options), self.changed_to)
 
     def changed_to(self, type_: str, document: Document, stream: Stream) -> None:
         """Print an object that has changed."""

@@ -214,7 +214,7 @@ def parse_value(tokens: list[str]) -> str:
 def parse_values(tokens: list[str]) -> tuple[str, ...]:
     """Parse "(a,b)" from the reversed tokens."""
     if not tokens or tokens.pop() != "(":
-        raise unparsable("found '', expected: '('")
+        raise unparsable("found '' expected: '('")
     values = []
     while True:
         values.append(parse_value(tokens) if tokens and tokens[-1] != ")" else "")

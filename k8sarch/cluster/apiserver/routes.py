@@ -6,7 +6,8 @@ Source: apiserver `pkg/endpoints/request/requestinfo.go`.
 from typing import Any
 from urllib.parse import parse_qs, unquote, urlsplit
 
-from ..api.errors import BadRequest, MethodNotAllowed, NoSuchPath, UnsupportedMediaType
+from ..api.custom_kinds import CustomResource
+from ..api.errors import BadRequest, MethodNotAllowed, NoSuchPath, NotFound, UnsupportedMediaType
 from ..api.resource import Resource
 from ..api.resources import BY_PLURAL, RESOURCES
 from ..api.times import SECONDS_MAX
@@ -54,6 +55,8 @@ def kind_of(request: Request, cache: WatchCache | None = None) -> type[Resource]
         raise NoSuchPath()
     part = request.subresource
     if part:
+        if part not in kind.subresources and issubclass(kind, CustomResource):
+            raise NotFound(kind.qualified(), request.name or "")
         if part not in kind.subresources:
             raise NoSuchPath()
         if request.verb not in PARTS[part]:

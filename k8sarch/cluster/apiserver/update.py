@@ -23,7 +23,7 @@ from ..api.errors import (
     invalid,
 )
 from ..api.field_rules import field_problems, object_metadata_problems, status_problems
-from ..api.ignored_fields import OF_ANNOTATIONS
+from ..api.ignored_fields import OF_ANNOTATIONS, ignored_warnings
 from ..api.patches import patched
 from ..api.resource import Resource
 from ..api.resources import CertificateSigningRequest, Pod
@@ -131,7 +131,9 @@ def update_outcome(
     is_configured = kind.plural in OF_ANNOTATIONS and kind.annotations.of(new) != kind.annotations.of(current)
     is_configured |= new.get("spec") is not current.get("spec")
     if context.is_from_outside and not request.subresource and is_configured:
-        warnings = (*warnings, *object_warnings(kind, new))
+        # Upstream skips its warnings for a pod, most of whose fields an update cannot change.
+        more = ignored_warnings(kind.plural, new) if kind.plural == "pods" else object_warnings(kind, new)
+        warnings = (*warnings, *more)
     if issubclass(kind, CustomResource) and without_meta(new) != without_meta(current):
         warnings = (*warnings, *kind(new).ratcheting_warnings(current))
     new = with_writer(request, kind, new, current, timestamp(context.now))

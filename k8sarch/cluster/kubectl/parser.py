@@ -468,7 +468,7 @@ def kind_named(word: str) -> type[Resource]:
         )
         if wanted in (plural, kind.singular, *kind.short, *longer):
             return kind
-    raise UsageError(f'error: the server doesn\'t have a resource type "{word}"')
+    raise UsageError(f'error: the server doesn\'t have a resource type "{word.partition(".")[0]}"')
 
 
 def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
@@ -516,7 +516,7 @@ def targets(words: list[str]) -> list[Target]:
         raise UsageError(
             "error: You must provide one or more resources by argument or filename.\n"
             "Example resource specifications include:\n"
-            "   '<resource> <name>'\n   '<resource>/<name>'\n   '<resource>'"
+            "   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'"
         )
     has_types = any("/" in word for word in words)
     kinds = [] if has_types else kinds_named(words[0])
@@ -540,6 +540,8 @@ def target_of(word: str) -> Target:
         )
     if not kind or not name or "/" in name:
         raise UsageError(
-            f'error: arguments in resource/name form must have a single resource and name, not "{word}"'
+            "error: arguments in resource/name form may not have more than one slash"
+            if "/" in name
+            else "error: arguments in resource/name form must have a single resource and name"
         )
     return kind_named(kind), name

@@ -34,7 +34,7 @@ class Waiter:
     def start(self, targets: list[Reference], timeout: Duration) -> None:
         """Wait for the objects. The command goes on until they all meet the condition, or time is up."""
         self.queue = targets[::-1]
-        self.deadline = self.verb.kubectl.now + timeout
+        self.timeout, self.deadline = timeout, self.verb.kubectl.now + timeout
         self.verb.pending += 1
         self.look(None)
 
@@ -92,7 +92,11 @@ class Waiter:
         target = self.queue.pop()
         plural = target.kind.plural.partition(".")[0]
         about = f" on {plural}/{target.name}" if self.names_objects else ""
-        self.verb.print_error(f"error: timed out waiting for the condition{about}")
+        self.verb.print_error(
+            f"error: timed out waiting for the condition{about}"
+            if self.timeout
+            else f"error: condition not met for {plural}/{target.name}"
+        )
         self.look(None)
 
 

@@ -104,4 +104,4 @@ def test_custom_resources_of_any_shape_and_name_stop_no_command(cluster):
     assert "Status:      lit" in printed[2]
     assert "KIND:       Service" in printed[3]
     assert printed[4] == "services.example.com"
-    assert printed[7].startswith("error: timed out")
+    assert printed[7].startswith("error: condition not met")

@@ -369,7 +369,6 @@ steps:
 - k: expose pod gated --port=80 --cluster-ip=None --dry-run=client
 - k: autoscale pod gated --max=2
 - k: autoscale deployment web --max=2
-- k: autoscale deployment web --max=2
 - k: set image deployment/web app=nginx:1.27
 - k: set env deployment/web --list
 - k: set env deployment/web --from=configmap/none

@@ -51,6 +51,7 @@ def pod(document: Document, related: Related, now: Instant) -> list[str]:
     return [
         *lines,
         *containers(spec, status, pod=document),
+        *readiness_gates(document),
         *conditions(document, with_reason=False),
         *volumes(spec),
         f"QoS Class:\t{status.get('qosClass', '')}",
@@ -58,6 +59,13 @@ def pod(document: Document, related: Related, now: Instant) -> list[str]:
         *tolerations("Tolerations", spec.get("tolerations")),
         *spread_constraints(spec),
     ]
+
+
+def readiness_gates(pod: Document) -> list[str]:
+    states = {each["type"]: each["status"] for each in get(pod, "status.conditions", ())}
+    gates = [each["conditionType"] for each in get(pod, "spec.readinessGates", ())]
+    rows = [f"  {gate} \t{states.get(gate, '<none>')} " for gate in gates]
+    return ["Readiness Gates:", "  Type\tStatus", *rows] if rows else []
 
 
 def deployment(document: Document, related: Related, now: Instant) -> list[str]:

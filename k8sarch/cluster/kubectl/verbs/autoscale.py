@@ -49,7 +49,11 @@ class Autoscale(CreatingVerb):
 
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
         if "scale" not in kind.subresources:
-            self.print_error(f"error: cannot autoscale a {kind.kind}: it has no replicas")
+            version = kind.api_version if kind.group() else f"/{kind.api_version}"
+            self.print_error(
+                f"error: cannot autoscale a {kind.qualified_kind()}: could not find scale subresource for "
+                f"{version}, Resource={kind.plural.partition('.')[0]} in discovery information"
+            )
             return
         low, high, _ = self.bounds
         spec: Document = {

@@ -5,6 +5,7 @@ Source: `k8s.io/kubectl/pkg/cmd/rollout`, `pkg/polymorphichelpers/objectrestarte
 `history.go`, `rollback.go`.
 """
 
+from ...api.custom_kinds import CustomResource
 from ...api.document import Document, get, replaced, without
 from ...api.resource import Resource
 from ...api.resources import BY_KIND, Deployment, ReplicaSet
@@ -241,6 +242,9 @@ def rollback_patch(deployment: Document, replica_set: Document) -> list[Document
 
 def refusal(action: str, kind: type[Resource], name: str) -> str:
     """Why an action is not possible for an object of this kind."""
+    if issubclass(kind, CustomResource):
+        scheme = '"pkg/scheme/scheme.go:28"'
+        return f'no kind "{kind.kind}" is registered for version "{kind.api_version}" in scheme {scheme}'
     verb = {"restart": "restarting", "pause": "pausing", "resume": "resuming"}.get(action)
     if verb:
         return f'{kind.qualified()} "{name}" {verb} is not supported'

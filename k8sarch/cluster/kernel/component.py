@@ -60,7 +60,9 @@ def attributes_of(thing: object) -> dict[str, Any]:
     """The attributes of an object, with or without slots."""
     state: Any = object.__getstate__(thing)
     in_dict, in_slots = state if isinstance(state, tuple) else (state, None)
-    return (in_dict or {}) | (in_slots or {})
+    # A subclass can put a property in the place of a slot.
+    shadowed = [name for name in in_slots or () if isinstance(getattr(type(thing), name), property)]
+    return (in_dict or {}) | {name: value for name, value in (in_slots or {}).items() if name not in shadowed}
 
 
 class Part:

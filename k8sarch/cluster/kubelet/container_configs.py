@@ -115,6 +115,7 @@ def built_config(
         user_of(pod.get("securityContext") or {}, spec.get("securityContext") or {}, spec.get("image", "")),
         bool(get(spec, ("securityContext", "readOnlyRootFilesystem"))),
         bool(pod.get("hostNetwork")),
+        bool(pod.get("hostPID") or pod.get("shareProcessNamespace")),
         runs_to_completion(worker, container),
     )
 

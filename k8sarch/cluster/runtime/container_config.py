@@ -55,6 +55,7 @@ class ContainerConfig(NamedTuple):
     user: User = User()
     has_fixed_root: bool = False  # readOnlyRootFilesystem
     has_host_network: bool = False
+    shares_processes: bool = False  # hostPID or shareProcessNamespace
     runs_to_completion: bool = False  # its pod expects it to end; only matters for an unknown image
 
 

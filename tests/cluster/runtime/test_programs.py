@@ -261,3 +261,9 @@ def test_a_python_script_that_is_not_simulated_says_so_and_lets_its_job_end():
 
     assert (process.state, process.exit_code) == ("exited", 0)
     assert "needs more of Python than is simulated" in printed(containers)
+
+
+def test_ps_says_that_it_cannot_show_the_processes_of_other_containers():
+    _, containers, _ = run_command("ps", shares_processes=True)
+
+    assert printed(containers).startswith("ps: a shared process namespace is not simulated")

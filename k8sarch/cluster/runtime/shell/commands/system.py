@@ -108,6 +108,8 @@ def who(call: Call) -> int:
 
 def processes(call: Call) -> int:
     """ps and top"""
+    if call.container.process.config.shares_processes:
+        call.print_error("a shared process namespace is not simulated; these are of this container only")
     is_short = call.host.is_busybox
     rows = ["PID   USER     TIME  COMMAND" if is_short else "    PID TTY          TIME CMD"]
     for task in call.tasks.tasks.values():

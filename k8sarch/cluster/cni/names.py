@@ -6,18 +6,20 @@ search domain of the pod's namespace.
 Source: the DNS specification of Kubernetes (github.com/kubernetes/dns, docs/specification.md), version 1.1.0;
 the kubelet's pkg/kubelet/network/dns (search domains, ndots).
 
-Simplified: each node answers from the Services that its kube-proxy knows. The DNS server has pods only if the
-cluster has the Service kube-dns; it then answers while one of them is ready. IPv6 addresses, SRV and TXT
-records are left out.
+Simplified: each node answers DNS queries from the Services that its kube-proxy knows. Only clusters with the
+Service kube-dns have pods for DNS; there, names resolve while one of them is ready. There are no AAAA, TXT or
+PTR records.
 """
 
 from functools import lru_cache
 from ipaddress import AddressValueError, IPv4Address
 from typing import NamedTuple
 
+from ..api.document import Document
 from ..api.resources.service import API_ADDRESS
 from ..kernel.clock import seconds
 from ..kernel.component import Component
+from ..kernel.cost import charge
 from ..kernel.journal import Causes
 from .address_plan import DNS_SERVER, POD_PREFIX
 from .dataplane import dataplane_of
@@ -131,6 +133,36 @@ def look_up(services: dict[str, KnownService], name: str) -> Found | None:
     return None
 
 
+def service_records(services: dict[str, KnownService], name: str) -> list[str]:
+    """Return the SRV records of a full name, each as "priority weight port target".
+
+    The name is that of a Service, which `_PORT._PROTOCOL.` can precede to choose one port.
+    """
+    *chosen, service_name, namespace = ["", *name.removesuffix(f".svc.{DOMAIN}").split(".")]
+    service = services.get(f"{namespace}/{service_name}") if name.endswith(f".svc.{DOMAIN}") else None
+    if service is None:
+        return []
+    full = f"{service_name}.{namespace}.svc.{DOMAIN}."
+    found: list[tuple[int, str]] = []
+    for port in service.ports():
+        if chosen[1:] not in ([], [f"_{port.get('name')}", f"_{port['protocol'].lower()}"]):
+            continue
+        if service.cluster_ip != HEADLESS:
+            found.append((port["port"], full))
+            continue
+        targets = service.targets(port)
+        charge(1 + 2 * len(targets))
+        for endpoint in service.endpoints():
+            if (address := endpoint["addresses"][0]) in targets:
+                found.append((targets[address], f"{host_of(endpoint, address)}.{full}"))
+    return [f"0 {max(100 // len(found), 1)} {number} {target}" for number, target in found]
+
+
+def host_of(endpoint: Document, address: str) -> str:
+    """Return the first label of an endpoint's name."""
+    return endpoint.get("hostname") or address.replace(".", "-")
+
+
 def addresses_of(services: dict[str, KnownService], name: str) -> tuple[str, ...] | str:
     """Return the addresses of a full name, or the external name to which it refers."""
     parts = name.removesuffix(f".{DOMAIN}").split(".") if name.endswith(f".{DOMAIN}") else []
@@ -154,6 +186,6 @@ def addresses_of(services: dict[str, KnownService], name: str) -> tuple[str, ...
         address: True
         for endpoint in service.endpoints()
         for address in endpoint["addresses"]
-        if not host or host[0] == (endpoint.get("hostname") or address.replace(".", "-"))
+        if not host or host[0] == host_of(endpoint, address)
     }
     return tuple(sorted(found))

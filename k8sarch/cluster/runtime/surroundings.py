@@ -27,6 +27,7 @@ from ..cni.names import (
     cluster_resolver,
     is_address,
     resolve,
+    service_records,
 )
 from ..cni.traces import Trace
 from ..kernel.clock import Duration, Instant, ms
@@ -254,6 +255,14 @@ class Surroundings:
         """Return the chain of CNAME records that begins with a name, or nothing if it has none."""
         found = resolve(self.containers, self.resolver, name, self.ip)
         return () if found is None or not found.aliases else (*found.aliases, found.name)
+
+    def service_records(self, name: str) -> tuple[str, list[str]]:
+        """Return the full name and the SRV records of a Service."""
+        services = dataplane_of(self.containers).services
+        for full in self.resolver.candidates(name[:NAME_MAX]) if DNS_SERVER in self.resolver.servers else ():
+            if records := service_records(services, full):
+                return full, records
+        return name, []
 
     def reaches(self, address: str) -> bool:
         """Return whether an address is reachable."""

@@ -218,6 +218,8 @@ def look_up(call: Call) -> Outcome:
     """nslookup"""
     if not call.container.has_dns:
         return wait_for_dns(call)
+    if asks_for_services(call):
+        return print_service_records(call)
     _, words = call.options()
     name = words[0] if words else "localhost"
     full, addresses = call.container.look_up(name)
@@ -240,10 +242,37 @@ def look_up(call: Call) -> Outcome:
     return 0
 
 
+def asks_for_services(call: Call) -> bool:
+    """Return whether the arguments name the record type SRV, as in `dig SRV` or `nslookup -type=srv`."""
+    return len(call.arguments) > 1 and any(
+        word.lower().endswith("=srv") or word.lower() == "srv" for word in call.arguments
+    )
+
+
+def print_service_records(call: Call) -> Outcome:
+    """nslookup, dig and host, for the record type SRV"""
+    names = [
+        word for word in call.arguments if not word.startswith(("+", "-", "@")) and word.lower() != "srv"
+    ]
+    full, records = call.container.service_records(names[0] if names else "")
+    if call.name == "dig":
+        head = "" if "+short" in call.arguments else f"{full}.\t30\tIN\tSRV\t"
+        call.print("".join(f"{head}{record}\n" for record in records))
+        return 0
+    if not records:
+        call.print(f"** server can't find {full}: NXDOMAIN\n")
+        return 1
+    words = " has SRV record " if call.name == "host" else "\tservice = "
+    call.print("".join(f"{full}{words}{record}\n" for record in records))
+    return 0
+
+
 def dig(call: Call) -> Outcome:
     """dig, host and getent hosts"""
     if not call.container.has_dns:
         return wait_for_dns(call)
+    if asks_for_services(call):
+        return print_service_records(call)
     words = [
         word for word in call.arguments if not word.startswith(("+", "-", "@")) and word not in ("hosts", "A")
     ]

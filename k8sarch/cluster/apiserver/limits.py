@@ -6,8 +6,9 @@ sends anything to etcd or a client. So a request that is too expensive has chang
 Source: apiserver `pkg/server/filters/timeout.go`, `pkg/endpoints/filters/warning.go`.
 Simplified: a real API server works on a request for up to a minute. Here a write that needs more than about a
 tenth of a second is refused with 413, and any other request with 504.
-Simplified: upstream limits only the bytes of an object. Here it also has at most 8,000 values; a custom
-object 15,000, a CustomResourceDefinition 35,000, and a Service, an Ingress or a NetworkPolicy 2,000.
+Simplified: upstream limits only the bytes of an object. Here it also has at most 8,000 values; Endpoints
+12,000, a custom object 15,000, a CustomResourceDefinition 35,000, and a Service, an Ingress or a
+NetworkPolicy 2,000.
 """
 
 from collections.abc import Iterable, Iterator

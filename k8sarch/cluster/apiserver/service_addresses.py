@@ -3,8 +3,9 @@
 A claim in etcd records which Service has an address, so that two API servers cannot assign it twice.
 Source: `pkg/registry/core/service/ipallocator`, `portallocator`. The lower part of each range is reserved for
 addresses that users choose themselves.
-Simplified: upstream picks a random free address; we take the lowest one, which keeps figures readable. IPv4
-only.
+
+Simplified: a Service gets the lowest free cluster IP and node port, not a random one, which keeps figures
+readable. The cluster has only IPv4.
 """
 
 from collections.abc import Iterable, Iterator

@@ -6,8 +6,8 @@ reused as late as possible.
 
 Source: flannel's default pod network 10.244.0.0/16 with a /24 for each node; the CNI plugin host-local.
 
-Simplified: the range follows from the machine's name; in a real cluster, the controller manager's node IPAM
-assigns it.
+Simplified: the pod addresses of worker-3 are always in 10.244.3.0/24. In a real cluster, the controller
+manager gives each node the next free range.
 """
 
 from collections.abc import Collection

@@ -1,7 +1,7 @@
 """The messages between pods. A request and its answer carry the path back to the sender.
 
-Simplified: a TCP connection and its HTTP exchange are one message in each direction; the handshake is not
-sent, but a connection to an unreachable machine times out after CONNECT_TIMEOUT.
+Simplified: a TCP connection and its HTTP request are one message in each direction, without a handshake. The
+sample application gives up on an unreachable machine after one second.
 """
 
 from typing import NamedTuple

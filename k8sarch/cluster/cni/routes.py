@@ -3,7 +3,7 @@
 A machine that is off or disconnected drops packets, and the sender gives up after one second. A running
 machine immediately refuses packets that no process on it accepts.
 
-Simplified: every node has a direct route to the pod range of every other node, so a path has one hop.
+Every node has a direct route to the pod range of every other node, as with flannel's backend host-gw.
 """
 
 from typing import cast

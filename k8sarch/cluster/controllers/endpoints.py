@@ -12,6 +12,7 @@ from ..api.document import Document, key_of, without
 from ..api.resources import Endpoints, Pod, Service
 from ..api.resources.endpoints import MANAGED_BY
 from ..client.informer import Event
+from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, itself
 from .plan import Create, Delete, Step, Update, WriteEvent
 from .service_pods import (
@@ -97,6 +98,7 @@ def subsets_of(service: Document, pods: list[Document]) -> list[Document]:
             pods_by_port.setdefault(tuple(named.items()), []).extend(group)
     subsets: dict[tuple[str, ...], Document] = {}
     for fields, group in pods_by_port.items():
+        charge(1 + len(group) // 5)
         members = tuple(sorted(map(key_of, group)))
         if members not in subsets:
             subsets[members] = {**addresses_of(service, group), "ports": []}

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from ..api.document import Document, get, key_of
 from ..api.resource import Resource, owner_reference
 from ..api.resources.endpointslice import SERVICE_NAME
+from ..kernel.cost import charge
 from .controller import Cache, controller_uid
 from .plan import Create, Delete, Step, Update
 from .service_pods import with_annotations
@@ -57,6 +58,7 @@ def slice_steps(template: Template, slices: list[Document], groups: list[Group])
     owned = [each for each in slices if template.owner.uid in controller_uid(each)]
     placed: list[tuple[Document | None, Group]] = []
     for group in groups:
+        charge(1 + len(owned) // 5)
         alike = [each for each in owned if is_of_group(each, group)]
         placed += packed(group, alike, template.size)
     used = {key_of(each): True for each, _ in placed if each is not None}

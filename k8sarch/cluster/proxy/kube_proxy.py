@@ -7,8 +7,7 @@ kube-proxy writes nothing until it has received all Services and slices. Then it
 Source: pkg/proxy/iptables. minSyncPeriod is 1 s (Kubernetes 1.34): the first change is applied immediately,
 further changes within the next second are applied together.
 
-Simplified: writing rules takes no time; the full resync every 30 s is left out because nothing else writes
-rules.
+Upstream also rewrites all rules every 30 s. That would change nothing here, where nobody else writes rules.
 """
 
 from ..api.document import Document, get

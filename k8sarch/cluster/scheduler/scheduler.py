@@ -6,8 +6,8 @@ can run in parallel. The scheduler writes only bindings (pods/binding), conditio
 
 Source: pkg/scheduler/schedule_one.go, eventhandlers.go (v1.34).
 
-Simplified: the informers run only on the leader (upstream: DelayCacheUntilActive); each decision takes one
-millisecond. A pod stays unschedulable if its decision needs more than about 0.1 s of computing.
+Simplified: a scheduler starts to watch the cluster only when it becomes the leader. Each decision takes one
+millisecond. A pod with so many rules that its decision is too slow to simulate stays Pending, and says so.
 """
 
 from typing import NamedTuple

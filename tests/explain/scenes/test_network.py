@@ -27,7 +27,7 @@ FILES = {"deny.yaml": DENY, "isolate.yaml": ISOLATE, "send-only.yaml": SEND_ONLY
 INGRESS = [
     "kubectl create deployment ingress --image=registry.k8s.io/ingress-nginx/controller:v1.11.0 -n shop",
     "kubectl expose deployment ingress --port=80 -n shop",
-    "kubectl create ingress shop --rule=/*=web:80 -n shop",
+    "kubectl create ingress shop --rule=/*=web:80 --annotation=kubernetes.io/ingress.class=nginx -n shop",
     "run 60s",
 ]
 

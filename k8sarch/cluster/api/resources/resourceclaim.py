@@ -19,7 +19,7 @@ def claim_name(pod: Document, entry: Document) -> str | None:
     statuses = (
         each for each in get(pod, "status.resourceClaimStatuses", ()) if each["name"] == entry["name"]
     )
-    return entry.get("resourceClaimName") or next(statuses, {}).get("resourceClaimName")
+    return entry.get("resourceClaimName") or next((each.get("resourceClaimName") for each in statuses), None)
 
 
 def state_cell(claim: Resource, now: Instant) -> str:

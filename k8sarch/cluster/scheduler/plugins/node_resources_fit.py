@@ -3,12 +3,16 @@
 Only requests count, not the actual usage.
 
 Source: pkg/scheduler/framework/plugins/noderesources/fit.go and least_allocated.go.
+
+Simplified: the message of a Pending pod names at most ten resources that a node lacks.
 """
 
 from ...api.quantity import units
 from ...kernel.cost import charge
 from ..framework import SCORE_MAX, Cycle, Plugin, Refusal
 from ..snapshot import NodeInfo, PodInfo
+
+REASONS_MAX = 10  # the scheduler keeps them for each node
 
 
 def least_allocated(wanted: int, allocatable: int) -> int:
@@ -51,7 +55,7 @@ class NodeResourcesFit(Plugin):
             and requests.memory <= node.memory
             and all(amount <= units(node.allocatable.get(name, 0)) for name, amount in requests.others)
         )
-        return Refusal(tuple(reasons), is_resolvable) if reasons else None
+        return Refusal(tuple(reasons[:REASONS_MAX]), is_resolvable) if reasons else None
 
     def score(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> int:
         requests = pod.requests

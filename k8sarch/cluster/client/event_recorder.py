@@ -44,12 +44,14 @@ def remember(cache: dict[Any, Any], key: object, value: object) -> None:
 
 
 class EventRecorder:
-    """Records the events of one component (`source`: "default-scheduler", …)."""
+    """Records the events of one component (`source`: "default-scheduler", …). `instance`: which of its
+    processes it is, if it says so."""
 
-    def __init__(self, client: Client, source: str, agent: str = "") -> None:
+    def __init__(self, client: Client, source: str, agent: str = "", instance: str = "") -> None:
         self.agent = agent  # see Client.users
         self.client = client
         self.source = source
+        self.instance = instance
         # by (uid, type, reason, message); combined events have no message here
         self.recorded: dict[tuple[str, str, str, str | None], Series] = {}
         # (uid, type, reason) → the last different messages, and when the last one was recorded
@@ -93,7 +95,7 @@ class EventRecorder:
             "lastTimestamp": timestamp(now),
             "source": {"component": self.source},
             "reportingComponent": self.source,
-            "reportingInstance": "",
+            "reportingInstance": self.instance,
         }
         if not series.is_sent:
             series.is_sent = True

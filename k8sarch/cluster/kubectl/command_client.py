@@ -103,7 +103,8 @@ class HungUp(Client):
     """The client of an interrupted command. It sends nothing."""
 
     def __init__(self) -> None:
-        """Create a client without a component."""
+        """Create a client without a component or a connection."""
+        self.server, self.informers, self.watches = None, [], {}
 
     def call(self, *asked: object, **named: Any) -> None:
         """Send nothing."""

@@ -21,6 +21,7 @@ from .refusals import SERVER, is_from_server
 LOGS_REQUESTS, LOGS_BODIES = 6, 8  # levels of -v
 BODY_MAX = 1024  # characters
 METHODS = {"create": "POST", "update": "PUT", "patch": "PATCH", "delete": "DELETE"}  # of the others: GET
+PHRASES = {status.value: status.phrase for status in HTTPStatus}
 QUERY = ("container", "dryRun", "fieldManager", "fieldSelector", "fieldValidation", "labelSelector")
 
 
@@ -33,7 +34,7 @@ class LoggedRequest(NamedTuple):
         request = self.request
         head = f"I{(EPOCH + timedelta(microseconds=world.now)):%m%d %H:%M:%S.%f}    1001"
         is_answered = reply.ok or is_from_server(reply)
-        status = f"{reply.code} {HTTPStatus(reply.code).phrase}" if is_answered else ""
+        status = f"{reply.code} {PHRASES.get(reply.code, '')}" if is_answered else ""
         took = (world.now - self.sent) // ms(1)
         line = (
             f'{head} round_trippers.go:632] "Response" verb="{METHODS.get(request.verb, "GET")}" '

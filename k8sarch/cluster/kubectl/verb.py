@@ -419,7 +419,7 @@ class Verb:
     def flush(self) -> None:
         """Show what was printed since the last call, while the command continues."""
         texts, self.shown = self.printed[self.shown :], len(self.printed)
-        if texts:
+        if texts and self in self.kubectl.running:
             self.kubectl.write(self, texts)
 
     def print_error(self, text: str, sole: str = "") -> None:

@@ -63,7 +63,7 @@ class Kubelet(Component):
         super().__init__(machine, name)
         self.runtime = f"{machine.name}/runtime"
         self.client = Client(self, user=f"system:node:{machine.name}")
-        self.events = EventRecorder(self.client, "kubelet")
+        self.events = EventRecorder(self.client, "kubelet", instance=machine.name)
         self.heartbeat = NodeHeartbeat(self)
         self.status = StatusWriter(self)
         self.eviction = Eviction(self)

@@ -78,7 +78,7 @@ class Scheduler(Component):
         self.election = LeaderElection(self.client, LEASE, self.begin, self.end)
         self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.rng)
         self.retry_on = {plugin.name: plugin.retry_on for plugin in self.framework.filters}
-        self.events = EventRecorder(self.client, NAME)
+        self.events = EventRecorder(self.client, NAME, instance=f"{NAME}-{machine.name}")
         self.informers: dict[str, Informer] = {}
         self.snapshot = Snapshot()
         self.volumes = Volumes(self.informers)

@@ -6,7 +6,7 @@ Source: `pkg/apis/core/validation/events.go`, `pkg/apis/events/v1/conversion.go`
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
-from ..document import Document
+from ..document import Document, get
 from ..errors import Problem, invalid, required
 from ..resource import Column, Field, Resource, human_age
 
@@ -16,6 +16,13 @@ def last_seen_cell(event: "Event", now: Instant) -> str:
     return (
         f"{last} (x{event.count} over {human_age(event.first_timestamp, now)})" if event.count > 1 else last
     )
+
+
+def source_cell(event: Resource, now: Instant) -> str:
+    """The component, and its host or instance."""
+    component = get(event.document, "source.component") or event.document.get("reportingComponent")
+    instance = get(event.document, "source.host") or event.document.get("reportingInstance")
+    return ", ".join(filter(None, (component, instance)))
 
 
 class Event(Resource):
@@ -57,7 +64,7 @@ class Event(Resource):
         Column(
             "Subobject", lambda event, now: event.document["involvedObject"].get("fieldPath", ""), wide=True
         ),
-        Column("Source", lambda event, now: event.source_component, wide=True),
+        Column("Source", source_cell, wide=True),
         Column("Message", lambda event, now: event.message.strip()),
         Column(
             "First Seen",

@@ -66,7 +66,8 @@ class Version(ClusterInfo):
 
     def begin(self) -> None:
         if self.arguments.has("client"):
-            self.output(self.text())
+            with self.printing():
+                self.output(self.text())
             self.end()
         else:
             super().begin()

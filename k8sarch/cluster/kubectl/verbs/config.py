@@ -9,12 +9,13 @@ from ...api.document import Document
 from ..flags import subcommands
 from ..kubeconfig import CLUSTER, Context
 from ..output import OUTPUT_FLAGS, OutputFormat
-from ..parser import UsageError, lacking
+from ..parser import TOO_LONG, UsageError, lacking
 from ..printers import aligned
 from ..refusals import SERVER
 from ..verb import Verb
 
 PATH = "/root/.kube/config"
+TEXT_MAX = 4_096  # characters of a name or a token
 ENTRIES_MAX = 50  # contexts, and users
 NAMES = {
     "rename-context": 2,
@@ -47,6 +48,8 @@ class Config(Verb):
         self.method = action.replace("-", "_")
         if not hasattr(self, self.method):
             raise lacking(f"kubectl config {action}")
+        if any(len(text) > TEXT_MAX for text in (*self.names, *self.arguments.flags.values())):
+            raise UsageError(TOO_LONG, 126)
         if len(self.names) != NAMES.get(action, len(self.names)):
             raise self.arguments.mistake(f"Unexpected args: [{' '.join(self.names)}]")
 

@@ -53,7 +53,7 @@ class Events(Verb):
         """Print the events."""
         if reply.ok:
             with self.printing():
-                self.show([Event(each) for each in reply.body["items"]])
+                self.show_events([Event(each) for each in reply.body["items"]])
             if self.arguments.has("watch"):
                 self.flush()
                 options = {**self.options, "resourceVersion": reply.body["metadata"]["resourceVersion"]}
@@ -66,9 +66,9 @@ class Events(Verb):
     def event_received(self, type_: str, document: Document, stream: Stream) -> None:
         """Print a new event, or one that was repeated."""
         if type_ != "DELETED":
-            self.show([Event(document)])
+            self.show_events([Event(document)])
 
-    def show(self, events: list[Event]) -> None:
+    def show_events(self, events: list[Event]) -> None:
         """Print a table."""
         charge(12 * len(events))
         shown = [each for each in events if not self.types or each.type.lower() in self.types]

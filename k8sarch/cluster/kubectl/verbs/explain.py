@@ -17,6 +17,7 @@ from ..parser import DISCOVERED, UsageError, kind_named
 from .cluster_info import ClusterInfo
 
 WIDTH = 76
+ENUM_SHOWN = 4
 KEEP: dict[str, Any] = dict.fromkeys(
     ("break_long_words", "break_on_hyphens", "expand_tabs", "replace_whitespace"), False
 )
@@ -66,9 +67,9 @@ class Explain(ClusterInfo):
                 return head.removesuffix("\n")
             schema = found
         if self.fields:
-            head += (
-                f"FIELD: {self.fields[-1]} <{type_of(schema, schemas)}>\n{enumeration(schema, 'ENUM')}\n\n"
-            )
+            values = [f"    {text_of(each)}\n" for each in schema.get("enum") or ()]
+            allowed = "".join(("ENUM:\n", *values)) if values else ""
+            head += f"FIELD: {self.fields[-1]} <{type_of(schema, schemas)}>\n{allowed}\n\n"
         about = "\n".join(descriptions(schema, schemas)) or "<empty>"
         head += f"DESCRIPTION:\n{indented(about, WIDTH, 4)}\n    \n"
         if self.arguments.has("recursive"):
@@ -137,7 +138,7 @@ def field_text(name: str, schema: Schema, is_required: bool, schemas: dict[str, 
     """One field in the list of fields."""
     about = indented(schema.get("description") or "<no description>", WIDTH, 4)
     mark = " -required-" if is_required else ""
-    return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n{enumeration(schema, '  enum')}{about}\n"
+    return f"  {name}\t<{type_of(schema, schemas)}>{mark}\n{enumeration(schema, '  ')}{about}\n"
 
 
 def tree(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> list[str]:
@@ -147,16 +148,16 @@ def tree(schema: Schema, schemas: dict[str, Schema], outer: tuple[int, ...]) -> 
         for name, each in sorted(fields.items()) if id(fields) not in outer else ():
             charge(3)
             mark = " -required-" if name in needed else ""
-            lines.append(
-                f"{indent}{name}\t<{type_of(each, schemas)}>{mark}\n{enumeration(each, f'{indent}enum')}"
-            )
+            lines.append(f"{indent}{name}\t<{type_of(each, schemas)}>{mark}\n{enumeration(each, indent)}")
             lines += tree(each, schemas, (*outer, id(fields)))
     return lines
 
 
-def enumeration(schema: Schema, title: str) -> str:
-    """The values that a field may have, on a line of their own."""
-    return f"{title}: {', '.join(map(text_of, schema['enum']))}\n" if schema.get("enum") else ""
+def enumeration(schema: Schema, indent: str) -> str:
+    """The first values that a field may have, on a line of their own."""
+    values = schema.get("enum") or ()
+    shown = [*map(text_of, values[:ENUM_SHOWN]), *(["...."] if len(values) > ENUM_SHOWN else [])]
+    return f"{indent}enum: {', '.join(shown)}\n" if shown else ""
 
 
 def indented(text: str, width: int, indent: int) -> str:

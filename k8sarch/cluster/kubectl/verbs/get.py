@@ -26,6 +26,7 @@ NO_TYPE = (
     "(e.g. kubectl explain pods).\n"
     "See 'kubectl get -h' for help and examples"
 )
+SUBRESOURCES = ("status", "scale", "resize")
 SORTED_MAX = 300  # characters of a value that decide its place
 COLUMNS = ("custom-columns", "custom-columns-file")
 
@@ -48,6 +49,11 @@ class Get(Verb):
         arguments = self.arguments
         if not arguments.words and not self.has_files:
             raise UsageError(NO_TYPE)
+        part = arguments.flags.get("subresource", "status")
+        if part not in SUBRESOURCES:
+            raise UsageError(
+                f'error: invalid subresource value: "{part}". Must be one of [{" ".join(SUBRESOURCES)}]'
+            )
         self.columns = columns_in(self.format.name, self.format.text) if self.format.name in COLUMNS else []
         self.order = path_of(arguments.flags["sort-by"]) if arguments.flags.get("sort-by") else None
         self.set_targets(arguments.words, needs_name=False)

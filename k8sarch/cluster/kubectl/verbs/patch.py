@@ -76,7 +76,7 @@ class Patch(Verb):
     def report(self, kind: type[Resource], before: Document, after: Document) -> None:
         is_same = without(before, "metadata.managedFields") == without(after, "metadata.managedFields")
         if self.arguments.flags.get("subresource") == "scale" and not self.format.name:
-            self.output(f"scale.autoscaling/{after['metadata']['name']} patched")
+            self.output(f"scale.autoscaling/{before['metadata']['name']} patched")
         else:
             self.show(kind, after, "patched (no change)" if is_same else "patched")
 

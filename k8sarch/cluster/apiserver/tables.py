@@ -9,9 +9,9 @@ from typing import Any
 
 import orjson
 
-from ..api.document import Document
+from ..api.document import Document, get
 from ..api.errors import BadRequest
-from ..api.resource import Resource
+from ..api.resource import AGE, NAME, Column, Resource
 from ..kernel.clock import Instant
 from ..kernel.cost import charge
 from .watch_cache import BOOKMARK
@@ -19,6 +19,18 @@ from .watch_cache import BOOKMARK
 TABLE, METADATA = "Table", "PartialObjectMetadata"
 INCLUDED = ("Metadata", "Object", "None")
 META = {"apiVersion": "meta.k8s.io/v1"}
+
+
+class Scale(Resource):
+    """The subresource /scale, which has columns of its own."""
+
+    __slots__ = ()
+    columns = (
+        NAME,
+        Column("Desired", lambda scale, now: get(scale.document, "spec.replicas", 0), type="integer"),
+        Column("Available", lambda scale, now: get(scale.document, "status.replicas", 0), type="integer"),
+        AGE,
+    )
 
 
 def check_form(options: dict[str, Any]) -> None:
@@ -37,6 +49,8 @@ def in_form(options: dict[str, Any], kind: type[Resource], body: Document, now: 
             {**body, "items": [kind.served(each) for each in body["items"]]} if is_list else kind.served(body)
         )
     form = options.get("as")
+    if form == TABLE and body["kind"] == "Scale":
+        return table(Scale, [body], now, {}, options.get("includeObject") or INCLUDED[0])
     if not form or body["kind"] not in (kind.kind, f"{kind.kind}List"):
         return body
     objects = body["items"] if is_list else [body]

@@ -83,7 +83,8 @@ def parsed(template: str) -> list[Node]:
 
 def pieces(template: str) -> list[tuple[str, list[str]]]:
     """Return each text, with the tokens of the action that follows it."""
-    found, place, trims = [], 0, False
+    found: list[tuple[str, list[str]]] = []
+    place, trims = 0, False
     while True:
         start = template.find("{{", place)
         text = template[place:] if start < 0 else template[place:start]

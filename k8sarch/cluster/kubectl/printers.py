@@ -207,9 +207,9 @@ def events_of(value: Any) -> Iterator[yaml.Event]:
             waiting.pop()
 
 
-def key_order(entry: tuple[str, Any]) -> str:
+def key_order(entry: Any) -> str:
     """Return the place of a key in Go's YAML: signs come first, then numbers by their value, then letters."""
-    key = entry[0]
+    key: str = entry[0]
     if key.isalpha():
         return key
     charge(1 + len(key) // 4)

@@ -150,6 +150,7 @@ steps:
 - k: patch deployment web -p '{"spec":'
 - k: patch deployment web --subresource=scale --type=merge -p '{"spec":{"replicas":1}}'
 - k: get deployment web --subresource=scale -o jsonpath={.kind}{.spec}
+- k: get deployment web --subresource=scale
 - k: scale deployment web --replicas=3 --dry-run=client
 - k: scale deployment web --replicas=3 --dry-run=server
 - k: scale deployment web none --replicas=1

@@ -123,8 +123,8 @@ def deprecation_warnings(fields: Document) -> list[str]:
 def checked(value: Any, wanted: Any, path: str) -> Any:
     """Return a value without its nulls, if it has the wanted type. Raises KustomizeError."""
     charge(2)
-    expected = wanted if isinstance(wanted, type) else type(wanted)
-    if type(value) is not expected:
+    expected: Any = wanted if isinstance(wanted, type) else type(wanted)
+    if not isinstance(value, expected) or (expected is int and isinstance(value, bool)):
         name = {str: "string", int: "int64", list: "[]string" if wanted == [str] else "list"}.get(expected)
         given, struct = (
             GO_NAMES.get(type(value), "null"),

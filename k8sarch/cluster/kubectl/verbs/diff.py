@@ -51,7 +51,7 @@ class Diff(Apply):
 
     def configuration(self, target: Reference) -> Document:
         """Return the manifest without its copy in an annotation, which would differ, too."""
-        manifest = target.manifest or {}
+        manifest = without(target.manifest or {}, "metadata.resourceVersion")
         return replaced(manifest, "metadata.annotations", get(manifest, "metadata.annotations", {}))
 
     def check_live(self, target: Reference, live: Document) -> None:

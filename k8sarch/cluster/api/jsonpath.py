@@ -160,7 +160,7 @@ def values_at(steps: list[Step], document: Any) -> list[Any]:
         charge(len(values) // 2)
         choices = wanted if kind == "union" else [(kind, wanted)]
         charge(len(values) * (len(choices) - 1))
-        values = [found for choice in choices for value in values for found in step_into(*choice, value)]
+        values = [found for how, what in choices for value in values for found in step_into(how, what, value)]
     return values
 
 

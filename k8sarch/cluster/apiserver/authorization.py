@@ -8,7 +8,7 @@ Source: k8s `pkg/kubeapiserver/authorizer/reload.go`; apiserver `pkg/endpoints/f
 from contextlib import suppress
 from typing import NamedTuple
 
-from ..api.errors import BadRequest, Forbidden
+from ..api.errors import BadRequest, Forbidden, StatusError
 from ..api.resources import BY_PLURAL
 from ..api.selectors import parse_fields
 from .admission.attempt import Objects
@@ -25,7 +25,14 @@ from .messages import Request
 from .node_authorizer import node_refusal
 from .rbac import Asked, Grant, grant_for, joined_errors, missing_roles
 
+STREAMS = ("exec", "attach", "portforward")
 GROUPS = {plural: kind.group() for plural, kind in BY_PLURAL.items()}
+
+
+class ForbiddenPath(StatusError):
+    """403 for a path that belongs to no kind."""
+
+    code, reason = 403, "Forbidden"
 
 
 class Decision(NamedTuple):
@@ -56,10 +63,14 @@ def asked_by(request: Request) -> Asked:
     """What the authorizers see of a request. They do not see its body, and so not the name of a new
     object."""
     verb, options = request.verb, request.options
+    if isinstance(options.get("forPath"), tuple):
+        return Asked("get", "", "", path=options["forPath"][0])
     plural, _, group = request.resource.partition(".")
     name, node = request.name or "", ""
     if verb == "create" and not request.subresource:
         name = ""
+    elif request.subresource in STREAMS:
+        verb = "create"  # also for the GET of a WebSocket, since 1.35
     elif verb == "patch" and options.get("isUpdate") is True:
         verb = "update"
     elif verb in ("list", "watch") and options.get("fieldSelector"):
@@ -83,6 +94,8 @@ def demand(user: User, asked: Asked, objects: Objects) -> None:
     is_allowed, reason, _ = decide(user, asked, objects)
     if is_allowed:
         return
+    if asked.path:
+        raise ForbiddenPath(f'forbidden: User "{user.name}" cannot {asked.verb} path "{asked.path}"')
     plural = asked.resource.partition("/")[0]
     where = f'in the namespace "{asked.namespace}"' if asked.namespace else "at the cluster scope"
     raise Forbidden(

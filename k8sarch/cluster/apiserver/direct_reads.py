@@ -15,7 +15,7 @@ from ..kernel.cost import charge_bytes
 from ..kernel.world import World
 from . import routes
 from .authentication import ANONYMOUS, User, authenticated
-from .authorization import authorize, decide
+from .authorization import authorize, demand
 from .discovery import discovered
 from .health import HEALTH
 from .limits import request_budget
@@ -23,15 +23,6 @@ from .messages import Request
 from .rbac import Asked
 from .reads import list_document, selection_of
 from .server import APIServer
-
-
-class ForbiddenPath(StatusError):
-    """403: the user may not read a path that belongs to no kind."""
-
-    code, reason = 403, "Forbidden"
-
-    def __init__(self, path: str, user: User) -> None:
-        super().__init__(f'forbidden: User "{user.name}" cannot get path "{path}"')
 
 
 def read_api(world: World, target: str, token: str, method: str = "GET") -> tuple[int, str] | None:
@@ -59,10 +50,9 @@ def answer_of(server: APIServer, target: str, user: User, method: str) -> Docume
     path, _, query = target.partition("?")
     try:
         request = routes.parse(0, method, target, None, user=user.name)
-    except NoSuchPath as error:  # not the path of a kind
+    except NoSuchPath:  # not the path of a kind
         with request_budget(Request(0, "get", "")):
-            if not decide(user, Asked("get", "", "", path=path), server.writes.objects).is_allowed:
-                raise ForbiddenPath(path, user) from error
+            demand(user, Asked("get", "", "", path=path), server.writes.objects)
         return "ok" if path in HEALTH else discovered(path)
     with request_budget(request):
         return objects_for(server, request, user, query)

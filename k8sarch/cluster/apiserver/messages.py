@@ -30,6 +30,8 @@ class Request:
     - as: the form of the answer (tables.py)
     - apiVersion: the version of a custom kind
     - token, impersonateUser, impersonateGroups: who acts, if not `user`
+    - forPath: (PATH,) if the request stands for one of a path outside the resources, and is authorized as
+    that
     - isUpdate, for a patch: it stands for the update with which upstream's controller changes these fields
     - tracksFields: whether to keep managedFields
     - firstOf, for a watch: other resources, each of which sends one event when its first object exists

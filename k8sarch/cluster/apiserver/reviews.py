@@ -24,8 +24,8 @@ def user_info(user: User) -> Document:
     return {"username": user.name, "groups": list(user.groups)}
 
 
-def refused(review: Document, field: str, value: object, why: str) -> Invalid:
-    return Invalid(f"{review['kind']}.authorization.k8s.io", "", [invalid(field, value, why)])
+def refused(field: str, value: object, why: str) -> Invalid:
+    return Invalid("", "", [invalid(field, value, why)])
 
 
 def asked_in(review: Document) -> Asked:
@@ -33,12 +33,12 @@ def asked_in(review: Document) -> Asked:
     asked, path = get(review, "spec.resourceAttributes"), get(review, "spec.nonResourceAttributes")
     if asked is None and path is None:
         why = "exactly one of nonResourceAttributes or resourceAttributes must be specified"
-        raise refused(review, "spec.resourceAttributes", None, why)
+        raise refused("spec.resourceAttributes", None, why)
     if asked is None:
         return Asked(path.get("verb", ""), "", "", path=path.get("path", ""))
     if path is not None:
         why = "cannot be specified in combination with resourceAttributes"
-        raise refused(review, "spec.nonResourceAttributes", path, why)
+        raise refused("spec.nonResourceAttributes", path, why)
     resource = "/".join(filter(None, (asked.get("resource"), asked.get("subresource"))))
     verb, group, namespace, name = (asked.get(key, "") for key in ("verb", "group", "namespace", "name"))
     return Asked(verb, group, resource, namespace, name)
@@ -58,8 +58,19 @@ def own_access(review: Document, user: User, objects: Objects, now: Instant) -> 
 def other_access(review: Document, user: User, objects: Objects, now: Instant) -> Document:
     user = User(get(review, "spec.user", ""), tuple(get(review, "spec.groups", ())))
     if not user.name and not user.groups:
-        raise refused(review, "spec.user", "", "at least one of user or group must be specified")
+        raise refused("spec.user", "", "at least one of user or group must be specified")
     return access(review, user, objects)
+
+
+def local_access(review: Document, user: User, objects: Objects, now: Instant) -> Document:
+    """The status of a review that is limited to its namespace."""
+    if path := get(review, "spec.nonResourceAttributes"):
+        shown = {"Path": path.get("path", ""), "Verb": path.get("verb", "")}
+        raise refused("spec.nonResourceAttributes", shown, "disallowed on this kind of request")
+    namespace = asked_in(review).namespace
+    if namespace != get(review, "metadata.namespace"):
+        raise refused("spec.resourceAttributes.namespace", namespace, "must match metadata.namespace")
+    return other_access(review, user, objects, now)
 
 
 def own_rules(review: Document, user: User, objects: Objects, now: Instant) -> Document:
@@ -119,7 +130,7 @@ ANSWERS: dict[str, Answer] = {
     "selfsubjectreviews": own_name,
     "tokenreviews": token,
     "selfsubjectaccessreviews": own_access,
-    "localsubjectaccessreviews": other_access,
+    "localsubjectaccessreviews": local_access,
     "subjectaccessreviews": other_access,
     "selfsubjectrulesreviews": own_rules,
 }

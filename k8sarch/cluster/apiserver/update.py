@@ -33,6 +33,7 @@ from ..api.times import timestamp
 from ..api.validation import IMMUTABLE, metadata_update_problems
 from ..api.warnings import object_warnings
 from . import admission
+from .authorization import asked_by, demand
 from .creation import check_path, creation_outcome, decode_body, subresource_body
 from .managed_fields import applied, is_apply, with_writer
 from .messages import Request
@@ -69,6 +70,7 @@ def update_outcome(
     if current is None:
         is_put = request.verb == "update" and kind.plural in CREATED_ON_UPDATE
         if (is_put or is_apply(request)) and not request.subresource:
+            demand(context.user, asked_by(request)._replace(verb="create"), context.objects)
             return creation_outcome(request, kind, context)
         raise NotFound(kind.qualified(), request.name or "")
     warnings: tuple[str, ...] = ()

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
-from ..api.document import Document, frozen, get, key_of
+from ..api.document import Document, frozen, get, key_of, replaced
 from ..api.errors import AlreadyExists, Conflict, MethodNotAllowed, NotFound, StatusError, Timeout
 from ..api.resource import Resource
 from ..api.resources import Pod
@@ -91,6 +91,8 @@ class Writes(Part):
         """Answer a review, which is not stored."""
         request, kind = operation.request, operation.kind
         review, warnings = decode_body(request, kind, request.body)
+        if kind.namespaced:
+            review = replaced(review, "metadata.namespace", request.namespace)
         operation.outcome = Keep(review, warnings)
         status = ANSWERS[kind.plural](review, operation.user, self.objects, self.server.now)
         self.server.reply(operation, 201, {**review, "status": status}, operation.because)

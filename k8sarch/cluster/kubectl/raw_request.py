@@ -1,7 +1,7 @@
 """Requests to any path of the API server, for `kubectl proxy` and the flag `--raw`."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import orjson
@@ -38,7 +38,8 @@ class RawRequest:
         through = PROXY_PATH.fullmatch(target)
         if method == "GET":
             self.known = self.found_by_discovery(path, query)
-        if self.known is not None:  # send another request, to find out whether a server answers
+        is_plain = self.known is not None or (method == "GET" and not path.startswith(("/api/", "/apis/")))
+        if is_plain:  # send another request, to find out whether a server answers, and allows the path
             method, target = "GET", "/api/v1/namespaces/default"
         elif through is not None:
             content = {"request": f"{method} {through[2] or '/'} HTTP/1.1\r\n\r\n{text}"}
@@ -50,6 +51,9 @@ class RawRequest:
                 why = error.__cause__ or "exceeded max depth"
                 raise BadRequest(f"couldn't get version/kind; json parse error: {why}") from error
         request = routes.parse(0, method, target, content, media, user)
+        if is_plain:
+            self.known = NoSuchPath().status() if self.known is None else self.known
+            request = replace(request, options={"forPath": (path,)})
         if request.verb == "watch" or request.options.get("follow"):
             raise BadRequest("only kubectl get -w and kubectl logs -f follow something in this terminal")
         self.verb.client.send(request, self.answered, None, self.verb.because, REQUEST_TIMEOUT)
@@ -70,6 +74,8 @@ class RawRequest:
         body = reply.body
         if self.known is not None and reply.ok:
             body = self.known
+            if isinstance(body, dict) and body.get("kind") == "Status":
+                reply = Reply(False, body["code"], body, body["reason"], reply.because)
         elif "text" in reply.body and "kind" not in reply.body:
             body = reply.body["text"]
         self.then(reply, body, self.argument)

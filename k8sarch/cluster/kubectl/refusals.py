@@ -49,6 +49,8 @@ def invalid(status: Document, context: str) -> str:
     """Return the message for an invalid object: a single cause on the same line, several as a list."""
     details = status.get("details") or {}
     head = f'The {details.get("kind", "")} "{details.get("name", "")}" is invalid: '
+    if not details.get("kind") and not details.get("name"):
+        head = "The request is invalid: "
     found = (f"{cause.get('field', '')}: {cause['message']}" for cause in details.get("causes") or ())
     causes = list(dict.fromkeys(found))
     if not causes:

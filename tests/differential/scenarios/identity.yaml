@@ -220,3 +220,83 @@ steps:
 - make: {Pod: lost, pod: {serviceAccountName: absent}}
 - make: {Pod: old, pod: {serviceAccount: robot}}
 - k: get pod old -o jsonpath={.spec.serviceAccountName}
+---
+name: rbac-subresources
+steps:
+- make: {Deployment: web}
+- make: {Pod: solo}
+- make:
+    Role: narrow
+    rules:
+    - {apiGroups: [apps], resources: [deployments, deployments/scale], verbs: [get]}
+    - {apiGroups: [""], resources: [pods], verbs: [get, list, delete]}
+- k: create rolebinding narrow --role=narrow --group=team
+- k: create rolebinding accounts --clusterrole=view --group=system:serviceaccounts:$NS
+- until: pods status.phase=Running 2
+- k: scale deployment web --replicas=2 --as=tom --as-group=team
+- k: logs solo --as=tom --as-group=team
+- k: exec solo --as=tom --as-group=team -- ls
+- k: get pods -A --as=tom --as-group=team
+- k: get pod solo -o name --as=tom
+- k: get all -o name --as=tom --as-group=team
+- k: describe pod solo --as=tom --as-group=team
+  only: "^(Name|Events|Error|exit)"
+- k: get --raw /metrics --as=tom
+- k: get --raw /healthz --as=system:anonymous
+- k: get --raw /apis --as=system:anonymous
+- {make: {ConfigMap: a}, by: apply --server-side --as=tom}
+- k: get configmaps -o name --as=system:serviceaccount:$NS:anybody
+- k: get configmaps -o name --as=system:serviceaccount:other:anybody
+- k: auth whoami --as=system:serviceaccount:$NS:anybody
+- k: auth whoami --as=tom --as-group=team
+- k: auth can-i '*' '*' --as=tom --as-group=system:masters
+- k: auth can-i --list --as=system:node:worker-1 --as-group=system:nodes
+  only: Warning
+---
+name: rbac-create-by-apply
+steps:
+- make: {Role: patcher, rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, patch]}, {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, update]}]}
+- k: create rolebinding patcher --role=patcher --user=pat
+- k: create configmap old
+- sleep: 1
+- {make: {ConfigMap: old, data: {a: b}}, by: apply --server-side --as=pat}
+- {make: {ConfigMap: new}, by: apply --server-side --as=pat}
+- {make: {Lease: new}, by: replace --as=pat}
+- {make: {ConfigMap: owned, meta: {ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: old, uid: $(uid configmaps/old)}]}}}
+- k: get configmaps -o name
+- k: get leases -o name
+---
+name: rbac-reviews
+steps:
+- k: create rolebinding viewer --clusterrole=view --user=vera
+- k: create rolebinding boss --clusterrole=admin --user=ada
+- sleep: 1
+- {make: {LocalSubjectAccessReview: a, meta: &m {name: null}, spec: {user: vera, resourceAttributes: {verb: get, resource: pods, namespace: $NS}}}, by: "create --as=ada -o jsonpath={.status}"}
+- {make: {LocalSubjectAccessReview: a, meta: *m, spec: {user: vera, resourceAttributes: {verb: get, resource: pods}}}, by: "create --as=ada -o jsonpath={.status}"}
+- {make: {LocalSubjectAccessReview: a, meta: *m, spec: {user: vera, resourceAttributes: {verb: get, resource: secrets, namespace: default}}}, by: "create --as=ada -o jsonpath={.status}"}
+- {make: {LocalSubjectAccessReview: a, meta: *m, spec: {user: vera, nonResourceAttributes: {verb: get, path: /api}}}, by: "create --as=ada -o jsonpath={.status}"}
+- {make: {SubjectAccessReview: a, meta: *m, spec: {resourceAttributes: {verb: get, resource: pods}}}, by: "create -o jsonpath={.status}"}
+- {make: {SubjectAccessReview: a, meta: *m, spec: {user: vera}}, by: "create -o jsonpath={.status}"}
+- {make: {SubjectAccessReview: a, meta: *m, spec: {user: vera, resourceAttributes: {verb: get, resource: pods}}}, by: "create --as=ada -o jsonpath={.status}"}
+- k: create rolebinding more --clusterrole=edit --user=vera --as=ada
+- k: create rolebinding too-much --clusterrole=system:node-bootstrapper --user=vera --as=ada
+- k: create quota mine --hard=pods=1 --as=ada
+- k: delete namespace $NS --as=ada
+---
+name: account-of-a-pod
+steps:
+- make:
+  - {ServiceAccount: robot, automountServiceAccountToken: false, imagePullSecrets: [{name: login}]}
+  - {ServiceAccount: strict, meta: {annotations: {kubernetes.io/enforce-mountable-secrets: "true"}}, secrets: [{name: allowed}]}
+- sleep: 1
+- make: {Pod: plain, pod: {serviceAccountName: robot}}
+- make: {Pod: asks, pod: {serviceAccountName: robot, automountServiceAccountToken: true}}
+- k: get pods -o jsonpath={.items[*].spec.imagePullSecrets}{.items[*].spec.volumes[*].name}
+- make: {Pod: volume, pod: {serviceAccountName: strict, volumes: [{name: v, secret: {secretName: other}}]}}
+- make: {Pod: variable, pod: {serviceAccountName: strict}, container: {env: [{name: A, valueFrom: {secretKeyRef: {name: other, key: a}}}]}}
+- make: {Pod: all, pod: {serviceAccountName: strict}, container: {envFrom: [{secretRef: {name: other}}]}}
+- make: {Pod: pull, pod: {serviceAccountName: strict, imagePullSecrets: [{name: other}]}}
+- make: {Deployment: web, pod: {serviceAccountName: absent}}
+- {look: events, only: FailedCreate}
+- k: create serviceaccount absent
+- {until: pods/web-.* 1, seconds: 40}

@@ -6,10 +6,18 @@ Source: `plugin/pkg/admission/serviceaccount/admission.go`.
 Simplified: in all pods of a ReplicaSet, the volume with the token has the same name.
 """
 
-from ...api.document import Document
+from collections.abc import Iterator
+
+from ...api.document import Document, get
 from ...api.errors import Forbidden
 from ...api.pod_references import references
-from ...api.resources.serviceaccount import DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_PATH, TOKEN_SECONDS
+from ...api.resources.serviceaccount import (
+    DEFAULT_ACCOUNT,
+    ENFORCE_MOUNTABLE,
+    ROOT_CERTIFICATE,
+    TOKEN_PATH,
+    TOKEN_SECONDS,
+)
 from ...kernel.rng import Rng
 from ..names import generated_name
 from .attempt import Attempt, NotYet, Objects
@@ -55,6 +63,9 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
             attempt.name_so_far,
             f'error looking up service account {attempt.namespace}/{name}: serviceaccount "{name}" not found',
         )
+    if get(account, ("metadata", "annotations", ENFORCE_MOUNTABLE)) == "true":
+        for why in unlisted_secrets(spec, account):
+            raise Forbidden("pods", attempt.name_so_far, why)
     if spec.get("automountServiceAccountToken", account.get("automountServiceAccountToken", True)):
         spec = with_token(spec, Rng(0, f"{attempt.namespace}/{attempt.name_so_far}"))
     secrets = account.get("imagePullSecrets")
@@ -63,6 +74,31 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     if spec.get("serviceAccountName") != name or spec.get("serviceAccount") != name:
         spec = {**spec, "serviceAccountName": name, "serviceAccount": name}
     return document if spec is document["spec"] else {**document, "spec": spec}
+
+
+def unlisted_secrets(spec: Document, account: Document) -> Iterator[str]:
+    """Yield an error for each Secret that a pod uses and its account does not list."""
+    why = f"is not allowed because service account {account['metadata']['name']} does not reference that"
+    uses = [("volume with", get(volume, "secret.secretName")) for volume in spec.get("volumes") or ()]
+    for field, noun in (("initContainers", "init container"), ("containers", "container")):
+        for container in spec.get(field) or ():
+            who = f"{noun} {container.get('name')} with"
+            for variable in container.get("env") or ():
+                name = get(variable, "valueFrom.secretKeyRef.name")
+                uses.append((f"{who} envVar {variable.get('name')} referencing", name))
+            uses += [
+                (f"{who} envFrom referencing", get(each, "secretRef.name"))
+                for each in container.get("envFrom") or ()
+            ]
+    secrets, logins = (
+        {each.get("name") for each in account.get(field) or ()} for field in ("secrets", "imagePullSecrets")
+    )
+    yield from (
+        f'{use} secret.secretName="{name}" {why} secret' for use, name in uses if name and name not in secrets
+    )
+    for place, each in enumerate(spec.get("imagePullSecrets") or ()):
+        if each.get("name") not in logins:
+            yield f'imagePullSecrets[{place}].name="{each.get("name")}" {why} imagePullSecret'
 
 
 def check_mirror_pod(attempt: Attempt) -> None:

@@ -97,6 +97,8 @@ class Auth(Verb):
             self.output(aligned([*rows, ["Groups", f"[{' '.join(user.get('groups') or ())}]"]]))
         elif "namespace" in self.asked:
             status = reply.body["status"]
+            if status.get("incomplete"):
+                self.warn(f"the list may be incomplete: {status.get('evaluationError', '')}")
             with self.printing():
                 allowed = rule_rows((*status.get("resourceRules", ()), *status.get("nonResourceRules", ())))
                 header = [] if self.arguments.has("no-headers") else [list(RULE_TITLES)]

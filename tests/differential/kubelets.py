@@ -154,8 +154,11 @@ class Kubelets:
                 "metadata": {"uid": meta["uid"]},
                 "status": self.status(pod, memory, state, is_ready, ready),
             }
-            if self.api.call("PATCH", path + "/status", body, STRATEGIC)[0] == 200:
+            code, _ = self.api.call("PATCH", path + "/status", body, STRATEGIC)
+            if code == 200:
                 memory.update(state=state, written=age)
+            elif code == 404:  # the watch has missed its deletion
+                self.pods.pop(meta["uid"], None)
         elif isinstance(state, int) and "deletionTimestamp" in meta and not memory.get("removed"):
             memory["removed"] = True
             self.api.call("DELETE", path, {"gracePeriodSeconds": 0, "preconditions": {"uid": meta["uid"]}})

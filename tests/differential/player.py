@@ -167,12 +167,15 @@ class Player:
         self.target.set_power(node, state == "on")
 
     def step_look(self, selections: str, step: Step) -> None:
-        """Wait until nothing has changed for `quiet` seconds, and keep every field, or every event."""
+        """Wait until nothing has changed for `quiet` seconds, and keep every field, or every event.
+
+        With `settled`, the time does not count while a kubelet starts or stops a pod.
+        """
         seen: Outcome | None = None
         since, end = 0.0, self.target.now() + step.get("seconds", 20)
         while True:
             found = {each: self.lines_of(each) for each in selections.split()}
-            if found != seen:
+            if found != seen or (step.get("settled") and any(map(awaits_kubelet, self.items("pods")[1]))):
                 seen, since = found, self.target.now()
             if self.target.now() > min(since + step.get("quiet", QUIET), end):
                 break
@@ -211,6 +214,14 @@ class Player:
             for end, start in zip(ends, starts, strict=False)
         ]
         self.keep(f"gaps {selection}", [" ".join(str((gap + 1) // 10 * 10) for gap in gaps)], step)
+
+
+def awaits_kubelet(pod: Document) -> bool:
+    """Whether the kubelet of a pod has still to start it, or to stop it."""
+    statuses = pod["status"].get("containerStatuses") or [{"state": {"waiting": {}}}]
+    waiting = statuses[0]["state"].get("waiting")
+    is_starting = waiting is not None and waiting.get("reason") in (None, "ContainerCreating")
+    return "nodeName" in pod["spec"] and (is_starting or "deletionTimestamp" in pod["metadata"])
 
 
 def has_waited_in_vain(outcome: Outcome) -> bool:

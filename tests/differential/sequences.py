@@ -34,7 +34,14 @@ def sequence(seed: int) -> Scenario:
         "spec": _spec(kind, random),
         "pod": {"nodeSelector": {"kubernetes.io/hostname": "$NODE"}},
     }
-    look: Step = {"look": RESOURCES[kind], "only": COMPARED, "omit": BY_CHANCE, "quiet": 4, "seconds": 90}
+    look: Step = {
+        "look": RESOURCES[kind],
+        "only": COMPARED,
+        "omit": BY_CHANCE,
+        "quiet": 4,
+        "seconds": 90,
+        "settled": True,
+    }
     steps: list[Step] = [{"make": workload}, look]
     for _ in range(COMMANDS):
         # The output of a command on several pods lists them in the order of their random names.

@@ -6,8 +6,8 @@ once, even if the connection is lost. A call without a connection waits for one 
 checks are those of client-go (golang.org/x/net/http2, ReadIdleTimeout 30 s and PingTimeout 15 s): after 30 s
 without data the connection is pinged, and 15 s later it is closed. Calls that time out do not close it: the
 kubelet closes only idle connections then (CloseIdleConnectionsFor), and watches keep this one in use.
-Simplified: the load balancer chooses a server with one message each way. The client repeats the request after
-1, 2, 4 and 8 s without an answer.
+A connection is opened with one message each way. Like a TCP SYN, the request is repeated after 1, 2, 4 and
+8 s without an answer.
 """
 
 from collections.abc import Callable, Iterator

@@ -9,9 +9,11 @@ Source: client-go, tools/cache/reflector.go and shared_informer.go. The first li
 in its cache (resourceVersion 0); later lists are not older than what was seen. After a lost connection the
 watch resumes at its last version. 410 Gone leads to a new list. The back-off starts at 800 ms and doubles up
 to 30 s, plus a random delay of up to the same length.
-Simplified: informers for rarely used kinds start only when the first object of their kind is created. The
-watch of another informer reports this. Kinds that only the garbage collector needs are watched from their
-first linked object on: one that has an owner, or is being deleted.
+An informer for a rarely used kind starts when the watch of another reports the first object of that kind.
+For kinds that only the garbage collector needs, it is the first that has an owner or is being deleted.
+
+Simplified: components watch a rarely used kind only after its first object was created. So you see fewer
+watches than in a real cluster.
 """
 
 from collections.abc import Callable, Iterable

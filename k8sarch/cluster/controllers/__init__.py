@@ -1,5 +1,6 @@
 """The list of controllers, and what their shared informers read and index."""
 
+from ..api.resources.lease import UNWATCHED
 from .admission_policy_status import AdmissionPolicyStatusController
 from .attach_detach import AttachDetachController
 from .certificate_approver import CertificateApprover
@@ -90,8 +91,7 @@ CONTROLLERS: tuple[type[Controller], ...] = (
 WATCHED: dict[str, str | None] = {
     "namespaces": None,
     "nodes": None,
-    # The Leases of leader election change every two seconds, and no controller needs them.
-    "leases": "metadata.name!=kube-controller-manager,metadata.name!=kube-scheduler",
+    "leases": ",".join(f"metadata.name!={name}" for name in UNWATCHED),
     "pods": None,
     "services": None,
     "endpointslices": None,

@@ -1,4 +1,4 @@
-# rule: An Event or a Lease that is deleted in the foreground is gone at once.
+# rule: An Event that is deleted in the foreground is gone at once. For a Lease, the garbage collector ends the deletion.
 # source: kubernetes/pkg/registry/core/event/strategy.go (DefaultGarbageCollectionPolicy)
 # shows: TerminalPrinted
 

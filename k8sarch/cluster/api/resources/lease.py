@@ -7,6 +7,9 @@ from ..document import Document
 from ..errors import Problem, invalid
 from ..resource import AGE, NAME, Column, Field, Resource
 
+# These change every two seconds, and no controller needs them. So the controller manager does not watch them.
+UNWATCHED = ("kube-controller-manager", "kube-scheduler")
+
 
 class Lease(Resource):
     """The heartbeat of a node (in kube-node-lease), or the leader lock of a component (in kube-system)."""
@@ -37,7 +40,7 @@ class Lease(Resource):
 
     @classmethod
     def is_collected(cls, document: Document) -> bool:
-        return document["metadata"]["namespace"] == "kube-node-lease"
+        return document["metadata"]["name"] not in UNWATCHED
 
     def problems(self) -> Iterator[Problem]:
         duration = Lease.duration_seconds.of(self.document)

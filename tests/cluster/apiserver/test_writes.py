@@ -108,3 +108,42 @@ def test_objects_return_with_a_definition_that_was_removed_by_force():
     api.create("CustomResourceDefinition", "lamps.example.com", spec=spec)
 
     assert api.call("GET", lamps) == 200 and len(api.answer.body["items"]) == 1
+
+
+def test_a_rule_inside_all_of_is_checked():
+    api = Caller()
+    rule = {"properties": {"size": {"x-kubernetes-validations": [{"rule": "self < 5"}]}}}
+    schema = {"type": "object", "properties": {"size": {"type": "integer"}}, "allOf": [rule]}
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}
+    names = {"kind": "Cup", "plural": "cups"}
+    spec = {"group": "example.com", "scope": "Cluster", "names": names, "versions": [version]}
+    api.create("CustomResourceDefinition", "cups.example.com", spec=spec)
+
+    codes = [
+        api.call("POST", "/apis/example.com/v1/cups", {"metadata": {"name": "a"}, "size": n}) for n in (9, 1)
+    ]
+
+    assert codes == [422, 201]
+
+
+def test_a_policy_is_applied_again_after_a_later_one_has_changed_the_object():
+    api = Caller()
+    rules = [
+        {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}
+    ]
+    for name, data in (("a", "{'keys': string(size(object.data))}"), ("b", "{'later': 'yes'}")):
+        mutation = {
+            "patchType": "ApplyConfiguration",
+            "applyConfiguration": {"expression": f"Object{{data: {data}}}"},
+        }
+        spec = {
+            "matchConstraints": {"resourceRules": rules},
+            "reinvocationPolicy": "IfNeeded",
+            "mutations": [mutation],
+        }
+        api.create("MutatingAdmissionPolicy", name, spec=spec)
+        api.create("MutatingAdmissionPolicyBinding", name, spec={"policyName": name})
+
+    api.create("ConfigMap", data={"own": "1"})
+
+    assert api.answer.body["data"]["keys"] == "3"

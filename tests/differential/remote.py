@@ -22,7 +22,7 @@ import yaml
 from k8sarch.cluster import Document
 from tests.differential.kubelets import PROVISIONER, Kubelets
 from tests.differential.resources import path_of
-from tests.differential.targets import KUBECTL_TIMEOUT, NO_END, Handler, Target, power_command
+from tests.differential.targets import KUBECTL_TIMEOUT, NO_END, Handler, Target, input_flags, power_command
 from tests.support.services import free_port
 
 MANAGE = Path(__file__).parents[2] / "manage.py"
@@ -121,7 +121,7 @@ class Remote(Target):
         command += ["--cache-dir", self.folder / "cache", *shlex.split(arguments)]
         try:
             done = subprocess.run(
-                command + (["--validate=false", "-f", "-"] if manifests else []),
+                command + (input_flags(arguments) if manifests else []),
                 input=manifests,
                 env={**os.environ, "TZ": "UTC"},
                 timeout=KUBECTL_TIMEOUT,

@@ -59,6 +59,12 @@ class Target(ABC):
         return self.call("GET", path_of(resource, namespace))[1].get("items") or []
 
 
+def input_flags(arguments: str) -> list[str]:
+    """The flags with which kubectl reads manifests. Without validation, it need not download the schemas."""
+    validates = {"create", "apply", "replace"} & set(arguments.split())
+    return [*(["--validate=false"] if validates else []), "-f", "-"]
+
+
 def power_command(node: str, is_on: bool) -> str:
     return f"{'heal' if is_on else 'fault'} power_off machine={node}"
 
@@ -123,7 +129,7 @@ class InProcess(Target):
 
     def kubectl(self, arguments: str, manifests: str = "") -> tuple[str, int]:
         line = f"kubectl {arguments}"
-        script = Script(f"{line} --validate=false -f - <<'END'\n{manifests}\nEND")
+        script = Script(f"{line} {' '.join(input_flags(arguments))} <<'END'\n{manifests}\nEND")
         answer = self._execute(script if manifests else command_from(line))
         return (answer.text, answer.exit_code) if isinstance(answer, TerminalPrinted) else NO_END
 

@@ -3,9 +3,9 @@
 Exactly one TerminalPrinted follows for each line. Its causes include the user's command. What a line prints
 while it runs is also a TerminalWrote.
 
-Simplified: lines that run at the same time share one connection, where each real kubectl opens its own; it is
-closed after the last one. Discovery and the download of schemas are left out. The output is cut after
-PRINTED_MAX characters, a command waits for at most an hour, and one that needs too much work is refused.
+Simplified: commands that run at the same time share one connection, where each real kubectl opens its own.
+They send no requests for discovery or schemas. A command prints at most 256 KiB and waits for at most an
+hour, and one that needs too much work is refused.
 """
 
 from hashlib import blake2b

@@ -14,10 +14,10 @@ from pathlib import Path
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, seconds
+from k8sarch.cluster.kubectl.script import HOME
 from tests.cluster.kubectl.test_terminal import run
 
 CASES = sorted((Path(__file__).parent / "kustomizations").glob("*.txt"))
-HOME = "/root"
 
 
 def files_in(case: Path) -> dict[str, str]:
@@ -52,8 +52,8 @@ def test_the_output_is_that_of_the_real_kubectl(checkpoint, case):
     [
         ("replacements: []", "this terminal lacks the field replacements of Kustomize. Your own kubectl"),
         ("resources: [https://example.com/a]", "this terminal lacks the internet"),
-        ("resources: [none.yaml]", "lstat /root/a/none.yaml: no such file or directory"),
-        ("resources: [../pod.yaml]", "security; file '/root/pod.yaml' is not in or below '/root/a'"),
+        ("resources: [none.yaml]", "a/none.yaml: no such file or directory"),
+        ("resources: [../pod.yaml]", "pod.yaml' is not in or below"),
         ("resources: [.]", "cycle detected"),
         ("resources: [pod.yaml, pod.yaml]", "already registered id: Pod.v1.[noGrp]/a.[noNs]"),
         ("resources: [kustomization.yaml]", "missing Resource metadata"),

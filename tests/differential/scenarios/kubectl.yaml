@@ -394,3 +394,15 @@ steps:
 - k: delete pod gated --wait=false --now
 - k: delete pod gated --force --wait=false
 - k: patch pod gated --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'
+---
+name: kubectl-describe-rare
+steps:
+- make:
+  - {VolumeAttributesClass: $NS, driverName: d.example.com, parameters: {a: b}}
+  - {CSINode: $NS, spec: {drivers: [{name: d.example.com, nodeID: one, topologyKeys: [zone], allocatable: {count: 3}}]}}
+  omit: Warning
+- k: describe volumeattributesclass $NS
+- k: describe csinode $NS
+- k: describe servicecidr kubernetes
+- k: describe ipaddress 10.96.0.1
+cleanup: [delete csinode $NS, delete volumeattributesclass $NS]

@@ -13,6 +13,7 @@ from ...api.resources import BY_KIND
 from ...kernel.clock import Instant
 from ...kernel.cost import charge
 from .access import binding, certificate_request, role, service_account
+from .infrastructure import csi_node, ip_address, service_cidr, volume_attributes_class
 from .network import endpoint_slice, endpoints, ingress, ingress_class, network_policy
 from .nodes import node
 from .others import anything, namespace, secret, service, settings
@@ -45,6 +46,10 @@ DESCRIBED: dict[str, Callable[[Document, Related, Instant], list[str]]] = {
     "EndpointSlice": endpoint_slice,
     "Ingress": ingress,
     "IngressClass": ingress_class,
+    "ServiceCIDR": service_cidr,
+    "IPAddress": ip_address,
+    "CSINode": csi_node,
+    "VolumeAttributesClass": volume_attributes_class,
     "NetworkPolicy": network_policy,
     "Namespace": namespace,
     "ConfigMap": settings,

@@ -1,8 +1,4 @@
-"""Describes the other kinds.
-
-Simplified: `kubectl describe` lists a few rare kinds field by field, such as CSINode and ServiceCIDR.
-The real one has a shorter form for them.
-"""
+"""Describes the other kinds. As in kubectl, one without a form of its own is listed field by field."""
 
 import re
 

@@ -11,6 +11,7 @@ import orjson
 
 from ...api.custom_kinds import CustomResource
 from ...api.jsonpath import text_of
+from ...api.other_versions import OTHER_VERSIONS
 from ...apiserver.openapi import openapi
 from ...kernel.cost import charge
 from ..parser import DISCOVERED, UsageError, kind_named
@@ -44,6 +45,12 @@ class Explain(ClusterInfo):
             self.kind = kind_named(word)
         except UsageError as error:
             raise UsageError(error.text.removeprefix("error: ")) from error
+        version = self.arguments.flags.get("api-version", self.kind.api_version)
+        known = (self.kind, *self.custom, *(each.kind for each in OTHER_VERSIONS))
+        found = [each for each in known if (each.kind, each.api_version) == (self.kind.kind, version)]
+        if not found:
+            raise UsageError(f'error: couldn\'t find resource for "{version}, Resource={self.kind.plural}"')
+        self.kind = found[0]
         group = self.kind.group().split(".")
         if self.fields[: len(group)] == group:  # as in deployments.apps.spec
             self.fields = self.fields[len(group) :]

@@ -17,7 +17,6 @@ class Scale(Verb):
         "selector",
         "all",
         "resource-version",
-        "timeout",
         *FILE_FLAGS,
         *WRITE_FLAGS,
     )

@@ -268,7 +268,7 @@ function containerOf([, command, shell], isRemoved = false) {
   return {
     host: '',
     wrap: (script) => `${exec} -- ${shell} -c ${quoted(script)}`,
-    onExit: isRemoved ? exec.replace('kubectl exec', 'kubectl delete pod').replace(/ -c \S+/, '') : '',
+    onExit: isRemoved ? exec.replace(' exec', ' delete --wait=false pod').replace(/ -c \S+/, '') : '',
   };
 }
 

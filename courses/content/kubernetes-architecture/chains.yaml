@@ -206,7 +206,7 @@
 - 0:27 The runtime of worker-2 started the database.
 '6.4':
 - 0:00 You created a budget that keeps one database pod available.
-- 0:22 The API server refused an eviction, because it would have left no database pod.
+- 0:17 The API server refused an eviction, because it would have left no database pod.
 - 0:27 You asked for a second database pod.
 - 0:32 The second pod became ready, so the budget could spare one.
 - 0:42 The API server allowed the eviction of the first pod.

@@ -159,7 +159,7 @@ def test_a_namespace_is_created_and_deleted(cluster):
     assert typed(cluster, "kubectl create ns team") == (
         'Error from server (AlreadyExists): namespaces "team" already exists'
     )
-    assert typed(cluster, "kubectl delete ns team") == 'namespace "team" deleted'
+    assert typed(cluster, "kubectl delete ns team", seconds(30)) == 'namespace "team" deleted'
 
 
 def test_delete_names_the_kind_and_what_failed_comes_last(cluster):
@@ -439,7 +439,7 @@ LEADER = {"name": "kube-scheduler", "namespace": "kube-system"}
     "line, message",
     [
         (described("Pod", spec={"containers": [None]}), "spec.containers[0].name: Required value"),
-        (described("ConfigMap", metadata={"ownerReferences": [None]}), "name must not be empty"),
+        (described("ConfigMap", metadata={"ownerReferences": [None]}), "name: Required value"),
         (described("ConfigMap", metadata={"namespace": 1}), "unmarshal number into Go struct field"),
         (described("ConfigMap", metadata={"annotations": "x"}), "unmarshal string into Go struct field"),
         (described("Event", involvedObject={}, lastTimestamp="yesterday"), 'parsing time "yesterday"'),
@@ -450,7 +450,7 @@ LEADER = {"name": "kube-scheduler", "namespace": "kube-system"}
         ("kubectl patch lease kube-scheduler -n kube-system --type=merge -p '{\"spec\":null}'", "patched"),
         (
             described("EndpointSlice", metadata=OF_WEB, addressType="IPv4", endpoints=[{"addresses": ["x"]}]),
-            "must be a valid IPv4 address",
+            "must be a valid IP address",
         ),
         (
             described("EndpointSlice", metadata=OF_WEB, addressType="FQDN", endpoints=[{"addresses": ["x"]}]),

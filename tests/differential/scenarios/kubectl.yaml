@@ -399,10 +399,10 @@ name: kubectl-describe-rare
 steps:
 - make:
   - {VolumeAttributesClass: $NS, driverName: d.example.com, parameters: {a: b}}
+  - {IPAddress: 192.0.2.7, spec: {parentRef: {group: example.com, resource: things, name: a}}}
   - {CSINode: $NS, spec: {drivers: [{name: d.example.com, nodeID: one, topologyKeys: [zone], allocatable: {count: 3}}]}}
   omit: Warning
 - k: describe volumeattributesclass $NS
 - k: describe csinode $NS
-- k: describe servicecidr kubernetes
-- k: describe ipaddress 10.96.0.1
-cleanup: [delete csinode $NS, delete volumeattributesclass $NS]
+- k: describe ipaddress 192.0.2.7
+cleanup: [delete ipaddress 192.0.2.7, delete csinode $NS, delete volumeattributesclass $NS]

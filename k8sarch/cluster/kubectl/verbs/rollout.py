@@ -212,7 +212,9 @@ class Rollout(Verb):
 
 def number_of(revision: Document) -> int | str:
     """Return the number of a revision; a text if it has none."""
-    return revision.get("revision") or int_or_string(get(revision, ("metadata", "annotations", REVISION), ""))
+    return revision.get("revision") or int_or_string(
+        get(revision, ("metadata", "annotations", REVISION), "0")
+    )
 
 
 def template_of(revision: Document) -> Document:

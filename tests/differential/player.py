@@ -169,7 +169,8 @@ class Player:
     def step_look(self, selections: str, step: Step) -> None:
         """Wait until nothing has changed for `quiet` seconds, and keep every field, or every event.
 
-        With `settled`, the time does not count while a kubelet starts or stops a pod.
+        With `settled`, the time does not count while a kubelet starts or stops a pod. If that takes
+        too long, the play is not recorded.
         """
         seen: Outcome | None = None
         since, end = 0.0, self.target.now() + step.get("seconds", 20)
@@ -180,6 +181,8 @@ class Player:
             if self.target.now() > min(since + step.get("quiet", QUIET), end):
                 break
             self.target.sleep(0.9)
+        if step.get("settled") and self.target.now() > end:
+            self.keep("until settled", ["never comes"], {})
         for selection, lines in found.items():
             self.keep(f"look {selection}", lines, step)
 

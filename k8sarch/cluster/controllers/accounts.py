@@ -52,6 +52,12 @@ def user_of(controller: str) -> str:
     return CONTROLLER_MANAGER if controller in WITHOUT_ACCOUNT else ADD_ON_PREFIX + controller
 
 
+def records_events(controller: str) -> bool:
+    """Whether the role of a controller allows events. Otherwise the process records the simulation's own."""
+    rules = RULES.get(CONTROLLER_PREFIX + ACCOUNTS.get(controller, ""))
+    return rules is None or any("events" in rule["resources"] for rule in rules)
+
+
 @lru_cache(maxsize=256)
 def only_updates(controller: str, resource: str, subresource: str | None) -> bool:
     """Whether the default role of a controller has no right to patch a resource. Upstream, that controller

@@ -17,7 +17,7 @@ from ..client.leader_election import LeaderElection
 from ..kernel.component import Component
 from ..kernel.machine import Machine
 from . import COMPANIONS, CONTROLLERS, INDICES, ON_DEMAND, RARE, RARE_INDICES, WATCHED
-from .accounts import user_of
+from .accounts import records_events, user_of
 from .controller import DEFINITIONS, Cache
 from .pod_tally import PodTally
 from .runner import Runner
@@ -71,7 +71,8 @@ class ControllerManager(Component):
         for controller in CONTROLLERS:
             if controller.name in self.controllers_off:
                 continue
-            events = EventRecorder(self.client, controller.source, controller.name)
+            agent = controller.name if records_events(controller.name) else ""
+            events = EventRecorder(self.client, controller.source, agent)
             runner = self.runners[controller.name] = Runner(self, self.client, events, cache, controller())
             for resource in self.informers:
                 runner.follow(runner.controller.watch_of(resource))

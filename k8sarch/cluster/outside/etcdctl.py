@@ -430,7 +430,8 @@ def fields_of(member: str, status: StatusReply) -> str:
 
 def listing(key_values: tuple[KeyValue, ...], typed: Typed) -> str:
     """What `get` prints."""
-    texts, size = [], 0
+    texts: list[str] = []
+    size = 0
     for each in key_values:
         if size > OUTPUT_MAX:
             texts.append(f"({len(key_values) - len(texts)} more keys are too much for this terminal)")

@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 # most of it more than once.
 DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
 # Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.
-WORKLOAD_SEEDS, WORKLOAD_STORM = (12, 18), minutes(8)
+WORKLOAD_SEEDS, WORKLOAD_STORM = (2, 29), minutes(8)
 LONG_RECOVERY = minutes(20)  # of a hunt: longer than every back-off
 STRIDE = 32  # of a hunt: a third faster than a check after every event, and it finds every planted bug
 # Seeds whose failure no story repeats → the minutes of storm that it needs. Each was a pod without a cause.

@@ -686,9 +686,10 @@ KINDS: dict[str, Callable[[Rng, str], Workload]] = {
 }
 
 
-def apply_command(*documents: dict[str, Any], namespace: str = "default") -> str:
+def apply_command(*documents: dict[str, Any], namespace: str = "") -> str:
     """The command that applies these manifests."""
-    return f"kubectl apply -n {namespace} -f - {orjson.dumps(documents).decode()}"
+    flag = f" -n {namespace}" if namespace else ""  # with it, kubectl refuses objects of other namespaces
+    return f"kubectl apply{flag} -f - {orjson.dumps(documents).decode()}"
 
 
 class WorkloadGenerator:

@@ -57,7 +57,8 @@ def parsed(template: str) -> list[Node]:
     charge(3 * len(template))
     root: list[Node] = []
     nodes = root
-    blocks: list[tuple[Node, list[Node]]] = []  # the open ones, each with the list that goes on after its end
+    # the open ones, each with the list that goes on after its end, and its depth
+    blocks: list[tuple[Node, list[Node], int]] = []
     for text, tokens in pieces(template):
         nodes.append(Node("text", text, [], [], []))
         word = tokens[0] if tokens else ""
@@ -66,16 +67,18 @@ def parsed(template: str) -> list[Node]:
         if word == "end":
             nodes = blocks.pop()[1]
         elif word == "else":
-            block, outer = blocks[-1]
+            block, outer, depth = blocks[-1]
             nodes = block.otherwise
             if len(tokens) > 1:  # `else if` shares the end of its block
                 nodes.append(node_of(tokens[1:]))
-                blocks[-1], nodes = (nodes[-1], outer), nodes[-1].body
+                blocks[-1], nodes = (nodes[-1], outer, depth + 1), nodes[-1].body
         elif tokens:
             nodes.append(node_of(tokens))
             if word in BLOCKS:
-                blocks.append((nodes[-1], nodes))
+                blocks.append((nodes[-1], nodes, blocks[-1][2] + 1 if blocks else 1))
                 nodes = nodes[-1].body
+        if blocks and blocks[-1][2] > DEPTH_MAX:
+            raise Invalid("exceeded maximum template depth")
     if blocks:
         raise Invalid("unexpected EOF")
     return root
@@ -142,6 +145,8 @@ def term_of(token: str) -> Term:
         if path is None:
             raise Invalid(f"bad character in {token}")
         return Term("variable", path[1] or ".", tuple(path[2].split(".")[1:]))
+    if token[0] in "[{":  # JSON would take it for a list or a map
+        raise Invalid(f'unexpected "{token[0]}" in command')
     try:
         return Term("constant", orjson.loads(token.replace("\n", "\\n").replace("\t", "\\t")))
     except orjson.JSONDecodeError:
@@ -150,13 +155,11 @@ def term_of(token: str) -> Term:
 
 def rendered(nodes: list[Node], document: Any) -> str:
     """Fill in a template. Raises Invalid, TooExpensive."""
-    return run(nodes, {".": document, "$": document}, 0)
+    return run(nodes, {".": document, "$": document})
 
 
-def run(nodes: list[Node], variables: dict[str, Any], depth: int) -> str:
+def run(nodes: list[Node], variables: dict[str, Any]) -> str:
     """Return the output of nodes. The variable "." is the current value."""
-    if depth > DEPTH_MAX:
-        raise Invalid("exceeded maximum template depth")
     charge(1 + len(nodes))
     parts, dot = [], variables["."]
     for node in nodes:
@@ -168,12 +171,12 @@ def run(nodes: list[Node], variables: dict[str, Any], depth: int) -> str:
         if node.kind == "print":
             parts.append("" if node.names else "<no value>" if value is None else text_of(value))
         elif not value:
-            parts.append(run(node.otherwise, variables, depth + 1))
+            parts.append(run(node.otherwise, variables))
         else:
             for entry in entries_of(value) if node.kind == "range" else [(None, value)]:
                 variables |= dict(zip(node.names[::-1], entry[::-1], strict=False))
                 variables["."] = dot if node.kind == "if" else entry[1]
-                parts.append(run(node.body, variables, depth + 1))
+                parts.append(run(node.body, variables))
             variables["."] = dot
     charge_bytes(sum(map(len, parts)))
     return "".join(parts)
@@ -261,6 +264,7 @@ def compared(operator: Callable[[Any, Any], bool], first: Any, second: Any) -> b
 
 
 def printf(form: str, *values: Any) -> str:
+    charge(form.count("%"))
     waiting = list(values[::-1])
 
     def filled(found: re.Match[str]) -> str:

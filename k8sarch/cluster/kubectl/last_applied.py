@@ -12,8 +12,10 @@ from typing import Any
 import orjson
 
 from ..api.document import Document, get, replaced
+from ..api.errors import StatusError
 from ..api.patches import DIRECTIVE, ORDER, REMOVE, RETAIN_KEYS, hashable, missing_from
 from ..api.schema import ANY, Shape
+from ..api.sizes import charge_document
 from ..kernel.cost import charge
 from .descriptions.text import LAST_APPLIED
 from .printers import go_json
@@ -27,7 +29,8 @@ def last_applied(document: Document) -> Document:
     """Return the last applied manifest. Return an empty dict if the annotation is missing or invalid."""
     try:
         before = orjson.loads(get(document, ANNOTATION) or "{}")
-    except orjson.JSONDecodeError:
+        charge_document(before)
+    except (orjson.JSONDecodeError, StatusError):
         return {}
     return before if isinstance(before, dict) else {}
 

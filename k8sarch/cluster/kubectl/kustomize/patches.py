@@ -82,7 +82,10 @@ def matches(patterns: Patterns, text: str, values: list[str]) -> bool:
 
 def has_entries(selector: str, entries: Any) -> bool:
     charge(2 + len(selector))
+    if not selector:
+        return True
     texts = {key: str(value) for key, value in entries.items()} if isinstance(entries, dict) else {}
+    charge(len(texts) + sum(map(len, texts.values())) // 10)
     try:
         return selects(parse_labels(selector), texts)
     except StatusError as error:
@@ -112,7 +115,7 @@ def with_operations(target: Object, operations: list[Any]) -> Document:
 def with_changes(target: Object, patch: Document, options: Document) -> Document:
     """Return an object after a strategic merge patch. Only `options` let it change name or kind."""
     old = target.document
-    new = merged(old, patch, shapes().get(target.kind, ANY))
+    new = checked_document(merged(old, patch, shapes().get(target.kind, ANY)))
     metadata = {key: value for key, value in new["metadata"].items() if key != "namespace"}
     metadata |= {key: old["metadata"][key] for key in ("namespace",) if key in old["metadata"]}
     if not options.get("allowNameChange"):

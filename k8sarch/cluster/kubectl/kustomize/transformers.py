@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ...api.document import Document
-from ...kernel.cost import charge
+from ...kernel.cost import charge, charge_bytes
 from .kustomization import KustomizeError
 from .objects import Object, holders
 
@@ -115,7 +115,10 @@ def set_replicas(objects: list[Object], entry: Document) -> None:
 def set_image(target: Object, entry: Document) -> None:
     """Apply one entry of `images`."""
     for container in containers_in(target.document) if target.kind != "CustomResourceDefinition" else ():
-        rest, _, digest = str(container["image"]).partition("@")
+        if not isinstance(container["image"], str):
+            continue
+        charge_bytes(len(container["image"]))
+        rest, _, digest = container["image"].partition("@")
         name, _, tag = rest.rpartition(":") if ":" in rest.rpartition("/")[2] else (rest, "", "")
         if name != entry.get("name"):
             continue

@@ -219,7 +219,7 @@ def number_of(revision: Document) -> int | str:
 
 def template_of(revision: Document) -> Document:
     """Return the pod template in a revision. Raises UsageError."""
-    if "revision" not in revision:
+    if "spec" in revision:  # a ReplicaSet
         return revision["spec"]["template"]
     found = get(revision, "data.spec.template")
     if not isinstance(found, dict):

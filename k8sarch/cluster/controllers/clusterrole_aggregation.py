@@ -43,15 +43,33 @@ class ClusterRoleAggregationController(Controller):
 
 
 def gathered(role: Document, others: list[Document]) -> list[Document]:
-    """The rules of all roles that an aggregated role selects, without duplicates. Raises TooExpensive."""
+    """The rules of all roles that an aggregated role selects, without duplicates. Raises TooExpensive.
+
+    Of a selected role that is aggregated itself, this takes the sources instead of the present rules.
+    Otherwise roles that select each other would exchange their rules without end.
+    """
     rules: dict[bytes, Document] = {}
+    waiting, visited = [role], set()
+    while waiting:
+        current = waiting.pop()
+        if current["metadata"]["name"] in visited:
+            continue
+        visited.add(current["metadata"]["name"])
+        if "aggregationRule" in current:
+            waiting += reversed(selected_by(current, others))
+            continue
+        for rule in current.get("rules") or ():
+            text = orjson.dumps(rule, option=orjson.OPT_SORT_KEYS)
+            charge(1 + len(text) // 50)
+            rules.setdefault(text, rule)
+    return list(rules.values())
+
+
+def selected_by(role: Document, others: list[Document]) -> list[Document]:
+    """The roles that an aggregated role selects, in the order of its selectors. Raises TooExpensive."""
+    found = []
     for selector in role["aggregationRule"].get("clusterRoleSelectors") or ():
         wanted = from_label_selector(selector)
         charge(len(others))
-        for other in others:
-            if selects(wanted, other["metadata"].get("labels")):
-                for rule in other.get("rules") or ():
-                    text = orjson.dumps(rule, option=orjson.OPT_SORT_KEYS)
-                    charge(1 + len(text) // 50)
-                    rules.setdefault(text, rule)
-    return list(rules.values())
+        found += [other for other in others if selects(wanted, other["metadata"].get("labels"))]
+    return found

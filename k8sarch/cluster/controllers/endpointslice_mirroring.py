@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from ..api.document import Document
 from ..api.resources import Endpoints
 from ..client.informer import Event
+from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, service_of
 from .plan import Step, Why
 from .service_pods import TRIGGER_TIME
@@ -38,18 +39,20 @@ def with_copies(event: Event, cache: Cache) -> Iterable[str]:
 
 def mirrored(endpoints: Endpoints) -> list[Group]:
     """Return the addresses of all subsets, grouped by their ports and their IP family."""
-    groups: dict[str, Group] = {}
+    groups: dict[tuple[str, str], Group] = {}
     for subset in endpoints.subsets:
         ports = [{"name": "", "protocol": "TCP", **port} for port in subset.get("ports") or ()]
         found: list[Document] = [
             {"addresses": [address["ip"]], "conditions": {"ready": is_ready}}
-            | {key: address[key] for key in ("hostname", "nodeName", "targetRef") if key in address}
+            | {name: address[name] for name in ("hostname", "nodeName", "targetRef") if name in address}
             for field, is_ready in (("addresses", True), ("notReadyAddresses", False))
             for address in subset.get(field) or ()
         ]
+        charge(len(found) + len(ports))
+        key = repr(ports)
         for endpoint in found[:ADDRESSES_MAX]:
             family = "IPv6" if ":" in endpoint["addresses"][0] else "IPv4"
-            groups.setdefault(f"{family} {ports}", Group([], ports, family)).endpoints.append(endpoint)
+            groups.setdefault((family, key), Group([], ports, family)).endpoints.append(endpoint)
     return list(groups.values())
 
 

@@ -8,7 +8,11 @@ Simplified: the hashes in the names of ControllerRevisions differ from those of 
 from collections.abc import Iterator
 
 from ..api.document import Document, get, without
+from ..api.errors import StatusError
 from ..api.resource import Resource, owner_reference
+from ..api.schema import conformed
+from ..api.sizes import charge_document, size_of
+from ..kernel.cost import charge
 from .controller import Cache
 from .deployment import template_hash
 from .facts import counted_in_words
@@ -22,11 +26,27 @@ REVISION_HASH = "controller-revision-hash"
 def revisions_of(owner: Resource, cache: Cache) -> list[Document]:
     """Return the revisions of a workload, oldest first."""
     found = controlled(REVISIONS, owner.uid, cache)
-    return sorted(found, key=lambda each: (each["revision"], each["metadata"]["name"]))
+    return sorted(found, key=lambda each: (number_of(each), each["metadata"]["name"]))
+
+
+def number_of(revision: Document) -> int:
+    return revision.get("revision", 0)
 
 
 def template_of(revision: Document) -> Document:
-    return without(get(revision, "data.spec.template", {}), "$patch")
+    """Return the template in a revision. Anybody can write one, and the API server does not check it."""
+    template = get(revision, "data.spec.template")
+    return without(template, "$patch") if isinstance(template, dict) else {}
+
+
+def checked_template(revision: Document) -> Document | None:
+    """Return the template in a revision, or None if no pod can be made from it."""
+    try:
+        charge_document(template := template_of(revision))
+        checked = conformed("PodTemplate", {"template": template})[0].get("template", {})
+    except StatusError:
+        return None
+    return checked if "spec" in checked else None
 
 
 class NewestRevision:
@@ -50,6 +70,7 @@ class NewestRevision:
             if taken is None or template_of(taken) == template:
                 self.name, self.stored = name, taken
             else:
+                charge(size_of(template).bytes // 5)  # for the next hash
                 self.collisions += 1
         self.hash = self.name.rpartition("-")[2]
 
@@ -59,7 +80,7 @@ class NewestRevision:
         `hash_label`: the label of a revision that holds the hash of the template.
         """
         owner, name, template = self.owner, self.name, self.owner.document["spec"]["template"]
-        number = max((each["revision"] for each in self.known), default=0) + 1
+        number = max(map(number_of, self.known), default=0) + 1
         if self.stored is None:
             yield Why(f"{owner.kind} {owner.key} has a new template, which its controller keeps as {name}")
             yield Create(
@@ -78,7 +99,7 @@ class NewestRevision:
                     "revision": number,
                 },
             )
-        elif self.stored in self.known and self.stored["revision"] != number - 1:
+        elif self.stored in self.known and number_of(self.stored) != number - 1:
             yield Why(f"{owner.kind} {owner.key} goes back to {name}, which becomes revision {number}")
             yield Patch(REVISIONS, f"{owner.namespace}/{name}", {"revision": number})
 

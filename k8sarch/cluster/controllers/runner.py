@@ -68,7 +68,8 @@ class Plan:
     batch: int = 1  # for InParallel: the number of parallel steps
     sent: int = 0  # for InParallel: the number of steps already sent
     answers_due: int = 0
-    has_sent: bool = False
+    has_effect: bool = False  # whether a request did more than to write what was stored already
+    seen: dict[str, int] = field(default_factory=dict)  # resource → its informer's version before the writes
     refusal: str = ""
     denial: tuple[Step, str] | None = None  # the step that was denied, and the message
     is_moot: bool = False  # its namespace is being deleted, so the rest is skipped
@@ -229,8 +230,7 @@ class Runner:
         if isinstance(step, Delete):
             expected.gone.append((resource, key_of(step.document), step.document["metadata"]["uid"]))
         else:
-            version = int((reply.body.get("metadata") or {}).get("resourceVersion") or 0)
-            expected.versions[resource] = max(expected.versions.get(resource, 0), version)
+            expected.versions[resource] = max(expected.versions.get(resource, 0), version_in(reply))
 
     # Executing a plan
 
@@ -295,7 +295,7 @@ class Runner:
                     component.record(fact, plan.base)
             case Requeue(delay, keeps_causes):
                 # If neither time nor a request changes anything, the same plan would follow without end.
-                if delay > 0 or plan.has_sent:
+                if delay > 0 or plan.has_effect:
                     self.queue.add_after(plan.key, delay, plan.base if keeps_causes else ())
 
     def timer_ended(self, entry: tuple[str, str]) -> None:
@@ -317,7 +317,8 @@ class Runner:
     def send(self, plan: Plan, step: Step) -> None:
         """Send the request for one step."""
         client, because, argument = self.client, plan.because, (plan, step)
-        plan.has_sent = True
+        if isinstance(step, Update | Patch) and step.resource in self.cache.informers:
+            plan.seen.setdefault(step.resource, int(self.cache.informers[step.resource].version or 0))
         client.agent = self.controller.name
         match step:
             case Create(resource, document):
@@ -393,6 +394,7 @@ class Runner:
         if self.is_stopped:
             return
         plan.answers_due -= 1
+        plan.has_effect = plan.has_effect or not changed_nothing(plan, step, reply)
         if reply.ok and contradicts_cache(step, reply.body):
             # The cache is outdated. Its next event will enqueue the key again.
             plan.place = len(plan.steps)
@@ -491,6 +493,19 @@ def requested_steps(plan: Plan) -> tuple[tuple[int, str, str, str], ...]:
             asked = type(each).__name__.lower(), what, name
             found[asked] = found.get(asked, 0) + 1
     return tuple((count, *asked) for asked, count in list(found.items())[:STEPS_SHOWN])
+
+
+def version_in(reply: Reply) -> int:
+    """Return the resourceVersion of the object in a reply, or 0."""
+    return int((reply.body.get("metadata") or {}).get("resourceVersion") or 0)
+
+
+def changed_nothing(plan: Plan, step: Step, reply: Reply) -> bool:
+    """Return whether a write left an object as the cache already had it. A mutating admission policy or
+    webhook can undo the change that a controller asks for."""
+    if not reply.ok or not isinstance(step, Update | Patch):
+        return False
+    return 0 < version_in(reply) <= plan.seen.get(step.resource, 0)
 
 
 def contradicts_cache(step: Step, stored: Document) -> bool:

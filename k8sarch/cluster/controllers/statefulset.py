@@ -25,7 +25,7 @@ from .facts import counted_in_words
 from .ownership import OwnerOf, claims, controlled, is_selected, new_pod, owner_of_step
 from .plan import AGAIN, Create, Delete, InParallel, Patch, Requeue, Step, Update, Why, WriteEvent
 from .replicaset import count_available, is_available
-from .revisions import REVISION_HASH, REVISIONS, NewestRevision, delete_old_revisions, template_of
+from .revisions import REVISION_HASH, REVISIONS, NewestRevision, checked_template, delete_old_revisions
 
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 BURST_MAX = 500
@@ -68,8 +68,10 @@ class Members:
         self.pods = {ordinal: found[ordinal] for ordinal in sorted(found) if ordinal >= 0}
         self.revision = NewestRevision(view, cache)
         self.newest = self.revision.name
-        self.templates = {each["metadata"]["name"]: template_of(each) for each in self.revision.known}
-        self.templates[self.newest] = view.template
+        self.templates = {self.newest: view.template}
+        for each in self.revision.known if view.current_revision != self.newest else ():
+            if each["metadata"]["name"] == view.current_revision and (template := checked_template(each)):
+                self.templates[view.current_revision] = template
         self.current = view.current_revision if view.current_revision in self.templates else self.newest
 
     @property

@@ -21,6 +21,7 @@ ACCOUNT_PREFIX = "system:serviceaccount:"
 SYSTEM_ACCOUNT_PREFIX = f"{ACCOUNT_PREFIX}kube-system:"
 CONTROLLER_MANAGER = "system:kube-controller-manager"
 ADD_ON_PREFIX = "system:addon:"
+CACHED_NAME_MAX = 400  # characters
 
 
 def is_controller(user: str) -> bool:
@@ -41,9 +42,18 @@ class User(NamedTuple):
         return self.name.removeprefix(NODE_PREFIX) if is_node else ""
 
 
-@lru_cache(maxsize=1_024)
 def authenticated(name: str) -> User:
     """The user of that name. Raises Unauthorized when the name is empty."""
+    # All clusters of a process share the cache, and a request can contain a name of any length.
+    return cached_user(name) if len(name) <= CACHED_NAME_MAX else user_named(name)
+
+
+@lru_cache(maxsize=1_024)
+def cached_user(name: str) -> User:
+    return user_named(name)
+
+
+def user_named(name: str) -> User:
     if not name:
         raise Unauthorized()
     if name == ANONYMOUS:

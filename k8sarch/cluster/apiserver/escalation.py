@@ -97,9 +97,10 @@ def uncovered(rules: Iterable[Document], held: list[Document]) -> list[Asked]:
 
 
 def described(actions: list[Asked]) -> str:
-    """A line for each resource with its verbs, and for each path and verb."""
+    """A line for each resource with its verbs, and for each path and verb. Raises TooExpensive."""
     verbs: dict[Asked, list[str]] = {}
     for action in actions:
+        charge(2 + sum(map(len, action)) // 20)  # a long name can be repeated in every line
         verbs.setdefault(action if action.path else action._replace(verb=""), []).append(action.verb)
     lines = set()
     for action, found in verbs.items():

@@ -129,19 +129,23 @@ class Restoration(Part):
         if current is original:
             return
         if current is None:
-            metadata = {key: value for key, value in original["metadata"].items() if key != "resourceVersion"}
-            self.write("create", {**original, "metadata": metadata})
+            self.create(original)
         elif get(current, ("metadata", "annotations", AUTOUPDATE)) == "false":
             return
         elif current.get("roleRef") != original.get("roleRef"):
             self.write("delete", current)  # the role of a binding cannot change
-            self.server.after(seconds(1), self.restore, (BY_KIND[current["kind"]].plural,))
+            self.server.after(seconds(1), self.create, original)
         else:
             wanted = {**current, **{field: original[field] for field in fields}}
             if BY_KIND[current["kind"]].plural in PROTECTED:
                 wanted = with_defaults(current, original)
             if wanted != current:
                 self.write("update", wanted)
+
+    def create(self, original: Document) -> None:
+        """Create an object again. This is tried only once: a finalizer can keep the old one for ever."""
+        metadata = {key: value for key, value in original["metadata"].items() if key != "resourceVersion"}
+        self.write("create", {**original, "metadata": metadata})
 
     def write(self, verb: str, document: Document) -> None:
         resource, body = BY_KIND[document["kind"]].plural, None if verb == "delete" else document

@@ -118,7 +118,7 @@ def token(review: Document, user: User, objects: Objects, now: Instant) -> Docum
         "authenticated": True,
         "user": {
             **user_info(authenticated(claims["sub"])),
-            "uid": uid,
+            "uid": uid if isinstance(uid, str) else "",  # anybody can sign a token with other claims
             **({"extra": extra} if extra else {}),
         },
         "audiences": [each for each in audiences if each in claims.get("aud", (ISSUER,))],

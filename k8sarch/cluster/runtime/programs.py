@@ -21,7 +21,7 @@ from ..cni.dataplane import dataplane_of
 from ..cni.ingresses import route_for
 from ..cni.names import LOOKUP_TIMEOUT, NAME_MAX
 from ..kernel.clock import FOREVER, Instant, ms, seconds
-from ..kernel.cost import Cost, charge, meter
+from ..kernel.cost import Cost, TooExpensive, budget, charge, meter
 from .container_config import ContainerConfig, Mount
 from .container_states import RUNNING
 from .cpu_time import PERIOD
@@ -49,6 +49,7 @@ if TYPE_CHECKING:
 PASSED_ON = "passed on"  # replaces the host in requests of an ingress controller, which prevents a loop
 UNAVAILABLE = HttpResponse(503, "503 Service Temporarily Unavailable")
 BAD_GATEWAY = HttpResponse(502, "502 Bad Gateway")
+ROUTING_COST_MAX = 20_000  # for the patterns of all Ingresses, in one request
 START_TIME = ms(20)  # until a new process executes its first instruction
 EXEC_TIME_MAX = seconds(3_600)
 EXEC_PAUSES_MAX = 300
@@ -471,7 +472,11 @@ class Programs:
         """Respond as an ingress controller: pass the request to the Service for its host and path."""
         node, ip = dataplane_of(self.containers), sandbox.ip
         own = (each for each in node.ingresses.values() if controller.serves(each, node.ingress_classes))
-        route = None if host == PASSED_ON else route_for(own, host, path, controller.rewrites)
+        try:
+            with budget(ROUTING_COST_MAX):  # a probe or a hook has no budget of its own
+                route = None if host == PASSED_ON else route_for(own, host, path, controller.rewrites)
+        except TooExpensive:
+            return HttpResponse(500, "The patterns of the Ingresses take too long to simulate.\n")
         if route is None or "service" not in route.backend:
             is_traefik = process.image.name == "traefik"
             return HttpResponse(404, "404 page not found" if is_traefik else "default backend - 404")

@@ -11,7 +11,7 @@ zone and region.
 """
 
 from collections.abc import Callable
-from functools import cache
+from functools import lru_cache
 from types import ModuleType
 from typing import Any
 
@@ -74,7 +74,7 @@ REPEATING = (mutating_admission_policy.admit, mutating_admission_webhook.admit)
 OTHERWISE_NAMED = {"node_taint": "TaintNodesByCondition", "default_tolerations": "DefaultTolerationSeconds"}
 
 
-@cache
+@lru_cache(maxsize=1_024)  # users choose the plurals of custom kinds
 def plugins_for(phase: str, verb: str, plural: str, subresource: str | None) -> tuple[Plugin, ...]:
     """The functions of a phase, "admit" or "validate", that handle a request, in order."""
     names = (f"{plural}/{subresource}", "*/*") if subresource else (plural, "*", "*/*")

@@ -1,12 +1,16 @@
 """Inputs that once stalled the server, filled its memory or stopped a cluster."""
 
+import json
 from collections.abc import Callable
 from typing import Any
+
+from k8sarch.cluster import seconds
 
 from . import corpus
 from .entrances import path_of
 from .target import Target
 
+RBAC = "rbac.authorization.k8s.io/v1"
 CASES: dict[str, Callable[[Target], None]] = {}
 
 
@@ -226,3 +230,142 @@ def attached_volume_whose_claim_has_no_name(target: Target) -> None:
     path = f"/api/v1/persistentvolumes/{volume['metadata']['name']}"
     target.call("PATCH", path, {"spec": {"claimRef": {"name": None}}}, "application/merge-patch+json")
     target.run(3)
+
+
+def post(target: Target, document: dict[str, Any]) -> None:
+    target.call("POST", path_of(document), document)
+    target.run(0.5)
+
+
+def type_with_input(target: Target, line: str, document: Any) -> None:
+    target.type(f"{line} <<'END'\n{json.dumps(document)}\nEND")
+    target.run(0.5)
+
+
+def assert_comes_to_rest(target: Target) -> None:
+    """An idle cluster has about 35 events a second."""
+    target.run(3)
+    assert target.cluster.run(target.cluster.now + seconds(1), events_max=500) < 500
+    target.sandbox.absorb()
+
+
+@case
+def odd_kustomizations(target: Target) -> None:
+    document = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}
+    type_with_input(target, "cat > a.yaml", document | {"containers": [{"image": [[1.5] * 60] * 60}]})
+    patch = json.dumps(document | {"metadata": {"name": "a", "$patch": "delete"}})
+    for fields in ({"patches": [{"patch": patch}]}, {"images": [{}] * 1_000}):
+        type_with_input(target, "cat > kustomization.yaml", {"resources": ["a.yaml"], **fields})
+        target.type("kubectl kustomize .")
+
+
+@case
+def deep_and_large_go_templates(target: Target) -> None:
+    percents = '{{$a := "%%%%%%%%"}}' + "{{$a = print $a $a}}" * 16 + "{{$b := printf $a}}" * 20
+    for template in ("{{" + "[" * 900 + "]" * 900 + "}}", percents, "{{if 0}}" * 250 + "{{end}}" * 250):
+        target.type(f"kubectl get namespaces -w -o go-template='{template}'\n:")
+
+
+@case
+def deep_last_applied_configuration(target: Target) -> None:
+    spec = workload()["template"]["spec"]
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a"}, "spec": spec}
+    last = '{"spec": {"containers": [{"name": ' + "[" * 1_000 + "]" * 1_000 + "}]}}"
+    annotations = {"kubectl.kubernetes.io/last-applied-configuration": last}
+    post(target, pod | {"metadata": {"name": "a", "annotations": annotations}})
+    type_with_input(target, "kubectl apply -f -", pod)
+
+
+@case
+def escalation_that_repeats_a_long_name(target: Target) -> None:
+    target.type("kubectl create role r --verb=create --resource=roles")
+    target.type("kubectl create rolebinding r --role=r --user=joe")
+    names = [f"r{number}" for number in range(80)]
+    rule = {"apiGroups": ["g" * 20_000], "resources": names, "resourceNames": names, "verbs": ["get"]}
+    role = {"apiVersion": RBAC, "kind": "Role", "metadata": {"name": "a"}, "rules": [rule]}
+    type_with_input(target, "kubectl create --as=joe -f -", role)
+
+
+@case
+def cluster_roles_that_aggregate_each_other(target: Target) -> None:
+    for name, other in ("ab", "ba"):
+        metadata = {"name": name, "labels": {name: "1"}}
+        rule = {"clusterRoleSelectors": [{"matchLabels": {other: "1"}}]}
+        role = {"apiVersion": RBAC, "kind": "ClusterRole", "metadata": metadata, "aggregationRule": rule}
+        post(target, role)
+    for resource in ("pods", "nodes"):
+        target.type(f"kubectl create clusterrole {resource} --verb=get --resource={resource}")
+    target.type("kubectl label clusterrole pods a=1 & kubectl label clusterrole nodes b=1")
+    assert_comes_to_rest(target)
+
+
+@case
+def default_bindings_that_cannot_be_restored(target: Target) -> None:
+    for name in ("system:basic-user", "system:discovery", "system:public-info-viewer"):
+        target.call("DELETE", f"/apis/{RBAC}/clusterrolebindings/{name}")
+        metadata = {"name": name, "finalizers": ["example.com/keep"]}
+        role = {"kind": "ClusterRole", "name": "view"}
+        post(
+            target, {"apiVersion": RBAC, "kind": "ClusterRoleBinding", "metadata": metadata, "roleRef": role}
+        )
+    for verb in ("fault", "heal"):
+        target.command(f"{verb} kill_process machine=cp-1 process=api-server")
+        target.run(1)
+    target.run(30)
+    target.run(30)
+    assert_comes_to_rest(target)
+
+
+@case
+def endpoints_with_many_addresses_and_ports(target: Target) -> None:
+    create(target, "v1", "Service", {"ports": [{"port": 80}]})
+    addresses = [{"ip": f"10.9.{number // 200}.{1 + number % 200}"} for number in range(900)]
+    ports = [{"name": f"p{number}", "port": 1 + number} for number in range(900)]
+    subsets = [{"addresses": addresses, "ports": ports}]
+    post(target, {"apiVersion": "v1", "kind": "Endpoints", "metadata": {"name": "a"}, "subsets": subsets})
+
+
+@case
+def policy_that_undoes_the_writes_of_a_controller(target: Target) -> None:
+    version = "admissionregistration.k8s.io/v1"
+    rule = {"apiGroups": ["apps"], "apiVersions": ["v1"], "resources": ["replicasets"]}
+    patch = {"expression": '[JSONPatch{op: "add", path: "/spec/minReadySeconds", value: 5}]'}
+    policy = {
+        "matchConstraints": {"resourceRules": [rule | {"operations": ["CREATE", "UPDATE"]}]},
+        "reinvocationPolicy": "Never",
+        "mutations": [{"patchType": "JSONPatch", "jsonPatch": patch}],
+    }
+    create(target, version, "MutatingAdmissionPolicy", policy)
+    create(target, version, "MutatingAdmissionPolicyBinding", {"policyName": "a"})
+    create(target, "apps/v1", "Deployment", workload())
+    assert_comes_to_rest(target)
+
+
+@case
+def probe_of_an_ingress_controller_with_a_large_pattern(target: Target) -> None:
+    backend = {"service": {"name": "a", "port": {"number": 80}}}
+    path = {"path": "/" + "a{0,1000}" * 20, "pathType": "ImplementationSpecific", "backend": backend}
+    create(target, "networking.k8s.io/v1", "Ingress", {"rules": [{"http": {"paths": [path]}}]})
+    annotations = "kubernetes.io/ingress.class=nginx nginx.ingress.kubernetes.io/use-regex=true"
+    target.type(f"kubectl annotate ingress a {annotations}")
+    image, probe = "registry.k8s.io/ingress-nginx/controller:v1.11.0", {"httpGet": {"port": 80}}
+    create(target, "v1", "Pod", {"containers": [{"name": "c", "image": image, "readinessProbe": probe}]})
+    target.run(25)
+
+
+@case
+def controller_revisions_without_a_template(target: Target) -> None:
+    templates = (3, {}, {"spec": {"volumes": 3}}, {"spec": {"volumes": [None]}})
+    for number, template in enumerate(templates):
+        metadata, data = {"name": f"r{number}", "labels": {"app": "a"}}, {"spec": {"template": template}}
+        post(
+            target,
+            {"apiVersion": "apps/v1", "kind": "ControllerRevision", "metadata": metadata, "data": data},
+        )
+    strategy = {"rollingUpdate": {"partition": 9}}
+    spec = {"podManagementPolicy": "Parallel", "updateStrategy": strategy, **workload()}
+    path = create(target, "apps/v1", "StatefulSet", spec)
+    for number in range(len(templates)):
+        set_status(target, path, {"currentRevision": f"r{number}"})
+        target.type(f"kubectl scale statefulset a --replicas={2 + number}")
+    target.type("kubectl rollout history statefulset a; kubectl rollout undo statefulset a")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import orjson
 
-from ..api.document import Document
+from ..api.document import Document, get
 from ..api.selectors import from_label_selector, selects
 from ..client.informer import Event
 from ..kernel.cost import charge
@@ -36,40 +36,49 @@ class ClusterRoleAggregationController(Controller):
         role = cache.find(ROLES, key)
         if role is None or "aggregationRule" not in role:
             return
-        rules = gathered(role, [each for name, each in sorted(cache.all(ROLES).items()) if name != key])
+        rules = gathered(role, [each for _, each in sorted(cache.all(ROLES).items())])
         if rules != (role.get("rules") or []):
             yield Why(f"The ClusterRoles that {key} selects have other rules than it has")
             yield Update(ROLES, {**role, "rules": rules})
 
 
-def gathered(role: Document, others: list[Document]) -> list[Document]:
-    """The rules of all roles that an aggregated role selects, without duplicates. Raises TooExpensive.
-
-    Of a selected role that is aggregated itself, this takes the sources instead of the present rules.
-    Otherwise roles that select each other would exchange their rules without end.
-    """
+def gathered(role: Document, roles: list[Document]) -> list[Document]:
+    """The rules of all roles that an aggregated role selects, without duplicates. Raises TooExpensive."""
     rules: dict[bytes, Document] = {}
-    waiting, visited = [role], set()
-    while waiting:
-        current = waiting.pop()
-        if current["metadata"]["name"] in visited:
-            continue
-        visited.add(current["metadata"]["name"])
-        if "aggregationRule" in current:
-            waiting += reversed(selected_by(current, others))
-            continue
-        for rule in current.get("rules") or ():
+    for source in sources_of(role, roles):
+        for rule in source.get("rules") or ():
             text = orjson.dumps(rule, option=orjson.OPT_SORT_KEYS)
             charge(1 + len(text) // 50)
             rules.setdefault(text, rule)
     return list(rules.values())
 
 
-def selected_by(role: Document, others: list[Document]) -> list[Document]:
-    """The roles that an aggregated role selects, in the order of its selectors. Raises TooExpensive."""
+def sources_of(role: Document, roles: list[Document]) -> list[Document]:
+    """The roles whose rules an aggregated role takes: those that it selects.
+
+    Roles that select each other in a cycle would exchange their rules without end. Each of them takes the
+    rules of the plain roles that it reaches instead.
+    """
+    selected = selected_by(role, roles)
+    reached: dict[str, Document] = {}
+    waiting = selected[::-1]
+    while waiting:
+        other = waiting.pop()
+        if other["metadata"]["name"] not in reached:
+            reached[other["metadata"]["name"]] = other
+            waiting += reversed(selected_by(other, roles))
+    if role["metadata"]["name"] not in reached:
+        return selected
+    return [each for each in reached.values() if "aggregationRule" not in each]
+
+
+def selected_by(role: Document, roles: list[Document]) -> list[Document]:
+    """The other roles that a role selects, in the order of its selectors."""
     found = []
-    for selector in role["aggregationRule"].get("clusterRoleSelectors") or ():
+    for selector in get(role, "aggregationRule.clusterRoleSelectors", ()):
         wanted = from_label_selector(selector)
-        charge(len(others))
-        found += [other for other in others if selects(wanted, other["metadata"].get("labels"))]
+        charge(len(roles))
+        found += [
+            each for each in roles if each is not role and selects(wanted, each["metadata"].get("labels"))
+        ]
     return found

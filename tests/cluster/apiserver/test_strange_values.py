@@ -131,6 +131,14 @@ def test_a_status_is_validated(kind, status):
     assert api.call("PATCH", f"{path_of(kind, 'a')}/status", {"status": status}, MERGE) == 422
 
 
+def test_a_negative_number_of_replicas_in_a_status_is_refused():
+    api, manifest = Caller(), next(each for each in OBJECTS if each["kind"] == "ReplicaSet")
+    api.call("POST", path_of("ReplicaSet"), manifest)
+    path = path_of("ReplicaSet", manifest["metadata"]["name"])
+
+    assert api.call("PATCH", f"{path}/status", {"status": {"replicas": -1}}, MERGE) == 422
+
+
 @pytest.mark.parametrize(
     ("patch", "media_type"),
     [

@@ -66,8 +66,8 @@ def status_problems(kind: type[Resource], document: Document, old: Document) -> 
 def replica_problems(status: Document) -> Iterator[Problem]:
     """Check that a workload reports no more pods in some state than it has."""
     for field, bound in REPLICA_BOUNDS:
-        if status.get(field, 0) > status.get(bound.removeprefix("status."), 0):
-            yield invalid(f"status.{field}", status[field], f"cannot be greater than {bound}")
+        if (count := status.get(field, 0)) > status.get(bound.removeprefix("status."), 0):
+            yield invalid(f"status.{field}", count, f"cannot be greater than {bound}")
 
 
 def struct_problems(shape: Shape, struct: Document, old: Any, path: str) -> Iterator[Problem]:

@@ -12,7 +12,7 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from ..api.document import Document, frozen, get, key_of, replaced
-from ..api.errors import AlreadyExists, Conflict, MethodNotAllowed, NotFound, StatusError, Timeout
+from ..api.errors import AlreadyExists, BadRequest, Conflict, MethodNotAllowed, NotFound, StatusError, Timeout
 from ..api.resource import Resource
 from ..api.resources import Pod
 from ..api.resources.reviews import Binding
@@ -74,6 +74,8 @@ class Writes(Part):
             return
         if kind is Binding:  # the older path of pods/NAME/binding
             name = get(request.body, "metadata.name") if isinstance(request.body, dict) else None
+            if not isinstance(name, str | None):
+                raise BadRequest("the name of a Binding must be a string")
             request = replace(request, resource=Pod.plural, name=name, subresource="binding")
             operation.request, operation.kind = request, Pod
         if request.verb != "create" or request.subresource:

@@ -96,6 +96,7 @@ def test_a_strange_value_is_refused_or_harmless(data):
         ("PodDisruptionBudget", {"spec": {"maxUnavailable": f"{DIGITS}%"}}, 422),
         ("PodDisruptionBudget", {"spec": {"maxUnavailable": 2**31}}, 400),
         ("Service", {"spec": {"clusterIP": f"10.96.1.{DIGITS}", "ports": [{"port": 80}]}}, 422),
+        ("Binding", {"metadata": {"name": 1.5}}, 400),
         ("ConfigMap", {"data": {"a": "a" * 2**20, "b": "b"}}, 422),
         ("Lease", {"spec": {"renewTime": "9999-12-31T23:59:59Z"}}, 400),
         ("Pod", {"metadata": {"generateName": "A!"}, "spec": {"containers": [CONTAINER]}}, 422),

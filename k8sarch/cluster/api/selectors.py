@@ -269,14 +269,20 @@ def parse_fields(text: str) -> FieldSelector:
     return tuple(requirements)
 
 
-def check_fields(selector: FieldSelector, selectable: tuple[str, ...]) -> None:
-    """Raise BadRequest unless every path is a name, a namespace or one of `selectable`."""
+def check_fields(selector: FieldSelector, selectable: tuple[str, ...], is_custom: bool = False) -> None:
+    """Raise BadRequest unless every path is a name, a namespace or one of `selectable`. A built-in kind that
+    has no selectors of its own words the error differently."""
     for requirement in selector:
         if (
             requirement.path not in ("metadata.name", "metadata.namespace")
             and requirement.path not in selectable
         ):
-            raise BadRequest(f"field label not supported: {requirement.path}")
+            if selectable or is_custom:
+                raise BadRequest(f"field label not supported: {requirement.path}")
+            raise BadRequest(
+                f'"{requirement.path}" is not a known field selector: only "metadata.name", '
+                '"metadata.namespace"'
+            )
 
 
 # Field selectors whose name differs from the path in the document.

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from ..api.custom_kinds import CustomResource
 from ..api.document import Document
 from ..api.errors import BadRequest, MethodNotAllowed, NotFound, Timeout, TooManyRequests
 from ..api.resource import Resource
@@ -174,7 +175,7 @@ def selection_of(request: Request, kind: type[Resource]) -> Selection:
     if not isinstance(labels, str) or not isinstance(fields, str):
         raise BadRequest("labelSelector and fieldSelector are texts")
     selector = parse_fields(fields) if fields else ()
-    check_fields(selector, kind.selectable)
+    check_fields(selector, kind.selectable, issubclass(kind, CustomResource))
     if request.name:
         selector = (*selector, FieldRequirement("metadata.name", request.name))
     return Selection(request.namespace, parse_labels(labels) if labels else (), selector)

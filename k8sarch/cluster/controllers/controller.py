@@ -220,8 +220,8 @@ class Controller:
         """Return the status to write in place of `planned`, which expected that `step` would succeed."""
         return planned
 
-    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
-        """Return an event to write after the API server refused a step, or None."""
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | list[WriteEvent] | None:
+        """Return the event or the events to write after the API server refused a step, or None."""
         return None
 
 

@@ -108,8 +108,12 @@ class CronJobController(Controller):
         schedule, zone = schedule_from(cron_job.schedule), cron_job.time_zone or "UTC"
         moment = time_of(cache.now)
         following = schedule.next(moment, zone)
-        if following is not None:
-            yield Requeue((following - moment) // MICROSECOND + DELAY)
+        if following is None:  # a day that does not exist, such as February 31
+            problem = "time difference between two schedules is less than 1 second"
+            message = f"invalid schedule: {cron_job.schedule} : {problem}"
+            yield WriteEvent(cron_job.document, "Warning", "InvalidSchedule", message)
+            return
+        yield Requeue((following - moment) // MICROSECOND + DELAY)
         since = datetime.fromisoformat(cron_job.last_schedule_time or cron_job.creation_timestamp)
         limit = cron_job.starting_deadline_seconds
         if limit is not None:

@@ -9,7 +9,7 @@ Source: pkg/controller/daemon (daemon_controller.go, update.go, util/daemonset_u
 from collections.abc import Generator, Iterable, Iterator
 from typing import Any, NamedTuple
 
-from ..api.document import Document, get, replaced
+from ..api.document import Document, get, replaced, without
 from ..api.node_selector import matches
 from ..api.pod_state import is_finished, is_ready
 from ..api.resources import DaemonSet, Node
@@ -76,6 +76,10 @@ def pod_template(daemon_set: DaemonSet) -> Document:
     tolerations = list(spec.get("tolerations") or ())
     for key, effect in (*TOLERATED, *([NETWORK_UNAVAILABLE] if spec.get("hostNetwork") else ())):
         toleration = {"effect": effect, "key": key, "operator": "Exists"}
+        # It replaces the same toleration with a time limit.
+        tolerations = [
+            toleration if without(each, "tolerationSeconds") == toleration else each for each in tolerations
+        ]
         if toleration not in tolerations:
             tolerations.append(toleration)
     return {**template, "spec": {**spec, "tolerations": tolerations}}

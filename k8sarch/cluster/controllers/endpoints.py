@@ -62,8 +62,8 @@ class EndpointsController(Controller):
             return
         if not selects_pods(service):
             return
-        pods = reachable(pods_of(service, cache))
-        trigger_time = self.trigger_times.advance(service, pods)
+        selected = pods_of(service, cache)
+        trigger_time, pods = self.trigger_times.advance(service, selected), reachable(selected)
         if not service["spec"].get("publishNotReadyAddresses"):
             pods = [pod for pod in pods if not Pod(pod).is_being_deleted]
         view = Service(service)

@@ -192,6 +192,15 @@ class Run:
         counted = len(self.counted["failed"]) + len(self.uncounted["failed"])
         return self.job.failed + counted + len(self.new_failed)
 
+    def listed_in_status(self) -> list[Document]:
+        """Return the pods that the status already lists and that still have the finalizer. They are left
+        when the creation of the next pod is refused, and must not wait for it."""
+        uids = {uid for part in self.uncounted.values() for uid in part}
+        if self.job.is_indexed:
+            done = Indexes.parse(self.job.completed_indexes, self.job.completions or 0)
+            uids |= {pod["metadata"]["uid"] for pod in self.new_succeeded if index_of(pod) in done}
+        return [pod for pod in self.pods if pod["metadata"]["uid"] in uids]
+
     def verdict(self) -> tuple[str, str, str] | None:
         """Return the condition that ends the Job, if it ends now: type, reason and message."""
         job = self.job
@@ -381,6 +390,10 @@ class JobController(Controller):
             return
         run = Run(job, cache, self.failures.get(key, (0, 0)))
         self.failures[key] = run.in_a_row
+        if listed := run.listed_in_status():
+            yield Why(f"Job {key} counts {counted_in_words(len(listed), 'finished pod')}")
+            yield from (InParallel(tuple(map(without_tracking, listed))), AGAIN)
+            return
         verdict = run.verdict()
         deleted: list[Document] = []
         created, is_waiting = 0, False

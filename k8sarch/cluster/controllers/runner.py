@@ -408,9 +408,9 @@ class Runner:
             plan.refusal = plan.refusal or reply.reason or "Unknown"  # an error of etcd has no reason
             if is_denial(reply.message):
                 plan.denial = step, reply.message
-            note = self.controller.on_refusal(step, reply.message, self.cache)
-            if note is not None:
-                self.events.record(note.about, note.type, note.reason, note.message, plan.because)
+            notes = self.controller.on_refusal(step, reply.message, self.cache)
+            for each in [notes] if isinstance(notes, WriteEvent) else notes or ():
+                self.events.record(each.about, each.type, each.reason, each.message, plan.because)
         elif reply.ok and isinstance(step, Empty):
             plan.kept += [
                 (step.resource, each) for each in reply.body["items"] if each["metadata"].get("finalizers")

@@ -306,7 +306,9 @@ class StatefulSetController(Controller):
     def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return event_of(step, cache, "Successful", "successful")
 
-    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | list[WriteEvent] | None:
+        if isinstance(step, Create) and step.resource == "persistentvolumeclaims":
+            return events_of_refused_claim(step.document, message, cache)
         return event_of(step, cache, "Failed", f"failed error: {message}")
 
 
@@ -362,6 +364,23 @@ def restore_claims(members: Members) -> Iterator[Step]:
                 if key not in members.claims:
                     yield Why(f"StatefulSet {members.view.key} lacks claim {key}: its controller creates it")
                     yield Create("persistentvolumeclaims", claim)
+
+
+def events_of_refused_claim(claim: Document, message: str, cache: Cache) -> list[WriteEvent]:
+    """Return the events about a claim that was refused, and about the pod that is therefore not created."""
+    name = claim["metadata"]["name"]
+    prefix, _, ordinal = name.rpartition("-")
+    for document in cache.group("statefulsets", "namespace", claim["metadata"]["namespace"]).values():
+        view = StatefulSet(document)
+        charge(1 + len(view.claim_templates))
+        if any(prefix == f"{each['metadata']['name']}-{view.name}" for each in view.claim_templates):
+            failure = f"Pod {view.name}-{ordinal} in StatefulSet {view.name} failed error"
+            texts = (
+                f"Create Claim {name} for {failure}: {message}",
+                f"Create {failure}: failed to create PVC {name}: {message}",
+            )
+            return [WriteEvent(document, "Warning", "FailedCreate", text) for text in texts]
+    return []
 
 
 def event_of(step: Step, cache: Cache, reason: str, outcome: str) -> WriteEvent | None:

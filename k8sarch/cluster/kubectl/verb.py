@@ -251,7 +251,7 @@ class Verb:
                 self.has_found = True
                 self.visit(reference(kind, document))
         else:
-            self.print_refusal(reply)
+            self.print_refused_list(reply, kind)
         if not (self.lists or self.has_found or self.has_failed):
             self.found_nothing()
         self.request_done()
@@ -436,6 +436,18 @@ class Verb:
         """Print the error for a request that was refused or had no reply. `context`: see `refusal`."""
         self.refusal_causes = merge(reply.because, self.refusal_causes)
         self.print_error(refusal(reply, context), sole_refusal(reply, context))
+
+    def print_refused_list(self, reply: Reply, kind: type[Resource]) -> None:
+        """Print the error for a request that may have had selectors. If they are wrong, repeat them."""
+        if reply.reason != "BadRequest" or not self.selectors:
+            self.print_refusal(reply)
+            return
+        version = kind.api_version if kind.group() else f"/{kind.api_version}"
+        labels, fields = (self.selectors.get(option, "") for option in SELECTORS.values())
+        self.print_error(
+            f'Error from server (BadRequest): Unable to find "{version}, Resource={kind.plural}" that '
+            f'match label selector "{labels}", field selector "{fields}": {reply.message}'
+        )
 
     def print_failure(self, reply: Reply, words: str) -> None:
         """Print a refusal as an error of kubectl's own: `words`, and then the server's message."""

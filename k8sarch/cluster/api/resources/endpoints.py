@@ -16,14 +16,15 @@ MANAGED_BY = {"endpoints.kubernetes.io/managed-by": "endpoint-controller"}
 
 
 def endpoints_cell(endpoints: "Endpoints", now: Instant) -> str:
-    """The first three addresses with their ports."""
+    """The first three ready addresses with their ports. The cell is empty if there are only others."""
     return first_few(
         [
             f"{address['ip']}:{port['port']}" if port else address["ip"]
             for subset in endpoints.subsets
             for port in subset.get("ports") or (None,)
             for address in subset.get("addresses") or ()
-        ]
+        ],
+        missing="" if endpoints.subsets else "<none>",
     )
 
 

@@ -18,7 +18,6 @@ class ReplicaSet(Resource):
     subresources = ("status", "scale")
     counts_generation = True
     categories = ("all",)
-    selectable = ("status.replicas",)
 
     replicas = Field("spec.replicas", int, default=1)
     selector = Field("spec.selector", dict)

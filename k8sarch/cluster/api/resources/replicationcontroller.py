@@ -21,6 +21,7 @@ class ReplicationController(ReplicaSet):
         ("rc",),
     )
     orphans_by_default = True
+    selectable = ("status.replicas",)
 
     @classmethod
     def defaulted(cls, document: Document) -> Document:

@@ -3,12 +3,11 @@
 from datetime import timedelta
 
 from ...api.document import Document, get
-from ...api.selectors import format_selector, from_label_selector
 from ...api.times import EPOCH, instant_of
 from ...kernel.clock import Instant
 from ...kernel.cost import charge
 from .others import endpoints_text
-from .text import Related, annotations, head, labels
+from .text import Related, annotations, head, labels, selector_text
 
 DIRECTIONS = (("ingress", "Ingress", "from", "From"), ("egress", "Egress", "to", "To"))
 
@@ -115,10 +114,6 @@ def rule_lines(rule: Document, side: str, title: str) -> list[str]:
         for field, name in (("namespaceSelector", "NamespaceSelector"), ("podSelector", "PodSelector")):
             lines += [f"      {name}: {selector_text(peer[field])}"] if field in peer else []
     return lines
-
-
-def selector_text(selector: Document | None) -> str:
-    return format_selector(from_label_selector(selector or {})) or "<none>"
 
 
 def endpoints(document: Document, related: Related, now: Instant) -> list[str]:

@@ -1,6 +1,7 @@
 """Describes claims, volumes, and the kinds that limit the pods of a namespace."""
 
 from ...api.document import Document, get
+from ...api.resource import human_age
 from ...api.resources import (
     PersistentVolume,
     PersistentVolumeClaim,
@@ -9,12 +10,16 @@ from ...api.resources import (
     ResourceQuota,
     StorageClass,
 )
-from ...api.selectors import format_selector, from_label_selector
 from ...api.volumes import claim_names, modes_text
 from ...kernel.clock import Instant
-from .text import Related, annotations, in_one_line, labels, several
+from .text import Related, annotations, in_one_line, labels, selector_text, several
 
 BOUNDS = ("min", "max", "defaultRequest", "default", "maxLimitRequestRatio")
+
+
+def status_text(view: PersistentVolume | PersistentVolumeClaim, now: Instant) -> str:
+    deleted = view.document["metadata"].get("deletionTimestamp")
+    return f"Terminating (lasts {human_age(deleted, now)})" if deleted else view.phase
 
 
 def claim(document: Document, related: Related, now: Instant) -> list[str]:
@@ -24,7 +29,7 @@ def claim(document: Document, related: Related, now: Instant) -> list[str]:
         f"Name:\t{view.name}",
         f"Namespace:\t{view.namespace}",
         f"StorageClass:\t{view.storage_class}",
-        f"Status:\t{'Terminating' if view.is_being_deleted else view.phase}",
+        f"Status:\t{status_text(view, now)}",
         f"Volume:\t{view.volume}",
         *labels("Labels", view.labels),
         *annotations("Annotations", view.annotations),
@@ -44,7 +49,7 @@ def volume(document: Document, related: Related, now: Instant) -> list[str]:
         *annotations("Annotations", view.annotations),
         f"Finalizers:\t[{' '.join(view.finalizers)}]",
         f"StorageClass:\t{view.storage_class}",
-        f"Status:\t{'Terminating' if view.is_being_deleted else view.phase}",
+        f"Status:\t{status_text(view, now)}",
         f"Claim:\t{view.claim.get('namespace', '')}/{view.claim.get('name', '')}"
         if view.claim
         else "Claim:\t",
@@ -179,7 +184,7 @@ def disruption_budget(document: Document, related: Related, now: Instant) -> lis
         lines.append(f"Min available:\t{view.min_available}")
     elif view.max_unavailable is not None:
         lines.append(f"Max unavailable:\t{view.max_unavailable}")
-    selector = "<unset>" if view.selector is None else format_selector(from_label_selector(view.selector))
+    selector = "<unset>" if view.selector is None else selector_text(view.selector)
     return [
         *lines,
         f"Selector:\t{selector}",

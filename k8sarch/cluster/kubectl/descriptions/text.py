@@ -7,6 +7,7 @@ from typing import Any
 
 from ...api.document import Document, get
 from ...api.resource import human_age
+from ...api.selectors import format_selector, from_label_selector
 from ...api.times import EPOCH, instant_of
 from ...kernel.clock import Instant
 from ...kernel.cost import charge
@@ -181,3 +182,7 @@ def events(found: list[Document], now: Instant) -> str:
         message = (event.get("message") or "").strip()
         lines.append(f"  {event.get('type', '')}\t{event.get('reason', '')}\t{age}\t{source}\t{message}")
     return tabbed(lines)
+
+
+def selector_text(selector: Document | None) -> str:
+    return format_selector(from_label_selector(selector or {})) or "<none>"

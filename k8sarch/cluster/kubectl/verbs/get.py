@@ -93,15 +93,8 @@ class Get(Verb):
         kind = self.wanted[number].kind
         if reply.ok:
             self.found[number] = (kind, reply.body)
-        elif reply.reason == "BadRequest" and self.selectors:
-            version = kind.api_version if kind.group() else f"/{kind.api_version}"
-            labels, fields = (self.selectors.get(option, "") for option in SELECTORS.values())
-            self.print_error(
-                f'Error from server (BadRequest): Unable to find "{version}, Resource={kind.plural}" that '
-                f'match label selector "{labels}", field selector "{fields}": {reply.message}'
-            )
         elif reply.reason != "NotFound" or not self.arguments.has("ignore-not-found"):
-            self.print_refusal(reply)
+            self.print_refused_list(reply, kind)
         if self.pending == 1 and not self.arguments.has("watch-only"):
             with self.printing():
                 self.show_found()

@@ -96,7 +96,8 @@ class Label(Verb):
         if all(present.get(key) == value for key, value in self.values.items()):
             return "not labeled"
         left = [value for value in (present | self.values).values() if value is not None]
-        return "unlabeled" if len(left) < len(present) else "labeled"
+        is_removal = len(left) < len(present) and not self.arguments.has("overwrite")
+        return "unlabeled" if is_removal else "labeled"
 
     def conflicts(self, taken: Document) -> list[str]:
         """Return the errors for values that would be overwritten."""

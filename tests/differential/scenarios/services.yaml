@@ -43,8 +43,8 @@ steps:
 name: service-headless
 steps:
 - make:
-  - {Pod: db, labels: {app: db}, pod: {hostname: one, subdomain: db}, container: {readinessProbe: {exec: {command: ["false"]}}}}
   - {Service: db, spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: db}, ports: [{port: 5432}]}}
+  - {Pod: db, labels: {app: db}, pod: {hostname: one, subdomain: db}, container: {readinessProbe: {exec: {command: ["false"]}}}}
 - until: pods status.phase=Running 1
 - look: services endpoints endpointslices
 - k: patch service db -p '{"spec":{"type":"NodePort"}}'

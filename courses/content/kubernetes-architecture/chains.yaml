@@ -18,7 +18,7 @@
 - 0:00 The ReplicaSet controller counted 0 of 1 pods and created web-dck98.
 - 0:05 The kubelet reported that the new pod, web-dck98, is ready.
 - 0:05 The Deployment controller scaled the old ReplicaSet down from 3 pods to 2.
-- 0:05 The ReplicaSet controller deleted one old pod, web-hx9mk.
+- 0:05 The ReplicaSet controller deleted one old pod, web-rkvws.
 '0.4':
 - '0:00 You typed: kubectl set image deployment/web web=shop/wbe:2.1 -n shop.'
 - 0:00 The ReplicaSet controller counted 0 of 1 pods and created web-hkxg4.
@@ -36,7 +36,7 @@
 - 0:10 The controller-manager could not renew its Lease for 10 s.
 - 0:10 The controller-manager gave up the Lease and stopped acting.
 - 0:35 You started the API server on cp-1 again.
-- 1:00 The controller-manager on cp-1 took the Lease.
+- 0:57 The controller-manager on cp-1 took the Lease.
 '1.2':
 - 0:00 You asked as deployer. The API server knew the account, and found no rule for it.
 - 0:01 A Role listed the right to change Deployments.
@@ -167,11 +167,11 @@
 - 1:21 The kubelet read the ConfigMap and started the container with its new value.
 '5.6':
 - '0:00 You typed: kubectl rollout restart deployment/web -n shop.'
-- 0:05 kube-proxy on worker-1 wrote new rules, which lead to 4 web pods.
+- 0:05 kube-proxy on worker-4 wrote new rules, which lead to 4 web pods.
 - 0:05 The Deployment controller scaled the ReplicaSet of web from 3 to 2.
-- 0:05 The API server marked web-m6llt for deletion.
-- 0:05 The kubelet of worker-1 stopped web-m6llt, and its address was gone.
-- 0:05 A request followed the rules of worker-1 to web-m6llt and failed.
+- 0:05 The API server marked web-pxtj8 for deletion.
+- 0:05 The kubelet of worker-2 stopped web-pxtj8, and its address was gone.
+- 0:05 A request followed the rules of worker-4 to web-pxtj8 and failed.
 '5.7':
 - 0:00 You froze kube-proxy on worker-1.
 - '0:02 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
@@ -278,12 +278,12 @@
 - 0:10 The controller-manager could not renew its Lease for 10 s and stopped.
 '8.7':
 - 0:00 A colleague let the build pipeline store a report of every build in the cluster.
-- 0:52 The database of etcd reached its limit, and etcd raised the alarm NOSPACE.
-- 0:52 From then on etcd refused every write, and the API server could store nothing.
+- 0:44 The database of etcd reached its limit, and etcd raised the alarm NOSPACE.
+- 0:44 From then on etcd refused every write, and the API server could store nothing.
 '8.8':
 - '0:00 A colleague typed: kubectl set resources deployment/coredns --limits=memory=80Mi -n kube-system.'
 - '0:09 A colleague typed: kubectl set env deployment/api LOOKS_UP=pay.example.com -n shop.'
 - 0:09 New containers of api started, and sent eight DNS queries for each order.
 - 0:23 A DNS server needed more memory than its limit, and the kernel killed it.
-- 0:24 No DNS server was left, so name lookups got no answer.
-- 0:30 The resolver of api waited for 5 s before it asked again. The visitor had to wait, too.
+- 0:23 No DNS server was left, so name lookups got no answer.
+- 0:29 The resolver of api waited for 5 s before it asked again. The visitor had to wait, too.

@@ -14,9 +14,7 @@ run 1s
 
 kubectl delete crd lamps.example.com
 run 1s
-    customresourcedefinition.apiextensions.k8s.io "lamps.example.com" deleted
-
 kubectl apply -f - {"apiVersion": "example.com/v1", "kind": "Lamp", "metadata": {"name": "floor"}}
 run 1s
-    Error from server (Forbidden): lamps.example.com "floor" is forbidden: create not allowed while custom resource definition is terminating
+    Error from server (Forbidden): error when creating "STDIN": lamps.example.com "floor" is forbidden: create not allowed while custom resource definition is terminating
 must *create not allowed while custom resource definition is terminating

@@ -26,8 +26,6 @@ run 10s
 
 kubectl delete namespace lab
 run 1s
-    namespace "lab" deleted
-
 kubectl run late --image=pause -n lab
 run 500ms
     The API server on cp-1 refused kubernetes-admin to create pods: pods "late" is forbidden: unable to create new content in namespace lab because it is being terminated

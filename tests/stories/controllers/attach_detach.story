@@ -14,7 +14,7 @@ run 30s
     The scheduler chose worker-2 for default/db-0: it has the highest score of 2 nodes that fit
     Claim default/data-db-0 finds no volume: disk.csi.cloud.example must provision one
     Claim default/data-db-0 gets a network disk
-    Volume pvc-fda296e5-f4cd-4fc7-95d8-c06c52a5dce6 satisfies claim default/data-db-0: they are bound to each other
+    Volume pvc-3a31d62b-ab75-4f7d-86fa-5ec35eed6d8a satisfies claim default/data-db-0: they are bound to each other
     default/db-0 on worker-2 needs the disk of default/data-db-0: it must be attached there
     The cloud has attached the disk of default/data-db-0 to worker-2
     The kubelet of worker-2 can now use the disk of default/data-db-0: it is attached

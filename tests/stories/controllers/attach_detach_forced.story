@@ -13,7 +13,7 @@ run 30s
     The scheduler chose worker-1 for default/one: no other node fits
     Claim default/data finds no volume: disk.csi.cloud.example must provision one
     Claim default/data gets a network disk
-    Volume pvc-d1f2d95d-5c3d-4b05-8ef7-a75dbd987f75 satisfies claim default/data: they are bound to each other
+    Volume pvc-fda296e5-f4cd-4fc7-95d8-c06c52a5dce6 satisfies claim default/data: they are bound to each other
     default/one on worker-1 needs the disk of default/data: it must be attached there
     The cloud has attached the disk of default/data to worker-1
     The kubelet of worker-1 can now use the disk of default/data: it is attached

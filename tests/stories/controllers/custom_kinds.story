@@ -9,7 +9,8 @@ run 10s
 api 1 POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions application/json {"metadata": {"name": "lamps.home.example.com"}, "spec": {"group": "home.example.com", "scope": "Namespaced", "names": {"plural": "lamps", "kind": "Lamp"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
 api 2 POST /api/v1/namespaces application/json {"metadata": {"name": "room"}}
 run 2s
-    Namespace room needs the ServiceAccount default and the cluster's certificate
+    Namespace room needs the ServiceAccount default
+    Namespace room needs the cluster's certificate
 
 api 3 POST /apis/home.example.com/v1/namespaces/room/lamps application/json {"metadata": {"name": "desk"}}
 api 4 POST /api/v1/namespaces/default/pods application/json {"metadata": {"name": "bulb", "ownerReferences": [{"apiVersion": "home.example.com/v1", "kind": "Lamp", "name": "gone", "uid": "1"}]}, "spec": {"containers": [{"name": "a", "image": "pause"}]}}

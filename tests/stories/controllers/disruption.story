@@ -32,6 +32,7 @@ must shop *N/A *1 *1 *
 kubectl drain worker-2 --timeout=7s
 run 20s
     The node controller taints worker-2 unschedulable:NoSchedule
+    PodDisruptionBudget default/shop allows 0 evictions now
     ReplicaSet default/shop-654d8b8cd6 has 1 of 2 pods: its controller creates 1
     PodDisruptionBudget default/shop allows 0 evictions now
     node/worker-2 cordoned
@@ -42,8 +43,10 @@ run 20s
     evicting pod default/shop-654d8b8cd6-dktk2
     error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
     evicting pod default/shop-654d8b8cd6-dktk2
-    error: unable to drain node "worker-2" due to error: error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default": Cannot evict pod as it would violate the pod's disruption budget., continuing command...
+    There are pending pods in node "worker-2" when an error occurred: error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default": global timeout reached: 7s
+    pod/shop-654d8b8cd6-dktk2
+    error: unable to drain node "worker-2" due to error: error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default": global timeout reached: 7s, continuing command...
     There are pending nodes to be drained:
      worker-2
-    error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default": Cannot evict pod as it would violate the pod's disruption budget.
+    error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default": global timeout reached: 7s
 must *(will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.

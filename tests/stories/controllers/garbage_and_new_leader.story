@@ -35,12 +35,11 @@ run 1s
 
 kubectl delete deployment web --cascade=orphan
 run 1s
-    deployment.apps "web" deleted from default namespace
-
 heal kill_process machine=cp-1 process=controller-manager
 run 30s
     The owner of Service default/light is gone, so the garbage collector deletes it
     default/web is deleted and leaves what it owns: 2 objects without an owner
+    deployment.apps "web" deleted from default namespace
 must The owner of Service default/light is gone, so the garbage collector deletes it
 must default/web is deleted and leaves what it owns: 2 objects without an owner
 must not The owner of ConfigMap default/kept is gone*

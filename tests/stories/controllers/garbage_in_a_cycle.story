@@ -20,9 +20,9 @@ run 1s
 
 kubectl delete hpa egg --cascade=foreground
 run 2s
-    horizontalpodautoscaler.autoscaling "egg" deleted from default namespace
     default/egg waits until its dependents are deleted: 1 object
     All dependents of default/egg are gone, so it can be deleted
+    horizontalpodautoscaler.autoscaling "egg" deleted from default namespace
 
 kubectl get hpa/egg configmap/hen
 run 1s

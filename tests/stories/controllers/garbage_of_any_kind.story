@@ -28,8 +28,8 @@ must The owner of ConfigMap default/settings is gone, so the garbage collector d
 
 kubectl delete secret kept --cascade=orphan
 run 2s
-    secret "kept" deleted from default namespace
     default/kept is deleted and leaves what it owns: 1 object without an owner
+    secret "kept" deleted from default namespace
 must default/kept is deleted and leaves what it owns: 1 object without an owner
 
 kubectl create priorityclass high --value=10
@@ -38,8 +38,8 @@ run 1s
 
 kubectl delete priorityclass high --cascade=foreground
 run 2s
-    priorityclass.scheduling.k8s.io "high" deleted
     All dependents of high are gone, so it can be deleted
+    priorityclass.scheduling.k8s.io "high" deleted
 must All dependents of high are gone, so it can be deleted
 
 kubectl get configmaps,secrets,roles -o name

@@ -46,5 +46,5 @@ run 1s
       Type     Reason                        Age   From                       Message
       ----     ------                        ----  ----                       -------
       Warning  FailedGetResourceMetric       55s   horizontal-pod-autoscaler  failed to get cpu utilization: did not receive metrics for targeted pods (pods might be unready)
-      Warning  FailedComputeMetricsReplicas  55s   horizontal-pod-autoscaler  invalid metrics (1 invalid out of 1), first error is: failed to get cpu utilization: did not receive metrics for targeted pods (pods might be unready)
+      Warning  FailedComputeMetricsReplicas  55s   horizontal-pod-autoscaler  invalid metrics (1 invalid out of 1), first error is: failed to get cpu resource metric value: failed to get cpu utilization: did not receive metrics for targeted pods (pods might be unready)
 must *ValidMetricFound*

@@ -11,8 +11,8 @@ run 60s
     Job default/part has 0 of 1 active pod: its controller creates 1
     Job default/part has 0 of 1 active pod: its controller creates 1
     Job default/part counts 1 finished pod
-    Job default/part counts 1 finished pod
     Job default/part has 0 of 1 active pod: its controller creates 1
+    Job default/part counts 1 finished pod
     Job default/part has 0 of 1 active pod: its controller creates 1
     Job default/part counts 1 finished pod
     Job default/part counts 1 finished pod

@@ -8,7 +8,8 @@ run 10s
 
 kubectl create namespace lab
 run 1s
-    Namespace lab needs the ServiceAccount default and the cluster's certificate
+    Namespace lab needs the ServiceAccount default
+    Namespace lab needs the cluster's certificate
 
 kubectl create deployment front --image=nginx --replicas=2 -n lab
 run 10s

@@ -21,9 +21,9 @@ run 8s
 kubectl delete statefulset/db daemonset/agent --cascade=orphan
 run 2s
     default/db is deleted and leaves what it owns: 2 objects without an owner
+    default/agent is deleted and leaves what it owns: 2 objects without an owner
     statefulset.apps "db" deleted from default namespace
     daemonset.apps "agent" deleted from default namespace
-    default/agent is deleted and leaves what it owns: 2 objects without an owner
 
 kubectl apply -f - {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": {"selector": {"matchLabels": {"app": "db"}}, "template": {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "web", "image": "nginx"}]}}}}
 run 2s

@@ -13,6 +13,7 @@ machine remove {node-of:lonely}
 run 5s
 kubectl delete node {that}
 run 100s
+    The owner of Lease kube-node-lease/worker-2 is gone, so the garbage collector deletes it
     worker-2 is no longer a node of this cluster, so its pod default/lonely is removed
 must not The API server removed pod default/lonely* within 40s
 must worker-* is no longer a node of this cluster, so its pod default/lonely is removed within 81s

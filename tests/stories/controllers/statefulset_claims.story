@@ -12,15 +12,15 @@ run 20s
     StatefulSet default/db lacks db-0: its controller creates 1 pod
     Claim default/data-db-0 finds no volume: rancher.io/local-path must provision one
     Claim default/data-db-0 gets a directory on worker-1
-    Volume pvc-4e83a3e0-191a-4cbb-95f0-5f8a3d0ba8f0 satisfies claim default/data-db-0: they are bound to each other
+    Volume pvc-b74c4f9a-1e59-4776-acd8-81454afa94e8 satisfies claim default/data-db-0: they are bound to each other
     StatefulSet default/db lacks db-1: its controller creates 1 pod
     Claim default/data-db-1 finds no volume: rancher.io/local-path must provision one
     Claim default/data-db-1 gets a directory on worker-1
-    Volume pvc-1bbf2df8-a7b6-434d-84a8-f497fe8c0130 satisfies claim default/data-db-1: they are bound to each other
+    Volume pvc-096eea43-1964-4ccd-a86c-17d06a94ffbc satisfies claim default/data-db-1: they are bound to each other
     StatefulSet default/db lacks db-2: its controller creates 1 pod
     Claim default/data-db-2 finds no volume: rancher.io/local-path must provision one
     Claim default/data-db-2 gets a directory on worker-1
-    Volume pvc-bb8c2b24-0821-451f-bd2c-e6836ffbb6d4 satisfies claim default/data-db-2: they are bound to each other
+    Volume pvc-3fd790b0-6a4c-492a-b949-23a359fa8459 satisfies claim default/data-db-2: they are bound to each other
 
 kubectl scale statefulset db --replicas=2
 run 10s
@@ -32,12 +32,13 @@ kubectl scale statefulset db --replicas=1
 run 10s
     Claim default/data-db-0 is deleted when StatefulSet default/db is deleted
     Claim default/data-db-1 is deleted when StatefulSet default/db is deleted
+    Claim default/data-db-1 is deleted when Pod default/db-1 is deleted
     StatefulSet default/db: its controller deletes db-1 because the set is smaller now
     The owner of PersistentVolumeClaim default/data-db-1 is gone, so the garbage collector deletes it
     default/data-db-1 can be deleted: no pod uses it
-    Volume pvc-1bbf2df8-a7b6-434d-84a8-f497fe8c0130 is released: its claim default/data-db-1 is gone
-    Volume pvc-1bbf2df8-a7b6-434d-84a8-f497fe8c0130 is deleted with its claim
-    pvc-1bbf2df8-a7b6-434d-84a8-f497fe8c0130 can be deleted: it is not bound
+    Volume pvc-096eea43-1964-4ccd-a86c-17d06a94ffbc is released: its claim default/data-db-1 is gone
+    Volume pvc-096eea43-1964-4ccd-a86c-17d06a94ffbc is deleted with its claim
+    pvc-096eea43-1964-4ccd-a86c-17d06a94ffbc can be deleted: it is not bound
 must 1 times The API server removed persistentvolumeclaim default/data-db-1: gone*
 
 kubectl delete statefulset db
@@ -46,8 +47,8 @@ run 10s
     The owner of ControllerRevision default/db-57499db6f4 is gone, so the garbage collector deletes it
     The owner of PersistentVolumeClaim default/data-db-0 is gone, so the garbage collector deletes it
     default/data-db-0 can be deleted: no pod uses it
-    Volume pvc-4e83a3e0-191a-4cbb-95f0-5f8a3d0ba8f0 is released: its claim default/data-db-0 is gone
-    Volume pvc-4e83a3e0-191a-4cbb-95f0-5f8a3d0ba8f0 is deleted with its claim
-    pvc-4e83a3e0-191a-4cbb-95f0-5f8a3d0ba8f0 can be deleted: it is not bound
+    Volume pvc-b74c4f9a-1e59-4776-acd8-81454afa94e8 is released: its claim default/data-db-0 is gone
+    Volume pvc-b74c4f9a-1e59-4776-acd8-81454afa94e8 is deleted with its claim
+    pvc-b74c4f9a-1e59-4776-acd8-81454afa94e8 can be deleted: it is not bound
 must The API server removed persistentvolumeclaim default/data-db-0: gone*
 must not The API server removed persistentvolumeclaim default/data-db-2: gone*

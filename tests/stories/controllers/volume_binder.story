@@ -27,8 +27,8 @@ must notes *Bound *small *5Gi *RWO *manual *
 
 kubectl delete pvc notes
 run 1s
-    persistentvolumeclaim "notes" deleted from default namespace
     default/notes can be deleted: no pod uses it
+    persistentvolumeclaim "notes" deleted from default namespace
     Volume small is released: its claim default/notes is gone
 
 kubectl get pv

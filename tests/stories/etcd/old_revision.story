@@ -21,9 +21,33 @@ run 1s
       "metadata": {
         "name": "colour",
         "namespace": "default",
-        "uid": "5379d2cc-f10c-4f48-9a2b-46914fc72914",
+        "uid": "d1f2d95d-5c3d-4b05-8ef7-a75dbd987f75",
         "creationTimestamp": "2026-01-01T00:00:10Z",
-        "resourceVersion": "21"
+        "managedFields": [
+          {
+            "manager": "kubectl-create",
+            "operation": "Update",
+            "apiVersion": "v1",
+            "time": "2026-01-01T00:00:10Z",
+            "fieldsType": "FieldsV1",
+            "fieldsV1": {
+              "f:data": {}
+            }
+          },
+          {
+            "manager": "kubectl-patch",
+            "operation": "Update",
+            "apiVersion": "v1",
+            "time": "2026-01-01T00:00:11Z",
+            "fieldsType": "FieldsV1",
+            "fieldsV1": {
+              "f:data": {
+                "f:is": {}
+              }
+            }
+          }
+        ],
+        "resourceVersion": "22"
       },
       "data": {
         "is": "red"
@@ -40,9 +64,24 @@ run 1s
       "metadata": {
         "name": "colour",
         "namespace": "default",
-        "uid": "5379d2cc-f10c-4f48-9a2b-46914fc72914",
+        "uid": "d1f2d95d-5c3d-4b05-8ef7-a75dbd987f75",
         "creationTimestamp": "2026-01-01T00:00:10Z",
-        "resourceVersion": "18"
+        "managedFields": [
+          {
+            "manager": "kubectl-create",
+            "operation": "Update",
+            "apiVersion": "v1",
+            "time": "2026-01-01T00:00:10Z",
+            "fieldsType": "FieldsV1",
+            "fieldsV1": {
+              "f:data": {
+                "f:is": {},
+                ".": {}
+              }
+            }
+          }
+        ],
+        "resourceVersion": "19"
       },
       "data": {
         "is": "blue"

@@ -55,17 +55,17 @@ etcdctl endpoint status -w fields --endpoints=cp-1:2379
 run 1s
     "ClusterID" : 8440463749777793867
     "MemberID" : 704158093431067160
-    "Revision" : 33
+    "Revision" : 34
     "RaftTerm" : 1
     "Version" : "3.7.0"
     "StorageVersion" : "3.7.0"
-    "DBSize" : 979099
-    "DBSizeInUse" : 979099
+    "DBSize" : 984345
+    "DBSizeInUse" : 984345
     "DBSizeQuota" : 1048576
     "Leader" : 12927814411518517487
     "IsLearner" : false
-    "RaftIndex" : 69
-    "RaftAppliedIndex" : 69
+    "RaftIndex" : 70
+    "RaftAppliedIndex" : 70
     "Errors" : [memberID:12927814411518517487 alarm:NOSPACE]
     "Endpoint" : "cp-1:2379"
 must "DBSize" : 9*
@@ -77,18 +77,18 @@ must compacted revision 33
 
 etcdctl endpoint status
 run 1s
-    cp-1:2379, 9c5ac0e20acd218, 3.7.0, 3.7.0, 979 kB, 183 kB, 82%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-2:2379, b368d2b678bca0ef, 3.7.0, 3.7.0, 979 kB, 183 kB, 82%, 1.0 MB, true, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-3:2379, 670366b43c2c994a, 3.7.0, 3.7.0, 979 kB, 183 kB, 82%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-1:2379, 9c5ac0e20acd218, 3.7.0, 3.7.0, 984 kB, 299 kB, 70%, 1.0 MB, false, false, 1, 81, 81, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-2:2379, b368d2b678bca0ef, 3.7.0, 3.7.0, 984 kB, 299 kB, 70%, 1.0 MB, true, false, 1, 81, 81, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-3:2379, 670366b43c2c994a, 3.7.0, 3.7.0, 984 kB, 299 kB, 70%, 1.0 MB, false, false, 1, 81, 81, memberID:12927814411518517487 alarm:NOSPACE, , false
 
 etcdctl defrag
 run 1s
-    etcd on cp-1 defragmented its database: the file had 979 kB and now has 183 kB
-    etcd on cp-2 defragmented its database: the file had 979 kB and now has 183 kB
-    etcd on cp-3 defragmented its database: the file had 979 kB and now has 183 kB
-    Finished defragmenting etcd member[cp-1:2379]. took 2.245ms
-    Finished defragmenting etcd member[cp-2:2379]. took 2.245ms
-    Finished defragmenting etcd member[cp-3:2379]. took 2.245ms
+    etcd on cp-1 defragmented its database: the file had 984 kB and now has 299 kB
+    etcd on cp-2 defragmented its database: the file had 984 kB and now has 299 kB
+    etcd on cp-3 defragmented its database: the file had 984 kB and now has 299 kB
+    Finished defragmenting etcd member[cp-1:2379]. took 3.355ms
+    Finished defragmenting etcd member[cp-2:2379]. took 3.355ms
+    Finished defragmenting etcd member[cp-3:2379]. took 3.355ms
 must Finished defragmenting etcd member?cp-1:2379?. took *
 must Finished defragmenting etcd member?cp-3:2379?. took *
 
@@ -106,8 +106,8 @@ fault isolate machine=cp-1
 run 1s
 etcdctl defrag --endpoints=cp-1:2379,cp-2:2379
 run 6s
-    etcd on cp-2 defragmented its database: the file had 299 kB and now has 299 kB
+    etcd on cp-2 defragmented its database: the file had 416 kB and now has 416 kB
     Failed to defragment etcd member[cp-1:2379]. took 5000ms. (context deadline exceeded)
-    Finished defragmenting etcd member[cp-2:2379]. took 3.349ms
+    Finished defragmenting etcd member[cp-2:2379]. took 4.47ms
 must Failed to defragment etcd member?cp-1:2379?. took 5000ms. (context deadline exceeded)
 must Finished defragmenting etcd member?cp-2:2379?. took *

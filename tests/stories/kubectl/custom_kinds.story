@@ -37,8 +37,8 @@ run 1s
     Metadata:
       Creation Timestamp:  2026-01-01T00:00:11Z
       Generation:          3
-      Resource Version:    24
-      UID:                 3bed3ce1-bcda-4048-9955-1657fb01886c
+      Resource Version:    25
+      UID:                 24adb6b4-db17-4700-b29d-7bd98c6002e5
     Spec:
       Bulbs:   3
       Colour:  blue

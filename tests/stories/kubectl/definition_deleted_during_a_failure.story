@@ -14,11 +14,11 @@ run 10s
 
 kubectl apply -f - {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "lamps.example.com"}, "spec": {"group": "example.com", "scope": "Namespaced", "names": {"plural": "lamps", "kind": "Lamp"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
 run 1s
-    The API server stored customresourcedefinition lamps.example.com: created, rev 18
+    The API server stored customresourcedefinition lamps.example.com: created, rev 19
 
 kubectl apply -f - {"apiVersion": "example.com/v1", "kind": "Lamp", "metadata": {"name": "desk"}}
 run 1s
-    The API server stored lamp default/desk: created, rev 22
+    The API server stored lamp default/desk: created, rev 23
 
 kubectl delete crd lamps.example.com --wait=false
 run 2ms
@@ -26,8 +26,8 @@ fault kill_process machine=cp-1 process=api-server
 run 1s
 heal kill_process machine=cp-1 process=api-server
 run 70s
-    The API server stored customresourcedefinition lamps.example.com: marked for deletion, rev 23
-    The API server removed lamp default/desk: gone for good, rev 24
-    The API server removed customresourcedefinition lamps.example.com: gone for good, rev 25
+    The API server stored customresourcedefinition lamps.example.com: marked for deletion, rev 24
+    The API server removed lamp default/desk: gone for good, rev 25
+    The API server removed customresourcedefinition lamps.example.com: gone for good, rev 26
 must The API server removed lamp* default/desk: gone for good*
 must The API server removed customresourcedefinition lamps.example.com: gone for good*

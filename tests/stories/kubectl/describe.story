@@ -50,7 +50,7 @@ run 1s
         Type:                    Projected (a volume that contains injected data from multiple sources)
         TokenExpirationSeconds:  3607
         ConfigMapName:           kube-root-ca.crt
-        ConfigMapOptional:       <nil>
+        Optional:                false
         DownwardAPI:             true
     QoS Class:                   BestEffort
     Node-Selectors:              <none>

@@ -60,11 +60,12 @@ must *To Port: 5432/TCP*
 
 kubectl describe endpoints web
 run 1s
+    Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice
     Name:         web
     Namespace:    default
     Labels:       app=web
                   endpoints.kubernetes.io/managed-by=endpoint-controller
-    Annotations:  <none>
+    Annotations:  endpoints.kubernetes.io/last-change-trigger-time: 2026-01-01T00:00:12Z
     Subsets:
       Addresses:          10.244.1.2
       NotReadyAddresses:  <none>

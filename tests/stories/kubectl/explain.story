@@ -10,9 +10,17 @@ run 1s
     KIND:       Deployment
     VERSION:    v1
     FIELD: type <string>
+    ENUM:
+        Recreate
+        RollingUpdate
     DESCRIPTION:
         Type of deployment. Can be "Recreate" or "RollingUpdate". Default is
         RollingUpdate.
+        Possible enum values:
+         - `"Recreate"` Kill all existing pods before creating new ones.
+         - `"RollingUpdate"` Replace the old ReplicaSets by new one using rolling
+        update i.e gradually scale down the old ReplicaSets and scale up the new
+        one.
 must FIELD: type <string>
 
 kubectl explain pod.spec.color

@@ -75,6 +75,7 @@ run 1s
 kubectl delete pod short --now
 run 5s
     pod "short" deleted from default namespace
+    pod "short" deleted from default namespace
 
 shell "curl localhost:9100"
 run 1s
@@ -82,7 +83,7 @@ run 1s
     Forwarding from 127.0.0.1:9100 -> 80
     Forwarding from [::1]:9100 -> 80
     Handling connection for 9100
-    E0101 00:00:39.001060    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod 29d9924b-d630-4f6b-adbd-ed04c680ce65, uid : failed to find sandbox "29d9924b-d630-4f6b-adbd-ed04c680ce65" in store: not found"
+    E0101 00:00:39.001060    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod 8ef40b21-f8ca-4bf6-93bc-6932cc1fb33f, uid : failed to find sandbox "8ef40b21-f8ca-4bf6-93bc-6932cc1fb33f" in store: not found"
     error: lost connection to pod
     curl: (52) Empty reply from server
 must *an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod *: not found*

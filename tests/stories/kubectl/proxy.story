@@ -11,6 +11,7 @@ run 1s
 
 shell "curl -s localhost:8080/api/v1/namespaces/default/configmaps/colours | grep sky"
 run 1s
+                "f:sky": {},
         "sky": "blue"
 must *"sky": "blue"
 

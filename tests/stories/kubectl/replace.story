@@ -20,5 +20,5 @@ must {"sky":"grey"}
 
 kubectl create configmap none --from-literal=a=b --dry-run=client -o yaml | kubectl replace -f -
 run 1s
-    Error from server (NotFound): configmaps "none" not found
+    Error from server (NotFound): error when replacing "STDIN": configmaps "none" not found
 must Error from server (NotFound): *

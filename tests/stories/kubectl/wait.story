@@ -21,6 +21,6 @@ must error: timed out waiting for the condition on pods/web
 kubectl wait --for=delete pod/web
 kubectl delete pod web
 run 10s
-    pod "web" deleted from default namespace
     pod/web condition met
+    pod "web" deleted from default namespace
 must pod/web condition met

@@ -32,4 +32,5 @@ must ^C
 kubectl delete pod one
 run 10s
     pod "one" deleted from default namespace
+    pod "one" deleted from default namespace
 must not one *

@@ -28,7 +28,7 @@ run 1s
       IP:  10.244.1.3
     Containers:
       web:
-        Container ID:   containerd://9d6781b42c539628ff366dbc7ffee6f4919362db0163602707cb3607a7bd50cc
+        Container ID:   containerd://c1e2516a430a9b7a67e437af8d8d75805ea42f5bdab0f6889be03d5c15d95bc8
         Image:          nginx:1.27
         Image ID:       docker.io/library/nginx@sha256:6965a10c15290ad0b29ca7fd1866de1850408b3cb15fb11a3bbbbc2fddb158bd
         Port:           <none>
@@ -54,19 +54,20 @@ run 1s
         Type:                    Projected (a volume that contains injected data from multiple sources)
         TokenExpirationSeconds:  3607
         ConfigMapName:           kube-root-ca.crt
-        ConfigMapOptional:       <nil>
+        Optional:                false
         DownwardAPI:             true
     QoS Class:                   BestEffort
     Node-Selectors:              <none>
     Tolerations:                 node.kubernetes.io/not-ready:NoExecute op=Exists for 300s
                                  node.kubernetes.io/unreachable:NoExecute op=Exists for 300s
     Events:
-      Type    Reason     Age   From               Message
-      ----    ------     ----  ----               -------
-      Normal  Scheduled  10s   default-scheduler  Successfully assigned default/web to worker-1
-      Normal  Pulled     10s   kubelet            Container image "nginx:1.27" already present on machine and can be accessed by the pod
-      Normal  Created    10s   kubelet            Container created
-      Normal  Started    10s   kubelet            Container started
+      Type     Reason     Age   From               Message
+      ----     ------     ----  ----               -------
+      Normal   Scheduled  10s   default-scheduler  Successfully assigned default/web to worker-1
+      Normal   Pulled     10s   kubelet            Container image "nginx:1.27" already present on machine and can be accessed by the pod
+      Normal   Created    10s   kubelet            Container created
+      Normal   Started    10s   kubelet            Container started
+      Warning  Unhealthy  9s    kubelet            Readiness probe failed: timeout: failed to connect service "10.244.1.3:80" within 1s: context deadline exceeded
 must *grpc <pod>:80 web delay=0s*
 must *already present on machine and can be accessed by the pod*
 

@@ -40,15 +40,15 @@ must The API server stored node worker-1: DiskPressure is False*
 must The API server stored pod default/later: bound to worker-1*
 
 why pod/later
-    451.9 s The kubelet of worker-1 reported default/later: Running, ready
-    beside: 451.3 s The scheduler bound default/later to worker-1
-    beside: 451.6 s The runtime of worker-1 made the sandbox of pod default/later, with the address 10.244.1.5
-    451.9 s The runtime of worker-1 started container later of pod default/later
-    beside: 451.6 s The runtime of worker-1 made the sandbox of pod default/later, with the address 10.244.1.5
-    451.3 s The scheduler bound default/later to worker-1
+    451.0 s The kubelet of worker-1 reported default/later: Running, ready
+    beside: 450.4 s The scheduler bound default/later to worker-1
+    beside: 450.7 s The runtime of worker-1 made the sandbox of pod default/later, with the address 10.244.1.5
+    451.0 s The runtime of worker-1 started container later of pod default/later
+    beside: 450.7 s The runtime of worker-1 made the sandbox of pod default/later, with the address 10.244.1.5
+    450.4 s The scheduler bound default/later to worker-1
     beside: 162.0 s kubectl created default/later
-    451.3 s Node worker-1 lost the taint disk-pressure:NoSchedule
-    451.3 s The kubelet of worker-1 changed Node worker-1: DiskPressure is False
+    450.4 s Node worker-1 lost the taint disk-pressure:NoSchedule
+    450.4 s The kubelet of worker-1 changed Node worker-1: DiskPressure is False
     beside: 0.1 s The kubelet of worker-1 says that the node is ready: kubelet is posting ready status
     145.0 s worker-1 has only 11.9 GiB of free disk space, so its kubelet makes room
     140.6 s The runtime of worker-1 started container small of pod default/small

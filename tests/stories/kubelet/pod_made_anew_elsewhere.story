@@ -30,8 +30,8 @@ heal isolate machine=worker-1
 
 run 40s
     The kubelet of worker-1 stops pod default/twin: the API no longer has it
-    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Operation cannot be fulfilled on pods "twin": Precondition failed: UID in precondition: 2e95d248-5579-4cc6-b72f-6ae583cc14e4, UID in object meta: b4b01a8c-d935-4f07-8da6-84f3efd20628
-    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Operation cannot be fulfilled on pods "twin": Precondition failed: UID in precondition: 2e95d248-5579-4cc6-b72f-6ae583cc14e4, UID in object meta: b4b01a8c-d935-4f07-8da6-84f3efd20628
+    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Pod "twin" is invalid: metadata.uid: Invalid value: "24c4080a-3abd-43bf-8cc5-b5f3093a62ee": field is immutable
+    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Pod "twin" is invalid: metadata.uid: Invalid value: "24c4080a-3abd-43bf-8cc5-b5f3093a62ee": field is immutable
 must The API server on cp-1 refused system:node:worker-1 to patch pods/status: *
 must The kubelet of worker-1 stops pod default/twin*
 must not The API server stored pod default/twin: *restarted*

@@ -49,8 +49,9 @@ why deployment/shop
     25.0 s The ReplicaSet controller created default/shop-7bf958cc77-slgxb, because it had 0 of 1
     25.0 s The Deployment controller scaled ReplicaSet default/shop-7bf958cc77 from 0 to 1
     beside: 25.0 s The Deployment controller scaled ReplicaSet default/shop-65df8448c from 2 to 1
-    25.0 s The Deployment controller changed Deployment default/shop
     beside: 25.0 s The ReplicaSet controller changed ReplicaSet default/shop-7bf958cc77
+    25.0 s The Deployment controller changed Deployment default/shop
+    beside: 25.0 s The Deployment controller created ReplicaSet default/shop-7bf958cc77
     25.0 s The Deployment controller changed Deployment default/shop
     25.0 s kubectl gave Deployment default/shop a new template
     25.0 s You typed: kubectl set image deployment/shop main=nginx:1.27

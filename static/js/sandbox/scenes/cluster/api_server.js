@@ -195,6 +195,9 @@ function drawAnswer(canvas, request, y) {
   return bottomOf(box);
 }
 
+/** @type {(object: string[]) => string[]} The names of the default roles are too long for a narrow tile. */
+const titlesOf = ([kind, name]) => [`${kind} ${name}`, kind];
+
 /** User, binding and role. What is missing is dashed. */
 function drawAccess(canvas, access, y, isNarrow) {
   const { area } = canvas;
@@ -220,13 +223,13 @@ function drawAccess(canvas, access, y, isNarrow) {
       detail: [user, shortUser(user)],
     },
     binding
-      ? { icon: Link, isThere: true, title: binding.join(' '), detail: t('gives the role to this user') }
+      ? { icon: Link, isThere: true, title: titlesOf(binding), detail: t('gives the role to this user') }
       : { icon: Link, isThere: false, title: t('No RoleBinding'), detail: t('names this user') },
     role
       ? {
           icon: ScrollText,
           isThere: allows,
-          title: role.join(' '),
+          title: titlesOf(role),
           detail: allows ? access.rule : t('only {rule}', { rule: access.rule }),
         }
       : {
@@ -242,7 +245,7 @@ function drawAccess(canvas, access, y, isNarrow) {
       tone: isThere ? 'api-server' : 'fail',
       className: isThere ? '' : 'dashed',
     });
-    canvas.describe(`${link.title}: ${[link.detail].flat()[0]}.`);
+    canvas.describe(`${[link.title].flat()[0]}: ${[link.detail].flat()[0]}.`);
     if (!index) return;
     const ends = isNarrow
       ? [port(cells[index - 1], 'bottom'), port(cells[index], 'top')]

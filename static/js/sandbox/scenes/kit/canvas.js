@@ -70,7 +70,9 @@ export function wrapped(text, style) {
   const lines = [];
   // A name that is too long for a line, such as DefaultTolerationSeconds, is broken before its last part.
   const partsOf = (word) =>
-    widthOf(word, style) <= (style.width ?? Infinity) ? word : word.split(/(?<=[a-z])(?=[A-Z][^A-Z]*$)/);
+    widthOf(word, style) <= (style.width ?? Infinity)
+      ? word
+      : word.split(/(?<=[a-z])(?=[A-Z][^A-Z]*$)|(?<=:)(?=[^:]+$)/);
   for (const word of text.split(' ').flatMap(partsOf)) {
     const longer = `${lines.at(-1)} ${word}`;
     if (lines.length && widthOf(longer, style) <= (style.width ?? Infinity)) lines[lines.length - 1] = longer;

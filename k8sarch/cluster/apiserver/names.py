@@ -7,6 +7,7 @@ differently.
 Source: apiserver `pkg/storage/names/generate.go`.
 """
 
+from ..api.errors import StatusError
 from ..kernel.rng import Rng
 from .messages import Request
 
@@ -31,3 +32,8 @@ def series_of(request: Request) -> str | None:
     if not isinstance(base, str):
         return None
     return f"{request.resource}/{request.namespace}/{base[:GENERATED_BASE_MAX]}"
+
+
+def can_depend_on_name(error: StatusError) -> bool:
+    """Whether rules of a user refused an object. The next attempt then needs another generated name."""
+    return error.stage.endswith(("AdmissionWebhook", "AdmissionPolicy"))

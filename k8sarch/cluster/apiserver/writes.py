@@ -33,7 +33,7 @@ from .deletion import deletion_outcome
 from .escalation import PROTECTED, check_escalation
 from .limits import WORKSTATION, check_values
 from .messages import Request, Response
-from .names import series_of
+from .names import can_depend_on_name, series_of
 from .operation import Operation
 from .outcome import Context, Keep, Outcome, Remove, Reserve, Write, response_of
 from .rbac import Asked
@@ -124,6 +124,8 @@ class Writes(Part):
             if operation.kind.plural in PROTECTED and request.verb != "delete":
                 check_escalation(request, operation.user, outcome.document, operation.current, objects)
         except StatusError as error:
+            if series is not None and can_depend_on_name(error) and not request.options.get("dryRun"):
+                world.series.advance(series)
             if isinstance(error, NotYet) and world.now - operation.asked < PATIENCE:
                 self.server.after(RETRY_PAUSE, self.decide_again, (operation, objects.answers))
             elif objects.waited:

@@ -29,6 +29,7 @@ class Waiter:
     then: Callable[[Reference, Document | None], None] | None = None
     is_optional: bool = False
     names_objects: bool = True  # in the error after a time-out
+    pause: Duration = 0  # after an object has changed to meet the condition
     queue: list[Reference] = field(default_factory=list)
 
     def start(self, targets: list[Reference], timeout: Duration) -> None:
@@ -81,7 +82,10 @@ class Waiter:
 
     def changed_to(self, type_: str, document: Document, stream: Stream) -> None:
         if type_ != "BOOKMARK" and self.check(None if type_ == "DELETED" else document):
-            self.look(None)
+            if self.pause:
+                self.verb.kubectl.after(self.pause, self.look, None, self.verb.because)
+            else:
+                self.look(None)
             stream.finish()
 
     def resume(self) -> None:

@@ -6,12 +6,16 @@ Source: `k8s.io/kubectl/pkg/cmd/wait/wait.go`, `condition.go`, `json.go`, `delet
 from ...api import jsonpath
 from ...api.document import Document, get
 from ...client.client import Reply
+from ...kernel.clock import ms
 from ..output import OUTPUT_FLAGS
 from ..parser import UsageError
 from ..verb import FILE_FLAGS, SELECTORS, TIMEOUT_MAX, TOO_LARGE, Reference, Verb
 from ..waiting import Waiter, is_gone
 
 TIMEOUT = "30s"
+# A real kubelet notices a started container half a second later on average, and ours at once. Without this
+# pause, the next command of a script would reach a fast server before it listens.
+READY_PAUSE = ms(500)
 
 
 class Wait(Verb):
@@ -74,9 +78,9 @@ class Wait(Verb):
         """Wait for the objects first."""
         awaited, self.awaited = self.awaited, []
         if awaited:
-            Waiter(self, self.is_met, self.met, names_objects=self.what != "create").start(
-                awaited, self.limit
-            )
+            pause = READY_PAUSE if self.name == "ready" else 0
+            waiter = Waiter(self, self.is_met, self.met, names_objects=self.what != "create", pause=pause)
+            waiter.start(awaited, self.limit)
         else:
             super().end()
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 from k8sarch.cluster.api.document import get
 from k8sarch.cluster.api.pod_state import is_active, is_finished, is_ready
 from k8sarch.cluster.api.quantity import thousandths
+from k8sarch.cluster.api.quota_usage import is_past_grace
 from k8sarch.cluster.api.selectors import from_label_selector, selects
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.kernel.clock import Instant, seconds
@@ -228,12 +229,17 @@ def claims_have_one_volume(known: "Known", change: Change) -> Violations:
 
 
 def quotas_hold(known: "Known", change: Change) -> Violations:
-    """No pod is created that exceeds the quota of its namespace."""
+    """No pod is created that exceeds the quota of its namespace. Pods that are overdue for deletion do not
+    count."""
     fact = change.fact
     if isinstance(fact, ObjectStored) and fact.resource == "pods" and fact.verb == "created":
         for quota in in_namespace(known, "resourcequotas", fact.namespace or ""):
             hard = get(quota, "status.hard.pods")
-            pods = [pod for pod in in_namespace(known, "pods", fact.namespace or "") if not is_finished(pod)]
+            pods = [
+                pod
+                for pod in in_namespace(known, "pods", fact.namespace or "")
+                if not is_finished(pod) and not is_past_grace(pod, known.world.now)
+            ]
             if hard is not None and len(pods) + 1 > int(hard):
                 yield f"pod {place_of(fact)} is number {len(pods) + 1}, and the quota allows {hard}"
 

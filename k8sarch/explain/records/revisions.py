@@ -106,8 +106,8 @@ def row(written: Written, earlier: Written | None, is_kept: bool) -> dict[str, A
     """Return one revision as a row."""
     old = {} if earlier is None or earlier.verb == "deleted" else earlier.document
     found = [] if written.verb == "deleted" else list(differences(old, written.document))
-    if written.verb == "created" or earlier is None:
-        found = [each for each in found if not each[0].startswith("metadata.managedFields")]
+    # Nearly every write changes managedFields, so they are shown only if nothing else has changed.
+    found = [each for each in found if not each[0].startswith("metadata.managedFields")] or found
     return {
         "revision": written.revision,
         "verb": written.verb,

@@ -73,6 +73,7 @@ def test_isolated_watcher_shows_its_missed_events(site, page):
 
 def test_raft_log_shows_the_chosen_member_and_pages(site, page):
     stage = open_new(page, site)
+    stage.pause()  # new entries would shift the pages
     drawer = open_tab(stage, "raft")
     expect(drawer.locator("tbody tr").first).to_contain_text(re.compile("put|empty|delete"))
     page.get_by_label("Member").select_option("components/cp-3/etcd")

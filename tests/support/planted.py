@@ -407,7 +407,7 @@ BUGS = (
     with_workload(
         "namespace_not_emptied", namespace_not_emptied, "namespaces_contain_everything", "lab", (2, 1)
     ),
-    with_workload("finalizers_ignored", finalizers_ignored, "finalizers_hold", "custom", (2, 1, 3)),
+    with_workload("finalizers_ignored", finalizers_ignored, "finalizers_hold", "custom", (6, 2, 1)),
     with_workload("policy_kept", policy_kept, "policies_are_known", "net", (3, 2, 1)),
     with_workload(
         "autoscaler_is_blind", autoscaler_without_deployments, "autoscalers_rule", "scaled", (2, 1, 3)

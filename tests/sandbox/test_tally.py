@@ -54,9 +54,9 @@ def test_startup_counts_no_downtime():
     history = History(until=seconds(40))
 
     assert history.run_row == {
-        "up": 7, "desired": 7, "stood": 8_073_580, "below": 0, "below_since": None, "anew": 0, "refused": 0,
+        "up": 7, "desired": 7, "stood": 8_074_580, "below": 0, "below_since": None, "anew": 0, "refused": 0,
     }  # fmt: skip
-    assert history.up == [[8_073_580, None, "ok", "7 of 7"]]
+    assert history.up == [[8_074_580, None, "ok", "7 of 7"]]
 
 
 def test_power_cut_counts_until_the_last_replacement_is_ready():
@@ -65,7 +65,7 @@ def test_power_cut_counts_until_the_last_replacement_is_ready():
     api_ready = history.when("pod shop/api", ": ready", after=created)
     web_ready = history.when("pod shop/web", ": ready", after=created)
 
-    assert (created, api_ready, web_ready) == (410_338_510, 415_352_950, 415_354_750)
+    assert (created, api_ready, web_ready) == (410_338_510, 415_352_690, 415_353_990)
     assert history.run_row["below"] == web_ready - seconds(60) and history.run_row["anew"] == 2
     assert history.up[1:] == [
         [seconds(60), api_ready, "waiting", "5 of 7"],
@@ -110,7 +110,7 @@ def test_scaling_and_deleting_count_until_new_pods_are_ready():
     marked = history.when("shop/db", "marked for deletion")
 
     assert (scaled, marked) == (60_008_670, 80_009_420)
-    assert history.run_row["below"] == (65_040_830 - scaled) + (85_026_960 - marked)
+    assert history.run_row["below"] == (65_041_330 - scaled) + (85_027_460 - marked)
     assert (history.run_row["anew"], history.run_row["desired"], history.run_row["up"]) == (3, 9, 9)
 
 

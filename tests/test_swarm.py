@@ -88,7 +88,8 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
     storm = minutes(request.config.getoption("--minutes"))
     if requested:
         runs = [
-            (seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE) for seed in range(first, first + requested)
+            (seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE, True)
+            for seed in range(first, first + requested)
         ]
     else:
         runs = [(seed, storm, RECOVERY, ()) for seed in DEFAULT_SEEDS]
@@ -117,6 +118,13 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
 @pytest.mark.parametrize(("seed", "storm"), FOUND.items())
 def test_seed_that_once_failed_passes(seed, storm):
     assert run(seed, minutes(storm), RECOVERY, tuple(KINDS), STRIDE).violations == []
+
+
+def test_invariants_hold_on_impaired_machines():
+    result = run(1, minutes(6), minutes(12), (), STRIDE, impairs=True)
+
+    assert not result.violations, result.report()
+    assert result.ledger["MachineImpaired"] >= 4
 
 
 @pytest.mark.parametrize("seed", [3])

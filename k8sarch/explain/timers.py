@@ -266,6 +266,8 @@ def node_leases(cluster: Cluster) -> list[Timer]:
         node, lasts = key.removeprefix(NODE_LEASES), seconds(spec.get("leaseDurationSeconds") or 40)
         renewed = instant_of(spec.get("renewTime"))
         if renewed is not None:
+            if node in cluster.world.machines:
+                renewed = min(renewed - cluster.world.machines[node].clock_skew, cluster.now)
             touched = is_affected(cluster.world, node)
             found.append(
                 Timer(

@@ -27,6 +27,7 @@ class MachineRow(TypedDict):
     power: bool
     cable: bool
     slow: bool
+    impairments: NotRequired[list[str]]
     since: int
     change: int
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
 from k8sarch.cluster.kernel.clock import format_instant, minutes, ms, seconds
+from k8sarch.cluster.kernel.impairments import SENTENCES
 from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
@@ -20,6 +21,7 @@ from tests.support.workloads import WorkloadGenerator
 STORM = minutes(15)
 RECOVERY = minutes(6)  # after the last fault is healed, everything must be as it should be
 LEADER_WITHIN = seconds(10)  # after the last fault is healed, etcd has a leader again
+IMPAIRMENTS_END = seconds(30)  # before the end of a storm, so that the last retransmission has arrived
 TIDY_AGAIN = seconds(40)
 STEP_LEAST, STEP_MOST = ms(200), seconds(45)
 # The percentage of storms whose faults are rare enough for a node's grace period and tolerations to end.
@@ -162,12 +164,30 @@ class Storm:
         )
 
 
+def impairments(rng: Rng, spec: ClusterSpec, storm: int) -> list[tuple[int, str]]:
+    """Draw the faults with which a machine keeps running, and their healing, in the order of their instants.
+    They have their own stream, so that a storm has the same other faults without them."""
+    lines = []
+    for name in SENTENCES:
+        machine = rng.pick((*spec.control_plane_names(), *spec.worker_names()))
+        begins = seconds(20) + rng.below(storm)
+        ends = min(begins + rng.below(PATIENT_MOST), storm - IMPAIRMENTS_END)
+        if begins < ends:
+            lines += [(begins, f"fault {name} machine={machine}"), (ends, f"heal {name} machine={machine}")]
+    return sorted(lines)
+
+
 def run(
-    seed: int, storm: int = STORM, recovery: int = RECOVERY, kinds: tuple[str, ...] = (), stride: int = 1
+    seed: int,
+    storm: int = STORM,
+    recovery: int = RECOVERY,
+    kinds: tuple[str, ...] = (),
+    stride: int = 1,
+    impairs: bool = False,
 ) -> Run:
     """Play one seed: `storm` microseconds of it, then `recovery`. Stops at the first violation. `kinds`: the
     workloads that run besides the shop. `stride`: the number of events between two checks of the whole
-    cluster; every change and every message is checked in any case."""
+    cluster; every change and every message is checked in any case. `impairs`: see `impairments`."""
     rng = Rng(seed, "storm")
     spec = spec_of(rng, seed)
     cluster = Cluster(spec)
@@ -177,7 +197,12 @@ def run(
     workloads = WorkloadGenerator(Rng(seed, "guests"), kinds)
     at = seconds(20) + rng.below(seconds(20))
     workload_at = seconds(15) if kinds else storm
-    while min(at, workload_at) < storm and player.advance(min(at, workload_at)):
+    planned = impairments(Rng(seed, "impairments"), spec, storm) if impairs else []
+    planned.append((storm, ""))
+    while (due := min(at, workload_at, planned[0][0])) < storm and player.advance(due):
+        if planned[0][0] == due:
+            player.give(planned.pop(0)[1])
+            continue
         if workload_at < at:
             player.give(workloads.next())
             workload_at += workloads.pause()

@@ -88,7 +88,7 @@ class Availability:
             return
         status = str(reason in AVAILABLE)
         since = (
-            known.get("lastTransitionTime") if known.get("status") == status else timestamp(self.server.now)
+            known.get("lastTransitionTime") if known.get("status") == status else timestamp(self.server.clock)
         )
         condition = {
             "type": "Available",

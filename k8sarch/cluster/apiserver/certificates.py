@@ -14,20 +14,33 @@ them in time. Pods do not check the certificates of API servers. An API server l
 from hashlib import blake2b
 
 from ..api.times import micro_timestamp, timestamp
-from ..kernel.clock import Instant, days
+from ..kernel.clock import Instant, days, minutes
 from ..kernel.component import Component
 
 VALID_FOR = days(365)
 AUTHORITIES_VALID_FOR = days(3650)
+BACKDATE = minutes(5)  # a certificate is valid this long before it was made
 UNTRUSTED = "tls: failed to verify certificate: "
 AUTHORITIES = "ca.crt"  # the file with the instant at which the authorities expire
 LOG = "kube-apiserver.log"
 LOG_LINES = 100
 
 
+def valid_from(expires: Instant) -> Instant:
+    """When a certificate becomes valid. Renewed ones count as made when the cluster started."""
+    return min(expires - VALID_FOR, 0) - BACKDATE
+
+
+def is_valid(expires: Instant, now: Instant) -> bool:
+    """Whether a certificate is valid for a machine whose clock shows `now`."""
+    return now < expires and (now >= 0 or now >= valid_from(expires))
+
+
 def expiry(expires: Instant, now: Instant) -> str:
-    """The error for a certificate that has expired."""
+    """The error for a certificate that is not valid."""
     message = "x509: certificate has expired or is not yet valid"
+    if now < expires:
+        return f"{message}: current time {timestamp(now)} is before {timestamp(valid_from(expires))}"
     return f"{message}: current time {timestamp(now)} is after {timestamp(expires)}"
 
 

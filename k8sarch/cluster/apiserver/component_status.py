@@ -53,5 +53,5 @@ def answer(server: APIServer, operation: Operation) -> None:
         if not body:
             raise NotFound(ComponentStatus.plural, request.name or "")
     server.reply(
-        operation, 200, in_form(request.options, ComponentStatus, body, server.now), operation.because
+        operation, 200, in_form(request.options, ComponentStatus, body, server.clock), operation.because
     )

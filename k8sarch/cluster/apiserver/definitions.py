@@ -78,7 +78,7 @@ class Definitions:
         for definition in map(CustomResourceDefinition, definitions):
             if definition.is_true("NamesAccepted"):
                 continue
-            now = timestamp(self.server.now)
+            now = timestamp(self.server.clock)
             if with_accepted_names(definition.document, definitions, now) is not definition.document:
                 self.patch(definition.name, {})
 

@@ -66,7 +66,7 @@ class Reads(Part):
             kind.plural, operation.key.removeprefix(storage.folder_of(kind)), metadata["resourceVersion"]
         )
         code, body = response_of(request, kind, Keep(current), current)
-        body = in_form(request.options, kind, body, self.server.now)
+        body = in_form(request.options, kind, body, self.server.clock)
         self.server.reply(operation, code, body, because or operation.because)
 
     def read_list(self, operation: Operation) -> None:
@@ -90,7 +90,7 @@ class Reads(Part):
             kind, [document for document in documents if selection.takes(document)], answer.revision
         )
         body["metadata"] = pages.list_metadata(request, kind, answer, selection.labels or selection.fields)
-        body = in_form(request.options, kind, body, self.server.now)
+        body = in_form(request.options, kind, body, self.server.clock)
         self.server.answer(
             operation.client, Response(request.id, 200, body, {}, kind.deprecations), operation.because
         )
@@ -136,7 +136,7 @@ class Reads(Part):
         request, kind = operation.request, operation.kind
         found = self.server.cache.selected(kind.plural, selection_of(request, kind))
         body = list_document(kind, [cached.document for _, cached in found], self.server.cache.revision)
-        body = in_form(request.options, kind, body, self.server.now)
+        body = in_form(request.options, kind, body, self.server.clock)
         causes = self.server.cache.removals(kind.plural)
         causes.update((key, cached.because) for key, cached in found)
         self.server.answer(

@@ -37,6 +37,7 @@ from ..etcd.messages import (
 from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
+from ..kernel.impairments import SKEWS
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from . import component_status, storage
@@ -44,7 +45,7 @@ from .api_services import Availability, check_available
 from .audit import Audit
 from .authentication import User, authenticated
 from .authorization import authorize, impersonated
-from .certificates import LOG, LOG_LINES, refusal, unreachable_etcd
+from .certificates import LOG, LOG_LINES, is_valid, refusal, unreachable_etcd
 from .connections import CONNECTIONS
 from .definitions import Definitions, defined_kind
 from .etcd_reflector import EtcdReflector
@@ -213,7 +214,7 @@ class APIServer(Component):
                     size_of([request.resource, request.namespace, request.name, options])  # they must be text
                 token = options.get("token")
                 process = self.world.process(client)
-                if process is not None and process.expires <= self.world.now and not token:
+                if process is not None and not is_valid(process.expires, self.clock) and not token:
                     self.refuse_certificate(process)
                 user = self.bearer(token) if token else authenticated(request.user)
                 stage = "authorization"
@@ -249,8 +250,8 @@ class APIServer(Component):
 
     def bearer(self, token: str) -> User:
         """The user of a token. Raises Unauthorized."""
-        claims = verified(token, self.writes.objects, self.now)
-        if note := note_of_use(claims, self.writes.objects, self.now):
+        claims = verified(token, self.writes.objects, self.clock)
+        if note := note_of_use(claims, self.writes.objects, self.clock):
             self.handle(note, "")
         return authenticated(claims["sub"])
 
@@ -277,8 +278,9 @@ class APIServer(Component):
     def refuse_certificate(self, client: Component) -> None:
         """Log that the certificate of a client has expired. Raises Unauthorized."""
         log = self.file(LOG)
-        log.replace([*log.records()[1 - LOG_LINES :], refusal(client, self.now)])
-        self.world.because = merge(self.changed_since(0, client.machine.name), self.world.because)
+        log.replace([*log.records()[1 - LOG_LINES :], refusal(client, self.clock)])
+        causes = self.machine.impaired_by(*SKEWS) or self.changed_since(0, client.machine.name)
+        self.world.because = merge(causes, self.world.because)
         raise Unauthorized()
 
     def refuse(
@@ -352,7 +354,7 @@ class APIServer(Component):
         """Send a request to etcd. `step(operation, answer)` handles the answer. Raises StoreError if no
         connection is possible."""
         if self.is_refused_by_etcd:
-            raise StoreError(unreachable_etcd(self.machine.certificates, self.now))
+            raise StoreError(unreachable_etcd(self.machine.certificates, self.clock))
         operation.step = step
         self.pending[message.id] = operation
         if "requests" not in self.armed:

@@ -213,7 +213,7 @@ class Watches(Part):
         """The events in the form that a watcher asked for. Raises TooExpensive."""
         if not watcher.options.get("as") and not watcher.kind.converts:
             return events
-        options, kind, now = watcher.options, watcher.kind, self.server.now
+        options, kind, now = watcher.options, watcher.kind, self.server.clock
         return tuple(
             (type_, event_in_form(options, kind, type_, document, now), causes)
             for type_, document, causes in events

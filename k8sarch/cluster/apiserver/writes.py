@@ -96,7 +96,7 @@ class Writes(Part):
         if kind.namespaced:
             review = replaced(review, "metadata.namespace", request.namespace)
         operation.outcome = Keep(review, warnings)
-        status = ANSWERS[kind.plural](review, operation.user, self.objects, self.server.now)
+        status = ANSWERS[kind.plural](review, operation.user, self.objects, self.server.clock)
         self.server.reply(operation, 201, {**review, "status": status}, operation.because)
 
     def locate(self, operation: Operation) -> None:
@@ -115,7 +115,7 @@ class Writes(Part):
         rng = self.server.rng if series is None else world.series.current(series)
         is_from_outside = operation.client.startswith(WORKSTATION)
         context = Context(
-            self.server.now, rng, self.objects, operation.user, operation.taken, is_from_outside
+            self.server.clock, rng, self.objects, operation.user, operation.taken, is_from_outside
         )
         objects = self.objects
         objects.answers, objects.waited, objects.changes = answers or {}, 0, []
@@ -356,9 +356,9 @@ class Writes(Part):
     def expire_events(self) -> None:
         """Delete the events that were not updated for an hour. Upstream's events share a lease of etcd for a
         minute, so they too stay up to a minute longer."""
-        if self.server.now < EVENT_TTL:
+        if self.server.clock < EVENT_TTL:
             return
-        world, oldest = self.server.world, timestamp(self.server.now - EVENT_TTL)
+        world, oldest = self.server.world, timestamp(self.server.clock - EVENT_TTL)
         because, world.because = world.because, ()
         with budget(EVENT_COST_MAX):
             for cached in list(self.server.cache.of_kind("events").values()):
@@ -435,7 +435,7 @@ class Lookup:
 
     @property
     def now(self) -> Instant:
-        return self.writes.server.now
+        return self.writes.server.clock
 
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""

@@ -17,7 +17,7 @@ from typing import Any, Protocol
 
 from ..api.document import Document
 from ..apiserver.audit import note_unanswered
-from ..apiserver.certificates import untrusted
+from ..apiserver.certificates import is_valid, untrusted
 from ..apiserver.messages import (
     ConnectionOpened,
     NoBackend,
@@ -34,6 +34,7 @@ from ..apiserver.messages import (
 )
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
+from ..kernel.impairments import SILENCING
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
 from .facts import ConnectionLost
@@ -212,9 +213,9 @@ class Client(Part):
         if self.server is not None or self.is_stopped:
             return
         host = component.world.machines.get(server.partition("/")[0])
-        if host is not None and host.has_expired and not self.is_trusting:
+        if host is not None and not is_valid(host.certificates, component.clock) and not self.is_trusting:
             self.given_up = server
-            self.redial(untrusted(host.certificates, component.now))
+            self.redial(untrusted(host.certificates, component.clock))
             return
         self.server, self.redial_delay = server, REDIAL_FIRST
         self.dial_patience = DIAL_PATIENCE_FIRST
@@ -557,7 +558,9 @@ class Client(Part):
         world = self.component.world
         expired = [name for name, machine in world.machines.items() if machine.has_expired]
         down = [name for name in self.path_names() if world.is_down(name)]
-        return self.component.changed_since(0, *down, *expired)
+        machines = [world.machines[name] for name in self.path_names() if name in world.machines]
+        impaired = [change for machine in machines for change in machine.impaired_by(*SILENCING)]
+        return self.component.changed_since(0, *down, *expired) or tuple(impaired[:1])
 
     def path_change(self, since: int) -> Causes:
         """The last change of state, after the change `since`, of anything that our requests can pass."""

@@ -67,7 +67,7 @@ class EventRecorder:
         `type_`: Normal, Warning."""
         metadata = about["metadata"]
         uid = metadata.get("uid", "")
-        now, namespace = self.client.component.now, metadata.get("namespace") or "default"
+        now, namespace = self.client.component.clock, metadata.get("namespace") or "default"
         is_combined = self.is_one_of_many((uid, type_, reason), message)
         fingerprint = (uid, type_, reason, None if is_combined else message)
         series = self.recorded.get(fingerprint) or Series(self.new_name(metadata["name"]), now)
@@ -118,7 +118,7 @@ class EventRecorder:
 
     def new_name(self, about: str) -> str:
         component = self.client.component
-        instant = WALL_EPOCH + component.now * 1_000 + component.rng.bits() % 1_000
+        instant = WALL_EPOCH + component.clock * 1_000 + component.rng.bits() % 1_000
         self.named_at = max(instant, self.named_at + 1)
         return f"{about}.{self.named_at:x}"
 

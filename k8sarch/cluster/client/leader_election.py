@@ -109,7 +109,7 @@ class LeaderElection(Part):
         """Release the lease if we hold it, so that the next leader need not wait. The response is ignored."""
         if not self.leads or self.record is None:
             return
-        now = micro_timestamp(self.client.component.now)
+        now = micro_timestamp(self.client.component.clock)
         spec = {
             "holderIdentity": "",
             "leaseDurationSeconds": 1,
@@ -151,7 +151,7 @@ class LeaderElection(Part):
     def write(self, lease: Document | None) -> None:
         """Write our identity and the current time to the lease."""
         component = self.client.component
-        now = micro_timestamp(component.now)
+        now = micro_timestamp(component.clock)
         before = {} if lease is None else lease["spec"]
         is_ours = before.get("holderIdentity") == self.identity
         spec = {

@@ -148,7 +148,10 @@ def detach(attachment: Document, volume: str, memory: Memory, cache: Cache) -> I
     if "deletionTimestamp" in attachment["metadata"]:
         return
     document = cache.find("nodes", node) or {"metadata": {}}
-    view, left = Node(document), memory.unneeded.setdefault(node, cache.now) + UNMOUNT_MAX - cache.now
+    view, left = (
+        Node(document),
+        memory.unneeded.setdefault(node, cache.monotonic) + UNMOUNT_MAX - cache.monotonic,
+    )
     why = f"No pod on {node} uses {disk} any more: it is detached"
     if volume in (get(document, "status.volumesInUse") or ()):
         if is_out_of_service(view):

@@ -17,6 +17,7 @@ from ..client.cache import Index
 from ..client.client import Client
 from ..client.informer import Event, Informer
 from ..kernel.clock import Duration, Instant
+from ..kernel.impairments import SILENCING
 from ..kernel.journal import Causes, merge
 from ..kernel.world import World
 from .plan import Read, Step, Update, WriteEvent
@@ -66,6 +67,11 @@ class Cache:
     @property
     def now(self) -> Instant:
         """The current time, by the clock of the controller manager's machine."""
+        return self.component.clock
+
+    @property
+    def monotonic(self) -> Instant:
+        """The time for durations that a controller measures in its memory. It never jumps."""
         return self.component.now
 
     def silence(self, seen: int, of: str) -> Causes:
@@ -73,7 +79,7 @@ class Cache:
         happened to the node, its heartbeats were lost in the control plane."""
         world, client = self.component.world, self.component.client
         is_well = world.last_state_change(of) < seen and not (
-            world.is_down(of) or world.is_down(f"{of}/kubelet")
+            world.is_down(of) or world.is_down(f"{of}/kubelet") or world.machine(of).impaired_by(*SILENCING)
         )
         if is_well and (trouble := client.path_failure() or client.path_change(seen)):
             return merge((seen,), trouble)

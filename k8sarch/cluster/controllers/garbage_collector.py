@@ -178,7 +178,7 @@ class GarbageCollector(Controller):
             return
         if "deletionTimestamp" in document["metadata"]:
             finalizers = document["metadata"].get("finalizers") or ()
-            unsettled = cache.since + SETTLING - cache.now
+            unsettled = cache.since + SETTLING - cache.monotonic
             if unsettled > 0 and (ORPHAN in finalizers or FOREGROUND in finalizers):
                 yield Requeue(unsettled, keeps_causes=True)
             elif ORPHAN in finalizers:

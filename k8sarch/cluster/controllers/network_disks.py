@@ -106,11 +106,11 @@ class NetworkDiskAttacher(Controller):
         if attaches and FINALIZER not in finalizers:
             yield Patch(ATTACHMENTS, key, {"metadata": {"finalizers": [*finalizers, FINALIZER]}})
         if self.begun.get(key, (None,))[0] != attaches:
-            self.begun[key] = attaches, cache.now
+            self.begun[key] = attaches, cache.monotonic
         due = self.begun[key][1] + ATTACH_TIME
-        if cache.now < due:
+        if cache.monotonic < due:
             then = f"Then {disk} is {'attached to' if attaches else 'detached from'} {node}."
-            yield StartTimer(f"attachment: {key}", due - cache.now, then)
+            yield StartTimer(f"attachment: {key}", due - cache.monotonic, then)
         elif attaches:
             yield Why(f"The cloud has attached {disk} to {node}")
             yield Patch(ATTACHMENTS, key, {"status": {"attached": True}}, "status")

@@ -179,7 +179,7 @@ class NodeLifecycleController(Controller):
 
     def due_keys(self, cache: Cache) -> Iterable[str]:
         """Check all nodes, and return those that need a decision."""
-        memory, now = self.memory, cache.now
+        memory, now = self.memory, cache.monotonic
         nodes = cache.all("nodes")
         due = []
         for name in [name for name in memory.nodes if name not in nodes]:
@@ -199,7 +199,7 @@ class NodeLifecycleController(Controller):
 
     def update_health(self, name: str, node: Document, cache: Cache) -> bool:
         """Update the health of a node. Returns whether there was a heartbeat since the last call."""
-        now = cache.now
+        now = cache.monotonic
         ready = Node(node).condition("Ready")
         lease = cache.find("leases", f"kube-node-lease/{name}")
         heartbeat = "" if ready is None else ready.get("lastHeartbeatTime", "")
@@ -207,11 +207,11 @@ class NodeLifecycleController(Controller):
         health = self.memory.nodes.get(name)
         is_heard = False
         if health is None:
-            created = instant_of(node["metadata"].get("creationTimestamp")) or now
+            created = instant_of(node["metadata"].get("creationTimestamp")) or cache.now
             metadata = {"name": name, "uid": node["metadata"]["uid"]}
             health = self.memory.nodes[name] = Health(
                 {"apiVersion": "v1", "kind": "Node", "metadata": metadata},
-                last_heard=created if ready is None else now,
+                last_heard=now - (cache.now - created) if ready is None else now,
                 change=main_cause(cache.because("nodes", name)),
             )
             is_heard = True
@@ -282,7 +282,7 @@ class NodeLifecycleController(Controller):
                 if health.status == "Unknown" and health.ready and get_ready(node) == "True":
                     yield Record(NodeHeardAgain(key), cache.because("nodes", key))
                 health.status, health.ready_causes = get_ready(node), cache.because("nodes", key)
-            silent_for = cache.now - health.last_heard
+            silent_for = cache.monotonic - health.last_heard
             if silent_for >= self.grace(health) and self.update_health(key, node, cache):
                 silent_for = 0
             if silent_for >= self.grace(health):
@@ -409,7 +409,7 @@ class NodeLifecycleController(Controller):
         elif [taint["key"] for taint in present] == [wanted]:
             kept.extend(present)
         else:
-            wait = 0 if present else self.wait_for_taint(name, self.zone(node), cache.now)
+            wait = 0 if present else self.wait_for_taint(name, self.zone(node), cache.monotonic)
             if wait == 0:
                 kept.append({"key": wanted, "effect": "NoExecute", "timeAdded": timestamp(cache.now)})
             elif wait is not None:

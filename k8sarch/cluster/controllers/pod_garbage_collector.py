@@ -52,7 +52,7 @@ class PodGarbageCollector(Controller):
 
     def due_keys(self, cache: Cache) -> Iterable[str]:
         """Return the pods to delete."""
-        now, nodes, missing = cache.now, cache.all("nodes"), self.memory.missing
+        now, nodes, missing = cache.monotonic, cache.all("nodes"), self.memory.missing
         due, ended, lost = [], [], {}
         for key, pod in cache.all("pods").items():
             name = pod["spec"].get("nodeName")
@@ -77,7 +77,7 @@ class PodGarbageCollector(Controller):
         name = pod["spec"].get("nodeName")
         node = cache.find("nodes", name) if name else None
         if name and node is None:
-            if self.memory.missing.get(name, cache.now) + QUARANTINE > cache.now:
+            if self.memory.missing.get(name, cache.monotonic) + QUARANTINE > cache.now:
                 return
             yield VerifyGone("nodes", name, "")
             yield Why(f"{name} is no longer a node of this cluster, so its pod {key} is removed")

@@ -82,7 +82,7 @@ class TaintEvictionController(Controller):
         planned = self.memory.planned.setdefault(node, {})
         pods = cache.group("pods", "node", node)
         if pod_key:
-            yield from self.evict(pod_key, pods.get(pod_key), node, taints, planned, cache.now)
+            yield from self.evict(pod_key, pods.get(pod_key), node, taints, planned, cache)
         else:
             yield from self.cancel_stale(node, taints, pods, planned)
             if taints:
@@ -118,7 +118,7 @@ class TaintEvictionController(Controller):
         cache: Cache,
     ) -> Iterator[Step]:
         """Plan or cancel the eviction of one pod on a tainted node."""
-        now, known = cache.now, planned.get(pod_key)
+        now, known = cache.monotonic, planned.get(pod_key)
         wait = tolerated_for(pod["spec"].get("tolerations") or (), taints)
         if wait is None:
             if known is not None:
@@ -147,7 +147,7 @@ class TaintEvictionController(Controller):
         node: str,
         taints: list[Document],
         planned: dict[str, Eviction],
-        now: Instant,
+        cache: Cache,
     ) -> Iterator[Step]:
         """Delete a pod whose toleration has ended.
 
@@ -159,7 +159,7 @@ class TaintEvictionController(Controller):
             eviction is None
             or pod is None
             or not taints
-            or eviction.due > now
+            or eviction.due > cache.monotonic
             or pod["metadata"]["uid"] != eviction.uid
             or "deletionTimestamp" in pod["metadata"]
         ):
@@ -171,7 +171,7 @@ class TaintEvictionController(Controller):
         yield WriteEvent(pod, "Normal", "TaintManagerEviction", f"Marking for deletion Pod {pod_key}")
         changes = {
             "metadata": {"uid": eviction.uid},
-            "status": {"conditions": with_disruption_target(pod, now)},
+            "status": {"conditions": with_disruption_target(pod, cache.now)},
         }
         yield Patch("pods", pod_key, changes, "status")
         yield Delete("pods", pod)

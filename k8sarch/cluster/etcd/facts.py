@@ -241,3 +241,11 @@ class HistoryCompacted(Fact):
 
     def describe(self) -> str:
         return f"{label(self.member)} compacted its history before revision {self.revision}"
+
+
+@dataclass(frozen=True, slots=True)
+class LogWriteFailed(Fact):
+    machine: str
+
+    def describe(self) -> str:
+        return f"etcd on {self.machine} cannot write its log, and exits: no space left on device"

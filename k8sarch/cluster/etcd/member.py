@@ -18,6 +18,7 @@ from typing import Any
 
 from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.impairments import DISK_FULL
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from ..kernel.structs import struct
@@ -30,6 +31,7 @@ from .facts import (
     HistoryCompacted,
     LeaderElected,
     LeaderFollowed,
+    LogWriteFailed,
     RequestTimedOut,
 )
 from .messages import (
@@ -186,7 +188,7 @@ class EtcdMember(Component):
         self.timeout = self.within_a_tick(ticks)
         self.listen_step(LISTEN)
         self.syncing = True
-        self.log_file.sync(self, self.synced, None, ())
+        self.sync()
 
     def connect(self, peers: tuple[str, ...]) -> None:
         """Open connections to other members. Each side checks the certificate of the other, and reads its own
@@ -320,8 +322,19 @@ class EtcdMember(Component):
                 waiting.append((self.world.because, behind))
         if self.syncing:
             self.queue.extend(waiting)
-            self.log_file.sync(self, self.synced, None, ())
+            self.sync()
         self.world.because = context
+
+    def sync(self) -> None:
+        """Flush the log to the disk. If that is full, the process exits."""
+        if full := self.machine.impaired_by(DISK_FULL):
+            self.after(0, self.exit_without_space, None, full)
+        else:
+            self.log_file.sync(self, self.synced, None, ())
+
+    def exit_without_space(self, _: None) -> None:
+        self.world.because = (self.record(LogWriteFailed(self.machine.name)),)
+        self.machine.kill(self.name)
 
     def synced(self, _: None) -> None:
         """The sync has finished: continue with the steps that waited for it."""

@@ -6,18 +6,27 @@ components must detect it themselves. FAULTS is in the order of the fault menu.
 
 from .fault import Fault, FaultError
 from .freeze import Freeze
+from .full_disk import FullDisk
 from .isolate import Isolate
 from .kill_process import KillProcess
+from .memory_pressure import MemoryPressure
+from .packet_loss import PacketLoss
 from .power_off import PowerOff
 from .slow_link import SlowLink
 from .switch_off import SwitchOff
 from .switch_off_controller import SwitchOffController
+from .wrong_clock import ClockAhead, ClockBehind
 
 FAULTS: tuple[type[Fault], ...] = (
     PowerOff,
     KillProcess,
     Isolate,
     SlowLink,
+    PacketLoss,
+    FullDisk,
+    MemoryPressure,
+    ClockAhead,
+    ClockBehind,
     Freeze,
     SwitchOff,
     SwitchOffController,

@@ -82,6 +82,22 @@ class MachineFault(Fault):
 
 
 @dataclass(frozen=True, slots=True)
+class Impairment(MachineFault):
+    """A fault with which a machine keeps running; see kernel/impairments.py."""
+
+    actions: ClassVar[tuple[str, str]]  # the sentences for starting and for healing it
+
+    def start(self, world: World) -> None:
+        self.target(world).set_impaired(self.name, True)
+
+    def end(self, world: World) -> None:
+        self.target(world).set_impaired(self.name, False)
+
+    def describe(self, heals: bool) -> str:
+        return self.actions[heals].format(self.machine)
+
+
+@dataclass(frozen=True, slots=True)
 class ProcessFault(MachineFault):
     """A fault that affects one process of a machine."""
 

@@ -146,7 +146,12 @@ class Component:
 
     @property
     def now(self) -> Instant:
-        """The current time by the machine's own clock."""
+        """The monotonic time, for durations and deadlines. A wrong clock does not change it."""
+        return self.world.now
+
+    @property
+    def clock(self) -> Instant:
+        """The time by the machine's own clock, for timestamps and certificates. It can jump."""
         return self.world.now + self.machine.clock_skew
 
     def send(self, to: str, message: object, because: Causes | None = None, via: str | None = None) -> None:

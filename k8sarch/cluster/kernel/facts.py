@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from .impairments import SENTENCES
 from .journal import Fact
 
 INTERRUPTED = 130  # the exit code after Ctrl-C
@@ -133,6 +134,24 @@ class LinkRestored(Fact):
 
     def describe(self) -> str:
         return f"The network of {self.machine} is as fast as before"
+
+
+@dataclass(frozen=True, slots=True)
+class MachineImpaired(Fact):
+    machine: str
+    impairment: str
+
+    def describe(self) -> str:
+        return SENTENCES[self.impairment][0].format(self.machine)
+
+
+@dataclass(frozen=True, slots=True)
+class MachineRepaired(Fact):
+    machine: str
+    impairment: str
+
+    def describe(self) -> str:
+        return SENTENCES[self.impairment][1].format(self.machine)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,21 +1,25 @@
-"""The network between machines: latency, cut cables and slow links. Messages from one machine to another
-arrive in order.
+"""The network between machines: latency, cut cables, slow links and lost packets. Messages from one machine
+to another arrive in order.
 
 The latencies are typical of one cloud region: loopback, within a zone, and between zones.
-Simplified: single messages are never lost (TCP hides that), and bandwidth is unlimited.
+Simplified: bandwidth is unlimited.
 """
 
-from .clock import Duration, Instant, us
+from .clock import Duration, Instant, ms, us
+from .rng import Rng
 
 LATENCY_WITHIN_MACHINE = us(30)
 LATENCY_WITHIN_ZONE = us(250)
 LATENCY_BETWEEN_ZONES = us(900)
+LOSS_PERCENT = 30  # of the packets of a lossy machine
+RETRANSMISSION_TIMEOUT = ms(200)  # TCP_RTO_MIN of Linux; it doubles with each attempt
+RETRANSMISSIONS_MAX = 6
 
 
 class Links:
     """The cables of all machines."""
 
-    __slots__ = ("zones", "cuts", "refusals", "slowness", "latest", "is_parted", "is_troubled")
+    __slots__ = ("zones", "cuts", "refusals", "slowness", "lossy", "latest", "is_parted", "is_troubled")
 
     def __init__(self) -> None:
         self.zones: dict[str, str] = {}  # machine → zone
@@ -23,6 +27,7 @@ class Links:
         # pairs of machines that refuse each other's certificates, in both orders
         self.refusals: dict[tuple[str, str], bool] = {}
         self.slowness: dict[str, Duration] = {}  # machine → extra latency
+        self.lossy: dict[str, Rng] = {}  # machine → the stream that decides which of its packets are lost
         # pair of machines → last arrival, to keep messages in order while delayed ones are in flight
         self.latest: dict[tuple[str, str], Instant] = {}
         self.is_parted = False  # whether some machines cannot reach each other
@@ -36,14 +41,29 @@ class Links:
         return LATENCY_WITHIN_ZONE if zones.get(source) == zones.get(target) else LATENCY_BETWEEN_ZONES
 
     def extra_latency(self, source: str, target: str) -> Duration:
-        """Extra latency because one of the two machines has a slow link."""
-        return 0 if source == target else self.slowness.get(source, 0) + self.slowness.get(target, 0)
+        """Extra latency of one message, because one of the two machines has a slow or lossy link."""
+        if source == target:
+            return 0
+        extra = self.slowness.get(source, 0) + self.slowness.get(target, 0)
+        return extra + self.retransmission_delay(source, target) if self.lossy else extra
+
+    def retransmission_delay(self, source: str, target: str) -> Duration:
+        """Draw how long TCP needs to send the lost packets of one message again."""
+        ends = [self.lossy[name] for name in (source, target) if name in self.lossy and source != target]
+        losses = 0
+        while losses < RETRANSMISSIONS_MAX and any(rng.below(100) < LOSS_PERCENT for rng in ends):
+            losses += 1
+        return RETRANSMISSION_TIMEOUT * ((1 << losses) - 1)
+
+    def request_delay(self, source: str, target: str) -> Duration:
+        """Draw the delay by lost packets of a request on a new connection: two round trips."""
+        return sum(self.retransmission_delay(source, target) for _ in range(4)) if self.lossy else 0
 
     def update_trouble(self) -> None:
         """Update `is_troubled`: whether any machine is cut off or slow, or delayed messages are in flight.
         If not, messages take the fast path."""
         self.is_parted = bool(self.cuts or self.refusals)
-        self.is_troubled = bool(self.is_parted or self.slowness or self.latest)
+        self.is_troubled = bool(self.is_parted or self.slowness or self.lossy or self.latest)
 
     def is_open(self, source: str, target: str) -> bool:
         """Whether messages can pass between two machines now. A machine can always reach itself."""
@@ -54,13 +74,13 @@ class Links:
     def is_clear(self, source: str, target: str) -> bool:
         """Whether messages between two machines arrive after their usual latency. One slow link can delay
         all others, because messages through a load balancer share the order of their two ends."""
-        return not self.slowness and not self.latest and self.is_open(source, target)
+        return not (self.slowness or self.lossy or self.latest) and self.is_open(source, target)
 
     def in_order(self, source: str, target: str, now: Instant, arrival: Instant) -> Instant:
         """Delay `arrival` so that the message does not overtake an earlier one between the same machines."""
         pair = (source, target)
         arrival = max(arrival, self.latest.get(pair, 0))
-        if self.slowness:
+        if self.slowness or self.lossy:
             self.latest[pair] = arrival
         elif self.latest and max(self.latest.values()) <= now:
             self.latest.clear()
@@ -103,3 +123,11 @@ class Links:
         was_slow = self.slowness.pop(machine, None) is not None
         self.update_trouble()
         return was_slow
+
+    def set_lossy(self, machine: str, rng: Rng | None) -> None:
+        """Lose the packets of a machine that `rng` chooses, or none."""
+        if rng is None:
+            self.lossy.pop(machine, None)
+        else:
+            self.lossy[machine] = rng
+        self.update_trouble()

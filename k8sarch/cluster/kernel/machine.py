@@ -18,12 +18,16 @@ from .facts import (
     LinkRestored,
     LinkSlowed,
     MachineCameUp,
+    MachineImpaired,
+    MachineRepaired,
     MachineWentDown,
     ProcessFrozen,
     ProcessStarted,
     ProcessStopped,
     ProcessThawed,
 )
+from .impairments import PACKET_LOSS, SILENCING, SKEWS
+from .rng import Rng
 
 if TYPE_CHECKING:
     from .world import World
@@ -42,6 +46,7 @@ class Machine:
         "zone",
         "power",
         "clock_skew",
+        "impairments",
         "disk",
         "certificates",
         "programs",
@@ -57,6 +62,7 @@ class Machine:
         self.zone = zone
         self.power = False
         self.clock_skew: Duration = 0
+        self.impairments: dict[str, int] = {}  # see impairments.py → the change with which it began
         self.disk = Disk()
         self.certificates: Instant = FOREVER  # when those in its files expire; see `certify`
         self.programs: dict[str, tuple[type[Component], dict[str, Any]]] = {}
@@ -191,3 +197,24 @@ class Machine:
         """Remove the extra latency."""
         if self.world.links.restore(self.name):
             self.world.state_changed(self.name, LinkRestored(self.name))
+
+    def set_impaired(self, impairment: str, is_impaired: bool) -> None:
+        """Begin or end an impairment. It outlasts a restart of the machine."""
+        if is_impaired == (impairment in self.impairments):
+            return
+        world = self.world
+        fact = (MachineImpaired if is_impaired else MachineRepaired)(self.name, impairment)
+        is_silencing = impairment in SILENCING and not world.is_down(self.name)
+        world.state_changed(self.name if is_silencing else f"impairments of {self.name}", fact)
+        if is_impaired:
+            self.impairments[impairment] = world.newest_state_change
+        else:
+            del self.impairments[impairment]
+        self.clock_skew = sum(SKEWS.get(each, 0) for each in self.impairments)
+        if impairment == PACKET_LOSS:
+            rng = Rng(world.seed, f"packets of {self.name} at {world.now}")
+            world.links.set_lossy(self.name, rng if is_impaired else None)
+
+    def impaired_by(self, *impairments: str) -> tuple[int, ...]:
+        """The changes with which those of these impairments began that the machine has now."""
+        return tuple(self.impairments[each] for each in impairments if each in self.impairments)

@@ -198,6 +198,7 @@ class World:
         del self.machines[name]
         self.links.join(name)
         self.links.restore(name)
+        self.links.set_lossy(name, None)
         self.routes.clear()
         self.state_changed(name, MachineRemoved(name))
 

@@ -31,6 +31,7 @@ from ..api.document import Document, get
 from ..api.pod_spec import is_critical, quality_of_service
 from ..api.taints import tolerated_for
 from ..kernel.clock import Instant, minutes, seconds
+from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..runtime.containers import containers_of
 from ..runtime.image import MEBIBYTE
@@ -51,6 +52,7 @@ THRESHOLDS = {  # resource → the free bytes below which pods are evicted
 }
 CONDITIONS = {MEMORY: "MemoryPressure", STORAGE: "DiskPressure"}
 FACTS = {MEMORY: MemoryRanShort, STORAGE: DiskRanShort}
+IMPAIRMENTS = {MEMORY: MEMORY_PRESSURE, STORAGE: DISK_FULL}
 TRANSITION_PERIOD = minutes(5)
 TAINT = {"key": "node.kubernetes.io/memory-pressure", "effect": "NoSchedule"}
 
@@ -131,6 +133,7 @@ class Eviction:
             return
         ranked = self.ranked(resource)
         causes = merge(*(container.because for container in ranked[0].containers.values())) if ranked else ()
+        causes = kubelet.machine.impaired_by(IMPAIRMENTS[resource]) or causes
         fact = FACTS[resource](kubelet.machine.name, available // MEBIBYTE)
         self.shortages[resource] = Shortage(kubelet.now, (kubelet.record(fact, causes),))
         kubelet.heartbeat.update_status(None)

@@ -78,7 +78,7 @@ class NodeHeartbeat:
         """Create the Node object. An existing one is kept."""
         kubelet = self.kubelet
         verdict = readiness(kubelet.runtime_heard, kubelet.now)
-        document = node_document(self.name, kubelet.machine.zone, verdict, kubelet.now)
+        document = node_document(self.name, kubelet.machine.zone, verdict, kubelet.clock)
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
 
     def registered(self, reply: Reply, _: None) -> None:
@@ -132,7 +132,7 @@ class NodeHeartbeat:
             return
         present = (self.node.get("status") or {}).get("conditions") or []
         pressures = kubelet.eviction.conditions
-        conditions, changed = conditions_of(verdict, present, kubelet.now, pressures)
+        conditions, changed = conditions_of(verdict, present, kubelet.clock, pressures)
         is_old = self.reported is None or kubelet.world.now - self.reported >= self.report_period
         in_use = kubelet.disks.in_use()
         status: Document = {"conditions": conditions}
@@ -212,7 +212,7 @@ class NodeHeartbeat:
         if self.lease is None:
             kubelet.client.get("leases", self.name, LEASES, then=self.lease_read, because=())
             return
-        spec = {**self.lease["spec"], "renewTime": micro_timestamp(kubelet.now)}
+        spec = {**self.lease["spec"], "renewTime": micro_timestamp(kubelet.clock)}
         lease = owned_by({**self.lease, "spec": spec}, self.node)
         kubelet.client.update("leases", lease, then=self.renewed, because=())
 
@@ -236,7 +236,7 @@ class NodeHeartbeat:
             self.lease, self.lease_delay = reply.body, BACK_OFF_FIRST
             self.send_renewal()
         elif reply.reason == "NotFound":
-            document = owned_by(lease_document(self.name, self.kubelet.now), self.node)
+            document = owned_by(lease_document(self.name, self.kubelet.clock), self.node)
             self.kubelet.client.create("leases", document, then=self.lease_created, because=self.because)
         else:
             self.back_off()

@@ -73,6 +73,7 @@ class ContainerWorker:
     id: str = ""
     started_at: Instant = 0
     finished_at: Instant = 0
+    clock_skew: Duration = 0  # of the machine, when it started
     exit_code: int = 0
     reason: str = ""  # why it waits, or why it ended if the exit code does not tell
     message: str = ""

@@ -170,7 +170,7 @@ def container_status(worker: PodWorker, container: ContainerWorker, is_final: bo
 def container_state(worker: PodWorker, container: ContainerWorker, is_final: bool) -> Document:
     """Return the container state (waiting, running or terminated) with upstream's reasons."""
     if container.has_process and not container.is_starting_up and not is_final:
-        return {"running": {"startedAt": timestamp(container.started_at)}}
+        return {"running": {"startedAt": timestamp(container.started_at + container.clock_skew)}}
     if container.stage == EXITED:
         if worker.restarts(container) and container.crash_back_off.delay and not is_final:
             return {"waiting": {"reason": "CrashLoopBackOff", "message": crash_message(worker, container)}}
@@ -215,8 +215,8 @@ def instance(container: ContainerWorker) -> tuple[str, int, str, Instant, Instan
         container.id,
         container.exit_code,
         container.reason,
-        container.started_at,
-        container.finished_at,
+        container.started_at and container.started_at + container.clock_skew,
+        container.finished_at and container.finished_at + container.clock_skew,
         container.last_words,
     )
 

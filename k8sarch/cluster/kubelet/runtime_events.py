@@ -163,6 +163,7 @@ class RuntimeEvents:
     ) -> None:
         """Update the state of a container that runs."""
         container.id, container.started_at = id_, started_at
+        container.clock_skew = self.kubelet.machine.clock_skew
         worker.is_initialized = worker.is_initialized or container.role == MAIN
         container.reason = container.message = ""
         container.has_image = True

@@ -45,7 +45,7 @@ class StatusWriter:
         if worker.is_writing:
             self.pending[worker.uid] = True
             return
-        status = status_of(worker, self.host_ip, self.kubelet.now, is_final)
+        status = status_of(worker, self.host_ip, self.kubelet.clock, is_final)
         if status == worker.status:
             return
         before, worker.status, worker.is_writing = worker.status, status, True

@@ -17,6 +17,7 @@ from ..cni.routes import refuse, send_back
 from ..cni.traces import Trace
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from .container_config import DEFAULT, ContainerConfig
@@ -45,6 +46,7 @@ KEPT_MAX = 100  # maximum number of containers whose logs outlive their sandbox
 KEPT_BYTES_MAX = 8_192  # kept of the log of an ended container
 MACHINE_MEMORY = 8 * 1024 * MEBIBYTE
 SYSTEM_MEMORY = 600 * MEBIBYTE  # used by the system, the kubelet and the runtime
+LEFT_BY_LEAK = 50 * MEBIBYTE  # see faults/memory_pressure.py
 SYSTEM_DISK = 8 * 1024 * MEBIBYTE  # used by the system
 SCRIPTS_MEMORY_MAX = 8 * MEBIBYTE  # what the scripts of one machine may hold in the memory of the server
 NETWORK_DISK = "disk "  # how the names of volumes begin that are not on the disk of this machine
@@ -437,7 +439,8 @@ class Containers(Component):
             for process in sandbox.processes.values()
             if process.uses_memory
         )
-        return MACHINE_MEMORY - SYSTEM_MEMORY - used
+        free = MACHINE_MEMORY - SYSTEM_MEMORY - used
+        return min(free, LEFT_BY_LEAK) if MEMORY_PRESSURE in self.machine.impairments else free
 
     def storage(self, uid: str) -> tuple[dict[str, int], dict[str, int]]:
         """Return the bytes on the disk that each container of a pod uses, and each volume."""
@@ -453,6 +456,8 @@ class Containers(Component):
 
     def free_disk(self) -> int:
         """Return the free bytes on the disk of the machine."""
+        if DISK_FULL in self.machine.impairments:
+            return 0
         free = FULL_DISK - SYSTEM_DISK - sum(size for _, size in self.file(IMAGES).records())
         if self.programs.space.has_large:  # all others together have less than 1 MiB
             volumes = self.file(VOLUMES).synced

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, cast
 from ..cni.routes import cause_of_silence
 from ..kernel.clock import Instant, minutes, seconds
 from ..kernel.component import Component
+from ..kernel.impairments import DISK_FULL
 from ..kernel.journal import Causes
 from .facts import ImagePulled, ImagePullFailed, ImageRemoved
 from .messages import FetchImage, ImageLayers, ImagePresent, ImageRefused, PullImage
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from .containers import Containers
 
 FILE = "images"
+NO_SPACE = "mkdir /var/lib/containerd/io.containerd.content.v1.content/ingest: no space left on device"
 AGE_MIN = minutes(2)  # imageMinimumGCAge
 PULL_TIMEOUT = seconds(30)  # for the whole download; then the pull fails with an i/o timeout
 
@@ -79,6 +81,9 @@ class ImageStore:
         component = self.component
         if message.image in self.sizes:
             self.finish(because, True)
+            return
+        if full := component.machine.impaired_by(DISK_FULL):
+            self.failed(NO_SPACE, (*full, *because))
             return
         change = component.record(
             ImagePulled(component.machine.name, message.image, component.now - asked, layers.size), because

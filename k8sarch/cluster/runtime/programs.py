@@ -98,7 +98,7 @@ class Programs:
 
     def __init__(self, containers: Containers) -> None:
         self.containers = containers
-        self.space = Space()
+        self.space = Space(containers.machine.impairments)
         self.processor = Processor()
         self.growth = 0  # of the memory of scripts, since that of the machine was checked
 

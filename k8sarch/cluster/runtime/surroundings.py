@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from ..api.resources.service import API_PORT, api_server_address
 from ..api.times import EPOCH
 from ..apiserver.direct_reads import read_api
-from ..cni.address_plan import DNS_SERVER
+from ..cni.address_plan import DNS_SERVER, machine_of
 from ..cni.connections import REFUSED, TIMED_OUT, Connection, connect, connection_of, follow
 from ..cni.dataplane import dataplane_of
 from ..cni.names import (
@@ -183,7 +183,7 @@ class Surroundings:
 
     def date(self, now: Instant) -> datetime:
         """Return the wall time."""
-        return EPOCH + timedelta(microseconds=now)
+        return EPOCH + timedelta(microseconds=now + self.containers.machine.clock_skew)
 
     def random(self) -> int:
         """Return a random number below 32768."""
@@ -325,7 +325,10 @@ class Surroundings:
         reply = programs.ask_pod(reached.ip, reached.port, self.ip, path, named, content)
         self.keep_trace(with_reply(trace, reply), host, full)
         self.process.trace = reply.onward or self.process.trace
-        return reply._replace(address=address)
+        delay = self.containers.world.links.request_delay(
+            self.containers.machine.name, machine_of(reached.ip)
+        )
+        return reply._replace(address=address, took=reply.took + delay)
 
     def keep_trace(self, trace: Trace, host: str, full: str) -> None:
         """Keep the path of a request. `full`: the full name that was found for `host`, if any."""

@@ -525,7 +525,7 @@ class Scheduler(Component):
             "observedGeneration": victim["metadata"].get("generation", 1),
             "message": f"{NAME}: preempting to accommodate a higher priority pod",
             "lastProbeTime": None,
-            "lastTransitionTime": timestamp(self.now),
+            "lastTransitionTime": timestamp(self.clock),
         }
         changes = {"status": {"conditions": with_condition(victim, condition)}}
         self.client.patch("pods", name, namespace, changes, "status", because=(number,))
@@ -562,7 +562,7 @@ class Scheduler(Component):
             queued.because,
         )
         self.events.record(with_kind(pod.document), "Warning", "FailedScheduling", message, (number,))
-        now = timestamp(self.now)
+        now = timestamp(self.clock)
         condition = {
             "type": "PodScheduled",
             "status": "False",

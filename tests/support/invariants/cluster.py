@@ -183,6 +183,7 @@ def notes_lasting_trouble(known: Known) -> None:
             not machine.power
             or machine.name in world.links.cuts
             or machine.name in world.links.slowness
+            or machine.impairments
             or any(
                 process not in machine.components or machine.components[process].alive != RUNNING
                 for process in machine.programs

@@ -6,9 +6,11 @@ has at most 1,024 characters and 40 parts.
 """
 
 import posixpath
+from collections.abc import Container
 from typing import NamedTuple
 
 from ...kernel.cost import charge, charge_bytes
+from ...kernel.impairments import DISK_FULL
 from .credit import charge_copy
 
 VOLUME_BYTES_MAX = 262_144
@@ -69,6 +71,7 @@ class Volume:
             self.size + more > VOLUME_BYTES_MAX
             or (entry and len(self.contents) >= VOLUME_FILES_MAX)
             or space.used + more + entry > SPACE_MAX
+            or (more + entry > 0 and DISK_FULL in space.impairments)
         ):
             raise FileFault("No space left on device")
         self.contents[path] = content
@@ -112,11 +115,12 @@ def check_length(path: str) -> None:
 
 class Space:
     """The bytes written on one machine. `has_large`: whether there may be files of which only the size
-    exists."""
+    exists. `impairments`: those of the machine."""
 
-    __slots__ = ("used", "has_large")
+    __slots__ = ("used", "has_large", "impairments")
 
-    def __init__(self) -> None:
+    def __init__(self, impairments: Container[str] = ()) -> None:
+        self.impairments = impairments
         self.used = 0
         self.has_large = False
 

@@ -43,6 +43,7 @@ UNDRAWN = frozenset(
         "CacheFilled",
         "CertificatesExpired",
         "CertificatesRenewed",
+        "LogWriteFailed",
         "ClusterRacked",
         "ConnectionLost",
         "ContainerThrottled",

@@ -12,7 +12,9 @@ from k8sarch.cluster import (
     LinkSlowed,
     MachineAdded,
     MachineCameUp,
+    MachineImpaired,
     MachineRemoved,
+    MachineRepaired,
     MachineWentDown,
     ProcessFrozen,
     ProcessStarted,
@@ -128,6 +130,16 @@ def _link_changed(projection: Projection, change: Change, fact: LinkSlowed | Lin
     projection.add_event(change, "event", f"machines/{fact.machine}")
 
 
+def _impairment_changed(
+    projection: Projection, change: Change, fact: MachineImpaired | MachineRepaired
+) -> None:
+    before = projection.tables["machines"][fact.machine].get("impairments", [])
+    begins = isinstance(fact, MachineImpaired)
+    now = [*before, fact.impairment] if begins else [each for each in before if each != fact.impairment]
+    projection.set("machines", fact.machine, impairments=now, change=change.number)
+    projection.add_event(change, "event", f"machines/{fact.machine}", warning=begins)
+
+
 def _process_changed(
     projection: Projection,
     change: Change,
@@ -173,6 +185,8 @@ FOLDS: dict[str, Fold] = {
     "CableJoined": _cable_changed,
     "LinkSlowed": _link_changed,
     "LinkRestored": _link_changed,
+    "MachineImpaired": _impairment_changed,
+    "MachineRepaired": _impairment_changed,
     "Switched": _switched,
     "ProcessStarted": _process_changed,
     "ProcessStopped": _process_changed,

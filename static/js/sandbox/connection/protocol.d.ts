@@ -7,6 +7,7 @@ export interface MachineRow {
   power: boolean;
   cable: boolean;
   slow: boolean;
+  impairments?: string[];
   since: number;
   change: number;
 }

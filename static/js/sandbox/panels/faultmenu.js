@@ -43,7 +43,10 @@ function linesFor(projection, faults, name) {
   return faults.filter(isOfAMachine).flatMap((fault) => {
     if (!/process|component|program/.test(String(fault.needs ?? ''))) {
       if (/worker|node/.test(String(fault.needs ?? '')) && machine.role !== 'worker') return [];
-      const isInForce = SIGNS.find(([pattern]) => pattern.test(fault.name))?.[1](machine) ?? false;
+      const isInForce =
+        SIGNS.find(([pattern]) => pattern.test(fault.name))?.[1](machine) ??
+        machine.impairments?.includes(fault.name) ??
+        false;
       return linesOf(fault, name, '', isInForce);
     }
     if (!machine.power) return [];
@@ -121,6 +124,10 @@ function menuLine(fault, name, program, isInForce) {
 function healLabel(fault, program) {
   if (fault.name === 'power_off') return t('Restore the power');
   if (fault.name === 'isolate') return t('Reconnect the cable');
+  if (fault.name === 'packet_loss') return t('Stop dropping packets');
+  if (fault.name === 'full_disk') return t('Free its disk');
+  if (fault.name === 'memory_pressure') return t('Free its memory');
+  if (fault.name.startsWith('clock_')) return t('Correct its clock');
   if (fault.name === 'kill_process') return t('Start {program}', { program });
   if (fault.name === 'freeze') return t('Resume {program}', { program });
   return t('End: {fault}', { fault: fault.label.charAt(0).toLowerCase() + fault.label.slice(1) });

@@ -8,17 +8,29 @@ import { t } from '../i18n.js';
 
 const GRACE = 30e6; // default terminationGracePeriodSeconds of a pod
 
+const IMPAIRMENTS = {
+  packet_loss: t('packet loss'),
+  full_disk: t('disk full'),
+  memory_pressure: t('low memory'),
+  clock_ahead: t('clock ahead'),
+  clock_behind: t('clock behind'),
+};
+
 /** The real state of a machine. Unknown until the first projection arrives. */
 export function machineState(projection, name, row) {
-  if (!projection.number) return { word: '', lost: false };
+  if (!projection.number) return { word: '', lost: false, faults: [] };
   const lost = !row.power || !row.cable;
   const node = rowOf(projection, 'nodes', name);
+  const faults = [
+    ...(row.slow ? [t('slow')] : []),
+    ...(row.impairments ?? []).map((each) => IMPAIRMENTS[each]),
+  ];
   const word = !row.power
     ? t('no power')
     : !row.cable
       ? t('no network')
-      : row.slow
-        ? t('slow')
+      : faults.length
+        ? faults.join(', ')
         : !node
           ? row.role === 'worker'
             ? t('no Node yet')
@@ -28,7 +40,7 @@ export function machineState(projection, name, row) {
             : node.ready === 'False'
               ? 'NotReady'
               : 'Unknown';
-  return { word, lost };
+  return { word, lost, faults };
 }
 
 /** A component's status text, whether it runs (`on`), and whether its proxy rules are outdated (`behind`). */

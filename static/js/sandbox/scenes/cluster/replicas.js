@@ -33,7 +33,7 @@ export function showsReplicas({ projection, focus, viewer }) {
 
 function differ(projection, names) {
   const machines = names.map((name) => rowOf(projection, 'machines', name));
-  if (machines.some((row) => !row.power || !row.cable || row.slow)) return true;
+  if (machines.some((row) => !row.power || !row.cable || row.slow || row.impairments?.length)) return true;
   const states = rowsOf(projection, 'components')
     .filter(([, row]) => PROGRAMS.includes(row.program))
     .map(([, row]) => `${row.program} ${row.running} ${row.frozen}`);

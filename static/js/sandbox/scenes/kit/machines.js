@@ -42,7 +42,7 @@ export const machinesOf = (projection, role) =>
 export function machine(canvas, name, box, options = {}) {
   const { projection, viewer } = canvas.input;
   const row = rowOf(projection, 'machines', name) ?? { role: 'worker', power: true, cable: true };
-  const { word, lost } = machineState(projection, name, row);
+  const { word, lost, faults } = machineState(projection, name, row);
   const isWell = !lost && ['Ready', t('runs'), ''].includes(word);
   const hasIcon = box.width >= (isWell ? 170 : 204);
   const left = hasIcon ? 36 : MACHINE_PADDING;
@@ -56,6 +56,7 @@ export function machine(canvas, name, box, options = {}) {
     color: lost ? 'fail' : isWell ? 'soft' : 'wait',
     anchor: 'end',
   };
+  const shorter = lost || !faults.length ? [] : [`${faults[0]} …`, t('faulty')];
   const rest = right - left - widthOf(name, nameStyle) - 6;
   const role = row.role === 'worker' ? t('worker machine') : t('control-plane machine');
   const shape = {
@@ -69,7 +70,7 @@ export function machine(canvas, name, box, options = {}) {
   card(canvas, `machines/${name}`, box, shape, () => [
     hasIcon && icon(!row.power ? ZapOff : row.cable ? Server : Unplug, 12, 12, 17),
     canvas.text(left, 21, name, nameStyle),
-    canvas.text(right, 21, [state, ''].flat(), { ...stateStyle, width: rest }),
+    canvas.text(right, 21, [state, shorter, ''].flat(), { ...stateStyle, width: rest }),
   ]);
   if (viewer.mayAct) powerButton(canvas, name, box, lost);
   return {

@@ -82,7 +82,16 @@ class Cluster:
             machine = self.world.add_machine(name, "control-plane", spec.zone_of_control_plane(number))
             machine.programs = {
                 "etcd": (EtcdMember, {"peers": members, "content": content, "quota": spec.etcd_quota << 20}),
-                "api-server": (APIServer, {"quota": self.quota, "originals": content}),
+                "api-server": (
+                    APIServer,
+                    {
+                        "quota": self.quota,
+                        "originals": content,
+                        "max_requests_inflight": spec.inflight_limits[0],
+                        "max_mutating_requests_inflight": spec.inflight_limits[1],
+                        "speed": spec.api_speed,
+                    },
+                ),
                 "scheduler": (Scheduler, {}),
                 "controller-manager": (ControllerManager, {}),
             }

@@ -8,6 +8,7 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from .api.document import Document
+from .apiserver.flow_control.work import SPEED
 from .commands import ByColleague, CommandError, StartFault, command_from
 from .faults import Fault
 from .kernel.clock import Instant, parse_duration, seconds
@@ -58,6 +59,13 @@ class ClusterSpec:
     hidden: str = ""
     warm_up: int = 30  # seconds of cluster time before the learner arrives
     certificates: int = CERTIFICATES_MAX  # seconds until those of the control plane expire
+    api_seats: int = 600  # requests that an API server executes at once
+    api_speed: int = SPEED  # objects that it lists per second
+
+    @property
+    def inflight_limits(self) -> tuple[int, int]:
+        """--max-requests-inflight and --max-mutating-requests-inflight."""
+        return self.api_seats - self.api_seats // 3, self.api_seats // 3
 
     @property
     def arrival(self) -> Instant:
@@ -98,7 +106,8 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     if not isinstance(data, dict):
         raise SpecError(
             "A cluster is described by keys and values: control_planes, workers, zones, seed, app, "
-            "rate, objects, past, etcd_quota, accidents, hidden, warm_up, certificates."
+            "rate, objects, past, etcd_quota, accidents, hidden, warm_up, certificates, api_seats, "
+            "api_speed."
         )
     defaults = ClusterSpec().plain()
     for key in data:
@@ -117,6 +126,8 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
         ("zones", 1, ZONES_MAX),
         ("rate", 0, RATE_MAX),
         ("etcd_quota", 1, ETCD_QUOTA_MAX),
+        ("api_seats", 3, 6_000),
+        ("api_speed", 10, SPEED),
         ("seed", 0, 2**31 - 1),
         ("certificates", 10, CERTIFICATES_MAX),
         ("warm_up", 30, WARM_UP_MAX),

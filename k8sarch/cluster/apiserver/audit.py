@@ -55,7 +55,7 @@ class Entry:
     code: int = 0
     reason: str = ""
     message: str = ""
-    stage: str = ""  # that refused it (stages.py), or "connection"
+    stage: str = ""  # that refused it (stages.py), "flow control" or "connection"
     revision: str = ""  # under which etcd stored it
 
     @property
@@ -128,6 +128,7 @@ def note_unanswered(world: World, request: Request, client: str, why: str) -> No
 
 def entry_for(world: World, request: Request, client: str, server: str) -> Entry:
     resource = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+    resource = resource or asked_by(request).path
     texts = (request.agent, request.verb, resource, request.namespace, request.name)
     agent, verb, resource, namespace, name = (str(text or "")[:TEXT_MAX] for text in texts)
     credential = "token" if request.options.get("token") else "certificate"

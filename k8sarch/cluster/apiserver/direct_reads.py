@@ -1,9 +1,11 @@
 """Answers a program in a container that reads the API with curl or wget.
 
-Simplified: the first API server that is ready answers programs in containers at once, from its cache. They
-cannot write or watch.
+Simplified: the API servers that are ready answer programs in containers in turn, from their cache. These
+cannot write or watch, and do not notice if their server ends before it answers.
 """
 
+from collections.abc import Callable
+from dataclasses import dataclass
 from urllib.parse import parse_qs
 
 import orjson
@@ -11,12 +13,18 @@ import orjson
 from ..api.document import Document
 from ..api.errors import MethodNotAllowed, NoSuchPath, NotFound, StatusError
 from ..api.sizes import charge_document
-from ..kernel.cost import charge_bytes
+from ..kernel.clock import Duration
+from ..kernel.component import RUNNING
+from ..kernel.cost import Cost, charge_bytes, meter
 from ..kernel.world import World
 from . import routes
 from .authentication import ANONYMOUS, User, authenticated
 from .authorization import authorize, demand
 from .discovery import discovered
+from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
+from .flow_control.levels import Ticket
+from .flow_control.reports import REPORTS, report
+from .flow_control.work import CONTAINER
 from .health import HEALTH
 from .limits import request_budget
 from .messages import Request
@@ -24,38 +32,76 @@ from .rbac import Asked
 from .reads import list_document, selection_of
 from .server import APIServer
 
+Answer = tuple[int, str]  # status and body
+COUNT = "requests of containers"
 
-def read_api(world: World, target: str, token: str, method: str = "GET") -> tuple[int, str] | None:
-    """Return status and body of a request; None if no API server is ready. `token`: the bearer token, or
-    ""."""
-    servers = [world.process_as(f"{machine}/api-server", APIServer) for machine in world.machines]
-    server = next((each for each in servers if each is not None and each.is_ready), None)
-    if server is None:
+
+@dataclass(eq=False, slots=True)
+class DirectRead:
+    """One request. `then(answer, cost)` gets an answer that flow control has delayed."""
+
+    server: APIServer
+    target: str
+    then: Callable[[Answer, Cost], None]
+
+    def send(self, token: str, method: str, patience: Duration) -> Answer | None:
+        """Return the answer, or None if it comes later. `token`: the bearer token, or "". A client without
+        `patience` cannot wait, and bypasses flow control."""
+        server = self.server
+        number = server.world.milestones[COUNT]
+        try:
+            user = server.bearer(token) if token else authenticated(ANONYMOUS)
+            try:
+                request = routes.parse(number, method, self.target, None, user=user.name)
+            except NoSuchPath:  # not the path of a kind
+                request = Request(number, "get", "", options={"forPath": (self.target.partition("?")[0],)})
+        except StatusError as error:
+            return error.code, indented(error.status())
+        if not patience or server.flow_control.admit(request, CONTAINER, user, self.delayed):
+            return self.answer(request, user)
+        if patience < REQUEST_TIMEOUT:
+            server.after(patience, server.flow_control.cancel, (CONTAINER, number))
         return None
-    try:
-        user = server.bearer(token) if token else authenticated(ANONYMOUS)
-        document = answer_of(server, target, user, method)
-    except StatusError as error:
-        return error.code, indented(error.status())
-    return 200, document if isinstance(document, str) else indented(document)
+
+    def delayed(self, ticket: Ticket, error: StatusError | None) -> None:
+        before = meter.spent
+        if error is None:
+            answer = self.answer(ticket.request, ticket.user)
+        else:
+            self.server.flow_control.release((CONTAINER, ticket.request.id))
+            answer = error.code, f"{REJECTION}\n" if error.code == 429 else indented(error.status())
+        self.then(answer, meter.spent - before)
+
+    def answer(self, request: Request, user: User) -> Answer:
+        server, (path, _, query) = self.server, self.target.partition("?")
+        server.flow_control.release((CONTAINER, request.id))
+        try:
+            with request_budget(request):
+                if request.resource:
+                    return 200, indented(objects_for(server, request, user, query))
+                demand(user, Asked("get", "", "", path=path), server.writes.objects)
+                if path in REPORTS:
+                    return 200, report(server.flow_control, path)
+            return 200, "ok" if path in HEALTH else indented(discovered(path))
+        except StatusError as error:
+            return error.code, indented(error.status())
+
+
+def next_server(world: World, client: str) -> APIServer | None:
+    """Choose the server for a request from the process at the address `client`."""
+    servers = [world.process_as(f"{machine}/api-server", APIServer) for machine in world.machines]
+    ready = [
+        each
+        for each in servers
+        if each and each.alive == RUNNING and each.is_ready and world.reaches(client, each.address, None)
+    ]
+    count = world.milestones[COUNT] = world.milestones.get(COUNT, 0) + 1
+    return ready[count % len(ready)] if ready else None
 
 
 def indented(document: Document) -> str:
     """A document as programs get it that people read."""
     return orjson.dumps(document, option=orjson.OPT_INDENT_2).decode()
-
-
-def answer_of(server: APIServer, target: str, user: User, method: str) -> Document | str:
-    """Return what the user reads at a path. Raises StatusError."""
-    path, _, query = target.partition("?")
-    try:
-        request = routes.parse(0, method, target, None, user=user.name)
-    except NoSuchPath:  # not the path of a kind
-        with request_budget(Request(0, "get", "")):
-            demand(user, Asked("get", "", "", path=path), server.writes.objects)
-        return "ok" if path in HEALTH else discovered(path)
-    with request_budget(request):
-        return objects_for(server, request, user, query)
 
 
 def objects_for(server: APIServer, request: Request, user: User, query: str) -> Document:

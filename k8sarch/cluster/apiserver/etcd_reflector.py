@@ -26,6 +26,7 @@ from . import storage
 from .authentication import APISERVER, User
 from .change_descriptions import describe_change, is_routine
 from .facts import CacheFilled, ObjectStored, RoutineStored
+from .flow_control.configuration import DEFAULTS as FLOW_KINDS
 from .messages import Request
 from .operation import Operation
 
@@ -78,6 +79,7 @@ class EtcdReflector(Part):
         because = server.changed_since(0, server.machine.name, server.address, server.etcd)
         objects_read = CacheFilled(self.server.address, len(objects), answer.revision)
         self.filled_by = (self.server.record(objects_read, because),)
+        server.flow_control.configure()
         # Also watch the revisions that no server has recorded yet, so that a time without any server leaves
         # no gap in the journal.
         self.follow_from(min(self.server.world.milestones.get("revision", 0), answer.revision) + 1)
@@ -143,6 +145,8 @@ class EtcdReflector(Part):
                 value = event.key_value.value
                 cached_event = cache.stored(plural, key, revision, document, causes, value, world.now)
             server.watches.notify(plural, cached_event)
+            if plural in FLOW_KINDS:
+                server.flow_control.changed(causes)
         if not is_known:
             cache.revision = revision
         for operation in server.writes.done.pop(revision, ()):

@@ -103,3 +103,48 @@ class StoreLost(Fact):
     def describe(self) -> str:
         machine = self.server.partition("/")[0]
         return f"The API server on {machine} lost its etcd member and is not ready"
+
+
+@dataclass(frozen=True, slots=True)
+class OverloadBegan(Fact):
+    """Requests are slow or rejected. Of the `requests` in progress, the `count` of `user` need most work."""
+
+    server: str
+    requests: int
+    user: str
+    count: int
+
+    def describe(self) -> str:
+        return (
+            f"The API server on {self.server.partition('/')[0]} is overloaded: {self.user} sent {self.count} "
+            f"of the {self.requests} requests in progress"
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class RequestsRejected(Fact):
+    """The first 429 for a user at a priority level during an overload. `reason`: as in the metrics."""
+
+    server: str
+    level: str
+    user: str
+    reason: str
+
+    def describe(self) -> str:
+        why = {
+            "time-out": f"a request waited 15 s for a seat of {self.level}",
+            "queue-full": f"its queues of {self.level} are full",
+        }.get(self.reason, f"all seats of {self.level} are taken")
+        return f"The API server on {self.server.partition('/')[0]} answers {self.user} with 429: {why}"
+
+
+@dataclass(frozen=True, slots=True)
+class OverloadEnded(Fact):
+    """No request has been slow or rejected for some time."""
+
+    server: str
+    rejected: int
+
+    def describe(self) -> str:
+        machine = self.server.partition("/")[0]
+        return f"The API server on {machine} is no longer overloaded; rejected requests: {self.rejected}"

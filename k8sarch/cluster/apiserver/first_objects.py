@@ -22,6 +22,7 @@ from ..kernel.rng import Rng
 from .authentication import APISERVER
 from .bootstrap_policy import CONTROLLER_ACCOUNTS, SYSTEM, policy_objects
 from .etcd_reflector import SYSTEM_NAMESPACES
+from .flow_control.configuration import default_objects
 from .shared_objects import FIRST_REVISION, share
 from .storage import decoded, encoded, etcd_key
 
@@ -135,6 +136,7 @@ SYSTEM_OBJECTS = tuple(
     shared(document)
     for document in (
         *(priority_class(name, value) for name, value in SYSTEM_CLASSES.items()),
+        *default_objects(),
         DEFAULT_STORAGE,
         NETWORK_STORAGE,
         config_map("extension-apiserver-authentication", {"client-ca-file": CERTIFICATE}),

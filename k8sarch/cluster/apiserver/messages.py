@@ -70,6 +70,7 @@ class Response:
     body: Document
     causes: dict[str, tuple[int, ...]] = field(default_factory=dict)
     warnings: tuple[str, ...] = ()
+    retry_after: int = 0  # seconds; the header of a request that flow control has rejected
 
     @property
     def ok(self) -> bool:

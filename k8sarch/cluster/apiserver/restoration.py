@@ -27,6 +27,7 @@ from ..kernel.journal import Causes
 from .authentication import APISERVER
 from .bootstrap_policy import AUTOUPDATE
 from .escalation import PROTECTED, uncovered
+from .flow_control.configuration import restore_defaults
 from .messages import Request
 from .storage import decoded, place_of
 
@@ -65,6 +66,7 @@ class Restoration(Part):
             self.revision = server.cache.revision
             server.world.because = server.reflector.filled_by
             self.restore(AT_START)
+            restore_defaults(server)
             self.renew_lease()
             server.arm("restoration", PERIOD, self.check, then=THEN)
 

@@ -7,8 +7,7 @@ based on an outdated cached object is repeated with the newer one (GuaranteedUpd
 only if it specified a version.
 Source: apiserver `pkg/server/config.go` (DefaultBuildHandlerChain), `pkg/endpoints/handlers`,
 `pkg/storage/etcd3/store.go`, `pkg/storage/cacher`.
-Simplified: there is no audit and no priority and fairness, encoding takes no time, and only etcd's own limit
-compacts the history.
+Simplified: there is no audit, and only etcd's own limit compacts the history.
 """
 
 from collections.abc import Callable
@@ -50,6 +49,11 @@ from .connections import CONNECTIONS
 from .definitions import Definitions, defined_kind
 from .etcd_reflector import EtcdReflector
 from .facts import RequestRefused, RoutineRefused, StoreLost
+from .flow_control.dispatcher import REQUEST_TIMEOUT, FlowControl
+from .flow_control.levels import Ticket
+from .flow_control.overload import Overload
+from .flow_control.reports import report
+from .flow_control.work import SPEED, Processor
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
 from .kubelets import Kubelets
 from .limits import WORKSTATION, check_values, limited_warnings, request_budget
@@ -67,7 +71,6 @@ from .watches import BOOKMARK_PERIOD, THEN_BOOKMARKS, Watches
 from .writes import Writes
 
 WORKERS_MAX = 8  # for a cluster without a quota
-REQUEST_TIMEOUT = seconds(60)  # --request-timeout
 ETCD_CHECK_TIMEOUT = seconds(2)  # --etcd-readycheck-timeout
 ETCD_RETRY = seconds(1)
 OPERATION_COST = 50  # of one of many operations, besides what it charges itself
@@ -97,6 +100,9 @@ class APIServer(Component):
         "restoration",
         "kubelets",
         "metrics",
+        "flow_control",
+        "processor",
+        "overload",
         "handlers",
         "pending",
         "last_id",
@@ -106,7 +112,15 @@ class APIServer(Component):
     )
 
     def __init__(
-        self, machine: Machine, name: str, quota: Quota | None = None, originals: tuple[KeyValue, ...] = ()
+        self,
+        machine: Machine,
+        name: str,
+        quota: Quota | None = None,
+        originals: tuple[KeyValue, ...] = (),
+        max_requests_inflight: int = 400,
+        max_mutating_requests_inflight: int = 200,
+        priority_and_fairness: bool = True,
+        speed: int = SPEED,
     ) -> None:
         super().__init__(machine, name)
         self.quota = quota or Quota.for_workers(WORKERS_MAX)
@@ -122,6 +136,9 @@ class APIServer(Component):
         self.definitions, self.restoration = Definitions(self), Restoration(self, originals)
         self.availability = Availability(self)
         self.kubelets, self.metrics = Kubelets(self), Metrics(self)
+        limits = max_requests_inflight, max_mutating_requests_inflight
+        self.flow_control = FlowControl(self, limits, priority_and_fairness)
+        self.processor, self.overload = Processor(self, speed), Overload(self)
         self.handlers = {
             "get": self.reads.read_one,
             "list": self.reads.read_list,
@@ -203,30 +220,38 @@ class APIServer(Component):
 
     # The request pipeline
 
-    def handle(self, request: Request, client: str) -> None:
-        """Take a request through the stages that need no answer from etcd."""
-        stage = "authentication"
+    def handle(self, request: Request, client: str, user: User | None = None) -> None:
+        """Take a request through the stages that need no answer from etcd. `user` is given for a request that
+        continues after flow control has delayed it."""
+        stage = "authentication" if user is None else "authorization"
         try:
             with request_budget(request):
                 options, objects = request.options, self.writes.objects
                 is_from_outside = client.startswith(WORKSTATION)
                 if is_from_outside:
                     size_of([request.resource, request.namespace, request.name, options])  # they must be text
-                token = options.get("token")
-                process = self.world.process(client)
-                if process is not None and not is_valid(process.expires, self.clock) and not token:
-                    self.refuse_certificate(process)
-                user = self.bearer(token) if token else authenticated(request.user)
-                stage = "authorization"
-                if token or "impersonateUser" in options:
-                    user = impersonated(user, request, objects)
-                    request = replace(request, user=user.name)
-                self.audit.identified(request, client, user, objects)
+                if user is None:
+                    token = options.get("token")
+                    process = self.world.process(client)
+                    if process is not None and not is_valid(process.expires, self.clock) and not token:
+                        self.refuse_certificate(process)
+                    user = self.bearer(token) if token else authenticated(request.user)
+                    stage = "authorization"
+                    if token or "impersonateUser" in options:
+                        user = impersonated(user, request, objects)
+                        request = replace(request, user=user.name)
+                    self.audit.identified(request, client, user, objects)
+                    if not self.flow_control.admit(request, client, user, self.handle_delayed):
+                        return
                 # A real server accepts no connections until it has read the roles. Here components can
                 # connect.
                 if self.cache.revision or is_from_outside:
                     authorize(user, request, objects)
                 stage = "routing"
+                if not request.resource and "forPath" in request.options:
+                    text = report(self.flow_control, request.options["forPath"][0])
+                    self.answer(client, Response(request.id, 200, {"text": text}), self.world.because)
+                    return
                 if "." in request.resource:  # not a built-in kind
                     check_available(request.resource.partition(".")[2], self.cache)
                 kind = METRICS.get(request.resource) or kind_of(request, self.cache)
@@ -247,6 +272,16 @@ class APIServer(Component):
         except StatusError as error:
             error.stage = error.stage or stage
             self.refuse(request, client, error, self.world.because, self.world.now)
+
+    def handle_delayed(self, ticket: Ticket, error: StatusError | None) -> None:
+        """Flow control has admitted a request, or has ended it with an error."""
+        request, client = ticket.request, ticket.client
+        if error is None:
+            self.handle(request, client, ticket.user)
+        else:
+            self.audit.refused(request, client, error, is_routine=True)
+            response = Response(request.id, error.code, error.status(), retry_after=int(error.code == 429))
+            self.answer(client, response, self.world.because)
 
     def bearer(self, token: str) -> User:
         """The user of a token. Raises Unauthorized."""
@@ -323,6 +358,7 @@ class APIServer(Component):
         """Send a message to a client over its connection. Does nothing when the client is gone."""
         if client:
             if type(message) is Response:
+                self.flow_control.release((client, message.id))
                 self.audit.answered(client, message.id, message.code, message.body)
             self.world.post(self.address, client, message, because, self.connections.get(client))
 
@@ -443,6 +479,7 @@ class APIServer(Component):
             return
         self.cache.forget(peer)
         self.kubelets.forget(peer)
+        self.flow_control.forget(peer)
         self.connections.pop(peer, None)
         for operation in [*self.pending.values(), *self.reads.waiting]:
             if operation.client == peer:

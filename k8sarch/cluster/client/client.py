@@ -8,11 +8,12 @@ without data the connection is pinged, and 15 s later it is closed. Calls that t
 kubelet closes only idle connections then (CloseIdleConnectionsFor), and watches keep this one in use.
 A connection is opened with one message each way. Like a TCP SYN, the request is repeated after 1, 2, 4 and
 8 s without an answer.
+A call that is rejected with Retry-After is repeated up to ten times (client-go `rest/with_retry.go`).
 """
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import field
+from dataclasses import field, replace
 from typing import Any, Protocol
 
 from ..api.document import Document
@@ -32,6 +33,7 @@ from ..apiserver.messages import (
     WatchEvent,
     WatchEvents,
 )
+from ..apiserver.server import APIServer
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
 from ..kernel.impairments import SILENCING
@@ -49,6 +51,7 @@ DIAL_PATIENCE_FIRST = seconds(1)
 DIAL_PATIENCE_MAX = seconds(8)
 REDIAL_FIRST = ms(100)
 REDIAL_MAX = seconds(5)
+RETRIES_MAX = 10
 
 
 @struct
@@ -96,6 +99,7 @@ class Call:
     then: OnReply
     argument: object
     because: Causes
+    retries: int = 0
 
 
 def failure(code: int, reason: str, message: str, because: Causes) -> Reply:
@@ -344,11 +348,20 @@ class Client(Part):
             # too late: the call has already timed out
             return
         because = self.component.world.because
-        if code >= 400:
+        if response.retry_after and call.retries < RETRIES_MAX:
+            self.calls[response.id] = replace(call, retries=call.retries + 1)
+            self.component.after(seconds(response.retry_after), self.retry, response.id)
+        elif code >= 400:
             reply = Reply(False, code, body, body.get("reason", ""), because, {}, response.warnings)
             call.then(reply, call.argument)
         else:
             call.then(Reply(True, code, body, "", because, response.causes, response.warnings), call.argument)
+
+    def retry(self, number: int) -> None:
+        """Send a request again, unless its call has ended."""
+        call = self.calls.get(number)
+        if call is not None and self.server is not None:
+            self.component.send(self.server, call.request, call.because, self.balancer)
 
     # Calls
 
@@ -582,6 +595,8 @@ class Client(Part):
                 then=THEN_EXPIRE,
             )
         trouble = self.path_failure() if late else ()
+        if late and isinstance(server := component.world.process(self.server or self.balancer), APIServer):
+            trouble = merge(server.overload.began, trouble)
         for call in late:
             because = component.world.because = merge(trouble, call.because)
             call.then(failure(0, "Timeout", "the API server did not answer in time", because), call.argument)

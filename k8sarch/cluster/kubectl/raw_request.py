@@ -10,6 +10,7 @@ from ..api.errors import BadRequest, NoSuchPath, StatusError
 from ..apiserver import routes
 from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import discovered
+from ..apiserver.flow_control.reports import REPORTS
 from ..apiserver.health import HEALTH, health_text
 from ..apiserver.proxied import PROXY_PATH
 from ..client.client import Reply
@@ -38,7 +39,8 @@ class RawRequest:
         through = PROXY_PATH.fullmatch(target)
         if method == "GET":
             self.known = self.found_by_discovery(path, query)
-        is_plain = self.known is not None or (method == "GET" and not path.startswith(("/api/", "/apis/")))
+        is_served = path.startswith(("/api/", "/apis/")) or path in REPORTS
+        is_plain = self.known is not None or (method == "GET" and not is_served)
         if is_plain:  # send another request, to find out whether a server answers, and allows the path
             method, target = "GET", "/api/v1/namespaces/default"
         elif through is not None:

@@ -279,7 +279,7 @@ class Programs:
         printed, complaints, size = [], [], 0
         waits = is_unfinished = False
         for _ in range(EXEC_PAUSES_MAX):
-            is_done = tasks.run_slice(now, limit - meter.spent, number)
+            is_done = tasks.run_slice(now, limit - meter.spent, number) and not tasks.awaits_answer(number)
             wake = tasks.next_wake(number)
             printed.append(output.text)
             complaints.append(errors.text)

@@ -8,12 +8,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
+from functools import partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from ..api.resources.service import API_PORT, api_server_address
 from ..api.times import EPOCH
-from ..apiserver.direct_reads import read_api
+from ..apiserver.direct_reads import Answer, DirectRead, next_server
 from ..cni.address_plan import DNS_SERVER, machine_of
 from ..cni.connections import REFUSED, TIMED_OUT, Connection, connect, connection_of, follow
 from ..cni.dataplane import dataplane_of
@@ -30,13 +31,13 @@ from ..cni.names import (
     service_records,
 )
 from ..cni.traces import Trace
-from ..kernel.clock import Duration, Instant, ms
-from ..kernel.cost import charge
+from ..kernel.clock import FOREVER, Duration, Instant, ms
+from ..kernel.cost import Cost, charge
 from .container_config import ContainerConfig, User
 from .facts import NameLookedUp
 from .image import Image
 from .log import Log
-from .shell.call import Program
+from .shell.call import Later, Program
 from .shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
 from .shell.files import Files
 
@@ -77,6 +78,8 @@ NAMES_MAX = 50  # of one container, whose lookups are recorded
 NAME_MAX = 253  # characters of a name in DNS
 PACKAGES_MAX = 100  # that are installed in one container
 LOOKUP_COST, REQUEST_COST = 30, 40
+DELAY_COST = 300  # of a request that an API server delays or rejects
+API_TIME = ms(5)
 PACKAGES = {
     "iproute2": "ip",
     "procps": "ps",
@@ -309,12 +312,7 @@ class Surroundings:
             text = f"<!DOCTYPE html>\n<title>{host}</title>\n"
             return HttpResponse(200 if port in (80, 443) else 0, text, address=address, took=ms(50))
         if address == API_SERVER and port == 443:
-            answer = read_api(self.containers.world, path, request.token, request.method)
-            return (
-                HttpResponse(*answer, address=address, took=ms(5))
-                if answer
-                else HttpResponse(error=TIMED_OUT)
-            )
+            return self.ask_api_server(request)
         trace = follow(self.containers, self.ip, address, port)
         reached = connection_of(trace)
         if reached.error:
@@ -329,6 +327,30 @@ class Surroundings:
             self.containers.machine.name, machine_of(reached.ip)
         )
         return reply._replace(address=address, took=reply.took + delay)
+
+    def ask_api_server(self, request: HttpRequest) -> HttpResponse:
+        """Send a request to the Service `kubernetes`."""
+        world, later = self.containers.world, Later()
+        server = next_server(world, self.containers.address)
+        if server is None:
+            return HttpResponse(error=TIMED_OUT)
+        read = DirectRead(server, request.path, partial(self.api_answered, later, world.now))
+        if answer := read.send(request.token, request.method, request.patience):
+            return HttpResponse(*answer, address=API_SERVER, took=API_TIME)
+        return HttpResponse(later=later)
+
+    def api_answered(self, later: Later, asked: Instant, answer: Answer, cost: Cost) -> None:
+        """Continue the command that waits. Its shell pays for the answer."""
+        containers, process = self.containers, self.process
+        if containers.alive and process.tasks is not None:
+            took = containers.world.now - asked + API_TIME
+            later.arrive(
+                HttpResponse(*answer, address=API_SERVER, took=took, retry_after=int(answer[0] == 429))
+            )
+            process.tasks.credit.spend(cost + DELAY_COST)
+            containers.programs.plan(
+                self.sandbox, process, min(containers.now + API_TIME, process.wakes or FOREVER)
+            )
 
     def keep_trace(self, trace: Trace, host: str, full: str) -> None:
         """Keep the path of a request. `full`: the full name that was found for `host`, if any."""

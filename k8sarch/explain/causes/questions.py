@@ -27,6 +27,9 @@ PROGRAM_FACTS = {  # (fact, the field with the program or its machine)
     "api-server": (
         ("CacheFilled", "server"),
         ("StoreLost", "server"),
+        ("OverloadBegan", "server"),
+        ("RequestsRejected", "server"),
+        ("OverloadEnded", "server"),
         ("BackendDown", "backend"),
         ("BackendUp", "backend"),
     ),

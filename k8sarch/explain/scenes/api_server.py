@@ -3,16 +3,20 @@
 - `requests`, by instant, verb and resource: the SHORT fields of `Entry` (cluster/apiserver/audit.py).
 - `request`, with the key "shown": all fields of the request that is drawn, and its `key`.
 - `access`, with the key "shown": the current binding and role of the last user that RBAC checked.
+- `levels`, by name: the priority levels of the first server that is overloaded, or of any with the focus
+  "api-server/load". `user` has the most requests there.
 
 The focus "api-server/pods" chooses the last request for pods, and "api-server/KEY" that of a row.
 """
 
 import re
+from collections import Counter
 from contextlib import suppress
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.apiserver.audit import Entry
 from k8sarch.cluster.apiserver.authentication import User
+from k8sarch.cluster.apiserver.flow_control.levels import UNLIMITED
 from k8sarch.cluster.apiserver.rbac import subject_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.cost import TooExpensive, budget, unmetered
@@ -39,8 +43,9 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
         or [key for key, each in entries.items() if each.command or each.stage]
         or list(entries)
     )
+    levels = {} if hides else priority_levels(cluster, wanted == "load")
     if not keys:
-        return {"requests": {}, "request": {}, "access": {}}
+        return {"requests": {}, "request": {}, "access": {}, "levels": levels}
     shown = entries[keys[-1]]
     row = {name: getattr(shown, name) for name in LONG} | {
         "key": keys[-1],
@@ -55,8 +60,32 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     return {
         "requests": {key: {name: getattr(each, name) for name in SHORT} for key, each in entries.items()},
         "request": {"shown": row},
+        "levels": levels,
         "access": {"shown": access(cluster, asker)} if asker and is_up_to_roles(asker) else {},
     }
+
+
+def priority_levels(cluster: Cluster, is_wanted: bool) -> dict[str, Row]:
+    servers = [
+        each for each in ClusterView(cluster).processes("api-server") if is_wanted or each.overload.began
+    ]
+    if not servers:
+        return {}
+    server, rows = servers[0], {}
+    for place, (name, level) in enumerate(server.flow_control.levels.items()):
+        tickets = [each for each in server.flow_control.tickets.values() if each.level is level]
+        users = Counter(each.user.name[:WORDS_MAX] for each in tickets)
+        rows[name] = {
+            "place": place,
+            "server": server.machine.name,
+            "seats": None if level.is_exempt or level.nominal >= UNLIMITED else level.nominal,
+            "used": level.used,
+            "waiting": sum(each.queue is not None for each in tickets),
+            "rejected": level.rejected(),
+            "rejects": any(each == name for each, _ in server.overload.rejections),
+            "user": users.most_common(1)[0][0] if users else "",
+        }
+    return rows
 
 
 def is_up_to_roles(entry: Entry) -> bool:

@@ -36,4 +36,4 @@ def test_the_kinds_of_a_stock_cluster_are_discovered():
     names = {each["name"] for each in discovered("/apis")["groups"]}
 
     assert {"admissionregistration.k8s.io", "apiregistration.k8s.io", "flowcontrol.apiserver.k8s.io"} <= names
-    assert "FlowSchema" in KINDS_WITHOUT_EFFECT
+    assert "ServiceCIDR" in KINDS_WITHOUT_EFFECT

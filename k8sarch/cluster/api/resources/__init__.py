@@ -21,6 +21,7 @@ from .deployment import Deployment
 from .endpoints import Endpoints
 from .endpointslice import EndpointSlice
 from .event import Event, EventV1
+from .flowcontrol import FlowSchema, PriorityLevelConfiguration
 from .horizontalpodautoscaler import HorizontalPodAutoscaler, HorizontalPodAutoscalerV1
 from .ingress import Ingress, IngressClass
 from .job import Job
@@ -93,6 +94,8 @@ RESOURCES: tuple[type[Resource], ...] = (
     MutatingWebhookConfiguration,
     CertificateSigningRequest,
     *STORED,
+    FlowSchema,
+    PriorityLevelConfiguration,
     *ADMINISTRATION,
     *REVIEWS,
 )

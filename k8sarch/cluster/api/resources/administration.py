@@ -1,4 +1,4 @@
-"""Kinds for the administration of a cluster: admission, flow control, certificates, drivers, devices. Like
+"""Kinds for the administration of a cluster: admission, certificates, drivers, devices. Like
 those in stored.py, they are only stored.
 
 Source of the columns: k8s `pkg/printers/internalversion/printers.go`, kube-aggregator
@@ -9,10 +9,9 @@ from typing import Any
 
 from ...kernel.clock import Instant
 from ..document import get
-from ..resource import AGE, NAME, Column, Resource, name_cell
+from ..resource import NAME, Column, Resource, name_cell
 from .stored import WITH_STATUS, Cell, count, kind, text
 
-FLOW = "flowcontrol.apiserver.k8s.io/v1"
 NETWORKING, STORAGE, DEVICES = "networking.k8s.io/v1", "storage.k8s.io/v1", "resource.k8s.io/v1"
 
 
@@ -65,37 +64,6 @@ ADMINISTRATION = (
             Column("State", decision_cell),
         ),
         subresources=WITH_STATUS,
-    ),
-    kind(
-        FLOW,
-        "FlowSchema",
-        "flowschemas",
-        (),
-        columns=(
-            NAME,
-            text("PriorityLevel", "spec.priorityLevelConfiguration.name"),
-            text("MatchingPrecedence", "spec.matchingPrecedence"),
-            text("DistinguisherMethod", "spec.distinguisherMethod.type"),
-            AGE,
-            text("MissingPL", "status.conditions", "?"),
-        ),
-        subresources=WITH_STATUS,
-        **CLUSTER,
-    ),
-    kind(
-        FLOW,
-        "PriorityLevelConfiguration",
-        "prioritylevelconfigurations",
-        (),
-        (
-            text("Type", "spec.type"),
-            text("NominalConcurrencyShares", "spec.limited.nominalConcurrencyShares"),
-            text("Queues", "spec.limited.limitResponse.queuing.queues"),
-            text("HandSize", "spec.limited.limitResponse.queuing.handSize"),
-            text("QueueLengthLimit", "spec.limited.limitResponse.queuing.queueLengthLimit"),
-        ),
-        subresources=WITH_STATUS,
-        **CLUSTER,
     ),
     kind(
         NETWORKING,

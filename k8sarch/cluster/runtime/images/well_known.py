@@ -251,6 +251,7 @@ WELL_KNOWN: tuple[Image, ...] = (
     shell("openjdk", 230, "jshell", (30, 9)),
     shell("gcc", 500, "bash", (20, 9)),
     shell("curlimages/curl", 9, "curl", tools="busybox", is_fixed=True, runs_tools=True),
+    shell("alpine/curl", 9, "curl", tools="busybox", is_fixed=True, runs_tools=True),
     shell("curlimages/curl-base", 9, "sh", tools="busybox curl"),
     shell("alpine/git", 25, "git", tools="busybox", is_fixed=True),
     shell("nicolaka/netshoot", 200, "zsh", tools="busybox bash network"),

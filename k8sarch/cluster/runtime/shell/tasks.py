@@ -17,7 +17,7 @@ from contextlib import suppress
 from ...kernel.clock import Instant
 from ...kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, meter
 from ..log import LOG_LINES_MAX, Log
-from .call import Call, Exit, Host, NeedsInput, Pause, Unfinished
+from .call import Call, Exit, Host, Later, NeedsInput, Pause, Unfinished
 from .code import (
     Again,
     Case,
@@ -241,6 +241,11 @@ class Tasks:
         for an event."""
         wakes = [task.wakes for task in self.tasks.values() if task.wakes and (not root or task.root == root)]
         return min((wake for wake in wakes if wake > self.now), default=None)
+
+    def awaits_answer(self, root: int) -> bool:
+        """Whether a task that descends from `root` waits for an answer whose time is not known."""
+        commands = (task.command for task in self.tasks.values() if task.root == root)
+        return any(each is not None and isinstance(each.memory, Later) for each in commands)
 
     def measure(self) -> None:
         """Update `memory`. The owner ends the tasks if they hold too much."""

@@ -31,9 +31,11 @@ REASONS = {
     301: "Moved Permanently",
     403: "Forbidden",
     404: "Not Found",
+    429: "Too Many Requests",
     500: "Internal Server Error",
     502: "Bad Gateway",
     503: "Service Unavailable",
+    504: "Gateway Timeout",
 }
 
 
@@ -49,6 +51,7 @@ class HttpRequest(NamedTuple):
     method: str = "GET"
     content: str = ""
     media: str = "application/json"  # the type of the content
+    patience: Duration = 0  # of a client that can wait for an answer that comes later
 
 
 class HttpResponse(NamedTuple):
@@ -60,6 +63,8 @@ class HttpResponse(NamedTuple):
     address: str = ""
     took: Duration = 0
     onward: Trace | None = None  # the path from an ingress controller to its backend
+    retry_after: int = 0  # seconds
+    later: Later | None = None  # gets the answer, if that is not known yet
 
 
 UNKNOWN_HOST = "Unknown host"
@@ -91,7 +96,9 @@ def send_request(
     token = value.strip().removeprefix("Bearer ") if title.lower() == "authorization" else ""
     media = value.strip() if title.lower() == "content-type" else "application/json"
     method = method or ("POST" if content else "GET")
-    reply = call.container.fetch(HttpRequest(*url, named, token, method, content, media))
+    reply = call.container.fetch(HttpRequest(*url, named, token, method, content, media, patience=limit))
+    if isinstance(reply, HttpResponse) and reply.later:
+        reply = reply.later
     if isinstance(reply, Later):
         reply.task, reply.value = call.task, HttpResponse(error=TIMED_OUT, took=limit)
         return Pause(limit, reply)
@@ -177,7 +184,8 @@ def curl(call: Call) -> Outcome:
             return 22
         return call.print_error(f"(22) The requested URL returned error: {reply.status}", 22)
     reason = REASONS.get(reply.status, "")
-    head = f"HTTP/1.1 {reply.status} {reason}\r\nContent-Length: {len(reply.text)}\r\n\r\n"
+    retry = f"Retry-After: {reply.retry_after}\r\n" if reply.retry_after else ""
+    head = f"HTTP/1.1 {reply.status} {reason}\r\n{retry}Content-Length: {len(reply.text)}\r\n\r\n"
     text = head + reply.text if "i" in options else reply.text
     if "I" in options or "--head" in options:
         text = head

@@ -6,6 +6,7 @@ import { bottomOf, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf, wrapped } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { arrow, card, chip, heading, tile } from '../kit/shapes.js';
+import { drawLevels } from './priority_levels.js';
 import { outcomeOf, shortUser, stagesOf } from './request_stages.js';
 
 /** @import { Drawing, Input } from '../index.js' */
@@ -34,7 +35,9 @@ export function drawApiServer(input) {
   drawSender(canvas, request, sender);
   let y = drawStages(canvas, request, stages, bottomOf(sender) + 26, isNarrow);
   if (request) y = drawAnswer(canvas, request, y + 12);
-  if (access) y = drawAccess(canvas, access, y + 22, isNarrow);
+  const levels = Object.entries(input.tables?.levels ?? {});
+  if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
+  if (access && (!levels.length || request.stage === 'authorization')) y = drawAccess(canvas, access, y + 22, isNarrow);
   y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
   const back = t('Whole cluster');
   const corner = isNarrow

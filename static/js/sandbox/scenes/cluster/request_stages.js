@@ -11,6 +11,7 @@ const READS = ['get', 'list', 'watch'];
 const PLACES = {
   connection: -1,
   authentication: 0,
+  'flow control': 0.5, // between two cards
   authorization: 1,
   routing: 2,
   decoding: 2,

@@ -1,0 +1,1 @@
+"""API Priority and Fairness: which requests an API server executes, queues or rejects under load."""

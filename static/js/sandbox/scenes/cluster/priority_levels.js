@@ -1,0 +1,46 @@
+/** The priority levels of an API server under load: their seats, and who waits or is rejected. */
+import { t } from '../../i18n.js';
+import { bottomOf, grid } from '../kit/boxes.js';
+import { card, heading } from '../kit/shapes.js';
+import { shortUser } from './request_stages.js';
+
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @typedef {Record<string, any>} Level A row of `levels` in explain/scenes/api_server.py. */
+
+/** @type {(level: Level) => string} */
+function seatsOf({ seats, used }) {
+  if (seats === null) return t('No limit');
+  return used > seats
+    ? t('Seats: {seats} + {more} borrowed', { seats, more: used - seats })
+    : t('Seats: {used} of {seats} in use', { used, seats });
+}
+
+/**
+ * Returns where the cards end.
+ *
+ * @param {Canvas} canvas
+ * @param {[string, Level][]} levels
+ * @param {number} y
+ * @param {boolean} isNarrow
+ */
+export function drawLevels(canvas, levels, y, isNarrow) {
+  const { area } = canvas;
+  heading(canvas, 'api/levels', [area.x, y], t('Priority levels on {server}', { server: levels[0][1].server }));
+  const cells = grid({ ...area, y: y + 12 }, levels.length, { columns: isNarrow ? 2 : 4, height: 82, gap: 8 });
+  levels.toSorted(([, one], [, other]) => one.place - other.place).forEach(([name, level], index) => {
+    const { waiting, rejected, user } = level;
+    const tone = level.rejects ? 'fail' : waiting ? 'wait' : 'ok';
+    const state = waiting || rejected ? t('{waiting} wait, {rejected} rejected', { waiting, rejected }) : t('Nobody waits');
+    const account = user.replace(/^system:serviceaccount:([^:]*):/, '$1/');
+    const sender = user && t('Most from {user}', { user: shortUser(account) });
+    const style = { size: 12, width: cells[index].width - 16 };
+    card(canvas, `api/levels/${name}`, cells[index], { tone, className: tone === 'ok' ? '' : 'tinted' }, () => [
+      canvas.text(10, 16, name, { ...style, size: 14, bold: true }),
+      canvas.text(10, 35, state, { ...style, bold: true, color: 'tone' }),
+      canvas.text(10, 52, seatsOf(level), style),
+      sender && canvas.text(10, 69, [sender, shortUser(user)], { ...style, color: 'soft' }),
+    ]);
+    canvas.describe(`${name}: ${state}. ${seatsOf(level)}. ${sender}`);
+  });
+  return bottomOf(cells[cells.length - 1]);
+}

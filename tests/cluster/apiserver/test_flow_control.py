@@ -6,6 +6,8 @@ import pickle
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec
+from k8sarch.cluster.api.flow_defaults import ALL
+from k8sarch.cluster.api.resources.flowcontrol import VERSION
 from k8sarch.cluster.apiserver.flow_control.dispatcher import FlowControl
 from k8sarch.cluster.apiserver.flow_control.levels import deal
 from k8sarch.explain.scenes import SCENES
@@ -73,6 +75,18 @@ def test_full_queues_reject_only_their_flow():
     assert (row["waiting"], row["rejects"], row["user"]) == (7, True, "system:anonymous")
     assert not SCENES["cluster"](player.cluster, "api-server", hides=True)["levels"]
     assert pickle.loads(pickle.dumps(player.cluster.world)).run(player.cluster.now * 2)
+
+
+def test_schema_moves_a_user_to_another_level():
+    player = started()
+    rule = {"subjects": [{"kind": "User", "user": {"name": "system:anonymous"}}], **ALL}
+    spec = {"priorityLevelConfiguration": {"name": "catch-all"}, "rules": [rule]}
+    schema = {"apiVersion": VERSION, "kind": "FlowSchema", "metadata": {"name": "strangers"}, "spec": spec}
+    play(player, f"{READ} --as=system:anonymous")
+    play(player, f"kubectl apply -f - {json.dumps(schema)}")
+
+    assert "system:anonymous with 429: all seats of catch-all are taken" in play(player, FLOOD, "10s")
+    assert "namespace/default" in play(player, f"{READ} --as=bob")
 
 
 def test_without_fairness_one_client_locks_out_the_others():

@@ -62,14 +62,16 @@ def level_of(schema: Document) -> str:
 def matches(schema: Document, user: User, asked: Asked) -> bool:
     """Whether the spec of a FlowSchema applies to a request. Raises TooExpensive."""
     for rule in schema.get("rules") or ():
-        charge(len(rule["subjects"]) * (1 + len(user.groups) // 20))
-        for subject in rule["subjects"]:
-            if is_subject(subject, user):
-                actions = rule.get("nonResourceRules" if asked.path else "resourceRules") or ()
-                if any(is_action(each, asked) for each in actions):
-                    return True
-                break
+        charge(1)
+        for action in rule.get("nonResourceRules" if asked.path else "resourceRules") or ():
+            if is_action(action, asked) and names_user(rule, user):
+                return True
     return False
+
+
+def names_user(rule: Document, user: User) -> bool:
+    charge(len(rule["subjects"]) * (1 + len(user.groups) // 20))
+    return any(is_subject(subject, user) for subject in rule["subjects"])
 
 
 def is_subject(subject: Document, user: User) -> bool:
@@ -117,7 +119,7 @@ def update_status(server: APIServer) -> None:
             level = level_of(schema["spec"])
             is_dangling = level not in cache.of_kind(PriorityLevelConfiguration.plural)
             if dangling_cell(FlowSchema(schema), 0) != str(is_dangling):
-                body = {**schema, "status": schema_status(level, is_dangling, server.now)}
+                body = {**schema, "status": schema_status(level, is_dangling, server.clock)}
                 server.handle(
                     Request(0, "update", FlowSchema.plural, None, name, "status", body, {}, APISERVER), ""
                 )

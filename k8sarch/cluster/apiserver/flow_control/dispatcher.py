@@ -28,7 +28,7 @@ from ..authorization import asked_by
 from ..messages import Request
 from ..node_authorizer import READ
 from . import configuration
-from .configuration import level_of, matches, names_in_effect, spec_of
+from .configuration import level_of, matches, names_in_effect, names_user, spec_of
 from .levels import UNLIMITED, Level, Tally, Ticket, shares_of
 
 if TYPE_CHECKING:
@@ -53,7 +53,18 @@ Flow = tuple[Level, Tally, str]
 class FlowControl(Part):
     """`limits`: of reads and of writes."""
 
-    __slots__ = ("server", "limits", "is_fair", "levels", "schemas", "flows", "tickets", "queued", "edited")
+    __slots__ = (
+        "server",
+        "limits",
+        "is_fair",
+        "levels",
+        "schemas",
+        "of_user",
+        "flows",
+        "tickets",
+        "queued",
+        "edited",
+    )
 
     def __init__(self, server: APIServer, limits: tuple[int, int], is_fair: bool) -> None:
         self.server = server
@@ -61,6 +72,7 @@ class FlowControl(Part):
         self.is_fair = is_fair
         self.levels: dict[str, Level] = {}
         self.schemas: list[str] = []  # by precedence
+        self.of_user: dict[User, list[str]] = {}  # those that name a recent user
         self.flows: dict[tuple[object, ...], Flow] = {}  # of recent requests
         self.tickets: dict[tuple[str, int], Ticket] = {}  # by client and number of the request
         self.queued: dict[Level, None] = {}  # the levels at which requests may wait, including deleted ones
@@ -88,6 +100,20 @@ class FlowControl(Part):
         self.schemas = [name for name, spec in specs.items() if level_of(spec) in self.levels]
         self.schemas.sort(key=lambda name: (specs[name]["matchingPrecedence"], name))
         self.flows.clear()
+        self.of_user.clear()
+
+    def schemas_of(self, user: User) -> list[str]:
+        names = self.of_user.get(user)
+        if names is None:
+            if len(self.of_user) >= FLOWS_MAX:
+                self.of_user.popitem()
+            names = self.of_user[user] = []
+            with suppress(TooExpensive), budget(MATCH_COST_MAX):
+                for name in self.schemas:
+                    rules = spec_of(self.server.cache, FlowSchema.plural, name).get("rules") or ()
+                    if any(names_user(rule, user) for rule in rules):
+                        names.append(name)
+        return names
 
     def changed(self, because: Causes) -> None:
         """A FlowSchema or a priority level was written."""
@@ -106,8 +132,9 @@ class FlowControl(Part):
         schema = flow = ""
         if self.is_fair:
             cache, asked, schema = self.server.cache, asked_by(request), CATCH_ALL
+            names = self.schemas_of(user)
             with suppress(TooExpensive), budget(MATCH_COST_MAX):
-                for name in self.schemas:
+                for name in names:
                     if matches(spec_of(cache, FlowSchema.plural, name), user, asked):
                         schema = name
                         break
@@ -142,7 +169,8 @@ class FlowControl(Part):
     def admit(self, request: Request, client: str, user: User, then: Callable[..., None]) -> bool:
         """Returns whether the request can be served at once. If not, `then` is called later; see Ticket.
         Whoever answers it calls `release`."""
-        if not client or request.subresource in LONG_RUNNING:
+        # A real server accepts no connections until it has read its configuration.
+        if not client or request.subresource in LONG_RUNNING or not self.server.cache.revision:
             return True
         server, key = self.server, (client, request.id)
         world, processor = server.world, server.processor

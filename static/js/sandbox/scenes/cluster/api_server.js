@@ -37,7 +37,8 @@ export function drawApiServer(input) {
   if (request) y = drawAnswer(canvas, request, y + 12);
   const levels = Object.entries(input.tables?.levels ?? {});
   if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
-  if (access && (!levels.length || request.stage === 'authorization')) y = drawAccess(canvas, access, y + 22, isNarrow);
+  if (access && (!levels.length || request.stage === 'authorization'))
+    y = drawAccess(canvas, access, y + 22, isNarrow);
   y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
   const back = t('Whole cluster');
   const corner = isNarrow

@@ -25,22 +25,42 @@ function seatsOf({ seats, used }) {
  */
 export function drawLevels(canvas, levels, y, isNarrow) {
   const { area } = canvas;
-  heading(canvas, 'api/levels', [area.x, y], t('Priority levels on {server}', { server: levels[0][1].server }));
-  const cells = grid({ ...area, y: y + 12 }, levels.length, { columns: isNarrow ? 2 : 4, height: 82, gap: 8 });
-  levels.toSorted(([, one], [, other]) => one.place - other.place).forEach(([name, level], index) => {
-    const { waiting, rejected, user } = level;
-    const tone = level.rejects ? 'fail' : waiting ? 'wait' : 'ok';
-    const state = waiting || rejected ? t('{waiting} wait, {rejected} rejected', { waiting, rejected }) : t('Nobody waits');
-    const account = user.replace(/^system:serviceaccount:([^:]*):/, '$1/');
-    const sender = user && t('Most from {user}', { user: shortUser(account) });
-    const style = { size: 12, width: cells[index].width - 16 };
-    card(canvas, `api/levels/${name}`, cells[index], { tone, className: tone === 'ok' ? '' : 'tinted' }, () => [
-      canvas.text(10, 16, name, { ...style, size: 14, bold: true }),
-      canvas.text(10, 35, state, { ...style, bold: true, color: 'tone' }),
-      canvas.text(10, 52, seatsOf(level), style),
-      sender && canvas.text(10, 69, [sender, shortUser(user)], { ...style, color: 'soft' }),
-    ]);
-    canvas.describe(`${name}: ${state}. ${seatsOf(level)}. ${sender}`);
+  heading(
+    canvas,
+    'api/levels',
+    [area.x, y],
+    t('Priority levels on {server}', { server: levels[0][1].server }),
+  );
+  const cells = grid({ ...area, y: y + 12 }, levels.length, {
+    columns: isNarrow ? 2 : 4,
+    height: 82,
+    gap: 8,
   });
+  levels
+    .toSorted(([, one], [, other]) => one.place - other.place)
+    .forEach(([name, level], index) => {
+      const { waiting, rejected, user } = level;
+      const tone = level.rejects ? 'fail' : waiting ? 'wait' : 'ok';
+      const state =
+        waiting || rejected
+          ? t('{waiting} wait, {rejected} rejected', { waiting, rejected })
+          : t('Nobody waits');
+      const account = user.replace(/^system:serviceaccount:([^:]*):/, '$1/');
+      const sender = user && t('Most from {user}', { user: shortUser(account) });
+      const style = { size: 12, width: cells[index].width - 16 };
+      card(
+        canvas,
+        `api/levels/${name}`,
+        cells[index],
+        { tone, className: tone === 'ok' ? '' : 'tinted' },
+        () => [
+          canvas.text(10, 16, name, { ...style, size: 14, bold: true }),
+          canvas.text(10, 35, state, { ...style, bold: true, color: 'tone' }),
+          canvas.text(10, 52, seatsOf(level), style),
+          sender && canvas.text(10, 69, [sender, shortUser(user)], { ...style, color: 'soft' }),
+        ],
+      );
+      canvas.describe(`${name}: ${state}. ${seatsOf(level)}. ${sender}`);
+    });
   return bottomOf(cells[cells.length - 1]);
 }

@@ -17,11 +17,13 @@ from .apiserver.definitions import kinds_defined_in
 from .apiserver.first_objects import first_objects
 from .apiserver.quota import WRITTEN_MAX, Quota
 from .apiserver.server import APIServer
+from .binaries import BINARIES
 from .cni.dataplane import Dataplane
 from .commands import ByColleague, ByInstructor, Command, CommandError, EndFault, StartFault
 from .controllers.manager import ControllerManager
 from .etcd.member import EtcdMember
 from .faults import Fault
+from .installation.configuration import ClusterConfiguration
 from .kernel.clock import Instant, seconds
 from .kernel.component import Component
 from .kernel.event_queue import EventQueue
@@ -38,14 +40,18 @@ from .outside.installer import Installer
 from .outside.load_balancer import LoadBalancer
 from .outside.shop import NAMESPACE as SHOP
 from .outside.users import Users
+from .prepared import prepare_machine, prepared_objects
 from .proxy.kube_proxy import KubeProxy
+from .proxy.network_plugin import NetworkPlugin
 from .runtime.containers import Containers
 from .runtime.runtime import Runtime
 from .scheduler.scheduler import Scheduler
 from .spec import WORKERS_MAX, ClusterSpec, accidents_of, past_command
+from .systemd.systemd import Systemd
 
 OUTSIDE = "outside"
 ACCIDENT_AFTER = seconds(60)
+PREPARED_UNTIL = seconds(6)
 
 
 class Cluster:
@@ -63,6 +69,8 @@ class Cluster:
         self.accidents = accidents_of(spec)  # still to come
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
+        self.world.prepared_until = PREPARED_UNTIL
+        self.configuration = ClusterConfiguration()
         names = (*spec.control_plane_names(), *spec.worker_names())
         self.world.because = (self.world.journal.enter(0, (), ClusterRacked(spec.seed, names)),)
         self.add_machines()
@@ -75,18 +83,21 @@ class Cluster:
         spec, beginning = self.spec, self.world.because
         members = tuple(f"{name}/etcd" for name in spec.control_plane_names())
         servers = tuple(f"{name}/api-server" for name in spec.control_plane_names())
-        content = first_objects((SHOP,) if spec.app == "shop" else (), spec.control_planes)
+        originals = first_objects((SHOP,) if spec.app == "shop" else (), spec.control_planes)
+        numbered = enumerate(spec.control_plane_names(), start=1)
+        zones = tuple((name, spec.zone_of_control_plane(number)) for number, name in numbered)
+        content = originals + prepared_objects(self.configuration, zones)
         expire = seconds(spec.certificates)
         machines = []
-        for number, name in enumerate(spec.control_plane_names(), start=1):
-            machine = self.world.add_machine(name, "control-plane", spec.zone_of_control_plane(number))
+        for name, zone in zones:
+            machine = self.world.add_machine(name, "control-plane", zone)
             machine.programs = {
                 "etcd": (EtcdMember, {"peers": members, "content": content, "quota": spec.etcd_quota << 20}),
                 "api-server": (
                     APIServer,
                     {
                         "quota": self.quota,
-                        "originals": content,
+                        "originals": originals,
                         "max_requests_inflight": spec.inflight_limits[0],
                         "max_mutating_requests_inflight": spec.inflight_limits[1],
                         "speed": spec.api_speed,
@@ -95,6 +106,7 @@ class Cluster:
                 "scheduler": (Scheduler, {}),
                 "controller-manager": (ControllerManager, {}),
             }
+            self.install_node(machine)
             machine.disk.file(AUTHORITIES).replace([expire - VALID_FOR + AUTHORITIES_VALID_FOR])
             machine.certify(expire)
             machines.append(machine)
@@ -122,8 +134,18 @@ class Cluster:
             machines.append(users)
         for machine in machines:
             self.world.because = beginning
-            machine.power_on()
+            self.boot(machine)
         self.world.because = ()
+
+    def boot(self, machine: Machine) -> None:
+        """Switch a machine on, and let its kubelet start the static pods in no time, so that history begins
+        with a running control plane."""
+        world, ends = self.world, (f"{machine.name}/kubelet", f"{machine.name}/runtime")
+        for sender, to in (ends, ends[::-1]):
+            world.route(sender, to, None).latency = 0
+        machine.power_on()
+        world.run(0)
+        world.routes.clear()
 
     def check_new_worker(self, name: str, zone: str) -> None:
         """Raise CommandError unless a worker with this name and zone can be added."""
@@ -144,14 +166,22 @@ class Cluster:
     def add_worker(self, name: str, zone: str) -> Machine:
         """Add a worker without power."""
         machine = self.world.add_machine(name, "worker", zone)
-        machine.programs = {
+        self.install_node(machine)
+        return machine
+
+    def install_node(self, machine: Machine) -> None:
+        """Give a machine what every node has."""
+        machine.programs |= {
             "dataplane": (Dataplane, {}),  # the kernel's packet rules and the containers' own processes
             "containers": (Containers, {}),  # survive a restart of the programs below, which manage them
             "runtime": (Runtime, {}),
             "kubelet": (Kubelet, {}),
             "kube-proxy": (KubeProxy, {}),
+            "network-plugin": (NetworkPlugin, {}),
+            "systemd": (Systemd, {}),
         }
-        return machine
+        machine.binaries = {name: each for name, each in BINARIES.items() if name in machine.programs}
+        prepare_machine(machine, self.configuration, self.spec.control_plane_names())
 
     # Commands and time
 
@@ -234,6 +264,7 @@ class Cluster:
                 component.die()
             machine.components.clear()
             machine.disk.files.clear()
+            machine.invocations, machine.waiting, machine.root.watcher = {}, {}, None
         world.machines.clear()
         world.routes.clear()
         world.held.clear()

@@ -27,11 +27,26 @@ from .etcd.mvcc import Revision, Store
 from .etcd.raft_log import RaftLog
 from .kernel.component import attributes_of
 from .kernel.disk import File
+from .kernel.files import Volume
 from .kubelet.node_heartbeat import NodeHeartbeat
 from .kubelet.pod_actions import ContainerWorker, PodWorker
+from .kubelet.static_pods import StaticPods
+from .runtime.container_config import ContainerConfig
 from .scheduler.snapshot import PodInfo
+from .systemd.units import UnitFile
 
-UNCHANGING = (KeyValue, Revision, Entry, Snapshot, Cached, CachedEvent, PodInfo, KnownService)
+UNCHANGING = (
+    KeyValue,
+    Revision,
+    Entry,
+    Snapshot,
+    Cached,
+    CachedEvent,
+    PodInfo,
+    KnownService,
+    ContainerConfig,
+    UnitFile,
+)
 # Attributes that hold a document, which is shared.
 DOCUMENTS: dict[type, tuple[str, ...]] = {
     PodWorker: ("pod", "status"),
@@ -44,6 +59,8 @@ CONTAINERS: dict[type, tuple[str, ...]] = {
     Store: ("history", "live", "keys"),
     BindingIndex: ("keys",),
     RaftLog: ("entries",),
+    Volume: ("contents",),
+    StaticPods: ("wanted",),
     File: ("synced",),
     Informer: ("cache",),
 }

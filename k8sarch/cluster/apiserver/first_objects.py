@@ -121,7 +121,11 @@ def stored(document: Document) -> KeyValue:
     kind, metadata = BY_KIND[document["kind"]], document["metadata"]
     key = etcd_key(kind, metadata.get("namespace"), metadata["name"])
     known = {**metadata, "uid": Rng(0, key).uuid(), "creationTimestamp": timestamp(0)}
-    value = encoded(kind.defaulted({**document, "metadata": known}), APISERVER)
+    document = {**document, "metadata": known}
+    if "selector" in document.get("spec", ()) or kind.kind == "Pod":  # these get a status from a controller
+        known |= {"generation": 1} if kind.counts_generation else {}
+        document = kind.prepare_for_create(document)
+    value = encoded(kind.defaulted(document), APISERVER)
     return KeyValue(key, value, FIRST_REVISION, FIRST_REVISION, 1)
 
 

@@ -68,6 +68,9 @@ class EventRecorder:
         metadata = about["metadata"]
         uid = metadata.get("uid", "")
         now, namespace = self.client.component.clock, metadata.get("namespace") or "default"
+        world = self.client.component.world
+        if world.now < world.prepared_until and namespace == "kube-system" and about["kind"] != "Lease":
+            return
         is_combined = self.is_one_of_many((uid, type_, reason), message)
         fingerprint = (uid, type_, reason, None if is_combined else message)
         series = self.recorded.get(fingerprint) or Series(self.new_name(metadata["name"]), now)

@@ -1,6 +1,7 @@
-"""Assigns pod addresses. Each worker has its own /24 range of the pod network.
+"""Assigns pod addresses. Each node has its own /24 range of the pod network.
 
-A worker is named worker-N, and N is the third part of its pods' addresses. As in the CNI plugin host-local,
+A worker is named worker-N, and N is the third part of its pods' addresses. cp-1 has 0 there, cp-2 has
+252, and so on. As in the CNI plugin host-local,
 addresses are given in ascending order and start again at the end of the range, so that a released address is
 reused as late as possible.
 
@@ -13,10 +14,13 @@ manager gives each node the next free range.
 from collections.abc import Collection
 
 POD_PREFIX = "10.244."
-NODE_PREFIX = "192.168.0."
+NODE_PREFIX = "192.168."
+WORKER_NUMBER_MAX = 250
 DNS_SERVER = "10.96.0.10"  # the cluster IP of the Service kube-dns, as kubeadm chooses it
 FIRST = 2  # .1 is the node's bridge
 LAST = 254
+ROLES = {"0": "worker", "1": "cp"}  # by the third part of a node's address
+CONTROL_PLANE_RANGES = {"0": "cp-1", **{str(WORKER_NUMBER_MAX + each): f"cp-{each}" for each in range(2, 6)}}
 
 
 class AddressesExhausted(Exception):
@@ -24,8 +28,11 @@ class AddressesExhausted(Exception):
 
 
 def number_of(machine: str) -> int:
-    """Return the number of a machine: 3 for worker-3."""
-    return int(machine.rpartition("-")[2])
+    """Return the number of a machine's pod range: 3 for worker-3."""
+    role, _, number = machine.rpartition("-")
+    if role != "cp":
+        return int(number)
+    return 0 if number == "1" else WORKER_NUMBER_MAX + int(number)
 
 
 def pod_range(machine: str) -> str:
@@ -34,13 +41,17 @@ def pod_range(machine: str) -> str:
 
 
 def node_address(machine: str) -> str:
-    """Return the address of the machine itself: 192.168.0.3 for worker-3."""
-    return f"{NODE_PREFIX}{number_of(machine)}"
+    """Return the address of the machine itself: 192.168.0.3 for worker-3, and 192.168.1.3 for cp-3."""
+    role, _, number = machine.rpartition("-")
+    return f"{NODE_PREFIX}{int(role == 'cp')}.{number}"
 
 
 def machine_of(address: str) -> str:
-    """Return the machine of a pod address: worker-3 for 10.244.3.7."""
-    return f"worker-{address.split('.', 3)[2]}"
+    """Return the machine of a pod's or a node's address: worker-3 for 10.244.3.7. It need not exist."""
+    parts = address.split(".", 3)
+    if address.startswith(NODE_PREFIX):
+        return f"{ROLES.get(parts[2], 'machine')}-{parts[-1]}"
+    return CONTROL_PLANE_RANGES.get(parts[2]) or f"worker-{parts[2]}"
 
 
 def address_after(machine: str, last: int, taken: Collection[str]) -> tuple[str, int]:

@@ -3,9 +3,8 @@
 `connect` applies the packet rules of the source node, and returns the pod that the packets reach. It does not
 check whether a program listens there.
 
-Simplified: a connection that would time out fails at once. A pod with `hostNetwork` has an address of its
-own, and only the ports that it declares can be reached at the address of its node. Containers of one pod can
-listen on the same port.
+Simplified: a connection that would time out fails at once. Containers of one pod, and pods with
+`hostNetwork`, can listen on the same port.
 """
 
 from typing import NamedTuple
@@ -49,7 +48,7 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
     own = rules = component.world.process_as(f"{component.machine.name}/dataplane", Dataplane)
     node = component.machine.name
     if address.startswith(NODE_PREFIX):
-        node = f"worker-{address.removeprefix(NODE_PREFIX)}"
+        node = machine_of(address)
         if is_silent(component, node):
             return Trace(fault="no_entry", node=node)
         rules = component.world.machines[node].component("dataplane", Dataplane)
@@ -64,7 +63,7 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
         reached = through_service(rules, source, address, port, protocol) or Trace(fault="no_rule", node=node)
     if reached.fault:
         return reached
-    if not reached.ip.startswith(POD_PREFIX) or is_silent(rules, machine_of(reached.ip)):
+    if not reached.ip.startswith((POD_PREFIX, NODE_PREFIX)) or is_silent(rules, machine_of(reached.ip)):
         return reached._replace(fault="no_route")
     if rules is not own:
         source = node_address(rules.machine.name)  # a node port replaces the source address (SNAT)
@@ -91,10 +90,10 @@ def through_service(rules: Dataplane, client: str, address: str, port: int, prot
 
 
 def to_host_port(rules: Dataplane, port: int, protocol: str) -> Trace:
-    """Follow a port of a node to the pod that has it as a `hostPort`."""
-    ip, inner = rules.host_ports.get((protocol, port), ("", 0))
+    """Follow a port of a node to the pod that has it as a `hostPort`, or else to the node itself."""
     node = rules.machine.name
-    return Trace(node=node, ip=ip, port=inner) if ip else Trace(fault="refused", node=node)
+    ip, inner = rules.host_ports.get((protocol, port), (node_address(node), port))
+    return Trace(node=node, ip=ip, port=inner)
 
 
 def to_endpoint(

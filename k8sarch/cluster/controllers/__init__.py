@@ -98,6 +98,8 @@ WATCHED: dict[str, str | None] = {
     "endpoints": None,
     "deployments": None,
     "replicasets": None,
+    "daemonsets": None,
+    "controllerrevisions": None,
     "serviceaccounts": None,
     "configmaps": None,
 }
@@ -146,6 +148,8 @@ INDICES = {
     "services": {"owners": owner_uids, "namespace": namespace_of},
     "endpoints": {"owners": owner_uids, "namespace": namespace_of},
     "endpointslices": {"owners": owner_uids, "namespace": namespace_of, "service": service_of},
+    "daemonsets": RARE_INDICES,
+    "controllerrevisions": RARE_INDICES,
     "deployments": {"owners": owner_uids, "namespace": namespace_of},
     "replicasets": {"owners": owner_uids, "orphans": orphan_namespace, "namespace": namespace_of},
 }

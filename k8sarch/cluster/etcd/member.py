@@ -334,7 +334,7 @@ class EtcdMember(Component):
 
     def exit_without_space(self, _: None) -> None:
         self.world.because = (self.record(LogWriteFailed(self.machine.name)),)
-        self.machine.kill(self.name)
+        self.machine.exit(self.name, 1)
 
     def synced(self, _: None) -> None:
         """The sync has finished: continue with the steps that waited for it."""

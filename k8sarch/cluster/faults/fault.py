@@ -6,9 +6,9 @@ from typing import ClassVar, Self
 from ..kernel.machine import Machine
 from ..kernel.world import World
 
-# The dataplane and the containers stand for the machine's kernel and its child processes. They stop only with
-# the machine.
-NOT_KILLABLE = ("dataplane", "containers")
+# The dataplane and the containers stand for the machine's kernel and its child processes. Like systemd, they
+# stop only with the machine.
+NOT_KILLABLE = ("dataplane", "containers", "systemd")
 
 
 SPOKEN_NAMES = {
@@ -16,6 +16,7 @@ SPOKEN_NAMES = {
     "scheduler": "the scheduler",
     "controller-manager": "the controller-manager",
     "kubelet": "the kubelet",
+    "network-plugin": "the network plugin",
     "runtime": "the container runtime",
 }
 

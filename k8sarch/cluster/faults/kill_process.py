@@ -1,7 +1,7 @@
 """Kills a process: its memory is lost, its connections close, and it stays down until the fault is undone.
 
-Simplified: on a real machine, the service manager would restart it after a few seconds; here the user decides
-when.
+Simplified: a process that you crash from the menu stays down until you start it again. If you kill it
+in a terminal, systemd or the kubelet restarts it, as on a real machine.
 """
 
 from dataclasses import dataclass

@@ -111,7 +111,7 @@ class Component:
         self.armed: dict[str, ArmedTimer] = {}
         # peer address → the process that forwards the connection, if any
         self.connections: dict[str, str | None] = {}
-        self.rng = Rng(self.world.seed, f"{self.address}#{machine.starts}")
+        self.rng = Rng(self.world.seed, f"{self.address}#{machine.run_number(name)}")
         self.expires: Instant = FOREVER  # when the certificate expires with which it connects to API servers
 
     def start(self) -> None:
@@ -120,6 +120,9 @@ class Component:
     def terminate(self) -> None:
         """Called when the process is asked to end (SIGTERM). Messages sent here still go out. `die` follows
         immediately."""
+
+    def file_changed(self, path: str) -> None:
+        """Called when a file or a folder of the machine was written or removed (inotify)."""
 
     def die(self) -> None:
         """End the process and free its memory.

@@ -16,6 +16,7 @@ from sys import maxsize
 Cost = int
 
 BYTES_PER_UNIT = 100  # for text that is copied, compared or searched in C; a loop in Python costs more
+COPIED_PER_UNIT = 5_000
 EVENT_COST_MAX: Cost = 100_000  # the most that one event may cost: a request, or one slice of a script
 
 
@@ -46,6 +47,11 @@ def charge(units: Cost) -> None:
 def charge_bytes(count: int) -> None:
     """Pay for reading or making `count` bytes or characters in one call. Raises TooExpensive."""
     charge(1 + count // BYTES_PER_UNIT)
+
+
+def charge_copy(count: int) -> None:
+    """Pay for a copy of `count` characters that replaces the original. Raises TooExpensive."""
+    charge(count // COPIED_PER_UNIT)
 
 
 def units_left() -> Cost:

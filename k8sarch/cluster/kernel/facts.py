@@ -173,6 +173,30 @@ class ProcessStopped(Fact):
 
 
 @dataclass(frozen=True, slots=True)
+class ProcessFailed(Fact):
+    """A program exited with an error. `message`: the last line that it printed."""
+
+    machine: str
+    process: str
+    message: str
+
+    def describe(self) -> str:
+        return f"{self.process} on {self.machine} failed: {self.message}"
+
+
+@dataclass(frozen=True, slots=True)
+class FileChanged(Fact):
+    """A configuration file or a binary was written or removed."""
+
+    machine: str
+    path: str
+    exists: bool
+
+    def describe(self) -> str:
+        return f"{self.path} on {self.machine} was {'written' if self.exists else 'moved or deleted'}"
+
+
+@dataclass(frozen=True, slots=True)
 class ProcessFrozen(Fact):
     machine: str
     process: str

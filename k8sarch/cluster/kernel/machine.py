@@ -5,28 +5,36 @@ This is the hardware. The API object that describes it is a Node.
 
 from __future__ import annotations
 
+from sys import intern
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from .binary import KILLED, Binary, Invocation, StartError
 from .clock import FOREVER, Duration, Instant
 from .component import FROZEN, RUNNING, Component, ConnectionClosed
+from .cost import TooExpensive, budget
 from .disk import Disk
+from .event_queue import Callback
 from .facts import (
     CableCut,
     CableJoined,
     CertificatesExpired,
     CertificatesRenewed,
+    FileChanged,
     LinkRestored,
     LinkSlowed,
     MachineCameUp,
     MachineImpaired,
     MachineRepaired,
     MachineWentDown,
+    ProcessFailed,
     ProcessFrozen,
     ProcessStarted,
     ProcessStopped,
     ProcessThawed,
 )
+from .files import Files, Space, Volume, is_within
 from .impairments import PACKET_LOSS, SILENCING, SKEWS
+from .journal import merge
 from .rng import Rng
 
 if TYPE_CHECKING:
@@ -34,10 +42,19 @@ if TYPE_CHECKING:
 
 C = TypeVar("C", bound=Component)
 
+BEGINNING = 1  # the number of a cluster's first change
+START_COST_MAX = 30_000  # for reading the flags and files of a program
+CONFIGURATION = ("/etc", "/usr", "/var/lib/kubelet", "/var/lib/etcd")  # changes of these files are facts
+FILE_CHANGES_MAX = 100
+MESSAGE_MAX = 400
+
 
 class Machine:
-    """A machine of the cluster. `role` is control-plane, worker or outside. `programs` start in order when
-    the machine gets power."""
+    """A machine of the cluster. `role` is control-plane, worker or outside.
+
+    `programs` are the components that it can run. Those that have one of `binaries` run only if systemd or
+    the container runtime executes it. The others start, in order, when the machine gets power.
+    """
 
     __slots__ = (
         "world",
@@ -53,6 +70,14 @@ class Machine:
         "components",
         "off",
         "starts",
+        "runs",
+        "files",
+        "file_changes",
+        "changed_files",
+        "binaries",
+        "invocations",
+        "crashed",
+        "waiting",
     )
 
     def __init__(self, world: World, name: str, role: str, zone: str) -> None:
@@ -69,6 +94,15 @@ class Machine:
         self.components: dict[str, Component] = {}
         self.off: dict[str, bool] = {}  # programs that do not start with the machine
         self.starts = 0  # gives a restarted process new random numbers
+        self.runs: dict[str, int] = {}  # program → how often it was started
+        self.files = Files(Volume(), [], Space(self.impairments))
+        self.root.watcher = self.note_file
+        self.file_changes: dict[str, int] = {}  # path → the number of its last change
+        self.changed_files: dict[str, None] = {}  # paths whose changes are not reported yet
+        self.binaries: dict[str, Binary] = {}
+        self.invocations: dict[str, Invocation] = {}  # of the running binaries
+        self.crashed: dict[str, bool] = {}  # programs that a fault keeps from being restarted
+        self.waiting: dict[str, tuple[Component, Callback, object]] = {}  # see `when_released`
 
     def component(self, name: str, kind: type[C]) -> C:
         """The running process `name`, which is a `kind`. Raises KeyError."""
@@ -83,8 +117,8 @@ class Machine:
         came_up, is_new = MachineCameUp(self.name, tuple(self.off)), self.starts == 0
         self.world.state_changed(self.name, came_up, routine=is_new)
         for process in self.programs:
-            if process not in self.off:
-                self.start(process, quietly=True)
+            if process not in self.off and process not in self.binaries:
+                self.spawn(process, {}).start()
             if not is_new:  # some connections may have gone through the previous process
                 self.world.close_connections_through(f"{self.name}/{process}")
 
@@ -96,6 +130,7 @@ class Machine:
         for component in self.components.values():
             component.die()
         self.components.clear()
+        self.invocations, self.crashed, self.waiting = {}, {}, {}
         self.disk = self.disk.lose_power()
         self.world.state_changed(self.name, MachineWentDown(self.name))
 
@@ -109,27 +144,90 @@ class Machine:
         self.off.pop(process, None)
         self.start(process)
 
-    def start(self, process: str, quietly: bool = False) -> None:
-        """Start the program `process`, if the machine has power and the program is not running."""
+    def kill(self, process: str) -> None:
+        """End the process (SIGKILL), and keep its supervisor from restarting it until `start` is called."""
+        if process in self.components:
+            self.crashed[process] = True
+            self.exit(process, KILLED)
+
+    def start(self, process: str) -> None:
+        """Undo `kill`: start the program, or let its supervisor start it."""
+        self.crashed.pop(process, None)
         if not self.power or process in self.components:
             return
-        self.starts += 1
-        program, settings = self.programs[process]
-        component = program(self, process, **settings)
-        self.components[process] = component
-        if not quietly:
+        if process not in self.binaries:
+            component = self.spawn(process, {})
             self.world.state_changed(component.address, ProcessStarted(self.name, process))
+            component.start()
+        elif process in self.waiting:
+            self.world.run_in(*self.waiting.pop(process))
+
+    def is_held(self, process: str) -> bool:
+        """Whether a fault keeps the program from being restarted."""
+        return process in self.off or process in self.crashed
+
+    def when_released(self, process: str, owner: Component, then: Callback, argument: object = None) -> None:
+        """Call `then(argument)` in `owner` when a user asks for the program to be started again."""
+        self.waiting[process] = owner, then, argument
+
+    def process_of(self, binary: str) -> str:
+        """Return the program of this machine whose executable has that name, or ""."""
+        return next((name for name, each in self.binaries.items() if each.name == binary), "")
+
+    def execute(self, process: str, invocation: Invocation) -> None:
+        """Start a binary. Raises StartError, after the supervisor has got its message."""
+        world = self.world
+        self.crashed.pop(process, None)
+        try:
+            settings = self.configure(process, invocation)
+        except StartError as error:
+            invocation.supervisor.write(f"{error}\n")
+            self.record_failure(process, str(error))
+            raise
+        self.invocations[process] = invocation
+        component, started = self.spawn(process, settings), ProcessStarted(self.name, process)
+        if self.runs[process] == 1 and world.now < world.prepared_until:  # explains nothing that follows
+            world.newest_state_change = world.journal.enter(world.now, world.because, started)
+            world.because = (BEGINNING,)
+        else:
+            world.state_changed(component.address, started)
         component.start()
+
+    def configure(self, process: str, invocation: Invocation) -> dict[str, Any]:
+        """Return the settings of a binary. Raises StartError."""
+        try:
+            with budget(START_COST_MAX):
+                settings = self.binaries[process].configure(self, invocation)
+        except TooExpensive:
+            raise StartError("[simulated] The flags and files of this program are too large.") from None
+        for port in invocation.ports:
+            if any(port in other.ports for other in self.invocations.values()):
+                raise StartError(f"failed to listen: listen tcp 0.0.0.0:{port}: bind: address already in use")
+        if process in self.components:
+            raise StartError("[simulated] A machine runs only one instance of this program.")
+        return settings
+
+    def spawn(self, process: str, settings: dict[str, Any]) -> Component:
+        self.starts += 1
+        self.runs[process] = self.runs.get(process, 0) + 1
+        program, defaults = self.programs[process]
+        component = self.components[process] = program(self, process, **defaults | settings)
+        return component
+
+    def run_number(self, process: str) -> int:
+        """Return the number that seeds a new process. That of its first run does not depend on the order in
+        which the programs start."""
+        return list(self.programs).index(process) + 1 if self.runs.get(process) == 1 else self.starts
 
     def terminate(self, process: str) -> None:
         """Ask the process to end (SIGTERM)."""
         component = self.components.get(process)
         if component is not None and component.alive == RUNNING:
             component.terminate()
-        self.kill(process)
+        self.exit(process, 0)
 
-    def kill(self, process: str) -> None:
-        """End the process. Its peers see their connections close."""
+    def exit(self, process: str, exit_code: int) -> None:
+        """End the process. Its peers see their connections close, and its supervisor may restart it."""
         component = self.components.pop(process, None)
         if component is None:
             return
@@ -139,6 +237,25 @@ class Machine:
         for peer, via in component.connections.items():
             self.world.post(address, peer, ConnectionClosed(address), self.world.because, via)
         self.world.close_connections_through(address)
+        if invocation := self.invocations.pop(process, None):
+            invocation.supervisor.exited(exit_code)
+
+    def record_failure(self, process: str, message: str) -> None:
+        """Record the error of a program. The changes of the files that it names are among the causes."""
+        world, line = self.world, message.strip().rpartition("\n")[2][:MESSAGE_MAX]
+        named = [number for path, number in self.file_changes.items() if path in line][-1:]
+        because = merge(tuple(named), world.because)
+        world.because = (world.journal.enter(world.now, because, ProcessFailed(self.name, process, line)),)
+
+    def write_log(self, process: str, text: str) -> None:
+        """Pass whole lines that a running binary prints to its supervisor."""
+        if process in self.invocations:
+            self.invocations[process].supervisor.write(text)
+
+    def health_changed(self, process: str) -> None:
+        """Let the probes of a process run again. They rest while their result cannot change."""
+        if process in self.invocations:
+            self.invocations[process].supervisor.health_changed()
 
     def freeze(self, process: str) -> None:
         """Pause the process (SIGSTOP). Messages and timers queue up."""
@@ -146,6 +263,7 @@ class Machine:
         if component is not None and component.alive == RUNNING:
             component.alive = FROZEN
             self.world.state_changed(component.address, ProcessFrozen(self.name, process))
+            self.health_changed(process)
 
     def thaw(self, process: str) -> None:
         """Resume a frozen process. Queued messages and timers are delivered at once, in order."""
@@ -218,3 +336,43 @@ class Machine:
     def impaired_by(self, *impairments: str) -> tuple[int, ...]:
         """The changes with which those of these impairments began that the machine has now."""
         return tuple(self.impairments[each] for each in impairments if each in self.impairments)
+
+    # Files
+
+    @property
+    def root(self) -> Volume:
+        """The volume that holds `files`."""
+        return self.files.places[-1].volume
+
+    def install(self, tree: dict[str, str | None]) -> None:
+        """Put files on a new machine. `tree`: absolute path → content, or None for a directory."""
+        root = self.root
+        root.contents.update((intern(path[1:]), text) for path, text in tree.items())
+        root.size = root.given = sum(len(text or "") for text in root.contents.values())
+
+    def note_file(self, name: str) -> None:
+        """Report a change after the present event, which may write the same file again."""
+        if not self.changed_files:
+            self.world.enter(0, self.world, self.report_files, None, self.world.because)
+        self.changed_files[f"/{name}"] = None
+
+    def report_files(self, _: None) -> None:
+        """Record the changes of configuration files, and notify the processes."""
+        world, because = self.world, self.world.because
+        paths, self.changed_files = self.changed_files, {}
+        for count, path in enumerate(paths):
+            world.because = because
+            if path.startswith(CONFIGURATION) and count < FILE_CHANGES_MAX:
+                number = world.journal.enter(
+                    world.now, because, FileChanged(self.name, path, self.files.exists(path))
+                )
+                self.file_changes.pop(path, None)
+                self.file_changes[path], world.because = number, (number,)
+                if len(self.file_changes) > FILE_CHANGES_MAX:
+                    del self.file_changes[next(iter(self.file_changes))]
+            for component in list(self.components.values()):
+                world.run_in(component, component.file_changed, path)
+
+    def last_file_change(self, path: str) -> int:
+        """Return the number of the last change of a file or of a folder above it, or 0."""
+        return max((number for each, number in self.file_changes.items() if is_within(path, each)), default=0)

@@ -93,6 +93,7 @@ class World:
         "held",
         "quiescence",
         "traces",
+        "prepared_until",
     )
 
     alive = RUNNING  # the world owns the messages in transit
@@ -127,6 +128,9 @@ class World:
         self.held: dict[tuple[str, str], list[tuple[Parcel, Causes]]] = {}
         self.quiescence: Quiescence | None = None
         self.traces = Traces()
+        # Until then, the system pods of an installed cluster come up as if they had been running for a long
+        # time: without delays, and without Events.
+        self.prepared_until: Instant = 0
 
     # Time
 

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, cast
 
 from ..api.times import EPOCH
 from ..kernel.clock import Instant
+from ..kernel.files import FULL_DISK
 from ..runtime.container_config import User
 from ..runtime.image import Image
 from ..runtime.shell.call import Call, Program
-from ..runtime.shell.files import FULL_DISK
 from ..runtime.surroundings import TOOLS
 from .absent_programs import advice_for
 

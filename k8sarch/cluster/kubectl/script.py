@@ -27,6 +27,7 @@ from ..kernel.cost import (
     meter,
 )
 from ..kernel.facts import INTERRUPTED, TerminalWrote
+from ..kernel.files import FileFault, Files, Space, Volume
 from ..kernel.journal import Causes, merge
 from ..runtime.containers import Containers
 from ..runtime.programs import KILLED
@@ -36,7 +37,6 @@ from ..runtime.shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResp
 from ..runtime.shell.commands.system import kill
 from ..runtime.shell.commands.text import cat
 from ..runtime.shell.credit import STEP_COST_MAX, Credit, Processor
-from ..runtime.shell.files import FileFault, Files, Space, Volume
 from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
 from ..runtime.shell.tasks import PATH, TOO_EXPENSIVE, Tasks

@@ -18,11 +18,11 @@ from typing import TYPE_CHECKING
 from ..apiserver.certificates import LOG
 from ..kernel.clock import seconds
 from ..kernel.cost import charge
+from ..kernel.files import Files, Space, Volume
 from ..kernel.machine import Machine
 from ..runtime.shell.call import Call, Outcome, Pause, Program
 from ..runtime.shell.code import Compiled
 from ..runtime.shell.credit import SPEED
-from ..runtime.shell.files import Files, Space, Volume
 from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
 from ..runtime.shell.tasks import PATH, Tasks
@@ -66,7 +66,6 @@ def killall(call: Call) -> int:
             status = call.print_error(f"{name}: no process found")
             continue
         machine.terminate(process)
-        world.enter(RESTARTED_AFTER, world, machine.start, process, world.because)
         world.because = because
     return status
 
@@ -104,7 +103,7 @@ class Session:
 
     def __init__(self, call: Call, machine: Machine, line: str) -> None:
         node = HOSTS[machine.role](host_of(call).kubectl, machine)
-        self.tasks = Tasks(node, files_of(machine), call.tasks.credit)
+        self.tasks = Tasks(node, machine.files, call.tasks.credit)
         self.output, self.errors = Pipe(), Pipe()
         shell = Task(0, 0, 0, Compiled(()), [None, None, None])
         shell.name, shell.is_bash, shell.folder = "bash", True, "/root"

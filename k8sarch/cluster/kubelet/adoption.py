@@ -44,9 +44,6 @@ class Adoption:
         """Process the runtime's list: adopt the containers of known pods, and stop the others."""
         self.pods.is_listed = True
         self.pods.found = {seen.uid: seen for seen in message.sandboxes}
-        if not self.pods.is_open:
-            self.pods.start(None)
-            return
         for worker in list(self.pods.workers.values()):
             seen = self.pods.found.pop(worker.uid, None)
             if seen is not None:
@@ -55,7 +52,11 @@ class Adoption:
                 self.mark_lost(worker)
             self.kubelet.status.write(worker)
             self.pods.sync(worker)
-        self.stop_orphans()
+        self.kubelet.static_pods.scan()
+        if self.pods.is_open:
+            self.stop_orphans()
+        else:
+            self.pods.start(None)
 
     def adopt(self, worker: PodWorker, seen: SandboxSeen) -> None:
         """Adopt the sandbox and the containers of a pod."""

@@ -31,12 +31,12 @@ from ..api.document import Document, get
 from ..api.pod_spec import is_critical, quality_of_service
 from ..api.taints import tolerated_for
 from ..kernel.clock import Instant, minutes, seconds
+from ..kernel.files import FULL_DISK
 from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..runtime.containers import containers_of
 from ..runtime.image import MEBIBYTE
 from ..runtime.runtime import Runtime
-from ..runtime.shell.files import FULL_DISK
 from .facts import DiskRanShort, MemoryRanShort
 from .pod_actions import EVICTED, GRACE_MIN, PodWorker
 

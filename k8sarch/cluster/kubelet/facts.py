@@ -165,3 +165,17 @@ class PodKilled(Fact):
 
     def describe(self) -> str:
         return f"The kubelet of {self.node} stops pod {self.pod}: {self.why}"
+
+
+@dataclass(frozen=True, slots=True)
+class ManifestRejected(Fact):
+    """A file in the folder of the static pods is no valid pod."""
+
+    node: str
+    path: str
+    error: str
+
+    def describe(self) -> str:
+        return (
+            f"The kubelet on {self.node} cannot use {self.path}: {self.error.removeprefix(self.path + ': ')}"
+        )

@@ -1,17 +1,14 @@
 """The kubelet: the agent on each node. It runs the pods that are bound to its node, and reports their status
 and that of the node.
 
-It gets pods only from the API server, and runs them only through the container runtime. Without the API
+It gets pods from the API server and from files, and runs them through the container runtime. Without the API
 server, the known pods continue to run. Without the runtime, nothing is started or stopped, and after 30 s the
 node is reported as not ready.
 
 Source: pkg/kubelet; updateRuntimeUp every 5 s.
 
-Simplified: no static pods. About the sample application (images shop/…), the kubelet writes only warnings to
+Simplified: about the sample application (images shop/…), the kubelet writes only warnings to
 the API, and no normal events such as Pulled and Started. About its own start, it writes no events.
-
-Simplified: the control plane machines run no kubelet, so `kubectl get nodes` lists only the workers; with
-kubeadm they would also be nodes, and their programs static pods.
 """
 
 from ..apiserver.kubelet_messages import EndRequest, ForwardPort, Measure, ReadLog, RunCommand
@@ -50,6 +47,7 @@ from .prober import Prober
 from .runtime_events import RuntimeEvents
 from .server import Server
 from .sources import Sources, is_sample
+from .static_pods import StaticPods
 from .status_writer import StatusWriter
 from .volumes import Volumes
 
@@ -59,7 +57,7 @@ RUNTIME_CHECK_PERIOD = seconds(5)
 class Kubelet(Component):
     """The agent of one node."""
 
-    def __init__(self, machine: Machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str, static_pod_path: str = "") -> None:
         super().__init__(machine, name)
         self.runtime = f"{machine.name}/runtime"
         self.client = Client(self, user=f"system:node:{machine.name}")
@@ -74,6 +72,7 @@ class Kubelet(Component):
         self.last_environment: tuple[tuple[str, str], ...] = ()  # of the container that started last
         self.hooks = Hooks(self)
         self.pods = PodWorkers(self)
+        self.static_pods = StaticPods(self, static_pod_path)
         self.runtime_events = RuntimeEvents(self)
         self.adoption = Adoption(self)
         self.server = Server(self)
@@ -96,11 +95,15 @@ class Kubelet(Component):
         self.runtime_heard: Instant | None = None  # time of the runtime's last answer
         self.runtime_because: Causes = ()  # the last known change of the runtime's state
         self.is_check_answered = True
+        self.has_network = True
 
     def start(self) -> None:
         self.client.start()
         self.heartbeat.start()
         self.check_runtime(None)
+
+    def file_changed(self, path: str) -> None:
+        self.static_pods.file_changed(path)
 
     def receive(self, message: object, sender: str) -> None:
         if self.client.takes(message, sender):
@@ -125,7 +128,7 @@ class Kubelet(Component):
             case ImageRefused():
                 self.runtime_events.image_refused(message)
             case Ready():
-                self.runtime_ready()
+                self.runtime_ready(message)
             case PodList():
                 self.runtime_listed(message)
             case ReadLog() | RunCommand() | ForwardPort() | Measure() | EndRequest():
@@ -165,9 +168,15 @@ class Kubelet(Component):
         if self.runtime_answers:
             self.eviction.check()
 
-    def runtime_ready(self) -> None:
+    def runtime_ready(self, status: Ready) -> None:
         """Handle a status answer. If the runtime did not respond before, list its pods first."""
         self.is_check_answered, self.runtime_heard = True, self.world.now
+        if status.has_network != self.has_network:
+            self.has_network = status.has_network
+            if self.runtime_answers:
+                self.runtime_because = self.world.because
+            for worker in list(self.pods.workers.values()):
+                self.pods.sync(worker)
         if not self.runtime_answers:
             if self.runtime not in self.connections:
                 self.open_connection(self.runtime)
@@ -177,7 +186,7 @@ class Kubelet(Component):
         """Process the list of the runtime's pods, and resume normal operation."""
         was_silent = not self.runtime_answers and bool(self.runtime_because)
         self.runtime_answers = True
-        self.was_restarted = self.machine.starts > len(self.machine.programs)
+        self.was_restarted = self.machine.runs[self.name] > 1 or was_silent
         self.adoption.process_list(message)
         if was_silent:
             because = self.silence(0, of=self.runtime)

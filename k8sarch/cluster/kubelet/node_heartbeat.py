@@ -77,7 +77,7 @@ class NodeHeartbeat:
     def register(self, _: None) -> None:
         """Create the Node object. An existing one is kept."""
         kubelet = self.kubelet
-        verdict = readiness(kubelet.runtime_heard, kubelet.now)
+        verdict = readiness(kubelet.runtime_heard, kubelet.now, kubelet.has_network)
         document = node_document(self.name, kubelet.machine.zone, verdict, kubelet.clock)
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
 
@@ -102,6 +102,8 @@ class NodeHeartbeat:
         """Handle a new version of the Node from the informer."""
         self.node = event.new
         self.kubelet.disks.node_changed(event)
+        if event.old is None:
+            self.kubelet.static_pods.sync_mirrors()
         if self.reported is None and self.node is not None:
             self.update_status(None)
 
@@ -121,7 +123,7 @@ class NodeHeartbeat:
     def report(self) -> None:
         """Write the node status if it changed or is older than five minutes."""
         kubelet = self.kubelet
-        verdict = readiness(kubelet.runtime_heard, kubelet.world.now)
+        verdict = readiness(kubelet.runtime_heard, kubelet.world.now, kubelet.has_network)
         if self.verdict is None or verdict[0] != self.verdict[0]:
             # After a freeze, the runtime only seems to have been silent. The cause is the freeze.
             thawed = kubelet.changed_since(max(self.because, default=0), kubelet.address)

@@ -11,6 +11,7 @@ from ..api.document import Document
 from ..api.schema import RELEASE
 from ..api.times import micro_timestamp, timestamp
 from ..cni.address_plan import node_address, pod_range
+from ..cni.configuration import NOT_READY
 from ..kernel.clock import Instant, minutes, seconds
 
 CAPACITY = {"cpu": "4", "memory": "8Gi", "pods": "110", "ephemeral-storage": "100Gi"}
@@ -35,13 +36,15 @@ READY_EVENTS = {"True": "NodeReady", "False": "NodeNotReady"}
 NOT_CHECKED = "container runtime status check may not have completed yet"
 
 
-def readiness(heard: Instant | None, now: Instant) -> tuple[str, str, str]:
+def readiness(heard: Instant | None, now: Instant, has_network: bool = True) -> tuple[str, str, str]:
     """Return status, reason and message of the Ready condition. `heard`: when the runtime last answered,
     or None."""
     if heard is None:
         return "False", "KubeletNotReady", NOT_CHECKED
     silence = now - heard
     if silence <= RUNTIME_SILENCE_MAX:
+        if not has_network:
+            return "False", "KubeletNotReady", NOT_READY
         return "True", "KubeletReady", "kubelet is posting ready status"
     errors = ["container runtime is down"]
     if silence > PLEG_SILENCE_MAX:

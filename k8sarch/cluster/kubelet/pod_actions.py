@@ -150,7 +150,8 @@ class PodWorker:
     sandbox: str = NO_SANDBOX
     ip: str = ""
     is_initialized: bool = False  # whether a main container has run in this sandbox
-    is_gone: bool = False  # its API object is gone
+    is_static: bool = False  # it comes from a file, see static_pods.py
+    is_gone: bool = False  # its API object or its file is gone
     is_ending: bool = False  # it is being deleted, or its API object is gone
     grace: Duration = seconds(30)
     stops_since: Instant | None = None  # when the termination of its containers began

@@ -1,6 +1,6 @@
 """Runs the pods of a node: combines the desired state from the API with the actual state from the runtime.
 
-Nothing starts until the kubelet has received both the list of its pods from the API and the list of sandboxes
+Only static pods start before the kubelet has both the list of its pods from the API and the list of sandboxes
 from the runtime. Pods that only the runtime has are stopped; pods that both have are adopted. While the
 runtime does not respond, nothing is planned. While the API server is unreachable, the known pods continue to
 run and are restarted if necessary.
@@ -17,10 +17,12 @@ from ..api.pod_spec import port_mappings
 from ..api.pod_state import is_finished
 from ..api.times import instant_of
 from ..client.client import Reply
-from ..client.informer import Event, Informer
+from ..client.informer import ADDED, Event, Informer
+from ..cni.configuration import NOT_READY
 from ..kernel.clock import ms, seconds
 from ..kernel.cost import meter
 from ..kernel.journal import Causes, merge
+from ..runtime.components import component_in
 from ..runtime.containers import containers_of as containers_of_machine
 from ..runtime.images import image_named
 from ..runtime.images.unknown import assumption
@@ -33,6 +35,7 @@ from ..runtime.messages import (
     StopContainer,
 )
 from .admission import infeasibility, is_selected, refusal, requests_of, shortage, tolerates_node
+from .back_off import BackOff
 from .container_configs import config_of, limits_of
 from .eviction import has_storage_limit
 from .facts import PodAccepted, PodKilled, PodRejected
@@ -66,6 +69,7 @@ from .pod_actions import (
 )
 from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, instance, present_message, statuses_in
 from .sources import Unavailable
+from .static_pods import mirrored_uid
 from .volumes import has_token
 
 if TYPE_CHECKING:
@@ -121,14 +125,21 @@ class PodWorkers:
             return
         self.is_open = True
         for key, document in kubelet.pod_informer.cache.items():
+            if mirrored_uid(document) is not None:
+                kubelet.static_pods.mirror_changed(Event(ADDED, key, None, document, ()))
+                continue
             self.update_pod(
                 document, merge(kubelet.pod_informer.because.get(key, ()), kubelet.heartbeat.because)
             )
         kubelet.adoption.stop_orphans()
+        kubelet.static_pods.sync_mirrors()
 
     def pod_changed(self, event: Event) -> None:
         """Handle a pod event from the informer."""
         if not self.is_open:
+            return
+        if mirrored_uid(event.document) is not None:
+            self.kubelet.static_pods.mirror_changed(event)
             return
         # A restarted API server can lose the causes of old changes. In that case, use the reconnect's cause.
         because = event.because or self.kubelet.client.path_change(0)
@@ -171,11 +182,15 @@ class PodWorkers:
             self.end(
                 worker, "its deletion was asked for", because, metadata.get("deletionGracePeriodSeconds")
             )
+        self.correct_status(worker, because)
+        self.sync(worker)
+
+    def correct_status(self, worker: PodWorker, because: Causes) -> None:
+        """Write the status again if someone else has changed it."""
         if not worker.is_writing and differs(worker):
-            worker.status = None  # someone else changed the status, so write it again
+            worker.status = None
             worker.status_causes = merge(because, worker.status_causes)
             self.kubelet.status.write(worker)
-        self.sync(worker)
 
     def update_containers(self, worker: PodWorker, because: Causes) -> None:
         """Add new ephemeral containers, and restart a container whose image was changed."""
@@ -219,7 +234,7 @@ class PodWorkers:
             self.update_pod(document, because)
         del self.rechecked[uid]
 
-    def accept(self, document: Document, because: Causes) -> PodWorker | None:
+    def accept(self, document: Document, because: Causes, is_static: bool = False) -> PodWorker | None:
         """Create a worker for a pod. Returns None if the pod has already finished."""
         kubelet, uid, key = self.kubelet, document["metadata"]["uid"], key_of(document)
         seen = self.found.pop(uid, None)
@@ -228,7 +243,13 @@ class PodWorkers:
         if is_ended and seen is None and "deletionTimestamp" not in document["metadata"]:
             return None
         worker = self.workers[uid] = PodWorker(
-            key, uid, document, because, kubelet.world.now, containers_of(document["spec"])
+            key,
+            uid,
+            document,
+            because,
+            kubelet.world.now,
+            containers_of(document["spec"]),
+            is_static=is_static,
         )
         worker.are_volumes_ready = all(map(has_token, document["spec"].get("volumes") or ()))
         kubelet.sources.follow(worker)
@@ -238,7 +259,7 @@ class PodWorkers:
         requests = requests_of(document)
         if seen is None and not is_ended and "deletionTimestamp" not in document["metadata"]:
             change = kubelet.record(PodAccepted(kubelet.machine.name, key, uid), because)
-            others = (each.pod for each in self.workers.values() if each.requests)
+            others = (each.pod for each in self.workers.values() if each.requests and not is_static)
             node = kubelet.heartbeat.node or {}
             if refused := kubelet.eviction.refusal(document) or refusal(document, node, self.used, others):
                 worker.rejected = refused[0], f"Pod was rejected: {refused[1]}"
@@ -333,6 +354,8 @@ class PodWorkers:
         self.kubelet.sources.release(worker)
         self.release(worker)
         self.kubelet.disks.forget(worker)
+        if worker.is_static:
+            self.kubelet.static_pods.pod_ended(worker)
 
     def release(self, worker: PodWorker) -> None:
         """Free the capacity of a pod whose containers have all stopped.
@@ -429,13 +452,19 @@ class PodWorkers:
                     worker.because,
                     f"Then the volumes of {worker.key} are tried again.",
                 )
+            case RunSandbox() if not (self.kubelet.has_network or worker.pod["spec"].get("hostNetwork")):
+                text = f"network is not ready: {NOT_READY}"
+                self.kubelet.events.record(worker.pod, "Warning", "NetworkNotReady", text, worker.because)
             case RunSandbox():
                 worker.sandbox, worker.is_initialized = CREATING, False
                 for container in worker.having(INIT):
                     if container.stage == EXITED:
                         self.renew(container)
-                ports = port_mappings(worker.pod["spec"])
-                self.send_request(RunPodSandbox(worker.uid, worker.key, ports), worker.because)
+                spec = worker.pod["spec"]
+                request = RunPodSandbox(
+                    worker.uid, worker.key, port_mappings(spec), bool(spec.get("hostNetwork"))
+                )
+                self.send_request(request, worker.because)
             case Pull(name):
                 self.pull_image(worker, worker.containers[name])
             case Start(name):
@@ -511,6 +540,12 @@ class PodWorkers:
             self.delay_start(worker, container, "CreateContainerConfigError", str(error))
             kubelet.events.record(worker.pod, "Warning", "Failed", f"Error: {error}", worker.because)
             return
+        machine = kubelet.machine
+        program = component_in(machine, image_named(container.spec["image"]), config)
+        if program in machine.off or (program in machine.crashed and container.attempt >= 0):
+            container.crash_back_off = BackOff()  # so that it starts as soon as the fault ends
+            machine.when_released(program, kubelet, self.resume, (worker, container))
+            return
         container.apply("start")
         because = merge(container.because, worker.because)
         image, attempt = container.spec["image"], container.attempt + 1
@@ -519,6 +554,12 @@ class PodWorkers:
             text = assumption(assumed.name, config.runs_to_completion)
             kubelet.record_event(worker, container, "Simulated", text)
         self.send_request(StartContainer(worker.uid, container.name, image, attempt, config), because)
+
+    def resume(self, entry: tuple[PodWorker, ContainerWorker]) -> None:
+        """Start a container that a fault has kept down."""
+        worker, container = entry
+        container.because = self.kubelet.world.because
+        self.sync(worker)
 
     def send_request(self, message: object, because: Causes) -> None:
         """Send a request to the runtime."""

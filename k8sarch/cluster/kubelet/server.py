@@ -31,6 +31,7 @@ from ..runtime.containers import SYSTEM_MEMORY, containers_of
 from ..runtime.log import LogLine, Output
 from ..runtime.programs import EXEC_TIME_MAX, KILLED, UNFINISHED_MAX
 from .pod_status import statuses_in
+from .static_pods import mirrored_uid
 
 if TYPE_CHECKING:
     from .kubelet import Kubelet
@@ -75,6 +76,10 @@ class Server:
         self, message: ReadLog | RunCommand | ForwardPort | Measure | EndRequest, sender: str
     ) -> None:
         """Handle a request."""
+        if isinstance(message, ReadLog | RunCommand | ForwardPort):
+            pod = self.kubelet.pod_informer.cache.get(message.pod)
+            if pod is not None and (uid := mirrored_uid(pod)):
+                message = message._replace(uid=uid)
         try:
             match message:
                 case ReadLog():
@@ -96,7 +101,7 @@ class Server:
         """Answer with the log of a container. Raises RequestError."""
         pod = self.kubelet.pod_informer.cache.get(request.pod)
         name = request.pod.partition("/")[2]
-        if pod is None or pod["metadata"]["uid"] != request.uid:
+        if pod is None or request.uid not in (pod["metadata"]["uid"], mirrored_uid(pod)):
             raise RequestError(f'pod "{name}" cannot be found - no logs available')
         container_id = logged_instance(pod, request.container, request.previous)
         lines = self.lines(request, container_id)
@@ -243,6 +248,9 @@ class Server:
                     usage = Usage(thousandths * 1_000_000, memory)
                     pods.setdefault(uid, {})[name] = usage
                     node = Usage(node.cpu + usage.cpu, node.memory + usage.memory)
+        for pod in self.kubelet.pod_informer.cache.values():
+            if (static := mirrored_uid(pod) or "") in pods:
+                pods[pod["metadata"]["uid"]] = pods.pop(static)
         return Measured(number, node, pods)
 
 

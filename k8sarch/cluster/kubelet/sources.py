@@ -79,7 +79,7 @@ class Sources:
 
     def follow(self, worker: PodWorker) -> None:
         """Watch the objects to which the pod refers."""
-        for source in sources_of(worker.pod):
+        for source in sources_of(worker):
             if source.resource == ACCOUNTS:
                 if source not in self.tokens:
                     self.request_token(source)
@@ -98,7 +98,7 @@ class Sources:
 
     def release(self, worker: PodWorker) -> None:
         """Stop watching the objects to which only this pod referred."""
-        for source in sources_of(worker.pod):
+        for source in sources_of(worker):
             users = self.users.get(source)
             if users is not None:
                 users.pop(worker.uid, None)
@@ -113,7 +113,7 @@ class Sources:
         """Return whether all informers that the pod needs have synced, and its token has arrived."""
         return all(
             self.informers[source].synced if source in self.informers else self.tokens.get(source, True)
-            for source in sources_of(worker.pod)
+            for source in sources_of(worker)
         )
 
     def synced(self, informer: Informer) -> None:
@@ -209,8 +209,11 @@ def is_sample(container: Document) -> bool:
     return container.get("image", "").startswith("shop/")
 
 
-def sources_of(pod: Document) -> dict[Source, bool]:
+def sources_of(worker: PodWorker) -> dict[Source, bool]:
     """Return the sources that a pod needs, as the keys of a dict."""
+    if worker.is_static:
+        return {}
+    pod = worker.pod
     namespace, spec = pod["metadata"]["namespace"], pod["spec"]
     found: dict[Source, bool] = {}
 

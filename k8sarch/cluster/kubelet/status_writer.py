@@ -42,6 +42,13 @@ class StatusWriter:
         """Write the pod's status if it changed."""
         if worker.is_gone:
             return
+        uid = worker.uid
+        if worker.is_static:
+            static_pods = self.kubelet.static_pods
+            static_pods.save_status(worker, status_of(worker, self.host_ip, self.kubelet.now, is_final))
+            if (mirror := static_pods.mirror_of(worker)) is None:
+                return
+            uid = mirror["metadata"]["uid"]
         if worker.is_writing:
             self.pending[worker.uid] = True
             return
@@ -51,7 +58,7 @@ class StatusWriter:
         before, worker.status, worker.is_writing = worker.status, status, True
         because, worker.status_causes = merge(worker.status_causes, worker.because), ()
         namespace, _, name = worker.key.partition("/")
-        patch = {"metadata": {"uid": worker.uid}, "status": mergeable(status, before)}
+        patch = {"metadata": {"uid": uid}, "status": mergeable(status, before)}
         self.kubelet.client.patch(
             "pods", name, namespace, patch, "status", "strategic", self.written, worker, because
         )

@@ -25,6 +25,7 @@ from ..kernel.cost import budget, charge
 from ..kernel.journal import Causes
 from ..runtime.container_config import Mount
 from ..runtime.containers import containers_of
+from ..runtime.host_paths import check_host_path
 from .container_configs import Expansion
 from .downward_api import field_value, resource_value
 from .pod_actions import READY, ContainerWorker, PodWorker
@@ -83,10 +84,9 @@ class Volumes:
         is_claim = "persistentVolumeClaim" in volume or "ephemeral" in volume
         found = self.persistent_volume(worker, volume) if is_claim else None
         source = (volume if found is None else found["spec"]).get("hostPath") or {}
-        if source.get("type"):
-            programs = containers_of(self.kubelet).programs
-            if error := programs.check_host_path(source["path"], source["type"]):
-                raise Unavailable(error)
+        files = self.kubelet.machine.files
+        if source.get("type") and (error := check_host_path(files, source["path"], source["type"])):
+            raise Unavailable(error)
 
     def persistent_volume(self, worker: PodWorker, volume: Document) -> Document | None:
         """Return the PersistentVolume behind a volume of a pod, or None."""

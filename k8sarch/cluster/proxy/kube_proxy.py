@@ -22,7 +22,6 @@ from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from .facts import RulesRemoved, RulesSynced
 from .ingress_agent import IngressAgent
-from .policy_agent import PolicyAgent
 from .rules import endpoints_of, has_rules, hinted_endpoints, policy_of, preferred_addresses, services_of
 
 SYNC_PERIOD_MIN = seconds(1)
@@ -48,8 +47,7 @@ class KubeProxy(Component):
 
     def start(self) -> None:
         dataplane = dataplane_of(self)
-        dataplane.policies, dataplane.ingresses, dataplane.ingress_classes = None, {}, {}
-        self.policy_agent = PolicyAgent(self, self.client, dataplane, self.services)
+        dataplane.ingresses, dataplane.ingress_classes = {}, {}
         self.ingress_agent = IngressAgent(self, self.client, dataplane, self.services)
         self.client.start()
 

@@ -9,7 +9,7 @@ exits if it is running.
 from dataclasses import dataclass, field
 from hashlib import blake2b
 
-from ..cni.address_plan import address_after
+from ..cni.address_plan import address_after, node_address
 from ..cni.dataplane import dataplane_of
 from ..cni.names import cause_of_silent_dns
 from ..cni.packets import NOT_CHOSEN, Answer, Failure, Question, Stop
@@ -17,9 +17,11 @@ from ..cni.routes import refuse, send_back
 from ..cni.traces import Trace
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.files import FULL_DISK, Files, Volume
 from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
+from .components import Shim, component_in
 from .container_config import DEFAULT, ContainerConfig
 from .container_states import ABSENT, CREATE, EXIT, EXITED, RUNNING, START, next_state
 from .cpu_time import CpuTime
@@ -36,7 +38,6 @@ from .programs import SHELL_MEMORY, VOLUMES, Programs
 from .refusals import refusal
 from .shell.commands.network import SERVER_STAGES
 from .shell.credit import Credit
-from .shell.files import FULL_DISK, Files, Volume
 from .shell.tasks import Tasks
 
 SIGKILL_CODE = 137  # 128 + 9
@@ -98,6 +99,7 @@ class Process:
     resized: Causes = ()  # why its limits were changed while it was running
     throttled: int = 0  # the change that says that its CPU limit delayed a request
     guesses: int = 0  # how often a program of an unknown image was assumed to succeed
+    shim: Shim | None = None  # while it runs a component of the cluster
 
     @property
     def is_steady(self) -> bool:
@@ -182,7 +184,7 @@ def container_id(uid: str, container: str, attempt: int) -> str:
 
 
 class Containers(Component):
-    """The containers of a worker, by pod uid and by address."""
+    """The containers of a node, by pod uid and by address. `by_ip` lacks the pods with `hostNetwork`."""
 
     def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
@@ -196,26 +198,42 @@ class Containers(Component):
     def die(self) -> None:
         for sandbox in self.sandboxes.values():
             for process in sandbox.processes.values():
-                process.tasks = None  # breaks reference cycles, see Component.die
+                process.tasks = process.shim = None  # breaks reference cycles, see Component.die
         super().die()
 
     # System calls of the runtime
 
-    def make_sandbox(self, uid: str, pod: str) -> Sandbox:
+    def make_sandbox(self, uid: str, pod: str, has_host_network: bool = False) -> Sandbox:
         """Return the sandbox of the pod. Create it with a new address if necessary."""
         sandbox = self.sandboxes.get(uid)
         if sandbox is None:
-            record = self.file(IPAM_FILE)
-            last = record.records()
-            ip, number = address_after(self.machine.name, last[-1] if last else 0, self.by_ip)
-            record.replace([number])
+            ip = node_address(self.machine.name) if has_host_network else self.allocate_address()
             asked = self.world.because
             # A pod that was requested while the runtime was down had to wait for its start.
             began = self.changed_since(max(asked, default=0), f"{self.machine.name}/runtime")
             change = self.record(SandboxCreated(self.machine.name, pod, ip), merge(asked, began))
-            sandbox = self.sandboxes[uid] = self.by_ip[ip] = Sandbox(uid, pod, ip, change)
+            sandbox = self.sandboxes[uid] = Sandbox(uid, pod, ip, change)
+            if not has_host_network:
+                self.by_ip[ip] = sandbox
             self.released.pop(ip, None)
         return sandbox
+
+    def allocate_address(self) -> str:
+        record = self.file(IPAM_FILE)
+        last = record.records()
+        ip, number = address_after(self.machine.name, last[-1] if last else 0, self.by_ip)
+        record.replace([number])
+        return ip
+
+    def sandbox_at(self, ip: str, port: int) -> Sandbox | None:
+        """Return the pod with an address. At that of the node, it is the pod that listens on `port`."""
+        if ip in self.by_ip:
+            return self.by_ip[ip]
+        for sandbox in self.sandboxes.values():
+            for process in sandbox.processes.values() if sandbox.ip == ip else ():
+                if process.is_serving and self.programs.listens(sandbox, process, port):
+                    return sandbox
+        return None
 
     def remove_sandbox(self, uid: str) -> int:
         """Kill the processes of a sandbox and release its address.
@@ -234,7 +252,8 @@ class Containers(Component):
                 self.kept[uid, name] = process.log, sandbox.previous.get(name, Log())
         while len(self.kept) > KEPT_MAX:
             del self.kept[next(iter(self.kept))]
-        del self.sandboxes[uid], self.by_ip[sandbox.ip]
+        del self.sandboxes[uid]
+        self.by_ip.pop(sandbox.ip, None)
         dataplane_of(self).map_ports(sandbox.ip, ())
         self.programs.recount()
         change = self.record(SandboxRemoved(self.machine.name, sandbox.pod, sandbox.ip))
@@ -271,6 +290,9 @@ class Containers(Component):
             ContainerStarted(self.machine.name, sandbox.pod, uid, container, attempt)
         )
         because = (process.change,)
+        if component := component_in(self.machine, image, config):
+            Shim(self, uid, process, component).start(sandbox)
+            return process
         process.is_program = self.programs.start(sandbox, process)
         if process.is_program:
             return process
@@ -292,7 +314,10 @@ class Containers(Component):
         sandbox, process = self.find(uid, container)
         if sandbox is None or process is None or process.state != RUNNING:
             return process
-        stops = None if process.is_program else process.image.stops
+        if process.shim is not None and not process.shim.is_frozen:
+            process.shim.terminate(why)
+            return process
+        stops = None if process.is_program or process.shim else process.image.stops
         if stops is None or stops >= grace:
             timer, due = f"{process.id}: grace", self.world.now + grace
             known = self.due(timer)
@@ -460,7 +485,7 @@ class Containers(Component):
             return 0
         free = FULL_DISK - SYSTEM_DISK - sum(size for _, size in self.file(IMAGES).records())
         if self.programs.space.has_large:  # all others together have less than 1 MiB
-            volumes = self.file(VOLUMES).synced
+            volumes = [*self.file(VOLUMES).synced, ("", self.machine.root)]
             free -= sum(volume.used for name, volume in volumes if not name.startswith(NETWORK_DISK))
             free -= sum(sum(part.values()) for uid in self.sandboxes for part in self.storage(uid))
         return free
@@ -522,6 +547,8 @@ class Containers(Component):
     def end(self, sandbox: Sandbox, process: Process, exit_code: int, why: str) -> None:
         """Record the exit of a process and notify the runtime."""
         process.state = next_state(process.state, EXIT)
+        if process.shim is not None:
+            self.machine.exit(process.shim.name, exit_code)
         self.disarm(f"{process.id}: grace")
         process.exit_code, process.finished_at = exit_code, self.now
         process.log.close(self.now)
@@ -566,7 +593,15 @@ class Containers(Component):
             process.prober = sender
         is_ok: bool | None
         is_steady = True
-        if sandbox and process and process.state == RUNNING and answers_by_path(process, probe):
+        if sandbox and process and process.shim and not probe.command:
+            output = process.shim.check(probe, sandbox.ip)
+            is_ok = is_steady = not output
+            if output and process.shim.is_frozen:
+                result = ProbeResult(probe.uid, probe.container, probe.probe, False, output, False)
+                frozen = self.changed_since(0, f"{self.machine.name}/{process.shim.name}")
+                self.after(probe.timeout, self.time_out_probe, (process, result), frozen)
+                return
+        elif sandbox and process and process.state == RUNNING and answers_by_path(process, probe):
             is_ok, output = check(self.programs, sandbox, process, probe)
             is_steady = bool(is_ok) and process.is_steady and not probe.command and probe.path != ALL_HEALTHY
         else:
@@ -578,10 +613,15 @@ class Containers(Component):
             (process.change,) if process else (),
         )
 
+    def time_out_probe(self, entry: tuple[Process, ProbeResult]) -> None:
+        process, result = entry
+        if process.state == RUNNING:
+            self.send(process.prober, result)
+
     def handle_question(self, question: Question) -> None:
         """Process a request for a pod of this machine, or refuse it immediately."""
         ip = question.endpoint.ip
-        sandbox = self.by_ip.get(ip)
+        sandbox = self.by_ip.get(ip) or self.sandbox_at(ip, self.port_of(question))
         if sandbox is None:
             change = self.released.get(ip)
             because = (change,) if change else self.silence(0, of=self.machine.name)
@@ -675,7 +715,9 @@ class Containers(Component):
     def forward_answer(self, answer: Answer) -> None:
         """Pass an answer through a pod of this machine on to the pod's own caller."""
         *ahead, stop = answer.way
-        sandbox = self.by_ip.get(stop.ip)
+        sandbox = self.by_ip.get(stop.ip) or next(
+            (each for each in self.sandboxes.values() if (each.ip, each.pod) == (stop.ip, stop.pod)), None
+        )
         path, failure, because = answer.path, answer.failure, self.world.because
         if sandbox is None or sandbox.pod != stop.pod:
             asker = ahead[-1].app

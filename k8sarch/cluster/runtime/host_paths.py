@@ -1,21 +1,20 @@
-"""What exists in the file system of a machine, as far as hostPath volumes ask for it.
+"""The checks of hostPath volumes.
 
-The files of the operating system are not simulated, so everything in its folders is assumed to exist. Any
-other path exists only if a pod has created it.
+Most files of the operating system are not simulated, so everything in its folders is assumed to exist.
 
 Source: pkg/volume/hostpath/host_path.go (checkType).
 """
 
-from collections.abc import Sequence
+import posixpath
 
-from .shell.files import Volume, is_within
+from ..kernel.files import FileFault, Files, is_within
 
 HOST = "host "  # how the names of the volumes begin that are paths of the machine
 SYSTEM = (
     "/bin", "/boot", "/dev", "/etc", "/lib", "/opt/cni", "/proc", "/run", "/sbin", "/sys", "/usr", "/var/lib",
     "/var/log", "/var/run",
 )  # fmt: skip
-FOLDERS = ("/home", "/media", "/mnt", "/root", "/srv", "/tmp", "/var/tmp")  # empty on a new machine
+SIMULATED = ("/etc/kubernetes", "/var/lib/etcd")  # how paths begin of which nothing is assumed
 DIRECTORY, FILE = "directory", "file"
 TYPES = {
     "Directory": DIRECTORY,
@@ -27,38 +26,22 @@ TYPES = {
     "BlockDevice": "block device",
 }
 
-Volumes = Sequence[tuple[str, Volume]]  # those of a machine, with their names
 
-
-def enclosing(volumes: Volumes, path: str) -> tuple[Volume, str] | None:
-    """Return the innermost volume of a machine in which a path exists, and the path within it."""
-    found = [
-        (folder, volume)
-        for name, volume in volumes
-        if name.startswith(HOST) and is_within(path, folder := name.removeprefix(HOST).rstrip("/"))
-    ]
-    if not found:
-        return None
-    folder, volume = max(found, key=lambda entry: len(entry[0]))
-    name = path[len(folder) :].strip("/")
-    return (volume, name) if name in volume.contents or volume.is_directory(name) else None
-
-
-def kind_at(volumes: Volumes, path: str) -> str:
-    """Return DIRECTORY or FILE, or "" if no such path is known."""
-    if found := enclosing(volumes, path):
-        volume, name = found
-        return DIRECTORY if volume.contents.get(name) is None else FILE
-    made = (name.removeprefix(HOST) for name, _ in volumes if name.startswith(HOST))
-    return DIRECTORY if any(is_within(each, path) for each in (*SYSTEM, *FOLDERS, *made)) else ""
-
-
-def type_error(volumes: Volumes, path: str, type_: str) -> str:
-    """Return why a path cannot be mounted as a hostPath of this type, or ""."""
-    path, wanted = path.rstrip("/"), TYPES.get(type_)
-    if wanted is None or any(is_within(path, folder) for folder in SYSTEM):
+def check_host_path(files: Files, path: str, type_: str) -> str:
+    """Return why a path cannot be mounted as a hostPath of this type, or "". Creates it if the type asks for
+    that."""
+    path, wanted = posixpath.normpath(f"/{path.strip('/')}"), TYPES.get(type_)
+    found = FILE if files.is_file(path) else DIRECTORY if files.is_directory(path) else ""
+    if wanted in (None, found):
         return ""
-    found = kind_at(volumes, path)
-    if found == wanted or (not found and type_.endswith("OrCreate")):
+    if not found and type_.endswith("OrCreate"):
+        try:
+            files.make_directory(posixpath.dirname(path) if wanted == FILE else path, with_parents=True)
+            if wanted == FILE:
+                files.write(path, "")
+        except FileFault as error:
+            return f"mkdir {path}: {str(error).lower()}"
+        return ""
+    if not found and not path.startswith(SIMULATED) and any(is_within(path, folder) for folder in SYSTEM):
         return ""
     return f"hostPath type check failed: {path} is not a {wanted}"

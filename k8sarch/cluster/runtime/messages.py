@@ -20,6 +20,7 @@ class RunPodSandbox(NamedTuple):
     uid: str
     pod: str
     host_ports: tuple[tuple[str, int, int], ...] = ()  # protocol, port of the node, port of the pod
+    has_host_network: bool = False
 
 
 class SandboxRunning(NamedTuple):
@@ -120,7 +121,9 @@ class Status(NamedTuple):
 
 
 class Ready(NamedTuple):
-    """The runtime is working."""
+    """The runtime is working. `has_network`: whether a network plugin is configured."""
+
+    has_network: bool = True
 
 
 class ListPods(NamedTuple):

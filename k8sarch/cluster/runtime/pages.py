@@ -8,10 +8,10 @@ import re
 
 from ..kernel.clock import seconds
 from ..kernel.cost import charge_bytes
+from ..kernel.files import Files
 from .images.unknown import response_of
 from .policy_server import RULES_FILE, log_line, reviewed
 from .root_files import ROOTS
-from .shell.files import Files
 from .surroundings import Surroundings
 
 ECHO = "\n\nHostname: {hostname}\n\nRequest Information:\n\tclient_address={client}\n\treal path={path}\n"

@@ -11,21 +11,23 @@ and code; beyond that, the container that holds the most is OOMKilled.
 
 from __future__ import annotations
 
+import posixpath
 import re
 from typing import TYPE_CHECKING
 
 from ..api.ingress_controllers import IngressController, ingress_controller
-from ..cni.address_plan import machine_of
+from ..cni.address_plan import NODE_PREFIX, machine_of
 from ..cni.connections import REFUSED, TIMED_OUT, follow
 from ..cni.dataplane import dataplane_of
 from ..cni.ingresses import route_for
 from ..cni.names import LOOKUP_TIMEOUT, NAME_MAX
 from ..kernel.clock import FOREVER, Instant, ms, seconds
 from ..kernel.cost import Cost, TooExpensive, budget, charge, meter
+from ..kernel.files import VOLUME_BYTES_MAX, Files, Place, Volume
 from .container_config import ContainerConfig, Mount
 from .container_states import RUNNING
 from .cpu_time import PERIOD
-from .host_paths import HOST, enclosing, kind_at, type_error
+from .host_paths import HOST
 from .image import Image
 from .log import Output
 from .lookups import ANSWER_TIME, ask, names_to_try
@@ -37,7 +39,6 @@ from .shell.code import Compiled
 from .shell.commands import find_program, not_executable
 from .shell.commands.network import HttpRequest, HttpResponse
 from .shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
-from .shell.files import VOLUME_BYTES_MAX, Files, Place, Space, Volume
 from .shell.task import Command, Input, Pipe, Sink
 from .shell.tasks import Tasks
 from .surroundings import Surroundings, has_command, with_reply
@@ -62,7 +63,6 @@ WAITING_MAX = 20  # commands of one container that wait for input or are unfinis
 NOTICED_GROWTH = 4_096  # bytes by which a script grows before the memory of the machine is checked
 VOLUMES = "volumes"  # the file with the volumes that outlive their pod
 VOLUMES_MAX = 100  # on one machine; the oldest is dropped
-HOST_FILES = {"host /etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n"}  # hostPath → content
 MESSAGE_MAX, LOGGED_MESSAGE_MAX, LOGGED_LINES_MAX = 4_096, 2_048, 80  # as in the kubelet
 CONFIGS_MAX, CONFIG_MAX = 20, 32_768  # files of a folder, and characters of each, in which ports are sought
 START_FAILED = 128
@@ -98,7 +98,7 @@ class Programs:
 
     def __init__(self, containers: Containers) -> None:
         self.containers = containers
-        self.space = Space(containers.machine.impairments)
+        self.space = containers.machine.files.space
         self.processor = Processor()
         self.growth = 0  # of the memory of scripts, since that of the machine was checked
 
@@ -106,6 +106,7 @@ class Programs:
         """Update the used space after containers were removed."""
         if self.space.used:
             volumes = [volume for _, volume in self.containers.file(VOLUMES).synced]
+            volumes.append(self.containers.machine.root)
             for sandbox in self.containers.sandboxes.values():
                 volumes += sandbox.volumes.values()
                 own = [each.files.places[-1].volume for each in sandbox.processes.values() if each.files]
@@ -347,26 +348,14 @@ class Programs:
         )
 
     def place(self, sandbox: Sandbox, mount: Mount) -> Place:
-        """Return where the files of a mount are. A path of the machine can lie within another volume."""
-        found = None
+        """Return where the files of a mount are."""
         if mount.volume.startswith(HOST):
-            path = mount.volume.removeprefix(HOST).rstrip("/")
-            found = enclosing(self.containers.file(VOLUMES).synced, path)
-        volume, folder = found or (self.volume(sandbox, mount), "")
+            volume = self.containers.machine.root
+            folder = posixpath.normpath(f"/{mount.volume.removeprefix(HOST)}").strip("/")
+        else:
+            volume, folder = self.volume(sandbox, mount), ""
         folder = "/".join(filter(None, (folder, mount.sub_path.strip("/"))))
         return Place(mount.path.rstrip("/"), volume, folder, mount.is_read_only, mount.is_executable)
-
-    def check_host_path(self, path: str, type_: str) -> str:
-        """Return why a path cannot be mounted as a hostPath of this type, or "". Creates it if the type asks
-        for that."""
-        volumes = self.containers.file(VOLUMES).synced
-        charge(len(volumes))
-        error = type_error(volumes, path, type_)
-        if not error and type_.endswith("OrCreate") and not kind_at(volumes, path.rstrip("/")):
-            volume = self.keep_volume(HOST + path)
-            if type_ == "FileOrCreate":
-                volume.contents.setdefault("", "")
-        return error
 
     def volume(self, sandbox: Sandbox, mount: Mount) -> Volume:
         """Return a volume of the pod, of this machine, or of the storage shared by all machines."""
@@ -387,8 +376,6 @@ class Programs:
     def keep_volume(self, name: str) -> Volume:
         """Create a volume on the disk of this machine."""
         volume = Volume()
-        if name in HOST_FILES:
-            volume.contents[""] = HOST_FILES[name]
         kept = self.containers.file(VOLUMES).synced
         kept.append((name, volume))
         del kept[:-VOLUMES_MAX]
@@ -403,9 +390,9 @@ class Programs:
     def server_at(self, ip: str, port: int) -> tuple[Files, ContainerConfig] | None:
         """Return the files and the configuration of the container that serves a port of a pod."""
         containers = self.containers_at(ip)
-        if containers is None or ip not in containers.by_ip:
+        sandbox = containers.sandbox_at(ip, port) if containers else None
+        if containers is None or sandbox is None:
             return None
-        sandbox = containers.by_ip[ip]
         for process in sandbox.processes.values():
             if process.is_serving and port in (*process.image.ports, *process.ports):
                 return containers.programs.files(sandbox, process), process.config
@@ -435,9 +422,9 @@ class Programs:
         self, ip: str, port: int, client: str, path: str, host: str = "", content: str = ""
     ) -> HttpResponse:
         """Answer a request to a pod of this machine."""
-        sandbox = self.containers.by_ip.get(ip)
+        sandbox = self.containers.sandbox_at(ip, port)
         if sandbox is None:
-            return HttpResponse(error=TIMED_OUT)
+            return HttpResponse(error=REFUSED if ip.startswith(NODE_PREFIX) else TIMED_OUT)
         for process in sandbox.processes.values():
             if process.is_serving and port in (80, 443):
                 arguments = (*process.config.command, *process.config.args)
@@ -502,6 +489,8 @@ class Programs:
     def listens(self, sandbox: Sandbox, process: Process, port: int) -> bool:
         """Return whether a server listens on a port. Its ports are those of its image, and all numbers in its
         arguments, the variable PORT and the configuration of nginx."""
+        if process.shim is not None:
+            return port in process.ports
         ports = process.ports or process.image.ports
         if not ports or port in ports or 0 in ports:
             return True

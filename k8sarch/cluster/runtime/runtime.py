@@ -7,9 +7,12 @@ stopped or listed on its node.
 Source: cri-api, runtime.v1; containerd with one shim for each pod.
 """
 
+from ..cni.configuration import has_network
 from ..cni.dataplane import dataplane_of
-from ..kernel.clock import ms
+from ..kernel.clock import Duration, ms
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.files import is_within
+from ..kernel.journal import Causes
 from ..kernel.machine import Machine
 from .container_states import RUNNING
 from .containers import containers_of, exit_of
@@ -41,21 +44,39 @@ START_LATENCY = ms(150)  # snapshot, create and start
 class Runtime(Component):
     """Executes the kubelet's requests."""
 
-    def __init__(self, machine: Machine, name: str, registry: str = REGISTRY) -> None:
+    def __init__(self, machine: Machine, name: str, registry: str = REGISTRY, cni_folder: str = "") -> None:
+        """Without a `cni_folder`, the pod network needs no configuration."""
         super().__init__(machine, name)
         self.images = ImageStore(self, registry)
         self.listener = ""  # address of the kubelet that last sent ListPods; it receives all exits
+        self.cni_folder = cni_folder
+        self.status = Ready(not cni_folder or has_network(machine.files, cni_folder))
+        self.status_because: Causes = ()
+
+    def file_changed(self, path: str) -> None:
+        if self.cni_folder and (is_within(path, self.cni_folder) or is_within(self.cni_folder, path)):
+            self.status = Ready(has_network(self.machine.files, self.cni_folder))
+            self.status_because = self.world.because
+
+    def delay(self, latency: Duration, uid: str, pod: str = "") -> Duration:
+        """Return how long an operation on a pod takes; see `World.prepared_until`."""
+        if self.world.now >= self.world.prepared_until:
+            return latency
+        sandbox = containers_of(self).sandboxes.get(uid)
+        return 0 if (sandbox.pod if sandbox else pod).startswith("kube-system/") else latency
 
     def receive(self, message: object, sender: str) -> None:
         match message:
             case RunPodSandbox():
-                self.after(SANDBOX_LATENCY, self.run_sandbox, (message, sender))
+                self.after(
+                    self.delay(SANDBOX_LATENCY, message.uid, message.pod), self.run_sandbox, (message, sender)
+                )
             case PullImage():
                 self.images.pull(message, sender)
             case ImageLayers():
                 self.images.receive_layers(message)
             case StartContainer():
-                self.after(START_LATENCY, self.start_container, (message, sender))
+                self.after(self.delay(START_LATENCY, message.uid), self.start_container, (message, sender))
             case StopContainer():
                 self.stop_container(message, sender)
             case ContainerExited():
@@ -65,7 +86,7 @@ class Runtime(Component):
                 change = containers_of(self).remove_sandbox(message.uid)
                 self.send(sender, SandboxGone(message.uid), (change,) if change else None)
             case Status():
-                self.send(sender, Ready(), ())
+                self.send(sender, self.status, self.status_because)
             case ListPods():
                 self.listener = sender
                 self.send(sender, PodList(containers_of(self).listing()), ())
@@ -77,8 +98,9 @@ class Runtime(Component):
     def run_sandbox(self, entry: tuple[RunPodSandbox, str]) -> None:
         """Create the sandbox of a pod."""
         message, sender = entry
-        sandbox = containers_of(self).make_sandbox(message.uid, message.pod)
-        dataplane_of(self).map_ports(sandbox.ip, message.host_ports)
+        sandbox = containers_of(self).make_sandbox(message.uid, message.pod, message.has_host_network)
+        if not message.has_host_network:
+            dataplane_of(self).map_ports(sandbox.ip, message.host_ports)
         self.send(sender, SandboxRunning(message.uid, sandbox.ip), (sandbox.change,))
 
     def start_container(self, entry: tuple[StartContainer, str]) -> None:

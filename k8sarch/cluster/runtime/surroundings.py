@@ -33,13 +33,13 @@ from ..cni.names import (
 from ..cni.traces import Trace
 from ..kernel.clock import FOREVER, Duration, Instant, ms
 from ..kernel.cost import Cost, charge
+from ..kernel.files import Files
 from .container_config import ContainerConfig, User
 from .facts import NameLookedUp
 from .image import Image
 from .log import Log
 from .shell.call import Later, Program
 from .shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
-from .shell.files import Files
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox

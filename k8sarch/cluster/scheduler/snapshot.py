@@ -18,6 +18,7 @@ from ..api.pod_spec import host_ports
 from ..api.quantity import thousandths, units
 from ..api.selectors import Selector, selects
 from ..api.taints import Taint, taint_of
+from ..installation.configuration import CONTROL_PLANE
 from ..kernel.cost import charge
 from .pod_terms import PREFERRED, REQUIRED, terms_of
 
@@ -258,10 +259,12 @@ class Snapshot:
     def known_nodes(self) -> list[NodeInfo]:
         """Return the known nodes, alternating between zones."""
         if self.order is None:
-            zones: dict[str, list[NodeInfo]] = {}
+            # Control plane nodes count as zones of their own, so that they do not affect ties among workers.
+            zones: dict[tuple[str, bool], list[NodeInfo]] = {}
             for node in self.nodes.values():
                 if node.is_known:
-                    zones.setdefault(node.labels.get(ZONE, ""), []).append(node)
+                    zone = node.labels.get(ZONE, ""), CONTROL_PLANE in node.labels
+                    zones.setdefault(zone, []).append(node)
             longest = max(map(len, zones.values()), default=0)
             self.order = [
                 nodes[place] for place in range(longest) for nodes in zones.values() if place < len(nodes)

@@ -6,7 +6,7 @@ Source: kustomize `api/internal/target/kusttarget.go`, `kusttarget_configplugin.
 
 from ...api.document import Document
 from ...kernel.cost import charge
-from ...runtime.shell.files import Files, is_within
+from ...kernel.files import Files, is_within
 from . import transformers
 from .generators import add_hashes, generate
 from .kustomization import Folder, KustomizeError, deprecation_warnings, lacks, missing

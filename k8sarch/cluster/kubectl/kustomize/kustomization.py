@@ -10,7 +10,7 @@ from ...api.document import Document
 from ...api.schema import GO_NAMES
 from ...api.yaml_documents import NotYaml, documents_in_yaml
 from ...kernel.cost import charge, charge_bytes
-from ...runtime.shell.files import Files, is_within
+from ...kernel.files import Files, is_within
 from ..parser import lacking
 
 FILE_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")

@@ -10,8 +10,8 @@ from typing import NamedTuple
 from ...api.document import Document, get
 from ...api.pod_state import is_finished
 from ...client.client import Reply
+from ...kernel.files import FileFault, Files
 from ...runtime.shell.commands.files import END_OF_ARCHIVE, packed, unpacked
-from ...runtime.shell.files import FileFault, Files
 from ..parser import UsageError
 from ..pod_verb import PodVerb
 

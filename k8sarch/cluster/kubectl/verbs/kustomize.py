@@ -5,7 +5,7 @@ Source: kustomize `kustomize/commands/build/build.go`.
 
 import posixpath
 
-from ...runtime.shell.files import FileFault
+from ...kernel.files import FileFault
 from ..output import Fragment
 from ..parser import UsageError
 from ..printers import yaml_text

@@ -9,12 +9,11 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
 
 from ...kernel.clock import Duration, Instant
-from ...kernel.cost import charge, charge_bytes
+from ...kernel.cost import charge, charge_bytes, charge_copy
+from ...kernel.files import Files
 from ..container_config import User
 from ..image import Image
 from ..log import Log
-from .credit import charge_copy
-from .files import Files
 from .task import Task
 
 if TYPE_CHECKING:

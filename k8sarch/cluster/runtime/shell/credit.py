@@ -11,7 +11,7 @@ machine share that speed. A single command that needs more than about 60 ms of t
 """
 
 from ...kernel.clock import Instant, ms, seconds
-from ...kernel.cost import Cost, charge
+from ...kernel.cost import Cost
 
 STEP_COST_MAX: Cost = 60_000
 SLICE_COST: Cost = 20_000  # after this much, no further step begins at the same instant
@@ -20,12 +20,6 @@ INCOME: Cost = 2_000  # the growth of a credit per second
 SPEED: Cost = 5_000  # what a processor does per second, and what a shell gets in one turn
 WAIT_MAX = seconds(60)  # for a turn
 BETWEEN_SLICES = ms(20)
-COPIED_PER_UNIT = 5_000
-
-
-def charge_copy(count: int) -> None:
-    """Pay for a copy of `count` characters that replaces the original. Raises TooExpensive."""
-    charge(count // COPIED_PER_UNIT)
 
 
 class Processor:

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 from functools import lru_cache
 
-from ...kernel.cost import Cost, charge, meter
+from ...kernel.cost import Cost, charge, charge_copy, meter
 from .code import (
     Again,
     Case,
@@ -38,7 +38,6 @@ from .code import (
     Value,
     Word,
 )
-from .credit import charge_copy
 from .words import DEPTH_MAX, SyntaxFault, WordReader
 
 SCRIPT_MAX = 65_536

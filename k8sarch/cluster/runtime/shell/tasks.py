@@ -15,7 +15,8 @@ import shlex
 from contextlib import suppress
 
 from ...kernel.clock import Instant
-from ...kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, meter
+from ...kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, charge_copy, meter
+from ...kernel.files import FileFault, Files
 from ..log import LOG_LINES_MAX, Log
 from .call import Call, Exit, Host, Later, NeedsInput, Pause, Unfinished
 from .code import (
@@ -44,9 +45,8 @@ from .code import (
     Text,
 )
 from .commands import find_command, find_program
-from .credit import STEP_COST_MAX, Credit, charge_copy
+from .credit import STEP_COST_MAX, Credit
 from .expansion import ITEMS_MAX, Expansion, ExpansionFault
-from .files import FileFault, Files
 from .parser import parse
 from .patterns import BadPattern, matches
 from .signals import SIGNALS

@@ -6,9 +6,8 @@ Source: POSIX.1-2017, Shell Command Language (2.2, Quoting; 2.6, Word Expansions
 import re
 from typing import Self
 
-from ...kernel.cost import charge
+from ...kernel.cost import charge, charge_copy
 from .code import Arithmetic, Code, Parameter, Simple, Substitution, Text, Word, WordPart
-from .credit import charge_copy
 from .escapes import unescape
 
 DEPTH_MAX = 40

@@ -7,8 +7,8 @@ from tarfile import DIRTYPE, HeaderError, TarInfo
 from ....kernel.cost import (
     charge,
 )
+from ....kernel.files import FULL_DISK, FileFault, Files
 from ..call import INPUTS_MAX, Call, Outcome, Pause, Program, count_of
-from ..files import FULL_DISK, FileFault, Files
 from ..patterns import matches
 
 DEPTH_MAX = 99

@@ -18,9 +18,9 @@ from ....kernel.cost import (
     charge,
     charge_bytes,
 )
+from ....kernel.files import FileFault, Files
 from ...container_config import ContainerConfig
 from ..call import Call, count_of
-from ..files import FileFault, Files
 from ..patterns import matches
 from .lines import joined, lines_of
 

@@ -1,37 +1,40 @@
-"""Copies the NetworkPolicies to the node.
+"""The agent of the network plugin. It copies the NetworkPolicies to its node.
 
-Simplified: in a real cluster this is the agent of a network plugin, such as Calico or Cilium. Here it is a
-part of kube-proxy, as in kube-router. It watches pods and namespaces only once there is a policy.
+It watches pods and namespaces only once there is a policy.
 """
 
-from ..apiserver.authentication import ADD_ON_PREFIX
+from ..apiserver.authentication import SYSTEM_ACCOUNT_PREFIX
 from ..client.client import Client
 from ..client.informer import Event, Informer
-from ..cni.dataplane import Dataplane
+from ..cni.dataplane import dataplane_of
 from ..cni.policies import Policies
 from ..kernel.component import Component
+from ..kernel.machine import Machine
 
-AGENT = "network-plugin"
 
-
-class PolicyAgent:
+class NetworkPlugin(Component):
     """Watches the policies, and the pods and namespaces that they select."""
 
-    def __init__(self, process: Component, client: Client, dataplane: Dataplane, woken_by: Informer) -> None:
-        self.process = process  # makes this a part of kube-proxy, see `Component.die`
-        self.client = client
-        self.dataplane = dataplane
-        client.users[AGENT] = ADD_ON_PREFIX + AGENT
-        self.informers = [
-            Informer(client, "networkpolicies", then=self.policy_changed, woken_by=woken_by, agent=AGENT)
-        ]
+    def __init__(self, machine: Machine, name: str) -> None:
+        super().__init__(machine, name)
+        self.client = Client(self, f"{SYSTEM_ACCOUNT_PREFIX}kindnet")
+        self.dataplane = dataplane_of(self)
+        self.informers = [Informer(self.client, "networkpolicies", then=self.policy_changed)]
+
+    def start(self) -> None:
+        self.dataplane.policies = None
+        self.client.start()
+
+    def receive(self, message: object, sender: str) -> None:
+        taken = self.client.takes(message, sender)
+        assert taken, f"{self.address} cannot be sent {message!r}"
 
     def policy_changed(self, event: Event) -> None:
         """Keep the newest version of a policy."""
         if len(self.informers) == 1:
             self.informers += [
-                Informer(self.client, "pods", then=self.pod_changed, agent=AGENT),
-                Informer(self.client, "namespaces", then=self.namespace_changed, agent=AGENT),
+                Informer(self.client, "pods", then=self.pod_changed),
+                Informer(self.client, "namespaces", then=self.namespace_changed),
             ]
         known = self.known()
         if event.new is None:
@@ -46,7 +49,7 @@ class PolicyAgent:
         new = ((event.new or {}).get("status") or {}).get("podIP")
         if old and old != new and old in pods and pods[old]["metadata"]["uid"] == uid_of(event):
             del pods[old]
-        if event.new is not None and new:
+        if event.new is not None and new and not event.new["spec"].get("hostNetwork"):
             pods[new] = event.new
 
     def namespace_changed(self, event: Event) -> None:
@@ -55,7 +58,7 @@ class PolicyAgent:
         self.known().namespaces[event.key] = labels
 
     def known(self) -> Policies:
-        """Return the policies of the node for a change. They remain when kube-proxy ends."""
+        """Return the policies of the node for a change. They remain when the agent ends."""
         if self.dataplane.policies is None:
             self.dataplane.policies = Policies()
         self.dataplane.policies.decided.clear()

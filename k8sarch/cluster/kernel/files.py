@@ -1,4 +1,4 @@
-"""The file system of a container: its writable layer and the mounted volumes.
+"""The file system of a machine, or of a container with its writable layer and its mounted volumes.
 
 Simplified: files have no owner, mode or date of their own; a link is a copy. A process that does not run as
 root cannot write to the folders of the system. Only the size of a large file exists, not its content. A path
@@ -6,12 +6,11 @@ has at most 1,024 characters and 40 parts.
 """
 
 import posixpath
-from collections.abc import Container
+from collections.abc import Callable, Container
 from typing import NamedTuple
 
-from ...kernel.cost import charge, charge_bytes
-from ...kernel.impairments import DISK_FULL
-from .credit import charge_copy
+from .cost import charge, charge_bytes, charge_copy
+from .impairments import DISK_FULL
 
 VOLUME_BYTES_MAX = 262_144
 VOLUME_FILES_MAX = 1_000
@@ -43,15 +42,17 @@ class Volume:
     """Files by relative path. The content of a directory is None. Parents of a file need no entry.
 
     `size`: of all contents. `given`: of those that come from an image. `more`: the bytes that large files
-    have beyond their contents. `entries`: the bytes of the names that programs have added.
+    have beyond their contents. `entries`: the bytes of the names that programs have added. `watcher` is
+    called with the path of each file that is changed or removed.
     """
 
-    __slots__ = ("contents", "size", "given", "more", "entries")
+    __slots__ = ("contents", "size", "given", "more", "entries", "watcher")
 
     def __init__(self) -> None:
         self.contents: dict[str, str | None] = {}
         self.size = self.given = self.entries = 0
         self.more: dict[str, int] = {}
+        self.watcher: Callable[[str], None] | None = None
 
     @property
     def used(self) -> int:
@@ -74,6 +75,8 @@ class Volume:
             or (more + entry > 0 and DISK_FULL in space.impairments)
         ):
             raise FileFault("No space left on device")
+        if self.watcher is not None and content != self.contents.get(path):
+            self.watcher(path)
         self.contents[path] = content
         self.size += more
         self.entries += entry
@@ -86,6 +89,8 @@ class Volume:
         if self.contents.get(path) is None:
             charge(len(self.contents) // 2)
             names = [name for name in self.contents if is_within(name, path)]
+        if self.watcher is not None:
+            self.watcher(path)
         before = self.space
         for name in names:
             self.size -= len(self.contents.pop(name) or "")

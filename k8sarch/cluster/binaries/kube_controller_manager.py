@@ -1,0 +1,11 @@
+"""The start of kube-controller-manager."""
+
+from typing import Any
+
+from ..kernel.binary import Invocation
+from ..kernel.machine import Machine
+
+
+def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
+    invocation.ports = (10257,)
+    return {}

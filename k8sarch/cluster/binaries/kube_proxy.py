@@ -1,0 +1,11 @@
+"""The start of kube-proxy."""
+
+from typing import Any
+
+from ..kernel.binary import Invocation
+from ..kernel.machine import Machine
+
+
+def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
+    invocation.ports = (10256, 10249)
+    return {}

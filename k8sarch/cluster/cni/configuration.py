@@ -1,0 +1,37 @@
+"""The file with which a network plugin tells the runtime how to connect pods.
+
+Source: the CNI specification; containerd, internal/cri/server/cni_conf_syncer.go.
+"""
+
+import orjson
+
+from ..kernel.cost import charge_bytes
+from ..kernel.files import Files
+from .address_plan import pod_range
+
+CNI_FOLDER = "/etc/cni/net.d"
+CNI_FILE = f"{CNI_FOLDER}/10-kindnet.conflist"
+NOT_READY = (
+    "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady "
+    "message:Network plugin returns error: cni plugin not initialized"
+)
+
+
+def cni_configuration(node: str) -> str:
+    """Return the content of CNI_FILE."""
+    ipam = {"type": "host-local", "routes": [{"dst": "0.0.0.0/0"}], "ranges": [[{"subnet": pod_range(node)}]]}
+    plugins = [{"type": "ptp", "ipam": ipam}, {"type": "portmap", "capabilities": {"portMappings": True}}]
+    network = {"cniVersion": "0.3.1", "name": "kindnet", "plugins": plugins}
+    return orjson.dumps(network, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE).decode()
+
+
+def has_network(files: Files, folder: str) -> bool:
+    """Return whether the first configuration in `folder` names a plugin."""
+    name = next((name for name in files.names(folder) if name.endswith((".conf", ".conflist", ".json"))), "")
+    text = files.content(f"{folder}/{name}") or ""
+    charge_bytes(len(text))
+    try:
+        network = orjson.loads(text)
+    except orjson.JSONDecodeError:
+        return False
+    return isinstance(network, dict) and bool(network.get("plugins") or network.get("type"))

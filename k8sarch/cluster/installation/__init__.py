@@ -1,0 +1,1 @@
+"""What the packages and kubeadm install: files and API objects, as plain data."""

@@ -1,0 +1,69 @@
+"""Programs that a supervisor starts with a command line: systemd from a unit, the runtime in a container."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+
+from .files import Files
+
+if TYPE_CHECKING:
+    from .machine import Machine
+
+KILLED = 137  # the exit code after SIGKILL
+EXECUTABLE = "\x7fELF "  # how the file of a binary begins; its name and version follow
+
+
+class StartError(Exception):
+    """A program exits at its start. The text is what it prints."""
+
+    def __init__(self, message: str, exit_code: int = 1) -> None:
+        super().__init__(message)
+        self.exit_code = exit_code
+
+
+class Supervisor(Protocol):
+    """The parent of a process."""
+
+    def write(self, text: str) -> None:
+        """Take whole lines that the process has printed."""
+
+    def exited(self, exit_code: int) -> None:
+        """The process has ended."""
+
+    def health_changed(self) -> None:
+        """The process may now give another answer to a probe."""
+
+
+@dataclass(slots=True)
+class Invocation:
+    """One run of a binary. `command`: the program and its arguments. `files`: as the process sees them.
+    `version`: such as v1.37.0. `ports`: on which it listens; `Binary.configure` sets them."""
+
+    command: tuple[str, ...]
+    files: Files
+    version: str
+    supervisor: Supervisor
+    ports: tuple[int, ...] = field(default=())
+
+
+class Binary(NamedTuple):
+    """`name`: that of the executable file. `configure` reads flags and files, and returns the keyword
+    arguments of the component. It raises StartError or TooExpensive."""
+
+    name: str
+    configure: Callable[[Machine, Invocation], dict[str, Any]]
+
+
+def executable(name: str, version: str) -> str:
+    """Return the content of the file of a binary."""
+    return f"{EXECUTABLE}{name} {version}\n"
+
+
+def identify_executable(content: str | None) -> tuple[str, str]:
+    """Return the name and the version of the binary in a file, or two empty strings."""
+    if content is None or not content.startswith(EXECUTABLE):
+        return "", ""
+    name, _, version = content[len(EXECUTABLE) : 80].strip().partition(" ")
+    return name, version

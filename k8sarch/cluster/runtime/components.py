@@ -1,0 +1,91 @@
+"""Containers whose program is a component of the cluster, such as the scheduler or kube-proxy.
+
+Simplified: the image of a component does its work only in a pod with `hostNetwork`, and that of a control
+plane component only on a control plane machine. Elsewhere it runs, and does nothing. The health endpoints of a
+component answer "ok" as long as its process runs, so an API server without etcd is not restarted.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from typing import TYPE_CHECKING
+
+from ..kernel.binary import Invocation, StartError
+from ..kernel.clock import ms
+from ..kernel.component import FROZEN
+from ..kernel.machine import Machine
+from .container_config import ContainerConfig
+from .image import Image
+from .images.names import full_name
+from .messages import Probe, ServingChanged
+from .probe_answers import TOO_SLOW
+
+if TYPE_CHECKING:
+    from .containers import Containers, Process, Sandbox
+
+FAILS_AFTER = ms(50)
+HEALTH_PATHS = ("/health", "/healthz", "/livez", "/readyz")
+
+
+def component_in(machine: Machine, image: Image, config: ContainerConfig) -> str:
+    """Return the name of the component that a container runs, or ""."""
+    is_own = not config.command or posixpath.basename(config.command[0]) == image.program
+    return machine.process_of(image.program) if config.has_host_network and is_own else ""
+
+
+class Shim:
+    """The parent process of the component `name` in a container."""
+
+    def __init__(self, containers: Containers, uid: str, process: Process, name: str) -> None:
+        self.containers = containers
+        self.uid = uid
+        self.process = process
+        self.name = name
+        self.why = "its process ended"
+
+    def start(self, sandbox: Sandbox) -> None:
+        """Start the component, or let the container fail."""
+        containers, process, world = self.containers, self.process, self.containers.world
+        command = (*(process.config.command or (process.image.program,)), *process.config.args)
+        files = containers.programs.files(sandbox, process)
+        invocation = Invocation(command, files, full_name(process.reference).tag, self)
+        world.because = (process.change,)
+        try:
+            containers.machine.execute(self.name, invocation)
+        except StartError as error:
+            entry = self.uid, process, error.exit_code, "its program could not start"
+            containers.after(FAILS_AFTER, containers.exit, entry)
+        else:
+            process.shim, process.ports, process.is_serving = self, invocation.ports, True
+
+    @property
+    def is_frozen(self) -> bool:
+        return self.containers.machine.components[self.name].alive == FROZEN
+
+    def terminate(self, why: str) -> None:
+        """Send SIGTERM."""
+        self.why = why
+        self.containers.machine.terminate(self.name)
+
+    def check(self, probe: Probe, ip: str) -> str:
+        """Return why an HTTP or TCP probe fails, or ""."""
+        address = f"{probe.host or ip}:{probe.port}"
+        request = f'Get "{probe.protocol}://{address}{probe.path}": ' if probe.path else ""
+        if probe.port not in self.process.ports:
+            return f"{request}dial tcp {address}: connect: connection refused"
+        if probe.path and self.is_frozen:
+            return f"{request}{TOO_SLOW}"
+        if probe.path and probe.path.partition("?")[0] not in HEALTH_PATHS:
+            return "HTTP probe failed with statuscode: 404"
+        return ""
+
+    def write(self, text: str) -> None:
+        self.process.log.write(self.containers.now, text)
+
+    def exited(self, exit_code: int) -> None:
+        self.process.shim = None
+        self.containers.exit((self.uid, self.process, exit_code, self.why))
+
+    def health_changed(self) -> None:
+        if self.process.prober:
+            self.containers.send(self.process.prober, ServingChanged(self.uid, self.process.container))

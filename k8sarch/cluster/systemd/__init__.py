@@ -1,0 +1,1 @@
+"""systemd, which starts containerd and the kubelet from their unit files."""

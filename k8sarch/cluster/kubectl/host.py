@@ -17,9 +17,11 @@ from ..runtime.surroundings import TOOLS
 from .absent_programs import advice_for
 
 if TYPE_CHECKING:
-    from .kubectl import Kubectl
+    from ..runtime.shell.task import Task
+    from .script import Script
 
 
+PIPE_MAX = 1_048_576
 PROGRAMS = TOOLS["debian"] - {"apt", "apt-get", "getent", "perl"}
 
 
@@ -34,9 +36,15 @@ class Host:
     user = User()
     own_programs: Mapping[str, Program] = MappingProxyType({})
 
-    def __init__(self, kubectl: Kubectl) -> None:
-        self.kubectl = kubectl
-        self.machine = kubectl.machine
+    def __init__(self, script: Script) -> None:
+        self.script = script
+        self.kubectl = script.kubectl
+        self.machine = self.kubectl.machine
+
+    def wake(self, task: Task) -> None:
+        """Call the paused command of a task again."""
+        task.wakes = 0
+        self.kubectl.after(0, self.script.go_on)
 
     def has(self, name: str) -> bool:
         """Return whether there is such a program."""

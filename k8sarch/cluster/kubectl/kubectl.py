@@ -19,14 +19,15 @@ from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.facts import INTERRUPTED, TerminalPrinted, TerminalWrote
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
-from . import ssh
 from .kubeconfig import Kubeconfig
 from .output import joined
 from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
 from .raw_request import Raw
 from .refusals import NO_ANSWER_TO_DIAL
-from .script import SCRIPTS_MAX, Run, Script, Shell
+from .script import SCRIPTS_MAX, Script, Shell
+from .tools import ssh
+from .tools.kubectl import Run
 from .typed import kubectl_in, needs_shell
 from .verb import TOO_LARGE, Verb
 from .verbs import VERBS
@@ -181,11 +182,13 @@ class Kubectl(Component):
 
     def drop(self, script: Script) -> None:
         """End the commands of a script whose process has ended."""
-        processes = script.tasks.tasks if script in self.scripts else ()
+        is_over = script not in self.scripts
         ended = [
             verb
             for verb in self.running
-            if verb.run is not None and verb.run.script is script and verb.run.task.number not in processes
+            if verb.run is not None
+            and verb.run.script is script
+            and (is_over or verb.run.task.number not in verb.run.tasks.tasks)
         ]
         for verb in ended:
             verb.hang_up()

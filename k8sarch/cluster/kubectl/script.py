@@ -20,7 +20,6 @@ from ..cni.address_plan import machine_of
 from ..cni.connections import REFUSED, connection_of, follow
 from ..kernel.clock import Instant, minutes, ms
 from ..kernel.cost import (
-    BYTES_PER_UNIT,
     TooExpensive,
     budget,
     charge,
@@ -29,9 +28,10 @@ from ..kernel.cost import (
 from ..kernel.facts import INTERRUPTED, TerminalWrote
 from ..kernel.files import FileFault, Files, Space, Volume
 from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from ..runtime.containers import Containers
 from ..runtime.programs import KILLED
-from ..runtime.shell.call import Call, Later, Outcome, Pause, Program
+from ..runtime.shell.call import Call, Later, Program
 from ..runtime.shell.code import Compiled
 from ..runtime.shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
 from ..runtime.shell.commands.system import kill
@@ -42,17 +42,13 @@ from ..runtime.shell.task import Pipe, Task
 from ..runtime.shell.tasks import PATH, TOO_EXPENSIVE, Tasks
 from ..runtime.shell.words import SyntaxFault
 from ..runtime.surroundings import with_reply
-from .host import Host
-from .inputs import read_inputs
-from .ipmitool import ipmitool
+from .host import PIPE_MAX, Host
 from .local_port import LOCALHOST, LocalRequest
-from .output import Notice, joined
-from .parser import UsageError, arguments_of
 from .printers import PRINTED_MAX
-from .ssh import scp, ssh, sudo
+from .session import Session
+from .tools import EVERYWHERE
+from .tools.kubectl import KUBECTL_COST
 from .typed import PROGRAMS
-from .verb import Verb
-from .verbs import VERBS
 
 if TYPE_CHECKING:
     from .kubectl import Kubectl
@@ -60,79 +56,13 @@ if TYPE_CHECKING:
 
 SCRIPTS_MAX = 8  # that run at the same time
 LASTS_MAX = minutes(60)
-PIPE_MAX = 1_048_576
 BURST = 300_000  # the credit of a line; enough to search the longest list of kubectl without waiting
 MEMORY_MAX = 24 * 1_048_576  # bytes that all running lines hold in variables, pipes and code
 KEPT_MAX = 1_048_576  # bytes of the variables and functions that last from line to line
-KUBECTL_COST = 200  # of starting a command
 HOME = "/root"
 PROCESSES = 1_000  # the numbers that each line has for its processes
 LOCALHOSTS = ("localhost", LOCALHOST, "::1")
 IPV4 = re.compile(r"(\d{1,3}\.){3}\d{1,3}")
-
-
-class Run:
-    """One kubectl command in a script. `exit_code`: None while it runs."""
-
-    def __init__(self, script: Script, task: Task) -> None:
-        self.script = script
-        self.task = task
-        self.text = ""  # output that the task has not printed yet
-        self.errors = ""
-        self.exit_code: int | None = None
-        self.read = 0  # bytes of the arguments, files and input of the command
-
-    @property
-    def size(self) -> int:
-        """About how many bytes it holds."""
-        return len(self.text) + len(self.errors) + self.read
-
-    def write(self, texts: list[str]) -> None:
-        """Take some output, and let the task continue."""
-        self.errors += joined([text for text in texts if isinstance(text, Notice)])
-        self.text += joined([text for text in texts if not isinstance(text, Notice)])
-        self.text, self.errors = self.text[:PIPE_MAX], self.errors[:PIPE_MAX]
-        self.task.wakes = 0
-        self.script.kubectl.after(0, self.script.go_on)
-
-    def ended(self, verb: Verb, exit_code: int) -> None:
-        """Take the output of the command, and let its task continue."""
-        self.write(verb.printed[verb.shown :])
-        self.errors += joined(verb.error_lines())
-        self.exit_code = exit_code
-        self.script.exit_code = self.script.exit_code or exit_code
-        self.script.refusals = merge(verb.refusal_causes, self.script.refusals)
-
-
-def run_kubectl(call: Call) -> Outcome:
-    """kubectl"""
-    run: Run = call.memory or started(call)
-    for descriptor, text in ((2, run.errors), (1, run.text)):
-        call.tasks.write(call.task, descriptor, text)
-    run.errors = run.text = ""
-    return Pause(None, run) if run.exit_code is None else run.exit_code
-
-
-def started(call: Call) -> Run:
-    """Start a kubectl command. If it is not valid, the result already has the error."""
-    script = cast("Workstation", call.host).script
-    run = Run(script, call.task)
-    before = meter.spent
-    charge(KUBECTL_COST)
-    try:
-        arguments = arguments_of(" ".join(["kubectl", *call.arguments]), call.arguments, VERBS)
-        try:
-            read_inputs(call, arguments)
-        except UsageError as error:
-            raise UsageError(error.text, VERBS[arguments.verb].exit_code) from error
-        run.read = (meter.spent - before) * BYTES_PER_UNIT
-        script.kubectl.begin(arguments, run)
-    except UsageError as error:
-        run.errors, run.exit_code = f"{error.text}\n", error.exit_code
-        if not error.exit_code:
-            run.errors, run.text = "", run.errors
-        script.exit_code = script.exit_code or error.exit_code
-    return run
 
 
 def no_editor(call: Call) -> int:
@@ -179,21 +109,13 @@ class Workstation(Host):
     hostname = "workstation"
     ip = "198.51.100.10"
     own_programs: Mapping[str, Program] = {
-        **dict.fromkeys(("kubectl", "k"), run_kubectl),
+        **EVERYWHERE,
         **dict.fromkeys(("less", "more"), cat),
         **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
         "kill": end_jobs,
         "jobs": list_jobs,
         "kubeadm": run_elsewhere,
-        "sudo": sudo,
-        "ssh": ssh,
-        "scp": scp,
-        "ipmitool": ipmitool,
     }
-
-    def __init__(self, script: Script) -> None:
-        super().__init__(script.kubectl)
-        self.script = script
 
     def has(self, name: str) -> bool:
         """Return whether there is such a program."""
@@ -280,6 +202,7 @@ class Script:
         self.tasks = Tasks(Workstation(self), shell.files, credit, PIPE_MAX)
         self.tasks.count = shell.processes
         shell.processes += PROCESSES
+        self.sessions: list[Session] = []  # its commands on other machines
         self.root: Task | None = None  # the shell; None when only jobs in the background are left
 
     def start(self) -> None:
@@ -305,13 +228,13 @@ class Script:
         world = self.kubectl.world
         world.because = self.because
         while True:
-            wake = self.tasks.run(world.now)
+            wake = self.run(world.now)
             text, self.output.text = self.output.text, ""
             self.text += text
             if not text or len(self.text) > PRINTED_MAX:
                 break
-        if sum(each.tasks.memory for each in self.kubectl.scripts) > MEMORY_MAX:
-            max(self.kubectl.scripts, key=lambda each: each.tasks.memory).kill()
+        if sum(each.memory for each in self.kubectl.scripts) > MEMORY_MAX:
+            max(self.kubectl.scripts, key=lambda each: each.memory).kill()
             if self not in self.kubectl.scripts:
                 return
         self.kubectl.drop(self)
@@ -327,6 +250,37 @@ class Script:
         if wake is not None and wake != self.wakes:
             self.kubectl.after(min(wake, self.ends) - world.now, self.wake, wake, self.because)
         self.wakes = wake
+
+    def run(self, now: Instant) -> Instant | None:
+        """Run the programs on all machines as far as the credit allows. Returns when the next one is due."""
+        credit = self.tasks.credit
+        while True:
+            for session in list(self.sessions):
+                session.check()
+            ready = [tasks for tasks in self.everywhere if tasks.has_ready(now)]
+            if not ready:
+                return min(filter(None, (tasks.next_wake() for tasks in self.everywhere)), default=None)
+            if credit.available(now) <= 0:
+                return credit.wait(now)
+            for tasks in ready:
+                before = meter.spent
+                tasks.run_slice(now, credit.available(now) // len(ready) + 1)
+                credit.spend(meter.spent - before)
+
+    @property
+    def everywhere(self) -> list[Tasks]:
+        """Its processes on the workstation and on other machines."""
+        return [self.tasks, *(session.tasks for session in self.sessions)]
+
+    @property
+    def memory(self) -> int:
+        """About how many bytes its processes hold."""
+        return sum(tasks.memory for tasks in self.everywhere)
+
+    def connect(self, call: Call, machine: Machine, line: str) -> Session:
+        """Start a command on another machine. Raises SyntaxFault."""
+        self.sessions.append(Session(call, machine, line))
+        return self.sessions[-1]
 
     def wake(self, wake: Instant) -> None:
         """Continue after a pause."""
@@ -364,4 +318,6 @@ class Script:
             self.line, self.text.removesuffix("\n"), self.exit_code, merge(self.refusals, self.because)
         )
         self.text, self.root = "", None  # a timer can refer to the script for another hour
-        self.tasks.tasks.clear()
+        for tasks in self.everywhere:
+            tasks.tasks.clear()
+        self.sessions.clear()

@@ -35,8 +35,8 @@ from .refusals import is_from_server, refusal, sole_refusal
 
 if TYPE_CHECKING:
     from .kubectl import Kubectl
-    from .script import Run
     from .stream import Stream
+    from .tools.kubectl import Run
 
 
 # The API server reports a time-out after 60 s. kubectl itself would wait forever.

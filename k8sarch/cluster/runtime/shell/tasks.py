@@ -253,6 +253,11 @@ class Tasks:
         self.memory += sum(len(pipe.text) for pipes in self.open.values() for pipe in pipes)
         self.unmeasured = 0
 
+    def has_ready(self, now: Instant) -> bool:
+        """Return whether any task can continue at this instant."""
+        self.now = now
+        return any(map(self.is_ready, self.tasks.values()))
+
     def is_ready(self, task: Task) -> bool:
         """Return whether a task can continue now."""
         if task.waits:

@@ -3,8 +3,8 @@
 Simplified: it knows kubelet and containerd, and starts and stops nothing.
 """
 
-from ..runtime.shell.call import Call
-from .host import host_of
+from ...runtime.shell.call import Call
+from ..host import host_of
 
 NOT_RUNNING, NO_SUCH_UNIT = 3, 4  # exit codes
 UNITS = {  # service → (process, description)

@@ -6,13 +6,13 @@ Simplified: `renew` has only `all`, and other commands of kubeadm are missing.
 
 from datetime import timedelta
 
-from ..api.times import EPOCH
-from ..apiserver.certificates import AUTHORITIES, VALID_FOR
-from ..kernel.clock import Duration, Instant, days, minutes, seconds
-from ..kernel.machine import Machine
-from ..runtime.shell.call import Call
-from .host import host_of
-from .printers import aligned
+from ...api.times import EPOCH
+from ...apiserver.certificates import AUTHORITIES, VALID_FOR
+from ...kernel.clock import Duration, Instant, days, minutes, seconds
+from ...kernel.machine import Machine
+from ...runtime.shell.call import Call
+from ..host import host_of
+from ..printers import aligned
 
 FIRST = "cp-1"  # `kubeadm init` ran there; only this machine has super-admin.conf
 CERTIFICATES = {  # name → authority, what kubeadm calls it

@@ -3,8 +3,8 @@
 Simplified: it can only tell whether the machine has power. The controller of worker-2 is called worker-2-bmc.
 """
 
-from ..runtime.shell.call import Call
-from .host import host_of
+from ...runtime.shell.call import Call
+from ..host import host_of
 
 CONTROLS = {"on": "Up/On", "off": "Down/Off", "cycle": "Cycle", "reset": "Reset", "soft": "Soft"}
 

@@ -1,0 +1,80 @@
+"""kubectl as a program of a shell.
+
+Simplified: kubectl on a machine sends its requests over the connection of the workstation.
+"""
+
+from ...kernel.cost import BYTES_PER_UNIT, charge, meter
+from ...kernel.journal import merge
+from ...runtime.shell.call import Call, Outcome, Pause
+from ..host import PIPE_MAX, host_of
+from ..inputs import read_inputs
+from ..output import Notice, joined
+from ..parser import UsageError, arguments_of
+from ..verb import Verb
+from ..verbs import VERBS
+
+KUBECTL_COST = 200  # of starting a command
+
+
+class Run:
+    """One kubectl command in a script. `exit_code`: None while it runs."""
+
+    def __init__(self, call: Call) -> None:
+        self.host = host_of(call)
+        self.script = self.host.script
+        self.tasks, self.task = call.tasks, call.task
+        self.text = ""  # output that the task has not printed yet
+        self.errors = ""
+        self.exit_code: int | None = None
+        self.read = 0  # bytes of the arguments, files and input of the command
+
+    @property
+    def size(self) -> int:
+        """About how many bytes it holds."""
+        return len(self.text) + len(self.errors) + self.read
+
+    def write(self, texts: list[str]) -> None:
+        """Take some output, and let the task continue."""
+        self.errors += joined([text for text in texts if isinstance(text, Notice)])
+        self.text += joined([text for text in texts if not isinstance(text, Notice)])
+        self.text, self.errors = self.text[:PIPE_MAX], self.errors[:PIPE_MAX]
+        self.host.wake(self.task)
+
+    def ended(self, verb: Verb, exit_code: int) -> None:
+        """Take the output of the command, and let its task continue."""
+        self.write(verb.printed[verb.shown :])
+        self.errors += joined(verb.error_lines())
+        self.exit_code = exit_code
+        self.script.exit_code = self.script.exit_code or exit_code
+        self.script.refusals = merge(verb.refusal_causes, self.script.refusals)
+
+
+def run_kubectl(call: Call) -> Outcome:
+    """kubectl"""
+    run: Run = call.memory or started(call)
+    for descriptor, text in ((2, run.errors), (1, run.text)):
+        call.tasks.write(call.task, descriptor, text)
+    run.errors = run.text = ""
+    return Pause(None, run) if run.exit_code is None else run.exit_code
+
+
+def started(call: Call) -> Run:
+    """Start a kubectl command. If it is not valid, the result already has the error."""
+    script = host_of(call).script
+    run = Run(call)
+    before = meter.spent
+    charge(KUBECTL_COST)
+    try:
+        arguments = arguments_of(" ".join(["kubectl", *call.arguments]), call.arguments, VERBS)
+        try:
+            read_inputs(call, arguments)
+        except UsageError as error:
+            raise UsageError(error.text, VERBS[arguments.verb].exit_code) from error
+        run.read = (meter.spent - before) * BYTES_PER_UNIT
+        script.kubectl.begin(arguments, run)
+    except UsageError as error:
+        run.errors, run.exit_code = f"{error.text}\n", error.exit_code
+        if not error.exit_code:
+            run.errors, run.text = "", run.errors
+        script.exit_code = script.exit_code or error.exit_code
+    return run

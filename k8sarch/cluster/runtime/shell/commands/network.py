@@ -96,7 +96,9 @@ def send_request(
     token = value.strip().removeprefix("Bearer ") if title.lower() == "authorization" else ""
     media = value.strip() if title.lower() == "content-type" else "application/json"
     method = method or ("POST" if content else "GET")
-    reply = call.container.fetch(HttpRequest(*url, named, token, method, content, media, patience=limit))
+    reply: HttpResponse | Later = call.container.fetch(
+        HttpRequest(*url, named, token, method, content, media, patience=limit)
+    )
     if isinstance(reply, HttpResponse) and reply.later:
         reply = reply.later
     if isinstance(reply, Later):

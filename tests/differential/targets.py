@@ -21,7 +21,6 @@ from k8sarch.cluster import (
     seconds,
     spec_from,
 )
-from k8sarch.gateway.system_services import system_services
 from tests.differential.resources import path_of
 
 Handler = Callable[[str, Document], None]  # takes ADDED, MODIFIED or DELETED, and the object
@@ -79,7 +78,6 @@ def _fresh_cluster(seed: int) -> bytes:
             "zones": 1,
             "seed": seed,
             "app": "none",
-            "objects": system_services(),
         }
     )
     cluster = Cluster(spec, keeps_history=False)

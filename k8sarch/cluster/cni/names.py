@@ -6,9 +6,8 @@ search domain of the pod's namespace.
 Source: the DNS specification of Kubernetes (github.com/kubernetes/dns, docs/specification.md), version 1.1.0;
 the kubelet's pkg/kubelet/network/dns (search domains, ndots).
 
-Simplified: each node answers DNS queries from the Services that its kube-proxy knows. Only clusters with the
-Service kube-dns have pods for DNS; there, names resolve while one of them is ready. There are no AAAA, TXT or
-PTR records.
+Simplified: CoreDNS answers from the Services that kube-proxy knows on the node of the client, instead of
+watching the API itself. There are no AAAA, TXT or PTR records.
 """
 
 from functools import lru_cache

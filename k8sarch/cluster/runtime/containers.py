@@ -24,6 +24,7 @@ from ..kernel.machine import Machine
 from .components import Shim, component_in
 from .container_config import DEFAULT, ContainerConfig
 from .container_states import ABSENT, CREATE, EXIT, EXITED, RUNNING, START, next_state
+from .coredns import Corefile, load_corefile, reload_corefile
 from .cpu_time import CpuTime
 from .facts import ContainerStarted, ContainerStopped, ContainerThrottled, SandboxCreated, SandboxRemoved
 from .image import MEBIBYTE, Image
@@ -99,6 +100,7 @@ class Process:
     resized: Causes = ()  # why its limits were changed while it was running
     throttled: int = 0  # the change that says that its CPU limit delayed a request
     guesses: int = 0  # how often a program of an unknown image was assumed to succeed
+    corefile: Corefile | None = None  # if it is CoreDNS
     shim: Shim | None = None  # while it runs a component of the cluster
 
     @property
@@ -296,7 +298,12 @@ class Containers(Component):
         process.is_program = self.programs.start(sandbox, process)
         if process.is_program:
             return process
-        if text := refusal(image, config):
+        is_dns = image.program == "coredns"
+        if (
+            text := load_corefile(process, self.programs.files(sandbox, process))
+            if is_dns
+            else refusal(image, config)
+        ):
             process.log.write(self.now, text)
             self.after(REFUSES, self.exit, (uid, process, 1, "it lacks something that it needs"), because)
             return process
@@ -387,6 +394,7 @@ class Containers(Component):
         if sandbox is not None and volume in sandbox.volumes:
             sandbox.volumes[volume].contents = dict(files)
             for process in sandbox.processes.values():
+                reload_corefile(process, self.now)
                 if process.prober:
                     self.send(process.prober, ServingChanged(uid, process.container), ())
 

@@ -35,6 +35,7 @@ from ..kernel.clock import FOREVER, Duration, Instant, ms
 from ..kernel.cost import Cost, charge
 from ..kernel.files import Files
 from .container_config import ContainerConfig, User
+from .coredns import USUAL, find_dns_server
 from .facts import NameLookedUp
 from .image import Image
 from .log import Log
@@ -213,7 +214,8 @@ class Surroundings:
         """Whether a DNS server answers."""
         if DNS_SERVER not in self.resolver.servers:
             return bool(self.resolver.servers)
-        return cause_of_silent_dns(self.containers, self.ip) is None
+        has_server = not self.containers.machine.binaries or find_dns_server(self.containers) is not None
+        return has_server and cause_of_silent_dns(self.containers, self.ip) is None
 
     @property
     def resolver(self) -> Resolver:
@@ -234,13 +236,28 @@ class Surroundings:
             address, *names = line.partition("#")[0].split() or [""]
             if name in names:
                 return name, (address,)
-        found = resolve(self.containers, self.resolver, name, self.ip)
-        if found is None and PUBLIC.search(name.lower()) and self.has_dns:
-            found = Found(name, (OUTSIDE,))
-        elif found is not None and not found.addresses and PUBLIC.search(found.name):  # an ExternalName
-            found = found._replace(addresses=(OUTSIDE,))
+        if is_address(name):
+            return name, (name,)
+        found = self.ask_dns(name) if self.has_dns else None
         self.record_lookup(name, found)
         return (name, ()) if found is None else (found.name, found.addresses)
+
+    def ask_dns(self, name: str) -> Found | None:
+        """Return the answer of the DNS server, as its Corefile determines it."""
+        server = find_dns_server(self.containers) if DNS_SERVER in self.resolver.servers else None
+        corefile = server.corefile if server and server.corefile else USUAL
+        asked, found = corefile.rewrites.get(name.rstrip("."), name), None
+        if address := corefile.hosts.get(asked.rstrip(".")):
+            found = Found(name, (address,))
+        elif corefile.serves_cluster:
+            found = resolve(self.containers, self.resolver, asked, self.ip)
+        rest = found or Found(asked, ())  # an ExternalName has no address either
+        if not rest.addresses and PUBLIC.search(rest.name.lower()) and "forward" in corefile.plugins:
+            found = rest._replace(addresses=(OUTSIDE,))
+        if server and "log" in corefile.plugins:
+            query, code = f"A IN {rest.name.rstrip('.')}. udp", "NOERROR" if found else "NXDOMAIN"
+            server.log.write(self.containers.now, f'[INFO] {self.ip} - "{query}" {code}\n')
+        return found
 
     def record_lookup(self, name: str, found: Found | None) -> None:
         """Record what the DNS server answered, if it has pods and the answer is new."""

@@ -11,7 +11,6 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from k8sarch.cluster import Cluster, SpecError, seconds, spec_from
 from k8sarch.gateway.kubeconfig import kubeconfig_for
-from k8sarch.gateway.system_services import system_services
 from k8sarch.sandbox.limits import API_BODY_BYTES_MAX
 
 WARM_UP = seconds(20)  # until the DNS server is ready
@@ -59,7 +58,6 @@ class Command(BaseCommand):
                     "zones": options["zones"],
                     "seed": options["seed"],
                     "app": options["app"],
-                    "objects": system_services(),
                 },
                 WORKERS_MAX,
             )

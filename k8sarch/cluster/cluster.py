@@ -86,7 +86,7 @@ class Cluster:
         originals = first_objects((SHOP,) if spec.app == "shop" else (), spec.control_planes)
         numbered = enumerate(spec.control_plane_names(), start=1)
         zones = tuple((name, spec.zone_of_control_plane(number)) for number, name in numbered)
-        content = originals + prepared_objects(self.configuration, zones)
+        content = originals + prepared_objects(self.configuration, zones, spec.worker_names())
         expire = seconds(spec.certificates)
         machines = []
         for name, zone in zones:

@@ -7,7 +7,7 @@ All clusters share these documents.
 from dataclasses import replace
 from functools import cache
 
-from ..api.document import Document
+from ..api.document import Document, merged
 from ..api.resources import BY_KIND
 from ..api.resources.endpointslice import SERVICE_NAME
 from ..api.resources.priorityclass import SYSTEM_CLASSES
@@ -124,7 +124,7 @@ def stored(document: Document) -> KeyValue:
     document = {**document, "metadata": known}
     if "selector" in document.get("spec", ()) or kind.kind == "Pod":  # these get a status from a controller
         known |= {"generation": 1} if kind.counts_generation else {}
-        document = kind.prepare_for_create(document)
+        document = merged(kind.prepare_for_create(document), {"status": document.get("status", {})})
     value = encoded(kind.defaulted(document), APISERVER)
     return KeyValue(key, value, FIRST_REVISION, FIRST_REVISION, 1)
 

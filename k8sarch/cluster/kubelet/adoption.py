@@ -27,7 +27,7 @@ from .pod_actions import (
     ContainerWorker,
     PodWorker,
 )
-from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON
+from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, statuses_in
 
 if TYPE_CHECKING:
     from .kubelet import Kubelet
@@ -78,8 +78,7 @@ class Adoption:
                 self.kubelet.runtime_events.set_running(
                     worker, container, found.id, found.started_at, because
                 )
-                self.kubelet.prober.begin(worker, container)
-                self.kubelet.prober.restore_results(container, worker.status)
+                self.kubelet.prober.begin(worker, container, was_ready(worker, container))
         elif container.id != found.id or container.has_process:
             if not container.allows("exited") and not container.allows("found exited"):
                 return
@@ -149,3 +148,10 @@ class Adoption:
             for worker in self.pods.workers.values()
             for container in worker.containers.values()
         )
+
+
+def was_ready(worker: PodWorker, container: ContainerWorker) -> bool:
+    """Return whether a container is ready in the last status of its pod."""
+    return any(
+        each["name"] == container.name and each.get("ready") for each in statuses_in(worker.status or {})
+    )

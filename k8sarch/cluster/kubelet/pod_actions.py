@@ -150,6 +150,8 @@ class PodWorker:
     sandbox: str = NO_SANDBOX
     ip: str = ""
     is_initialized: bool = False  # whether a main container has run in this sandbox
+    # A new cluster has it as a running pod, so its first start is not reported; see World.prepared_until.
+    is_prepared: bool = False
     is_static: bool = False  # it comes from a file, see static_pods.py
     is_gone: bool = False  # its API object or its file is gone
     is_ending: bool = False  # it is being deleted, or its API object is gone

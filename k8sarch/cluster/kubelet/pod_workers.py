@@ -16,6 +16,7 @@ from ..api.document import Document, key_of
 from ..api.pod_spec import port_mappings
 from ..api.pod_state import is_finished
 from ..api.times import instant_of
+from ..apiserver.shared_objects import is_original
 from ..client.client import Reply
 from ..client.informer import ADDED, Event, Informer
 from ..cni.configuration import NOT_READY
@@ -270,6 +271,10 @@ class PodWorkers:
             worker.status_causes = (change,)
         if not worker.rejected:
             self.reserve(worker, requests)
+        is_first = kubelet.machine.runs[kubelet.name] == 1
+        if is_first and is_original(document) and status.get("phase") == "Running":
+            worker.is_prepared, status = True, {"conditions": status["conditions"]}
+        worker.is_prepared |= is_first and is_static and not kubelet.world.now
         self.restore_status(worker, status)
         if status.get("phase") == "Failed" and status.get("reason"):
             worker.killed = status["reason"], status.get("message", "")  # stop what still runs
@@ -485,7 +490,8 @@ class PodWorkers:
                 if worker.stops_since is None:
                     worker.stops_since = self.kubelet.now
                 why = "its pod was evicted" if worker.is_evicted else "its pod has ended"
-                why = "its pod was deleted" if worker.is_ending else why
+                if worker.is_ending:
+                    why = "its manifest was changed or removed" if worker.is_static else "its pod was deleted"
                 self.stop(worker, worker.containers[name], why, worker.because)
             case RemoveSandbox():
                 worker.sandbox = REMOVING

@@ -8,13 +8,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ..api.document import Document
 from ..kernel.clock import Duration, seconds
 from ..kernel.journal import Causes, merge
 from ..runtime.messages import Probe, ProbeResult, ServingChanged
 from .facts import ProbeFailed, ReadinessChanged
 from .pod_actions import STOPPING, ContainerWorker, PodWorker
-from .pod_status import statuses_in
 from .probes import KINDS, LIVENESS, READINESS, STARTUP, ProbeState, probes_of
 from .sources import is_sample
 
@@ -34,24 +32,21 @@ class Prober:
         self.kubelet = kubelet
         self.containers = f"{kubelet.machine.name}/{CONTAINERS}"
 
-    def begin(self, worker: PodWorker, container: ContainerWorker) -> None:
-        """Start the probes of a new container. If there is a startup probe, the others wait for it."""
+    def begin(self, worker: PodWorker, container: ContainerWorker, was_ready: bool = False) -> None:
+        """Start the probes of a container. If there is a startup probe, the others wait for it. `was_ready`:
+        an earlier kubelet has seen them succeed."""
         container.probes = probes_of(container.spec)
+        for probe in container.probes.values() if was_ready or worker.is_prepared else ():
+            probe.result = True
         startup = container.probes.get(STARTUP)
-        if startup is not None:
+        if startup is not None and not startup.result:
             self.plan(worker, container, startup)
-        else:
-            for probe in container.probes.values():
+            return
+        for probe in container.probes.values():
+            if probe is not startup:
                 is_early = probe.kind == READINESS and probe.initial_delay <= RELIST_PERIOD
                 delay = RELIST_PERIOD if is_early and not is_sample(container.spec) else None
                 self.plan(worker, container, probe, delay)
-
-    def restore_results(self, container: ContainerWorker, status: Document | None) -> None:
-        """Initialize the probes of an adopted container from its last status in the API."""
-        for known in statuses_in(status or {}):
-            if known["name"] == container.name and known.get("ready"):
-                for probe in container.probes.values():
-                    probe.result = True
 
     def timer(self, worker: PodWorker, container: str, kind: str) -> str:
         """Return the name of a probe's timer."""

@@ -204,7 +204,7 @@ class RuntimeEvents:
         container.exit_code, container.finished_at, container.reason = exit_code, finished_at, reason
         container.because = because
         worker.status_causes = merge(because, worker.status_causes)
-        container.is_starting_up = False
+        container.is_starting_up = worker.is_prepared = False
         kubelet.hooks.cancel(worker, container)
         kubelet.prober.end(worker, container)
         delay = container.crash_back_off.allowed_at(finished_at) - finished_at

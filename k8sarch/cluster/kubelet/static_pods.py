@@ -27,6 +27,7 @@ from ..api.resources.pod import Pod
 from ..api.schema import conformed
 from ..api.times import timestamp
 from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..apiserver.shared_objects import is_original
 from ..client.client import Reply
 from ..client.informer import Event
 from ..kernel.clock import ms, seconds
@@ -83,6 +84,7 @@ class StaticPods:
                 because = self.causes_of(self.paths.get(worker.key, path))
                 kubelet.pods.end(worker, f"its manifest {why}", because, None)
                 kubelet.pods.sync(worker)
+                self.sync_mirror(worker.key, worker.because)
         self.start_wanted()
 
     def read_manifests(self) -> None:
@@ -135,7 +137,6 @@ class StaticPods:
 
     def pod_ended(self, worker: PodWorker) -> None:
         self.save_status(worker, None)
-        self.sync_mirror(worker.key, worker.because)
         self.start_wanted()
 
     # Mirror pods
@@ -152,7 +153,7 @@ class StaticPods:
         if worker is not None and (mirror := self.mirror_of(worker)):
             worker.pod = {**worker.pod, "status": mirror.get("status") or {}}
             if get(event.old or {}, "metadata.uid") != mirror["metadata"]["uid"]:
-                worker.status = None
+                worker.status, worker.is_prepared = None, worker.is_prepared and is_original(mirror)
                 self.kubelet.status.write(worker)
             pods.correct_status(worker, event.because)
 

@@ -55,6 +55,9 @@ class StatusWriter:
         status = status_of(worker, self.host_ip, self.kubelet.clock, is_final)
         if status == worker.status:
             return
+        if worker.is_prepared and self.kubelet.world.now < self.kubelet.world.prepared_until:
+            worker.status = status
+            return
         before, worker.status, worker.is_writing = worker.status, status, True
         because, worker.status_causes = merge(worker.status_causes, worker.because), ()
         namespace, _, name = worker.key.partition("/")

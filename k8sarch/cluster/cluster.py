@@ -40,7 +40,7 @@ from .outside.installer import Installer
 from .outside.load_balancer import LoadBalancer
 from .outside.shop import NAMESPACE as SHOP
 from .outside.users import Users
-from .prepared import prepare_machine, prepared_objects
+from .prepared import prepare_bare_machine, prepare_machine, prepared_objects
 from .proxy.kube_proxy import KubeProxy
 from .proxy.network_plugin import NetworkPlugin
 from .runtime.containers import Containers
@@ -70,7 +70,7 @@ class Cluster:
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
         self.world.prepared_until = PREPARED_UNTIL
-        self.configuration = ClusterConfiguration()
+        self.configuration = ClusterConfiguration(spec.version)
         names = (*spec.control_plane_names(), *spec.worker_names())
         self.world.because = (self.world.journal.enter(0, (), ClusterRacked(spec.seed, names)),)
         self.add_machines()
@@ -86,7 +86,11 @@ class Cluster:
         originals = first_objects((SHOP,) if spec.app == "shop" else (), spec.control_planes)
         numbered = enumerate(spec.control_plane_names(), start=1)
         zones = tuple((name, spec.zone_of_control_plane(number)) for number, name in numbered)
-        content = originals + prepared_objects(self.configuration, zones, spec.worker_names())
+        content = (
+            originals
+            if spec.is_bare
+            else originals + prepared_objects(self.configuration, zones, spec.worker_names())
+        )
         expire = seconds(spec.certificates)
         machines = []
         for name, zone in zones:
@@ -181,6 +185,9 @@ class Cluster:
             "systemd": (Systemd, {}),
         }
         machine.binaries = {name: each for name, each in BINARIES.items() if name in machine.programs}
+        if self.spec.is_bare:
+            prepare_bare_machine(machine)
+            return
         prepare_machine(machine, self.configuration, self.spec.control_plane_names())
 
     # Commands and time

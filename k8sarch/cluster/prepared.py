@@ -6,13 +6,15 @@ A cluster starts from this state, so that nobody has to wait for an installation
 from functools import lru_cache
 
 from .api.document import Document, merged
+from .api.x509 import CERTIFICATE
 from .apiserver.first_objects import shared, stored
 from .cni.configuration import CNI_FILE, cni_configuration
 from .etcd.messages import KeyValue
-from .installation import addons
+from .installation import addons, kubeadm_objects
 from .installation.configuration import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, ClusterConfiguration
 from .installation.manifests import ETCD_DATA, manifests
-from .installation.node_files import Tree, kubelet_files, package_files, system_files
+from .installation.node_files import KUBELET_CONFIG, Tree, kubelet_files, package_files, system_files
+from .installation.packages import BARE_FILES, repository_files
 from .kernel.cost import unmetered
 from .kernel.machine import Machine
 from .kubelet.node_status import node_document, readiness
@@ -24,10 +26,24 @@ CONTROL_PLANE_IMAGES = ("etcd", "kube-apiserver", "kube-controller-manager", "ku
 
 
 def addon_objects(config: ClusterConfiguration) -> list[Document]:
-    return [*addons.coredns(config), *addons.kube_proxy(config), *addons.network_plugin()]
+    return [
+        *addons.coredns(config),
+        *addons.kube_proxy(config),
+        *addons.network_plugin(),
+        *kubeadm_objects.kubeadm_config(kubeadm_objects.configuration_document(config)),
+        *kubeadm_objects.kubelet_config(kubelet_files()[KUBELET_CONFIG] or ""),
+        *kubeadm_objects.cluster_info(config.endpoint, CERTIFICATE),
+        *kubeadm_objects.bootstrap_rights(),
+        kubeadm_objects.admin_binding(),
+    ]
 
 
 SHARED = tuple(map(shared, addon_objects(ClusterConfiguration())))
+
+
+def prepare_bare_machine(machine: Machine) -> None:
+    """Fill the disk of a machine that has only a container runtime."""
+    machine.install(system_files(machine.name) | BARE_FILES)
 
 
 def prepare_machine(machine: Machine, config: ClusterConfiguration, members: tuple[str, ...]) -> None:
@@ -41,6 +57,7 @@ def prepare_machine(machine: Machine, config: ClusterConfiguration, members: tup
 @lru_cache(maxsize=256)
 def machine_files(name: str, config: ClusterConfiguration, members: tuple[str, ...]) -> Tree:
     files = system_files(name) | kubelet_files() | {CNI_FILE: cni_configuration(name)}
+    files |= repository_files(config.version.rpartition(".")[0])
     for package in ("kubelet", "kubeadm", "kubectl"):
         files |= package_files(package, config.version)
     if name in members:
@@ -63,7 +80,7 @@ def prepared_objects(
             documents += daemon_pods(document, (*members, *workers))
     marks = {"metadata": {"labels": CONTROL_PLANE_LABELS}, "spec": {"taints": [CONTROL_PLANE_TAINT]}}
     for name, zone in zones:
-        node = merged(node_document(name, zone, readiness(0, 0), 0), marks)
+        node = merged(node_document(name, zone, readiness(0, 0), 0, config.version), marks)
         documents += [node, *mirror_pods(node, manifests(config, name, members))]
     return tuple(
         SHARED[SHARED.index(entry)] if entry in SHARED else entry for entry in map(stored, documents)

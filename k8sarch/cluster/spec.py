@@ -8,9 +8,11 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from .api.document import Document
+from .api.schema import RELEASE
 from .apiserver.flow_control.work import SPEED
 from .commands import ByColleague, CommandError, StartFault, command_from
 from .faults import Fault
+from .installation.versions import VERSIONS
 from .kernel.clock import Instant, parse_duration, seconds
 from .kernel.rng import Rng
 from .outside.installer import PLURALS
@@ -21,6 +23,7 @@ WORKERS_MAX_AT_ALL = 200
 ZONES_MAX = 3
 APPS = ("shop", "none")
 HIDDEN = ("", "machines")
+STARTS = ("cluster", "machines")
 RATE_MAX = 40
 ETCD_QUOTA_MAX = 8192  # MiB; the largest that etcd recommends
 CERTIFICATES_MAX = 365 * 24 * 3600
@@ -61,6 +64,12 @@ class ClusterSpec:
     certificates: int = CERTIFICATES_MAX  # seconds until those of the control plane expire
     api_seats: int = 600  # requests that an API server executes at once
     api_speed: int = SPEED  # objects that it lists per second
+    start: str = "cluster"  # with "machines", Kubernetes is not installed
+    version: str = RELEASE  # that is installed
+
+    @property
+    def is_bare(self) -> bool:
+        return self.start == "machines"
 
     @property
     def inflight_limits(self) -> tuple[int, int]:
@@ -107,7 +116,7 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
         raise SpecError(
             "A cluster is described by keys and values: control_planes, workers, zones, seed, app, "
             "rate, objects, past, etcd_quota, accidents, hidden, warm_up, certificates, api_seats, "
-            "api_speed."
+            "api_speed, start, version."
         )
     defaults = ClusterSpec().plain()
     for key in data:
@@ -134,8 +143,11 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     ):
         if not least <= found[key] <= most:
             raise SpecError(f"{key} is {found[key]}; it can be {least} to {most}.")
-    if found["app"] not in APPS:
-        raise SpecError(f"app is {str(found['app'])[:40]!r}; it can be {' or '.join(APPS)}.")
+    for key, choices in (("app", APPS), ("start", STARTS), ("version", tuple(map(str, VERSIONS)))):
+        if found[key] not in choices:
+            raise SpecError(f"{key} is {str(found[key])[:40]!r}; it can be {' or '.join(choices)}.")
+    if found["start"] == "machines" and (found["app"] != "none" or found["objects"]):
+        raise SpecError("Machines without Kubernetes have no objects, and their app must be none.")
     if found["hidden"] not in HIDDEN:
         raise SpecError(f"hidden is {str(found['hidden'])[:40]!r}; it can be machines, or missing.")
     if not isinstance(found["objects"], list | tuple) or not all(

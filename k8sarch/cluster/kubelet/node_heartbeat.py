@@ -13,7 +13,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ..api.document import Document
+from ..api.document import Document, get
+from ..api.schema import RELEASE
 from ..client.client import Reply
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, minutes, ms, seconds
@@ -50,6 +51,8 @@ class NodeHeartbeat:
     def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.name: str = kubelet.machine.name
+        invocation = kubelet.machine.invocations.get(kubelet.name)
+        self.version = invocation.version if invocation else RELEASE
         self.because: Causes = ()  # the causes of this kubelet's start
         self.node: Document | None = None  # the newest known version
         self.verdict: tuple[str, str, str] | None = None  # the last recorded readiness
@@ -78,7 +81,7 @@ class NodeHeartbeat:
         """Create the Node object. An existing one is kept."""
         kubelet = self.kubelet
         verdict = readiness(kubelet.runtime_heard, kubelet.now, kubelet.has_network)
-        document = node_document(self.name, kubelet.machine.zone, verdict, kubelet.clock)
+        document = node_document(self.name, kubelet.machine.zone, verdict, kubelet.clock, self.version)
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
 
     def registered(self, reply: Reply, _: None) -> None:
@@ -146,6 +149,8 @@ class NodeHeartbeat:
         if extended := extended_changes(self.node):
             status["allocatable"] = extended
             changed = True
+        if is_old and get(self.node, "status.nodeInfo.kubeletVersion") != self.version:
+            status["nodeInfo"], because = {"kubeletVersion": self.version}, merge(self.because, because)
         if changed or is_old:
             self.is_reporting = True
             self.report_period = REPORT_PERIOD

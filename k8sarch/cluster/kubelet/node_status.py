@@ -95,7 +95,9 @@ def transitions(before: list[Document], after: list[Document]) -> list[str]:
     ]
 
 
-def node_document(name: str, zone: str, verdict: tuple[str, str, str], now: Instant) -> Document:
+def node_document(
+    name: str, zone: str, verdict: tuple[str, str, str], now: Instant, version: str = RELEASE
+) -> Document:
     """Return the Node object that the kubelet registers."""
     address = node_address(name)
     conditions, _ = conditions_of(verdict, [], now)
@@ -121,7 +123,7 @@ def node_document(name: str, zone: str, verdict: tuple[str, str, str], now: Inst
             "conditions": conditions,
             "addresses": [{"type": "InternalIP", "address": address}, {"type": "Hostname", "address": name}],
             "nodeInfo": {
-                "kubeletVersion": RELEASE,
+                "kubeletVersion": version,
                 "containerRuntimeVersion": "containerd://2.1.0",
                 "osImage": "Simulated Linux",
                 "kernelVersion": "6.12.0",

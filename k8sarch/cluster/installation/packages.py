@@ -1,0 +1,31 @@
+"""The files of apt: the package repository of Kubernetes, and the kernel setting that kubeadm asks for.
+
+Source: kubernetes.io, "Installing kubeadm" and "Container Runtimes".
+"""
+
+from .node_files import Tree
+
+PACKAGES = ("kubeadm", "kubectl", "kubelet")
+REPOSITORY = "https://pkgs.k8s.io/core:/stable:/{}/deb"  # of a minor version, such as v1.37
+SOURCES, KEYRINGS = "/etc/apt/sources.list.d", "/etc/apt/keyrings"
+INDEX = "/var/lib/apt/lists/pkgs.k8s.io"  # the minor versions that `apt-get update` found
+HELD = "/var/lib/dpkg/held"
+KEY = "234654DA9A296436"
+FORWARDING = "/proc/sys/net/ipv4/ip_forward"
+BARE_FILES: Tree = {
+    **dict.fromkeys((SOURCES, KEYRINGS, "/etc/sysctl.d", "/etc/modules-load.d")),
+    FORWARDING: "0\n",
+}
+
+
+def repository_files(series: str) -> Tree:
+    """Return the files that an administrator has written who installed this minor version."""
+    keyring = f"{KEYRINGS}/kubernetes-apt-keyring.gpg"
+    return {
+        keyring: KEY,
+        f"{SOURCES}/kubernetes.list": f"deb [signed-by={keyring}] {REPOSITORY.format(series)}/ /\n",
+        INDEX: f"{series}\n",
+        HELD: "".join(f"{name}\n" for name in PACKAGES),
+        "/etc/sysctl.d/k8s.conf": "net.ipv4.ip_forward = 1\n",
+        FORWARDING: "1\n",
+    }

@@ -46,19 +46,19 @@ run 1s
     PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing, WaitingRequests, ExecutingRequests, DispatchedRequests, RejectedRequests, TimedoutRequests, CancelledRequests
     catch-all,         0,            true,   false,       0,               0,                 0,                  0,                0,                0
     exempt,            0,            false,  false,       0,               1,                 12,                 0,                0,                0
-    global-default,    0,            true,   false,       0,               0,                 16,                 0,                0,                0
-    leader-election,   0,            true,   false,       0,               0,                 111,                0,                0,                0
-    node-high,         0,            true,   false,       0,               0,                 56,                 0,                0,                0
-    system,            0,            true,   false,       0,               0,                 65,                 0,                0,                0
-    workload-high,     0,            true,   false,       0,               0,                 162,                0,                0,                0
-    workload-low,      6,            false,  false,       27,              5,                 110,                41,               41,               0
+    global-default,    0,            true,   false,       0,               0,                 20,                 0,                0,                0
+    leader-election,   0,            true,   false,       0,               0,                 110,                0,                0,                0
+    node-high,         0,            true,   false,       0,               0,                 72,                 0,                0,                0
+    system,            0,            true,   false,       0,               0,                 99,                 0,                0,                0
+    workload-high,     0,            true,   false,       0,               0,                 195,                0,                0,                0
+    workload-low,      6,            false,  false,       27,              5,                 45,                 106,              106,              0
 must workload-low, * 6, * false, * false, *
 
 shell "kubectl get --raw /metrics | grep rejected_requests"
 run 1s
     # HELP apiserver_flowcontrol_rejected_requests_total [BETA] Number of requests rejected by API Priority and Fairness subsystem
     # TYPE apiserver_flowcontrol_rejected_requests_total counter
-    apiserver_flowcontrol_rejected_requests_total{flow_schema="service-accounts",priority_level="workload-low",reason="time-out"} 41
+    apiserver_flowcontrol_rejected_requests_total{flow_schema="service-accounts",priority_level="workload-low",reason="time-out"} 106
 must 1 times apiserver_flowcontrol_rejected_requests_total*
 must *flow_schema="service-accounts",priority_level="workload-low",reason="time-out"*
 
@@ -71,6 +71,6 @@ must not * with 429: *
 kubectl delete daemonset telemetry
 run 60s
     daemonset.apps "telemetry" deleted from default namespace
-    The API server on cp-1 is no longer overloaded; rejected requests: 58
+    The API server on cp-1 is no longer overloaded; rejected requests: 146
 must daemonset.apps "telemetry" deleted* within 1s
 must The API server on cp-1 is no longer overloaded*

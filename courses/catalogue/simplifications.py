@@ -42,7 +42,8 @@ ACTIVITIES = (
     Activity(
         "network",
         gettext_noop("Reaching a Service"),
-        "cni/|^proxy/|endpoint|ingress|service_addresses|resolvers|load_balancer|outside/users|/network$",
+        "cni/|^proxy/|endpoint|ingress|gateway|reverse_proxy|"
+        "service_addresses|resolvers|load_balancer|outside/users|/network$",
     ),
     Activity("storage", gettext_noop("Storing data in volumes"), "volume|attach_detach|provisioner|disks"),
     Activity(

@@ -8,6 +8,7 @@ Source: apiextensions-apiserver `pkg/apiserver/customresource_handler.go`, `pkg/
 from __future__ import annotations
 
 import copyreg
+import json
 from collections.abc import Callable, Iterator
 from typing import Any, ClassVar, NamedTuple
 
@@ -59,7 +60,11 @@ class CustomResource(Resource):
 
     @classmethod
     def prepare_for_create(cls, document: Document) -> Document:
-        return without(document, "status") if "status" in cls.subresources else document
+        if "status" not in cls.subresources:
+            return document
+        document = without(document, "status")
+        has_default = get(cls.schema(), "properties.status.default") is not None
+        return with_defaults(cls.schema(), document) if has_default else document
 
     @classmethod
     def served(cls, document: Document) -> Document:
@@ -144,7 +149,9 @@ def printed_column(column: Document) -> Column:
         if kind == "date":
             return human_age(found[0], now) if is_timestamp(str(found[0])) else "<invalid>"
         if kind == "string":
-            return ",".join(each if isinstance(each, str) else str(each).lower() for each in found)
+            return ",".join(
+                each if isinstance(each, str) else json.dumps(each, separators=(",", ":")) for each in found
+            )
         return found[0]
 
     return Column(str(column["name"]), cell, bool(column.get("priority")), kind)

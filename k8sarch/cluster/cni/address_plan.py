@@ -46,6 +46,14 @@ def node_address(machine: str) -> str:
     return f"{NODE_PREFIX}{int(role == 'cp')}.{number}"
 
 
+def external_address(cluster_ip: str) -> str:
+    """Return the address of the load balancer of a Service: 172.16.3.7 for 10.96.3.7; empty without one."""
+    if not cluster_ip.startswith("10."):
+        return ""
+    _, second, rest = cluster_ip.split(".", 2)
+    return f"172.{16 + int(second) % 16}.{rest}"
+
+
 def machine_of(address: str) -> str:
     """Return the machine of a pod's or a node's address: worker-3 for 10.244.3.7. It need not exist."""
     parts = address.split(".", 3)

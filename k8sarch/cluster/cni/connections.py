@@ -10,6 +10,7 @@ Simplified: a connection that would time out fails at once. Containers of one po
 from typing import NamedTuple
 
 from ..kernel.component import Component
+from ..kernel.cost import charge
 from .address_plan import NODE_PREFIX, POD_PREFIX, machine_of, node_address
 from .dataplane import Dataplane
 from .routes import is_silent
@@ -56,7 +57,12 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
             rules, port, protocol
         )
     elif rules is None:
-        return Trace(fault="no_entry")
+        rules = announcer_of(component, source, address)
+        if rules is None:
+            return Trace(fault="no_entry")
+        reached = through_service(rules, source, address, port, protocol) or Trace(
+            fault="no_rule", node=rules.machine.name
+        )
     elif address.startswith(POD_PREFIX):
         reached = Trace(node=node, ip=address, port=port)
     else:
@@ -71,6 +77,17 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
     if policies and policies.cause_of_refusal(source, reached.ip, reached.port, protocol) is not None:
         return reached._replace(fault="policy")
     return reached
+
+
+def announcer_of(component: Component, client: str, address: str) -> Dataplane | None:
+    """Return the node that takes the packets for an external address: the first worker that knows it."""
+    for name, machine in component.world.machines.items():
+        rules = component.world.process_as(f"{name}/dataplane", Dataplane)
+        if rules is not None and machine.role == "worker" and not is_silent(component, name):
+            charge(len(rules.services))
+            if any(service.takes(address, client) for service in rules.services.values()):
+                return rules
+    return None
 
 
 def through_service(rules: Dataplane, client: str, address: str, port: int, protocol: str) -> Trace | None:

@@ -35,5 +35,6 @@ class Trace(NamedTuple):
     endpoints: tuple[Endpoint, ...] = ()  # those in the rule at that time
     ip: str = ""  # the address that the packets were sent to
     port: int = 0
-    ingress: str = ""  # the host and path for which the client, an ingress controller, passed it on
+    ingress: str = ""  # the host and path for which the client, a reverse proxy, passed it on
+    route: str = ""  # the key of the HTTPRoute, if the client is the proxy of a Gateway
     status: int = 0  # of HTTP

@@ -27,6 +27,7 @@ from .endpointslice import EndpointSliceController
 from .endpointslice_mirroring import EndpointSliceMirroringController
 from .ephemeral_volume import EphemeralVolumeController
 from .garbage_collector import COLLECTED, GarbageCollector
+from .gateway import GatewayController
 from .horizontal_pod_autoscaler import HorizontalPodAutoscalerController
 from .ingress_status import IngressStatusController
 from .job import JobController
@@ -61,6 +62,7 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     EndpointSliceMirroringController,
     EndpointsController,
     IngressStatusController,
+    GatewayController,
     WebhookCertificateController,
     NodeLifecycleController,
     TaintEvictionController,

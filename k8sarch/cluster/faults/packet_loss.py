@@ -22,7 +22,7 @@ class PacketLoss(Impairment):
 
     name: ClassVar[str] = PACKET_LOSS
     label: ClassVar[str] = "Drop packets"
-    preview: ClassVar[str] = "30 % are lost and must be sent again."
+    preview: ClassVar[str] = "30 % must be sent again."
     actions: ClassVar[tuple[str, str]] = (
         "You made the network of {} lose packets",
         "You ended the packet loss of {}",

@@ -23,7 +23,7 @@ class ClockAhead(Impairment):
 
     name: ClassVar[str] = CLOCK_AHEAD
     label: ClassVar[str] = "Set its clock ahead"
-    preview: ClassVar[str] = "Its timestamps are ten minutes in the future."
+    preview: ClassVar[str] = "By ten minutes."
     actions: ClassVar[tuple[str, str]] = ("You set the clock of {} ahead", "You corrected the clock of {}")
 
 
@@ -33,5 +33,5 @@ class ClockBehind(Impairment):
 
     name: ClassVar[str] = CLOCK_BEHIND
     label: ClassVar[str] = "Set its clock back"
-    preview: ClassVar[str] = "By a day: new certificates are not yet valid."
+    preview: ClassVar[str] = "By a day. Certificates fail."
     actions: ClassVar[tuple[str, str]] = ("You set the clock of {} back", "You corrected the clock of {}")

@@ -3,9 +3,11 @@
 Source: `k8s.io/cli-runtime/pkg/resource/builder.go` (FilenameParam), `visitor.go`.
 """
 
+import json
 import posixpath
 from collections.abc import Iterator
 
+from ..api.gateway_definitions import INSTALL_URLS, definitions
 from ..api.yaml_documents import NotYaml, documents_in_yaml
 from ..kernel.cost import charge
 from ..runtime.shell.call import Call
@@ -74,6 +76,8 @@ def manifest_texts(call: Call, name: str, is_recursive: bool) -> list[tuple[str,
         return [("STDIN", call.read())]
     if call.files.is_file(call.path(name)):
         return [(name, text_of(call, name))]
+    if INSTALL_URLS.fullmatch(name):
+        return [(name, json.dumps(each)) for each in definitions()]
     if "://" in name:
         raise UsageError(f'error: unable to read URL "{name}": this workstation has no internet')
     if not call.files.is_directory(call.path(name)):

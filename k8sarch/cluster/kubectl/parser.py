@@ -18,6 +18,7 @@ import orjson
 
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document
+from ..api.gateway_definitions import GROUP, INSTALL_URL
 from ..api.resource import Resource
 from ..api.resources import RESOURCES
 from ..api.schema import Decoding, WrongType, conform, metadata_shape
@@ -489,10 +490,14 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
         if (kind.kind.lower(), kind.api_version) == wanted:
             return kind
     metadata = document.get("metadata") or {}
+    is_missing = str(version).startswith(f"{GROUP}/") and all(
+        each.group() != GROUP for each in DISCOVERED.get()
+    )
+    hint = f"\nInstall them with: kubectl apply -f {INSTALL_URL}" if is_missing else ""
     raise UsageError(
         f'error: resource mapping not found for name: "{metadata.get("name", "")}" namespace: '
         f'"{metadata.get("namespace", "")}" from "{source}": no matches for kind "{name}" in version '
-        f'"{version}"\nensure CRDs are installed first'
+        f'"{version}"\nensure CRDs are installed first{hint}'
     )
 
 

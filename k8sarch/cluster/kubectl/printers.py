@@ -102,8 +102,10 @@ def table(
     return aligned([header, *lines] if with_headers else lines, widths)
 
 
-def cell_text(value: str | int) -> str:
+def cell_text(value: str | int | None) -> str:
     """The text of a cell. Only its first line is printed."""
+    if value is None:
+        return ""
     text = text_of(value) if isinstance(value, dict | list) else str(value)
     charge_bytes(len(text))
     first, *more = LINE_END.split(text, maxsplit=1)

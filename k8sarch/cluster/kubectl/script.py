@@ -147,8 +147,18 @@ class Workstation(Host):
             return HttpResponse(error=reached.error, address=host, took=ms(1))
         containers = kubectl.world.machines[machine_of(reached.ip)].component("containers", Containers)
         reply = containers.programs.respond(
-            reached.ip, reached.port, self.ip, request.path, request.named or host
+            reached.ip,
+            reached.port,
+            self.ip,
+            request.path,
+            request.named or host,
+            "",
+            request.method,
+            request.headers,
         )
+        delay = kubectl.world.links.request_delay(trace.node, containers.machine.name)
+        delay += kubectl.world.links.request_delay(kubectl.machine.name, trace.node)
+        reply = reply._replace(took=reply.took + delay)
         kubectl.world.traces.typed = reply.onward or with_reply(trace, reply)
         return reply._replace(address=host)
 

@@ -8,7 +8,6 @@ validateContainerLogStatus), pkg/kubelet/kuberuntime/logs/logs.go.
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -30,6 +29,7 @@ from ..runtime.container_states import RUNNING
 from ..runtime.containers import SYSTEM_MEMORY, containers_of
 from ..runtime.log import LogLine, Output
 from ..runtime.programs import EXEC_TIME_MAX, KILLED, UNFINISHED_MAX
+from ..runtime.shell.commands.network import headers_in
 from .pod_status import statuses_in
 from .static_pods import mirrored_uid
 
@@ -40,7 +40,6 @@ if TYPE_CHECKING:
 FOLLOW_PERIOD = ms(500)  # how often a followed log is read; upstream is notified of new lines
 ANNOUNCED = seconds(20)  # the run time from which API servers are told of a command; they wait for 30 s
 LOCALHOST = "127.0.0.1"
-HOST_HEADER = re.compile(r"(?im)^host:[ \t]*([^\s]*)")
 REASONS = {200: "OK", 403: "Forbidden", 404: "Not Found"}
 SYSTEM_CPU = 60_000_000  # nanocores that the system, the kubelet and the runtime use
 NOT_PULLED = {
@@ -220,9 +219,10 @@ class Server:
             return
         words = request.request.partition("\r\n")[0].split()
         path = words[1] if len(words) > 1 else "/"
-        host = HOST_HEADER.search(request.request)
+        headers = headers_in(request.request.partition("\r\n\r\n")[0].split("\r\n")[1:])
+        host, method = dict(headers).get("host", ""), words[0] if words else "GET"
         reply = containers_of(self.kubelet).programs.respond(
-            sandbox.ip, request.port, LOCALHOST, path, host[1] if host else ""
+            sandbox.ip, request.port, LOCALHOST, path, host, "", method, headers
         )
         if reply.error:
             where = f"{LOCALHOST}:{request.port}"

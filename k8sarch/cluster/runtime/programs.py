@@ -15,14 +15,14 @@ import posixpath
 import re
 from typing import TYPE_CHECKING
 
-from ..api.ingress_controllers import IngressController, ingress_controller
+from ..api.ingress_controllers import ingress_controller
 from ..cni.address_plan import NODE_PREFIX, machine_of
-from ..cni.connections import REFUSED, TIMED_OUT, follow
+from ..cni.connections import REFUSED, TIMED_OUT
 from ..cni.dataplane import dataplane_of
-from ..cni.ingresses import route_for
-from ..cni.names import LOOKUP_TIMEOUT, NAME_MAX
+from ..cni.http_routes import PROXY_IMAGE
+from ..cni.names import LOOKUP_TIMEOUT
 from ..kernel.clock import FOREVER, Instant, ms, seconds
-from ..kernel.cost import Cost, TooExpensive, budget, charge, meter
+from ..kernel.cost import Cost, charge, meter
 from ..kernel.files import VOLUME_BYTES_MAX, Files, Place, Volume
 from .container_config import ContainerConfig, Mount
 from .container_states import RUNNING
@@ -33,24 +33,21 @@ from .log import Output
 from .lookups import ANSWER_TIME, ask, names_to_try
 from .messages import START_ERROR, HookEnded
 from .pages import ALL_HEALTHY, HEALTHY, page
+from .reverse_proxy import serve_gateway, serve_ingress
 from .root_files import files_of_image
 from .shell.call import Call
 from .shell.code import Compiled
 from .shell.commands import find_program, not_executable
-from .shell.commands.network import HttpRequest, HttpResponse
+from .shell.commands.network import Headers, HttpRequest, HttpResponse
 from .shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
 from .shell.task import Command, Input, Pipe, Sink
 from .shell.tasks import Tasks
-from .surroundings import Surroundings, has_command, with_reply
+from .surroundings import Surroundings, has_command
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
 
 
-PASSED_ON = "passed on"  # replaces the host in requests of an ingress controller, which prevents a loop
-UNAVAILABLE = HttpResponse(503, "503 Service Temporarily Unavailable")
-BAD_GATEWAY = HttpResponse(502, "502 Bad Gateway")
-ROUTING_COST_MAX = 20_000  # for the patterns of all Ingresses, in one request
 START_TIME = ms(20)  # until a new process executes its first instruction
 EXEC_TIME_MAX = seconds(3_600)
 EXEC_PAUSES_MAX = 300
@@ -399,14 +396,22 @@ class Programs:
         return None
 
     def ask_pod(
-        self, ip: str, port: int, client: str, path: str, host: str = "", content: str = ""
+        self,
+        ip: str,
+        port: int,
+        client: str,
+        path: str,
+        host: str = "",
+        content: str = "",
+        method: str = "GET",
+        headers: Headers = (),
     ) -> HttpResponse:
         """Send a request to a pod on any machine. `host`: the Host header."""
         containers = self.containers_at(ip)
         return (
             HttpResponse(error=REFUSED)
             if containers is None
-            else containers.programs.respond(ip, port, client, path, host, content)
+            else containers.programs.respond(ip, port, client, path, host, content, method, headers)
         )
 
     def ask_service(self, surroundings: Surroundings, name: str) -> HttpResponse:
@@ -419,17 +424,31 @@ class Programs:
         return surroundings.fetch(HttpRequest(name, port, HEALTHY))
 
     def respond(
-        self, ip: str, port: int, client: str, path: str, host: str = "", content: str = ""
+        self,
+        ip: str,
+        port: int,
+        client: str,
+        path: str,
+        host: str = "",
+        content: str = "",
+        method: str = "GET",
+        headers: Headers = (),
     ) -> HttpResponse:
         """Answer a request to a pod of this machine."""
         sandbox = self.containers.sandbox_at(ip, port)
         if sandbox is None:
             return HttpResponse(error=REFUSED if ip.startswith(NODE_PREFIX) else TIMED_OUT)
+        host = host.partition(":")[0]
         for process in sandbox.processes.values():
+            if process.is_serving and process.image.name == PROXY_IMAGE:
+                request = HttpRequest(host, port, path, method=method, headers=headers)
+                return serve_gateway(Surroundings(self.containers, sandbox, process), request)
             if process.is_serving and port in (80, 443):
                 arguments = (*process.config.command, *process.config.args)
                 if controller := ingress_controller(process.reference, arguments):
-                    return self.pass_on(sandbox, process, controller, host.partition(":")[0], path)
+                    return serve_ingress(
+                        Surroundings(self.containers, sandbox, process), controller, host, path
+                    )
             if process.is_serving and self.listens(sandbox, process, port):
                 files, surroundings = (
                     self.files(sandbox, process),
@@ -452,39 +471,6 @@ class Programs:
                     process.log.write(self.containers.now, line)
                 return HttpResponse(status, text, took=took)
         return HttpResponse(error=REFUSED)
-
-    def pass_on(
-        self, sandbox: Sandbox, process: Process, controller: IngressController, host: str, path: str
-    ) -> HttpResponse:
-        """Respond as an ingress controller: pass the request to the Service for its host and path."""
-        node, ip = dataplane_of(self.containers), sandbox.ip
-        own = (each for each in node.ingresses.values() if controller.serves(each, node.ingress_classes))
-        try:
-            with budget(ROUTING_COST_MAX):  # a probe or a hook has no budget of its own
-                route = None if host == PASSED_ON else route_for(own, host, path, controller.rewrites)
-        except TooExpensive:
-            return HttpResponse(500, "The patterns of the Ingresses take too long to simulate.\n")
-        if route is None or "service" not in route.backend:
-            is_traefik = process.image.name == "traefik"
-            return HttpResponse(404, "404 page not found" if is_traefik else "default backend - 404")
-        target = route.backend["service"]
-        service = node.services.get(f"{route.namespace}/{target['name']}")
-        if service is not None and not service.cluster_ip:
-            name, number = service.document["spec"]["externalName"], target["port"].get("number", 80)
-            request = HttpRequest(name, number, route.path, named=PASSED_ON)
-            reply = Surroundings(self.containers, sandbox, process).fetch(request)
-            return BAD_GATEWAY if reply.error else reply
-        port = None if service is None else service.port(target["port"])
-        if service is not None and port is not None:
-            trace = follow(self.containers, ip, service.cluster_ip, port)
-            pod, asked = sandbox.pod, f"{host}{path}"[:NAME_MAX]
-            trace = trace._replace(at=self.containers.now, client=pod, source=ip, ingress=asked)
-            if trace.fault:
-                return UNAVAILABLE._replace(onward=trace)
-            reply = self.ask_pod(trace.ip, trace.port, ip, route.path, PASSED_ON)
-            trace = with_reply(trace, reply)
-            return (BAD_GATEWAY if reply.error else reply)._replace(onward=trace)
-        return UNAVAILABLE
 
     def listens(self, sandbox: Sandbox, process: Process, port: int) -> bool:
         """Return whether a server listens on a port. Its ports are those of its image, and all numbers in its

@@ -337,7 +337,9 @@ class Surroundings:
             return HttpResponse(error=reached.error, address=address, took=ms(1))
         named, content = request.named or host, request.content
         programs = self.containers.programs
-        reply = programs.ask_pod(reached.ip, reached.port, self.ip, path, named, content)
+        reply = programs.ask_pod(
+            reached.ip, reached.port, self.ip, path, named, content, request.method, request.headers
+        )
         self.keep_trace(with_reply(trace, reply), host, full)
         self.process.trace = reply.onward or self.process.trace
         delay = self.containers.world.links.request_delay(

@@ -173,6 +173,8 @@ def machine(context: Context, name: str) -> Answer:
             context.change(change),
             missing="" if change else f"There is no machine {name[:40]} in this cluster.",
         )
+    if host.impairments and not context.world.is_down(name):
+        return Answer(f"What is wrong with {name}?", max(host.impairments.values()))
     word = "without power" if not host.power else "cut off" if name in context.world.links.cuts else "running"
     return Answer(f"Why is {name} {word}?", context.world.state_changes.get(name, 0))
 

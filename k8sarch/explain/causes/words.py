@@ -27,6 +27,7 @@ CONTROLLERS = {
     "endpointslice": "the EndpointSlice controller",
     "endpointslicemirroring": "the EndpointSlice mirroring controller",
     "ingress-status": "the ingress controller",
+    "gateway": "the Gateway controller",
     "webhook-certificate": "kube-webhook-certgen",
     "node-lifecycle": "the node controller",
     "taint-eviction": "the taint eviction controller",

@@ -236,6 +236,7 @@ class Network:
             "client": trace.client,
             "name": name,
             "ingress": trace.ingress,
+            "route": trace.route,
             "tried": list(trace.tried[:ENDPOINTS_SHOWN]),
             "has_dns_pods": DNS_SERVICE in self.services,
             "node": trace.node,

@@ -22,7 +22,7 @@ FREE_PORTS = (32_768, 60_999)  # net.ipv4.ip_local_port_range
 PORT_MAX = 65_535
 PORTS_MAX = 50
 IN_USE = "bind: address already in use"
-REQUEST = "{} {} HTTP/1.1\r\nHost: {}\r\n\r\n{}"
+REQUEST = "{} {} HTTP/1.1\r\nHost: {}\r\n{}\r\n{}"
 
 
 class PortForward(PodVerb):
@@ -110,7 +110,8 @@ class PortForward(PodVerb):
         self.output(f"Handling connection for {request.port}")
         self.flush()
         host = request.named or f"{request.host}:{request.port}"
-        text = REQUEST.format(request.method, request.path, host, request.content)
+        headers = "".join(f"{name}: {value}\r\n" for name, value in request.headers if name != "host")
+        text = REQUEST.format(request.method, request.path, host, headers, request.content)
         self.client.call(
             "get",
             Pod.plural,

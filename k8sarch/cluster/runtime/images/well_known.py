@@ -95,6 +95,7 @@ WELL_KNOWN: tuple[Image, ...] = (
     server("nginxdemos/hello", 17, (80,), "nginx", ms(200), 8, prints=NGINX_PRINTS, tools="busybox"),
     server("caddy", 20, (80, 443), memory=20, newest=(2, 20), tools="busybox"),
     server("traefik", 45, (80, 8080), memory=40, newest=(3, 20), tools="busybox"),
+    server("gateway-proxy", 30, (80,), memory=20, prints=("Waiting for requests",), tools=""),
     server("haproxy", 40, (80,), memory=20, newest=(3, 9)),
     server("tomcat", 180, (8080,), "catalina.sh", seconds(3), 180, newest=(11, 9)),
     server("wordpress", 240, (80,), "apache2-foreground", seconds(1), 60, newest=(7, 9)),

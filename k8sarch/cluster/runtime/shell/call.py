@@ -150,15 +150,20 @@ class Call:
         return "/" not in name or not (place.path and place.is_read_only)
 
     def options(
-        self, with_value: str = "", long: Mapping[str, str] = NONE, until_operand: bool = False
+        self,
+        with_value: str = "",
+        long: Mapping[str, str] = NONE,
+        until_operand: bool = False,
+        repeated: tuple[str, ...] = (),
     ) -> tuple[dict[str, str], list[str]]:
         """Split the arguments into options and operands, such as {"n": "5", "--quiet": ""} and ["file"].
 
         `with_value`: the letters of options that have a value. `long`: long options that have one, with the
         name under which it is returned. `until_operand`: the first operand and everything after it are
-        operands, as for a command that runs another one.
+        operands, as for a command that runs another one. `repeated`: options of which all values count; each
+        is a line of the result.
         """
-        options: dict[str, str] = {}
+        options: dict[str, list[str]] = {}
         operands: list[str] = []
         arguments = self.arguments[::-1]
         while arguments:
@@ -170,20 +175,21 @@ class Call:
                 name, separator, value = argument.partition("=")
                 if name in long and not separator and arguments:
                     value = arguments.pop()
-                options[long.get(name, name)] = value
+                options.setdefault(long.get(name, name), []).append(value)
             elif argument.startswith("-") and len(argument) > 1:
                 charge(len(argument) // 5)
                 for place, letter in enumerate(argument[1:], 2):
-                    options[letter] = ""
+                    options.setdefault(letter, []).append("")
                     if letter in with_value:
-                        options[letter] = argument[place:] or (arguments.pop() if arguments else "")
+                        options[letter][-1] = argument[place:] or (arguments.pop() if arguments else "")
                         break
             else:
                 operands.append(argument)
                 if until_operand:
                     operands += arguments[::-1]
                     break
-        return options, operands
+        found = {name: "\n".join(each) if name in repeated else each[-1] for name, each in options.items()}
+        return found, operands
 
     def read(self) -> str:
         """Return the whole standard input."""

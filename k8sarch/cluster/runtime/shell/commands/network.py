@@ -29,6 +29,7 @@ REASONS = {
     200: "OK",
     201: "Created",
     301: "Moved Permanently",
+    302: "Found",
     403: "Forbidden",
     404: "Not Found",
     429: "Too Many Requests",
@@ -37,6 +38,8 @@ REASONS = {
     503: "Service Unavailable",
     504: "Gateway Timeout",
 }
+HEADERS_MAX = 100
+Headers = tuple[tuple[str, str], ...]  # the names are in lower case
 
 
 class HttpRequest(NamedTuple):
@@ -52,6 +55,7 @@ class HttpRequest(NamedTuple):
     content: str = ""
     media: str = "application/json"  # the type of the content
     patience: Duration = 0  # of a client that can wait for an answer that comes later
+    headers: Headers = ()
 
 
 class HttpResponse(NamedTuple):
@@ -65,6 +69,7 @@ class HttpResponse(NamedTuple):
     onward: Trace | None = None  # the path from an ingress controller to its backend
     retry_after: int = 0  # seconds
     later: Later | None = None  # gets the answer, if that is not known yet
+    location: str = ""  # of a redirect
 
 
 UNKNOWN_HOST = "Unknown host"
@@ -87,17 +92,23 @@ def parts_of(url: str) -> tuple[str, int, str]:
     )
 
 
+def headers_in(lines: list[str]) -> Headers:
+    """Parse lines such as "Host: tea.example"."""
+    pairs = [line.partition(":") for line in lines[:HEADERS_MAX]]
+    return tuple((name.lower(), value.strip()) for name, colon, value in pairs if colon)
+
+
 def send_request(
     call: Call, url: tuple[str, int, str], header: str, limit: Duration, method: str = "", content: str = ""
 ) -> Pause:
     """Send an HTTP request, and call the command again with the `HttpResponse` as its memory."""
-    title, _, value = header.partition(":")
-    named = value.strip() if title.lower() == "host" else ""
-    token = value.strip().removeprefix("Bearer ") if title.lower() == "authorization" else ""
-    media = value.strip() if title.lower() == "content-type" else "application/json"
+    headers = headers_in(header.splitlines())
+    values = dict(headers)
+    named, media = values.get("host", ""), values.get("content-type", "application/json")
+    token = values.get("authorization", "").removeprefix("Bearer ")
     method = method or ("POST" if content else "GET")
     reply: HttpResponse | Later = call.container.fetch(
-        HttpRequest(*url, named, token, method, content, media, patience=limit)
+        HttpRequest(*url, named, token, method, content, media, limit, headers)
     )
     if isinstance(reply, HttpResponse) and reply.later:
         reply = reply.later
@@ -114,6 +125,7 @@ def wget(call: Call) -> Outcome:
     options, urls = call.options(
         "OTtPUo",
         {"--header": "header", "--timeout": "T", "--output-document": "O", "--post-data": "--post-data"},
+        repeated=("header",),
     )
     if not urls:
         return call.print_error("missing URL")
@@ -156,7 +168,7 @@ def wget(call: Call) -> Outcome:
 
 def curl(call: Call) -> Outcome:
     """curl"""
-    options, urls = call.options("oHXdmAuwTbecFx", CURL_OPTIONS)
+    options, urls = call.options("oHXdmAuwTbecFx", CURL_OPTIONS, repeated=("H", "--resolve"))
     if not urls:
         return call.print_error("(2) no URL specified", 2)
     host, port, path = parts_of(urls[0])
@@ -166,6 +178,10 @@ def curl(call: Call) -> Outcome:
         content, header = options.get("d", ""), options.get("H", "")
         if content.startswith("@"):
             content = call.read() if content == "@-" else call.files.read(call.path(content[1:]))
+        for entry in options.get("--resolve", "").splitlines():
+            if entry.startswith(f"{host}:{port}:"):
+                host, header = entry.rpartition(":")[2], f"Host: {host}\n{header}"
+                break
         return send_request(call, (host, port, path), header, limit, options.get("X", ""), content)
     is_quiet = "s" in options or "--silent" in options
     if reply.error:
@@ -186,8 +202,9 @@ def curl(call: Call) -> Outcome:
             return 22
         return call.print_error(f"(22) The requested URL returned error: {reply.status}", 22)
     reason = REASONS.get(reply.status, "")
-    retry = f"Retry-After: {reply.retry_after}\r\n" if reply.retry_after else ""
-    head = f"HTTP/1.1 {reply.status} {reason}\r\n{retry}Content-Length: {len(reply.text)}\r\n\r\n"
+    extra = f"Retry-After: {reply.retry_after}\r\n" if reply.retry_after else ""
+    extra += f"Location: {reply.location}\r\n" if reply.location else ""
+    head = f"HTTP/1.1 {reply.status} {reason}\r\n{extra}Content-Length: {len(reply.text)}\r\n\r\n"
     text = head + reply.text if "i" in options else reply.text
     if "I" in options or "--head" in options:
         text = head

@@ -32,7 +32,7 @@ export function hopsOf(path) {
     add(
       'ingress',
       'plain',
-      t('Ingress rule'),
+      path.route ? t('Gateway route') : t('Ingress rule'),
       `${path.ingress} → ${nameOf(path.service)}`,
       `→ ${nameOf(path.service)}`,
     );

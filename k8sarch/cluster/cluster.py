@@ -71,6 +71,7 @@ class Cluster:
         self.world = World(spec.seed)
         self.world.prepared_until = PREPARED_UNTIL
         self.configuration = ClusterConfiguration(spec.version)
+        self.installed = seconds(spec.certificates) - VALID_FOR  # when the certificates were made
         names = (*spec.control_plane_names(), *spec.worker_names())
         self.world.because = (self.world.journal.enter(0, (), ClusterRacked(spec.seed, names)),)
         self.add_machines()
@@ -188,7 +189,7 @@ class Cluster:
         if self.spec.is_bare:
             prepare_bare_machine(machine)
             return
-        prepare_machine(machine, self.configuration, self.spec.control_plane_names())
+        prepare_machine(machine, self.configuration, self.spec.control_plane_names(), self.installed)
 
     # Commands and time
 

@@ -15,6 +15,8 @@ from .installation.configuration import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAIN
 from .installation.manifests import ETCD_DATA, manifests
 from .installation.node_files import KUBELET_CONFIG, Tree, kubelet_files, package_files, system_files
 from .installation.packages import BARE_FILES, repository_files
+from .installation.pki import prepared_files
+from .kernel.clock import Instant
 from .kernel.cost import unmetered
 from .kernel.machine import Machine
 from .kubelet.node_status import node_document, readiness
@@ -46,9 +48,14 @@ def prepare_bare_machine(machine: Machine) -> None:
     machine.install(system_files(machine.name) | BARE_FILES)
 
 
-def prepare_machine(machine: Machine, config: ClusterConfiguration, members: tuple[str, ...]) -> None:
-    """Fill the disk of a new machine. `members`: the machines of the control plane."""
-    machine.install(machine_files(machine.name, config, members))
+def prepare_machine(
+    machine: Machine, config: ClusterConfiguration, members: tuple[str, ...], made: Instant = 0
+) -> None:
+    """Fill the disk of a new machine. `members`: the machines of the control plane. `made`: when their
+    certificates were made."""
+    machine.install(
+        machine_files(machine.name, config, members) | prepared_files(config, machine.name, members, made)
+    )
     programs = ("pause", "kube-proxy", *(CONTROL_PLANE_IMAGES if machine.name in members else ()))
     images = (*map(config.image, programs), addons.NETWORK_PLUGIN_IMAGE)
     machine.disk.file(IMAGES).replace([(image, image_named(image).size) for image in images])

@@ -4,12 +4,12 @@ Simplified: a timestamp is between the years 1000 and 8999, so that any duration
 """
 
 import re
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from functools import lru_cache
 
+from ..kernel.clock import EPOCH as EPOCH
 from ..kernel.clock import Duration, Instant
 
-EPOCH = datetime(2026, 1, 1, tzinfo=UTC)
 RFC_3339 = re.compile(
     r"[1-8][0-9]{3}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})\Z"
 )

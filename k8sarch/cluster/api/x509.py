@@ -7,20 +7,26 @@ Source: k8s `pkg/controller/certificates/authority`, `pkg/apis/certificates/help
 
 import re
 from base64 import b64decode, b64encode
-from datetime import datetime, timedelta
+from datetime import timedelta
 from hashlib import blake2b
+from ipaddress import ip_address
 from typing import Any, NamedTuple
 
 from cryptography import x509
-from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from cryptography.hazmat.primitives.serialization import Encoding
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from ..kernel.clock import Duration, Instant, days, minutes
 from ..kernel.cost import charge, charge_bytes
+from ..kernel.tls import MALFORMED, Certificate, TLSError, is_address, key_from_seed, moment
 from .times import EPOCH
 
-KEY = Ed25519PrivateKey.from_private_bytes(blake2b(b"kubernetes", digest_size=32).digest())
+
+def derive_key(seed: str) -> Ed25519PrivateKey:
+    return key_from_seed(blake2b(seed.encode(errors="replace"), digest_size=32).digest())
+
+
+KEY = derive_key("kubernetes")
 ISSUER = x509.Name.from_rfc4514_string("CN=kubernetes")
 BACKDATE = minutes(5)
 SHORT_LIFE = minutes(8 * 60)  # a shorter certificate is not also shortened by BACKDATE
@@ -28,15 +34,6 @@ SIGNATURE_COST = 1_000
 REQUEST_MAX = 64 * 1024  # characters
 NO_REQUEST = "PEM block type must be CERTIFICATE REQUEST"
 PEM_TYPE = re.compile(rb"^-----BEGIN ([A-Z0-9 ]*)-----", re.MULTILINE)
-MALFORMED = (
-    ValueError,
-    TypeError,
-    KeyError,
-    UnsupportedAlgorithm,
-    x509.InvalidVersion,
-    x509.DuplicateExtension,
-    x509.UnsupportedGeneralNameType,
-)
 # the arguments of x509.KeyUsage, each with the usages that set it
 KEY_USAGES = (
     ("signing", "digital signature"),
@@ -119,15 +116,11 @@ def parse_request(encoded: str) -> CertificateRequest:
     return parsed
 
 
-def moment(instant: Instant) -> datetime:
-    return EPOCH + timedelta(microseconds=instant)
-
-
 def builder(
-    subject: x509.Name, public_key: Any, uid: str, start: Instant, end: Instant
+    subject: x509.Name, public_key: Any, uid: str, start: Instant, end: Instant, issuer: x509.Name = ISSUER
 ) -> x509.CertificateBuilder:
     serial = int.from_bytes(blake2b(uid.encode(), digest_size=16).digest())
-    return x509.CertificateBuilder(ISSUER, subject, public_key, serial, moment(start), moment(end))
+    return x509.CertificateBuilder(issuer, subject, public_key, serial, moment(start), moment(end))
 
 
 def key_usage(usages: list[str]) -> x509.KeyUsage:
@@ -161,12 +154,57 @@ def expiry_of(encoded: str) -> Instant:
     return (end - EPOCH) // timedelta(microseconds=1)
 
 
-def authority() -> str:
-    made = builder(ISSUER, KEY.public_key(), "", -BACKDATE, days(3650))
+def key_text(key: Ed25519PrivateKey) -> str:
+    return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
+
+
+def public_key_text(key: Any) -> str:
+    return key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
+
+
+def name_of(common_name: str, organizations: tuple[str, ...] = ()) -> x509.Name:
+    groups = [x509.NameAttribute(x509.NameOID.ORGANIZATION_NAME, each) for each in organizations]
+    return x509.Name([*groups, x509.NameAttribute(x509.NameOID.COMMON_NAME, common_name)])
+
+
+def issue(
+    signer: tuple[Certificate, Ed25519PrivateKey],
+    subject: tuple[str, tuple[str, ...]],
+    key: Ed25519PrivateKey,
+    names: tuple[str, ...],
+    usages: tuple[str, ...],
+    now: Instant,
+    life: Duration,
+) -> str:
+    """Return a certificate as kubeadm makes it. `subject`: common name and organizations. Raises TLSError."""
+    charge(SIGNATURE_COST + 20 * (len(names) + len(subject[1])))
+    issuer, secret = signer[0].load().subject, signer[1]
+    try:
+        made = builder(name_of(*subject), key.public_key(), key_text(key), now - BACKDATE, now + life, issuer)
+        made = made.add_extension(key_usage(["signing", "key encipherment"]), critical=True)
+        if usages:
+            made = made.add_extension(x509.ExtendedKeyUsage(map(x509.ObjectIdentifier, usages)), False)
+        made = made.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+        made = made.add_extension(
+            x509.AuthorityKeyIdentifier.from_issuer_public_key(secret.public_key()), False
+        )
+        if names:
+            hosts = [x509.DNSName(name) for name in names if not is_address(name)]
+            addresses = [x509.IPAddress(ip_address(name)) for name in names if is_address(name)]
+            made = made.add_extension(x509.SubjectAlternativeName([*hosts, *addresses]), critical=False)
+        return made.sign(secret, None).public_bytes(Encoding.PEM).decode()
+    except (ValueError, OverflowError):
+        raise TLSError("unable to sign certificate: x509: invalid name or validity") from None
+
+
+def authority(common_name: str, now: Instant) -> str:
+    """Return the certificate of an authority whose key is derived from its name."""
+    name, key = name_of(common_name), derive_key(common_name)
+    made = builder(name, key.public_key(), "", now - BACKDATE, now + days(3650), name)
     made = made.add_extension(key_usage(["signing", "cert sign"]), critical=True)
     made = made.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
-    made = made.add_extension(x509.SubjectKeyIdentifier.from_public_key(KEY.public_key()), critical=False)
-    return made.sign(KEY, None).public_bytes(Encoding.PEM).decode()
+    made = made.add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+    return made.sign(key, None).public_bytes(Encoding.PEM).decode()
 
 
-CERTIFICATE = authority()
+CERTIFICATE = authority("kubernetes", 0)

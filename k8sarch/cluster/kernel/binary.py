@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from .files import Files
+from .tls import Endpoint, TLSFiles
 
 if TYPE_CHECKING:
     from .machine import Machine
@@ -46,6 +47,9 @@ class Invocation:
     version: str
     supervisor: Supervisor
     ports: tuple[int, ...] = field(default=())
+    endpoint: Endpoint | None = None  # from its kubeconfig
+    # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd
+    tls: dict[str, TLSFiles] = field(default_factory=dict)
 
 
 class Binary(NamedTuple):

@@ -3,8 +3,11 @@
 Integers, because rounding of floats could differ between machines.
 """
 
+from datetime import UTC, datetime
+
 Instant = int
 Duration = int
+EPOCH = datetime(2026, 1, 1, tzinfo=UTC)  # the date of the instant 0
 FOREVER: Instant = 1 << 62
 
 

@@ -23,6 +23,7 @@ WORKERS_MAX_AT_ALL = 200
 ZONES_MAX = 3
 APPS = ("shop", "none")
 HIDDEN = ("", "machines")
+SYSTEM_PODS = ("", "dns", "all")
 STARTS = ("cluster", "machines")
 RATE_MAX = 40
 ETCD_QUOTA_MAX = 8192  # MiB; the largest that etcd recommends
@@ -60,6 +61,7 @@ class ClusterSpec:
     etcd_quota: int = 2048  # MiB
     accidents: tuple[str, ...] = ()  # "fault power_off machine=worker-2"
     hidden: str = ""
+    system_pods: str = ""  # which of them pages and checks see; see explain/scope.py
     warm_up: int = 30  # seconds of cluster time before the learner arrives
     certificates: int = CERTIFICATES_MAX  # seconds until those of the control plane expire
     api_seats: int = 600  # requests that an API server executes at once
@@ -115,7 +117,8 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     if not isinstance(data, dict):
         raise SpecError(
             "A cluster is described by keys and values: control_planes, workers, zones, seed, app, "
-            "rate, objects, past, etcd_quota, accidents, hidden, warm_up, certificates, api_seats, "
+            "rate, objects, past, etcd_quota, accidents, hidden, system_pods, "
+            "warm_up, certificates, api_seats, "
             "api_speed, start, version."
         )
     defaults = ClusterSpec().plain()
@@ -126,6 +129,8 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
         key: _number(key, data.get(key, default)) if isinstance(default, int) else data.get(key, default)
         for key, default in defaults.items()
     }
+    if found["system_pods"] not in SYSTEM_PODS:
+        raise SpecError("system_pods is dns or all, or it is left out.")
     if found["control_planes"] not in CONTROL_PLANES:
         raise SpecError(
             f"control_planes is {found['control_planes']}; an etcd of 1, 3 or 5 members can be built."

@@ -3,18 +3,23 @@
 from . import components, records
 from .causes import OF_MAX, Records, because, caused, records_of
 from .knowledge import UNTIL, is_known
+from .scope import NODE_PROGRAMS, STATIC_PODS, Scope, component_of
 from .timers import Timer, TimerWatcher, timers_of
 from .view import ClusterView
 
 __all__ = [
+    "NODE_PROGRAMS",
     "OF_MAX",
+    "STATIC_PODS",
     "UNTIL",
     "ClusterView",
     "Records",
+    "Scope",
     "TimerWatcher",
     "Timer",
     "because",
     "caused",
+    "component_of",
     "components",
     "is_known",
     "records",

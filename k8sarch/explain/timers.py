@@ -18,6 +18,7 @@ from k8sarch.cluster.kernel.component import RUNNING, ArmedTimer, Component
 from k8sarch.cluster.kernel.journal import Causes
 from k8sarch.cluster.kernel.world import World
 
+from .scope import Scope
 from .view import ClusterView
 
 # The kinds of timers: a periodic one, one that people wait for, or the grace period of a node, which is
@@ -38,6 +39,7 @@ LABELS = {  # name, or the part before its colon → (label, kind)
     "runtime check": ("next check of the runtime", ROUTINE),
     "node status": ("next check of its node", ROUTINE),
     "lease": ("next renewal", ROUTINE),
+    "manifests": ("reads its manifests", ROUTINE),
     "registration": ("registers again", WAIT),
     "pod status": ("writes a status again", WAIT),
     "bookmarks": ("next bookmarks", ROUTINE),
@@ -86,7 +88,20 @@ def timers_of(cluster: Cluster) -> list[Timer]:
         for component in machine.components.values()
         for name, armed in component.armed.items()
     ]
-    return [*found, *node_leases(cluster), *leader_leases(cluster)]
+    scope = Scope(cluster.spec.system_pods)
+    return [*within(scope, found), *node_leases(cluster), *leader_leases(cluster)]
+
+
+def within(scope: Scope, timers: list[Timer]) -> list[Timer]:
+    """Return the timers that are not only about things that are left out."""
+
+    def is_omitted(timer: Timer) -> bool:
+        table, _, key = timer.about.partition("/")
+        if table == "components":  # the name of a queue's timer ends with the key of its object
+            return scope.omits_process(key) or scope.omits_object(timer.key.rpartition(" ")[2])
+        return scope.omits_object(key) or scope.omits_node(key)
+
+    return [timer for timer in timers if not is_omitted(timer)]
 
 
 class TimerWatcher:
@@ -99,6 +114,8 @@ class TimerWatcher:
         self.components: list[Component] = []
         self.armed: list[dict[str, ArmedTimer]] = []  # of each component
         self.counted = TURNS
+        self.scope = Scope(cluster.spec.system_pods)
+        self.omitted: list[bool] = []  # of each component
 
     def collect(self) -> tuple[list[Timer], int]:
         """Return the timers of `timers_of` that people wait for or that a fault affects, and the number of
@@ -108,20 +125,21 @@ class TimerWatcher:
             self.newest_state_change = world.newest_state_change
             self.components = [each for one in world.machines.values() for each in one.components.values()]
             self.armed = [component.armed for component in self.components]
+            self.omitted = [self.scope.omits_process(each.address) for each in self.components]
             self.counted = TURNS - AWAITING if anything_down(world) else TURNS
         found, count, counted = [], 0, self.counted
         down: dict[str, bool] = {}
         for index, armed in enumerate(self.armed):
-            count += len(armed)
+            component, is_shown = self.components[index], not self.omitted[index]
             for name in armed:
-                if name in counted:
-                    continue
-                component = self.components[index]
-                if not is_touched(component, name, down) if name in TURNS else is_routine(component, name):
-                    continue
-                found.append(timer_from(component, name, armed[name]))
-        leases = [*node_leases(self.cluster), *leader_leases(self.cluster)]
-        return [*found, *leases], count + len(leases)
+                if name in counted or (name in TURNS and not is_touched(component, name, down)):
+                    count += is_shown
+                elif name not in TURNS and is_routine(component, name):
+                    count += is_shown and not self.scope.omits_object(name.rpartition(" ")[2])
+                else:
+                    found.append(timer_from(component, name, armed[name]))
+        found = [*within(self.scope, found), *node_leases(self.cluster), *leader_leases(self.cluster)]
+        return found, count + len(found)
 
 
 def is_routine(component: Component, name: str) -> bool:
@@ -257,7 +275,8 @@ def is_affected(world: World, name: str) -> bool:
 
 def node_leases(cluster: Cluster) -> list[Timer]:
     """Return the Lease of each node, from the etcd member that has applied the most."""
-    store = ClusterView(cluster).store()
+    view = ClusterView(cluster)
+    store = view.store()
     if store is None:
         return []
     found = []
@@ -265,7 +284,7 @@ def node_leases(cluster: Cluster) -> list[Timer]:
         spec = store.live[key].value["spec"]
         node, lasts = key.removeprefix(NODE_LEASES), seconds(spec.get("leaseDurationSeconds") or 40)
         renewed = instant_of(spec.get("renewTime"))
-        if renewed is not None:
+        if renewed is not None and not view.scope.omits_node(node):
             if node in cluster.world.machines:
                 renewed = min(renewed - cluster.world.machines[node].clock_skew, cluster.now)
             touched = is_affected(cluster.world, node)

@@ -3,13 +3,15 @@
 from typing import Any
 
 from k8sarch.cluster.api.conditions import condition_status
-from k8sarch.cluster.api.document import Document
+from k8sarch.cluster.api.document import Document, key_of
 from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.cluster.kernel.component import FROZEN, RUNNING
+
+from .scope import Scope
 
 LEASES = {"scheduler-leader": "kube-scheduler", "controller-manager-leader": "kube-controller-manager"}
 
@@ -20,7 +22,9 @@ def app_label(pod: dict[str, Any]) -> str:
 
 
 class ClusterView:
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, *, system: bool = False) -> None:
+        """`system`: the learner has asked for the system pods."""
+        self.scope = Scope("all" if system else cluster.spec.system_pods)
         self.cluster = cluster
         self.world = cluster.world
 
@@ -65,6 +69,11 @@ class ClusterView:
         store = self.store()
         live = {} if store is None else store.live
         return [live[key].value for key in sorted([key for key in live if key.startswith(prefix)])]
+
+    def shown(self, resource: str) -> list[Document]:
+        """Return the stored objects of a kind that are within the scope."""
+        omits = self.scope.omits_node if resource == "nodes" else self.scope.omits_object
+        return [each for each in self.objects(resource) if not omits(key_of(each))]
 
     def holder(self, lease: str) -> str | None:
         """Return the machine whose process holds that lease in kube-system, or None."""
@@ -122,9 +131,9 @@ class ClusterView:
                 found = pods[0]["spec"]["nodeName"] if pods else None
             case ["busiest-worker"]:
                 counts: dict[str, int] = {}
-                for pod in self.objects("pods"):
+                for pod in self.shown("pods"):
                     node_name = pod["spec"].get("nodeName")
-                    if node_name:
+                    if node_name and not Scope().omits_node(node_name):
                         counts[node_name] = counts.get(node_name, 0) + 1
                 found = max(sorted(counts), key=counts.__getitem__, default=None)
             case ["accident"]:

@@ -4,6 +4,7 @@ workers: 4
 zones: 2
 seed: 61
 app: shop
+system_pods: dns
 rate: 12
 hidden: machines
 warm_up: 60

@@ -4,6 +4,7 @@ workers: 4
 zones: 2
 seed: 61
 app: shop
+system_pods: dns
 hidden: machines
 warm_up: 250
 past:

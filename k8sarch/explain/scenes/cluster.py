@@ -38,9 +38,10 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     if focus.partition("/")[0] == api_server.FOCUS:
         return api_server.tables(cluster, focus, hides=hides)
     view = ClusterView(cluster)
+    effects = _effects_of_last_command(cluster, hides)
     holders = {program: view.holder(lease) for program, lease in LEASES.items()}
     return {
-        "steps": _steps(_effects_of_last_command(cluster, hides)),
+        "steps": _steps([each for each in effects if not view.scope.omits(each.fact)]),
         "tolerations": _tolerations(view),
         "leases": {program: {"holder": each.partition("/")[0]} for program, each in holders.items() if each},
     }
@@ -55,7 +56,7 @@ def _tolerations(view: ClusterView) -> dict[str, Row]:
         if taint["effect"] == "NoExecute"
     }
     found: dict[str, Row] = {}
-    for pod in view.objects("pods") if taints else ():
+    for pod in view.shown("pods") if taints else ():
         node = pod["spec"].get("nodeName", "")
         if node not in taints or "deletionTimestamp" in pod["metadata"]:
             continue

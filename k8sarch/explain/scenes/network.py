@@ -48,6 +48,7 @@ class Network:
     def __init__(self, cluster: Cluster, hides: bool) -> None:
         self.world, self.hides = cluster.world, hides
         view = ClusterView(cluster)
+        self.scope = view.scope
         self.services = {key_of(each): each for each in view.objects("services") if has_rules(each)}
         self.slices: dict[str, list[Document]] = {}
         for each in view.objects("endpointslices"):
@@ -102,8 +103,8 @@ class Network:
         return "example", self.example(service, node) if service and self.nodes else Trace()
 
     def call_by_name(self) -> Trace | None:
-        """In a cluster with DNS servers, return the path from a visited pod to the Service that it calls."""
-        if self.hides or DNS_SERVICE not in self.services:
+        """If the DNS servers are shown, return the path from a visited pod to the Service that it calls."""
+        if self.hides or DNS_SERVICE not in self.services or self.scope.omits_object(DNS_SERVICE):
             return None
         for ip, pod in self.wanted(self.visited)[:1]:
             containers = self.world.process_as(f"{host_of(ip)}/containers", Containers)

@@ -33,11 +33,14 @@ AMOUNT_MAX = 2**52  # a quantity can be too large for JSON
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     view = ClusterView(cluster)
+    pods = {key_of(pod): pod for pod in view.shown("pods")[:PODS_MAX] if not is_finished(pod)}
+    used = {pod["spec"].get("nodeName") for pod in pods.values()}
     nodes = []
     for document in view.objects("nodes"):
-        nodes.append(NodeInfo(document["metadata"]["name"]))
-        nodes[-1].update(document)
-    pods = {key_of(pod): pod for pod in view.objects("pods")[:PODS_MAX] if not is_finished(pod)}
+        name = document["metadata"]["name"]
+        if name in used or not (view.scope.omits_node(name) and document["spec"].get("taints")):
+            nodes.append(NodeInfo(name))
+            nodes[-1].update(document)
     # Only * is special in a reference.
     pattern = focus.removeprefix("pods/").replace("[", "?")
     matching = {key: pod for key, pod in pods.items() if fnmatchcase(key, pattern)} or pods
@@ -108,6 +111,7 @@ def reasons(pod: Document, change: Change | None, nodes: list[NodeInfo]) -> Row:
     """A refusal is [plugin, reason]. A score is {total, parts}, with the weighted points of each plugin that
     tells the nodes apart."""
     fact = change.fact if change else None
+    names = {node.name for node in nodes}
     scores = getattr(fact, "scores", ())
     tolerations = (pod["spec"].get("tolerations") or [])[:TOLERATIONS_MAX]
     taints = dict.fromkeys(taint for node in nodes for taint in node.taints[:LISTED_MAX])
@@ -116,7 +120,11 @@ def reasons(pod: Document, change: Change | None, nodes: list[NodeInfo]) -> Row:
         "tolerates": [
             taint_text(taint) for taint in taints if any(tolerates(each, taint) for each in tolerations)
         ],
-        "refusals": {node: [plugin, why[:TEXT_MAX]] for node, plugin, why in getattr(fact, "refusals", ())},
+        "refusals": {
+            node: [plugin, why[:TEXT_MAX]]
+            for node, plugin, why in getattr(fact, "refusals", ())
+            if node in names
+        },
         "scores": {
             node: {
                 "total": total,

@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from k8sarch.cluster import Change, Cluster, Document
-from k8sarch.explain import ClusterView
+from k8sarch.explain import ClusterView, Scope
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import Tables
 
@@ -95,6 +95,7 @@ class Evidence:
     at: int = 0
     size: int = 0  # of all changes together
     view: ClusterView | None = None
+    scope: Scope = Scope()
 
     @classmethod
     def opening(cls, cluster: Cluster, projection: Projection) -> "Evidence":
@@ -105,15 +106,16 @@ class Evidence:
                 for name in ("pods", "nodes", "components", "workloads", "services")
             },
             cluster.spec.arrival,
+            scope=projection.scope,
         )
         evidence.begin_again(cluster.world.journal.recent())
         evidence.look(cluster, projection)
         return evidence
 
     def take(self, change: Change) -> None:
-        """Add a change, unless it is routine."""
+        """Add a change, unless it is routine or outside the scope."""
         fact = change.fact
-        if fact.routine:
+        if fact.routine or self.scope.omits(fact):
             return
         if len(self.changes) >= CHANGES_KEPT or self.size > CHANGES_SIZE_MAX:
             self._make_room()
@@ -156,7 +158,7 @@ class Evidence:
         """The objects in etcd now whose namespace/name matches the pattern; None if no member runs."""
         if self.view is None or self.view.store() is None:
             return None
-        return [each for each in self.view.objects(resource) if fnmatchcase(_key(each["metadata"]), pattern)]
+        return [each for each in self.view.shown(resource) if fnmatchcase(_key(each["metadata"]), pattern)]
 
 
 def _key(metadata: Document) -> str:

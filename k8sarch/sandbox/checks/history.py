@@ -66,6 +66,8 @@ def outages(evidence: Evidence, process: str) -> list[tuple[str, int, int | None
         fact, name = change.fact, type(change.fact).__name__
         if getattr(fact, "process", process) != process:
             continue
+        if name == "MachineCameUp" and f"{fact.machine}/{process}" in evidence.now.get("components", ()):
+            continue  # the process starts later
         if name in ("ProcessStopped", "ProcessFrozen", "MachineWentDown"):
             open_since.setdefault(fact.machine, change.at)
         elif fact.machine in open_since:

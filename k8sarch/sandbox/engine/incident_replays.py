@@ -11,7 +11,7 @@ from typing import Any
 from asgiref.sync import sync_to_async
 
 from k8sarch.cluster import ByInstructor, Command, Tape, command_from
-from k8sarch.explain import ClusterView
+from k8sarch.explain import ClusterView, Scope
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.sandbox.checks import Evidence, Incident
 from k8sarch.sandbox.checks.incidents import Baseline, judge, tell
@@ -72,7 +72,7 @@ async def _once(kind: str, play: Play, result_of: Callable[[Evidence], Any]) -> 
 
 async def _collect(play: Play) -> Evidence:
     """Replay a tape, and return what checks look at. Raises CannotPlay."""
-    evidence = Evidence({}, play.tape.spec.arrival)
+    evidence = Evidence({}, play.tape.spec.arrival, scope=Scope(play.tape.spec.system_pods))
     play.see = evidence.take
     await play.run()
     evidence.look(play.running_cluster, play.projection)

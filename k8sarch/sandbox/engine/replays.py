@@ -88,7 +88,7 @@ class Play:
         try:
             if self.cluster is None:
                 self.cluster = self_disposing(self.step(Cluster, self.tape.spec))
-                self.projection = projection_for(self.tape.spec)
+                self.projection = projection_for(self.cluster)
             for at, line in self.tape.lines[self.running_cluster.given :]:
                 await self.run_to(at)
                 self.step(self.running_cluster.execute, self.step(self.read, line))

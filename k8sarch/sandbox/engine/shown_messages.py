@@ -9,6 +9,7 @@ from functools import cache
 from typing import Any
 
 from k8sarch.cluster import Change, RequestFailed
+from k8sarch.explain import Scope
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.projection.rows import Tables
 
@@ -59,6 +60,8 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
             continue
         if sandbox.hides and not is_of_person(sender, to):
             continue
+        if _is_omitted(sandbox.projection.scope, message) and not is_of_person(sender, to):
+            continue
         if shape is None and sender.endswith("/etcd") and to.endswith("/etcd"):
             shape = "raft"
             raft += 1
@@ -104,6 +107,24 @@ def _is_routine(shape: str, message: Any) -> bool:
             return all(
                 kind == "BOOKMARK" or document.get("kind") == "Lease" for kind, document, _ in message.events
             )
+
+
+def _is_omitted(scope: Scope, message: Any) -> bool:
+    """Whether a message is only about system objects that are left out."""
+    match type(message).__name__:
+        case "Request":
+            about = [{"namespace": message.namespace, "name": message.name}]
+        case "Response":
+            about = [message.body.get("metadata") or {}] if isinstance(message.body, dict) else []
+        case "WatchEvents":
+            about = [document.get("metadata") or {} for _, document, _ in message.events]
+        case _:
+            return False
+    return bool(about) and all(
+        scope.omits_object(f"{each.get('namespace')}/{each.get('name')}")
+        or scope.omits_node(each.get("name") or "")
+        for each in about
+    )
 
 
 def _rank(shown: ShownMessage) -> tuple[bool, bool, bool]:

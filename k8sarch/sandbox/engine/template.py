@@ -41,7 +41,7 @@ class Template:
 
     def warming_up(self) -> Iterator[None]:
         branch, cluster = Branch(FIRST, Tape(self.spec)), self_disposing(Cluster(self.spec))
-        projection = projection_for(self.spec)
+        projection = projection_for(cluster)
         yield from playing_through(cluster, projection, branch, self.spec.arrival)
         projection.take_patch()
         branch.snapshots.take(cluster, projection)

@@ -193,7 +193,8 @@ class Worker:
         clone of its template, or a new one."""
         snapshot = template.snapshots_for(branch).best(at) if template is not None else None
         if template is None or snapshot is None:
-            cluster, projection = self_disposing(Cluster(branch.tape.spec)), projection_for(branch.tape.spec)
+            cluster = self_disposing(Cluster(branch.tape.spec))
+            projection = projection_for(cluster)
             play_through(cluster, projection, Branch(FIRST, Tape(branch.tape.spec)), 0)
             return cluster, projection
         with collector.disabled():

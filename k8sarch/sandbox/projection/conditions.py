@@ -18,7 +18,7 @@ def _event(projection: Projection, change: Change) -> bool:
 
 def _cause(projection: Projection, change: Change) -> bool:
     """Anything but a routine change happened."""
-    return not change.fact.routine
+    return not change.fact.routine and not projection.scope.omits(change.fact)
 
 
 def _leader(projection: Projection, change: Change) -> bool:
@@ -59,9 +59,11 @@ def _quiet(projection: Projection, change: Change) -> bool:
     if any(up.get(name, False) != (node["ready"] == "True") for name, node in nodes.items()):
         return False
     for row in tables["pods"].values():
-        if row["deleting"] is None and (
-            not row["ready"] or nodes.get(row["node"], {}).get("ready") != "True"
-        ):
+        node = row["node"]
+        is_ready = (
+            up.get(node) if projection.scope.omits_node(node) else nodes.get(node, {}).get("ready") == "True"
+        )
+        if row["deleting"] is None and not (row["ready"] and is_ready):
             return False
         if row["deleting"] is not None and up.get(row["node"], False):
             return False

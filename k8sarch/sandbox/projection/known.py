@@ -1,15 +1,20 @@
 """The projection of a cluster that hides its machines: what a page may show until the task is done."""
 
-from k8sarch.cluster import Change, ClusterSpec
-from k8sarch.explain import is_known
+from k8sarch.cluster import Change, Cluster, ProcessStarted
+from k8sarch.explain import ClusterView, is_known
+from k8sarch.sandbox.projection.folds.api_server import add_first_objects
 from k8sarch.sandbox.projection.projection import Projection
 
 
-def projection_for(spec: ClusterSpec) -> Projection:
+def projection_for(cluster: Cluster) -> Projection:
     """Return the projection of a new cluster."""
-    projection = Projection()
+    spec = cluster.spec
+    projection = Projection(spec.system_pods)
     if spec.hidden:
-        projection.known = KnownProjection()
+        projection.known = KnownProjection(spec.system_pods)
+    for each in (projection, projection.known):
+        if each is not None and spec.system_pods:
+            add_first_objects(each, ClusterView(cluster))
     return projection
 
 
@@ -18,7 +23,12 @@ class KnownProjection(Projection):
     each machine has been running since its first start."""
 
     def fold(self, change: Change) -> None:
-        if is_known(change) or self._is_first_start(change):
+        if is_known(change):
+            super().fold(change)
+        elif self._is_first_start(change):
+            for row in self.tables["components"].values():
+                if row["machine"] == change.fact.machine:
+                    super().fold(change._replace(fact=ProcessStarted(row["machine"], row["program"])))
             super().fold(change)
         if type(change.fact).__name__ in ("LeaderElected", "LeadershipAcquired"):
             self._depose_others(change)

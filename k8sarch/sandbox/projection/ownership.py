@@ -123,6 +123,8 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
     """Draw the objects around `reference`. Raises NothingToDraw if no object of the cluster has this
     reference."""
     documents = {resource: view.objects(resource) for resource in RESOURCES}
+    if "/kube-system/" not in reference:
+        documents["pods"] = view.shown("pods")
     by_uid = {each["metadata"]["uid"]: (name, each) for name, list_ in documents.items() for each in list_}
     below: dict[str, list[tuple[str, Document]]] = {}
     for resource, each in by_uid.values():

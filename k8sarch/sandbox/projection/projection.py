@@ -10,6 +10,7 @@ import re
 from typing import Any
 
 from k8sarch.cluster import Change
+from k8sarch.explain import Scope
 from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.recovery import Recovery
@@ -29,7 +30,8 @@ POD_KEY = re.compile(r"(?<![\w-])[a-z0-9-]++/[a-z0-9][a-z0-9.-]*[a-z0-9]\b")
 class Projection:
     """The tables of rows, and the rows that changed since the last patch."""
 
-    def __init__(self) -> None:
+    def __init__(self, system_pods: str = "") -> None:
+        self.scope = Scope(system_pods)
         self.tables: Tables = {
             name: {}
             for name in (
@@ -104,6 +106,8 @@ class Projection:
     def fold(self, change: Change) -> None:
         """Apply one change. Facts that are not shown only change the number."""
         self.at, self.number = change.at, change.number
+        if self.scope.omits(change.fact):
+            return
         fold = FOLDS.get(type(change.fact).__name__)
         if fold is not None:
             fold(self, change, change.fact)

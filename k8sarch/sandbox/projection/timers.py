@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from k8sarch.cluster import Cluster, CommandGiven
-from k8sarch.explain import Timer, TimerWatcher, timers_of
+from k8sarch.explain import STATIC_PODS, Timer, TimerWatcher, timers_of
 from k8sarch.sandbox.limits import TIMERS_PERIOD, TIMERS_SHOWN
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import Patch, Row
@@ -94,7 +94,7 @@ class Timers:
             self.watcher = TimerWatcher(cluster)
         timers, count = self.watcher.collect()
         if hides:
-            timers = [known for timer in timers if (known := _as_known(timer, projection)) is not None]
+            timers = [known for timer in timers if (known := _as_known(timer)) is not None]
             count = len(timers)
         single = {}
         groups: dict[tuple[str, str], list[Timer]] = {}
@@ -161,11 +161,12 @@ class Timers:
         return known[number]
 
 
-def _as_known(timer: Timer, projection: Projection) -> Timer | None:
+def _as_known(timer: Timer) -> Timer | None:
     """Return a timer as the cluster knows it, or None. It knows those of controllers about nodes and pods,
     without their causes."""
-    machine = projection.tables["machines"].get(timer.owner.partition("/")[0], {"role": ""})
-    if machine["role"] == "worker" or not timer.about.startswith(("nodes/", "pods/")):
+    if timer.owner.partition("/")[2] not in ("", *STATIC_PODS) or not timer.about.startswith(
+        ("nodes/", "pods/")
+    ):
         return None
     return timer._replace(because=(), is_touched=False)
 

@@ -48,7 +48,8 @@ class LookAhead:
         self.branch = copy(timeline.branch)  # without the commands that somebody gives from now on
         self.named = named
         self.forecast = forecast
-        self.ahead = Evidence({}, 0)  # keeps the changes for the forecast, within its limits
+        # Keeps the changes for the forecast, within its limits.
+        self.ahead = Evidence({}, 0, scope=timeline.projection.scope)
         self.begun = self.clear_until = timeline.cluster.now
         self.start: WorldSnapshot | None = take_snapshot(timeline.cluster, timeline.projection)
         rows = timeline.projection.turning_points.rows

@@ -12,8 +12,10 @@ from k8sarch.cluster.kernel.clock import Instant, seconds
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.kubelet.kubelet import Kubelet
 from k8sarch.cluster.kubelet.pod_actions import PodWorker
+from k8sarch.cluster.kubelet.static_pods import mirrored_uid
 from k8sarch.cluster.runtime.containers import Containers, Process, Sandbox
 from k8sarch.explain.knowledge import KNOWN
+from k8sarch.explain.scope import component_of
 from k8sarch.explain.view import ClusterView
 
 CHANGES_READ = 3_000  # more than the routine changes that the journal keeps
@@ -51,7 +53,7 @@ class Subject:
 
     @property
     def uid(self) -> str:
-        return self.pod["metadata"]["uid"] if self.pod else ""
+        return uid_of(self.pod) if self.pod else ""
 
     @property
     def worker(self) -> PodWorker | None:
@@ -70,15 +72,21 @@ class Subject:
         return [change for change in self.history[fact] if change.fact.uid == uid]
 
 
+def uid_of(pod: Document) -> str:
+    """Return the uid by which the kubelet knows a pod."""
+    return mirrored_uid(pod) or pod["metadata"]["uid"]
+
+
 def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
     """Return the highest-ranked pod that matches the focus. If none matches, all pods are considered."""
     world, view, history = cluster.world, ClusterView(cluster), history_of(cluster, hides)
     workers = [name for name, machine in world.machines.items() if "kubelet" in machine.programs]
+    workers.sort(key=lambda name: world.machines[name].role != "worker")
     kubelets = {} if hides else {name: world.process_as(f"{name}/kubelet", Kubelet) for name in workers}
-    stored = {pod["metadata"]["uid"]: pod for pod in view.objects("pods")}
+    stored = {uid_of(pod): pod for pod in view.objects("pods")}
     table, _, pattern = focus.partition("/")
     deleted = {
-        change.fact.uid: change.fact.document
+        uid_of(change.fact.document): change.fact.document
         for change in history["ObjectStored"]
         if change.fact.verb == "deleted"
         and (change.at > cluster.now - JUST_NOW or key_of(change.fact.document) == pattern)
@@ -88,13 +96,25 @@ def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
     pods = [
         pod for pod in {**running, **deleted, **stored}.values() if pod["spec"].get("nodeName") in workers
     ]
+
+    def is_shown(pod: Document) -> bool:
+        return not view.scope.omits_object(key_of(pod))
+
     if table in ("machines", "nodes", "components"):
         workers = [name for name in workers if matches(pattern.partition("/")[0], name)] or workers
         pods = [pod for pod in pods if pod["spec"]["nodeName"] in workers]
+        if len(workers) == 1 and world.machines[workers[0]].role != "worker":
+            asked = [pod for pod in pods if component_of(key_of(pod)) == pattern]
+            pods = asked or [pod for pod in pods if is_shown(pod) or component_of(key_of(pod))]
+        else:
+            pods = list(filter(is_shown, pods))
     else:
         if table in ("workloads", "services"):
             pattern = "/".join(pattern.split("/")[-2:]) + "-*"
-        pods = [pod for pod in pods if matches(pattern, key_of(pod))] or pods
+        asked = [pod for pod in pods if matches(pattern, key_of(pod))]
+        if not pattern.startswith("kube-system/"):
+            asked = list(filter(is_shown, asked))
+        pods = asked or list(filter(is_shown, pods))
     urgency = Urgency(cluster.now, history, stored)
     pod: Document = max(pods, key=urgency.of, default={})
     machine = pod["spec"]["nodeName"] if pod else next(iter(workers), "")
@@ -139,7 +159,7 @@ class Urgency:
         self.turned: dict[str, int] = defaultdict(int)  # uid → the change that has just made it ready or not
         was_ready: dict[str, bool] = {}
         for change in history["ObjectStored"]:
-            uid, pod = change.fact.uid, change.fact.document
+            uid, pod = uid_of(change.fact.document), change.fact.document
             if change.fact.verb == "created":
                 self.created[uid] = change.number
             if "deletionTimestamp" in pod["metadata"]:
@@ -151,7 +171,7 @@ class Urgency:
 
     def of(self, pod: Document) -> tuple[object, ...]:
         metadata = pod["metadata"]
-        uid = metadata["uid"]
+        uid = uid_of(pod)
         is_ending = "deletionTimestamp" in metadata or uid not in self.stored
         # A pod on an unreachable node is not ready either, but its containers have reported nothing.
         has_trouble = (find_condition(pod, "ContainersReady") or {}).get("status") != "True"

@@ -19,6 +19,7 @@ from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.explain.scenes.rows import Row, Tables
+from k8sarch.explain.scope import Scope
 from k8sarch.explain.view import ClusterView
 
 from . import activity, kinds, links, settings
@@ -31,10 +32,11 @@ READERS_MAX = 24  # pods whose variables and files are compared with their Confi
 
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    store = ClusterView(cluster).store()
+    view = ClusterView(cluster)
+    store = view.store()
     if store is None:
         return {}
-    stored = read(store, focus)
+    stored = read(store, focus, view.scope)
     # In an incident, finding the refusal is the task. It is drawn only when the webhook is the focus.
     explains = not hides or "webhookconfigurations/" in focus
     pods = {key: pod_row(document, cluster) for key, document in stored["pods"].items()}
@@ -49,19 +51,21 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     links.add_disks(objects, stored)
     if explains:
         activity.add_refusals(objects, stored, store)
-    plans = activity.add_recent(objects, cluster, hides=hides)
+    plans = activity.add_recent(objects, cluster, view.scope, hides=hides)
     if not hides:
         for key in islice((key for key, row in pods.items() if row["uses"]), READERS_MAX):
             pods[key]["reads"] = settings.reads_of(cluster, stored["pods"][key], stored)
     return {"objects": objects, "pods": pods, "controllers": plans}
 
 
-def read(store: Store, focus: str) -> Stored:
+def read(store: Store, focus: str, scope: Scope) -> Stored:
     """Return the stored objects. If there are too many of a kind, prefer those in the focused namespace."""
     found: Stored = defaultdict(dict)
     for etcd_key, entry in store.live.items():
         if not etcd_key.startswith(FOLDERS["events"]) and (place := place_of(etcd_key)):
-            found[place[0]][place[1]] = entry.value
+            resource, key = place[:2]
+            if not scope.omits_object(key):
+                found[resource][key] = entry.value
     words = focus.split("/")
     for resource, documents in found.items():
         most = PODS_MAX if resource == "pods" else OBJECTS_MAX

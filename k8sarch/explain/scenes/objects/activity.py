@@ -11,6 +11,7 @@ from k8sarch.cluster.controllers.facts import PlanMade
 from k8sarch.cluster.etcd.messages import KeyValue
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.explain.scenes.rows import Row
+from k8sarch.explain.scope import Scope
 
 from .documents import ITEMS_MAX, Stored, reference_of, short
 
@@ -23,7 +24,7 @@ POD_NAME = re.compile(r'pods "([^"]+)-[^"-]*"')  # captures the name of the Repl
 COUNTED_IN = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
 
 
-def add_recent(objects: dict[str, Row], cluster: Cluster, *, hides: bool) -> dict[str, Row]:
+def add_recent(objects: dict[str, Row], cluster: Cluster, scope: Scope, *, hides: bool) -> dict[str, Row]:
     """Add `was` to what was scaled, and `evictions` ({pod, at, count} of the refused ones) to budgets.
     Returns the last plan of each controller for each key."""
     journal = cluster.world.journal
@@ -36,7 +37,7 @@ def add_recent(objects: dict[str, Row], cluster: Cluster, *, hides: bool) -> dic
                 row = objects.get(reference_of(fact.resource, f"{fact.namespace}/{fact.name}"))
                 if row is not None and change.at >= (row["created"] or 0):
                     row.setdefault("was", [int(scaled[1]), change.at])
-        elif hides:
+        elif hides or scope.omits(fact):
             continue
         elif isinstance(fact, PlanMade) and fact.steps and len(plans) < PLANS_MAX:
             steps = [list(step[:3]) for step in fact.steps[:ITEMS_MAX]]

@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, Document, ObjectStored, find_condition
+from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, Row, shortened
 
@@ -14,6 +15,22 @@ if TYPE_CHECKING:
 
 TAINTS_SHOWN = 20  # of one node
 SCHEDULED = re.compile(r"-\d{8,}$")  # the minute in the name of a CronJob's Job
+
+
+def add_first_objects(projection: Projection, view: ClusterView) -> None:
+    """Add the objects with which etcd starts. No fact reports them."""
+    for resource in _BY_RESOURCE:
+        for document in view.shown(resource):
+            add_object(projection, resource, document)
+    projection.remove("events", "1")
+
+
+def add_object(projection: Projection, resource: str, document: Document) -> None:
+    """Add an object as if the cluster's first change had stored it."""
+    metadata = document["metadata"]
+    names = metadata.get("namespace"), metadata["name"], metadata["uid"]
+    fact = ObjectStored("created", resource, *names, 1, document, "", "", (), ())
+    _object_stored(projection, Change(1, 0, (), fact), fact)
 
 
 def _object_stored(projection: Projection, change: Change, fact: ObjectStored) -> None:

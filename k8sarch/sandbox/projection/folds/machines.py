@@ -22,17 +22,14 @@ from k8sarch.cluster import (
     ProcessThawed,
     Switched,
 )
+from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
-PROGRAMS = {
-    "control-plane": ("etcd", "api-server", "scheduler", "controller-manager"),
-    "worker": ("kubelet", "runtime", "kube-proxy"),
-    "outside": (),
-}
+PROGRAMS = {"control-plane": (*STATIC_PODS, *NODE_PROGRAMS), "worker": NODE_PROGRAMS}
 STARTING_WORDS = {
     "scheduler": "stands by",
     "controller-manager": "stands by",
@@ -57,6 +54,8 @@ def _machine_added(projection: Projection, change: Change, fact: MachineAdded) -
         change=change.number,
     )
     for program in PROGRAMS.get(fact.role, ()):
+        if projection.scope.omits_process(f"{fact.machine}/{program}"):
+            continue
         projection.set(
             "components",
             f"{fact.machine}/{program}",
@@ -104,15 +103,8 @@ def _machine_went_down(projection: Projection, change: Change, fact: MachineWent
 def _machine_came_up(projection: Projection, change: Change, fact: MachineCameUp) -> None:
     projection.set("machines", fact.machine, power=True, since=change.at, change=change.number)
     for key, row in projection.tables["components"].items():
-        if row["machine"] == fact.machine:
-            is_off = row["program"] in fact.without
-            projection.set(
-                "components",
-                key,
-                running=not is_off,
-                word="off" if is_off else STARTING_WORDS.get(row["program"], ""),
-                change=change.number,
-            )
+        if row["machine"] == fact.machine and row["program"] in fact.without:
+            projection.set("components", key, word="off", change=change.number)
     if change.at:
         projection.add_event(change, "event", f"machines/{fact.machine}")
     update_writable(projection, change)
@@ -146,7 +138,9 @@ def _process_changed(
     fact: ProcessStarted | ProcessStopped | ProcessFrozen | ProcessThawed,
 ) -> None:
     key, what = f"{fact.machine}/{fact.process}", type(fact).__name__
-    if key in projection.tables["components"]:
+    row = projection.tables["components"].get(key)
+    is_first = what == "ProcessStarted" and row is not None and not row["word"]
+    if row is not None:
         running = what != "ProcessStopped"
         projection.set(
             "components", key, running=running, frozen=what == "ProcessFrozen", change=change.number
@@ -161,9 +155,9 @@ def _process_changed(
             projection.set("components", key, word="leads")  # if its lease has expired, it will notice soon
         else:
             projection.set("components", key, word=STARTING_WORDS.get(program, ""))
-    projection.add_event(
-        change, "event", f"components/{key}", warning=what in ("ProcessStopped", "ProcessFrozen")
-    )
+    if not is_first:
+        is_warning = what in ("ProcessStopped", "ProcessFrozen")
+        projection.add_event(change, "event", f"components/{key}", warning=is_warning)
     update_writable(projection, change)
 
 

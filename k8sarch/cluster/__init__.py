@@ -60,6 +60,7 @@ from .etcd.facts import (
 )
 from .faults import FAULTS
 from .fingerprint import release
+from .installation.versions import LATEST_PATCHES
 from .kernel import cost
 from .kernel.clock import format_instant, minutes, ms, parse_duration, seconds
 from .kernel.facts import (
@@ -107,6 +108,7 @@ from .spec import ClusterSpec, SpecError, spec_from
 from .tape import Tape, TapeError, tape_from
 
 __all__ = [
+    "LATEST_PATCHES",
     "RESOURCES",
     "EPOCH",
     "FAULTS",

@@ -44,6 +44,7 @@ from .api_services import Availability, check_available
 from .audit import Audit
 from .authentication import User, authenticated
 from .authorization import authorize, impersonated
+from .bootstrap_tokens import TOKEN, bootstrap_user
 from .certificates import LOG, LOG_LINES, is_valid, refusal, unreachable_etcd
 from .connections import CONNECTIONS
 from .definitions import Definitions, defined_kind
@@ -285,6 +286,8 @@ class APIServer(Component):
 
     def bearer(self, token: str) -> User:
         """The user of a token. Raises Unauthorized."""
+        if TOKEN.fullmatch(token):
+            return bootstrap_user(token, self.writes.objects, self.clock)
         claims = verified(token, self.writes.objects, self.clock)
         if note := note_of_use(claims, self.writes.objects, self.clock):
             self.handle(note, "")

@@ -3,6 +3,7 @@
 from ..api.resources.lease import UNWATCHED
 from .admission_policy_status import AdmissionPolicyStatusController
 from .attach_detach import AttachDetachController
+from .bootstrap_signer import BootstrapSigner
 from .certificate_approver import CertificateApprover
 from .certificate_cleaner import CertificateCleaner
 from .certificate_signer import CertificateSigner
@@ -44,6 +45,7 @@ from .service_account import ServiceAccountController
 from .service_account_token import TokenController
 from .statefulset import StatefulSetController
 from .taint_eviction import TaintEvictionController
+from .token_cleaner import TokenCleaner
 from .ttl_after_finished import TTLAfterFinishedController
 from .volume_binder import VolumeBinder
 from .webhook_certificate import WebhookCertificateController
@@ -75,6 +77,8 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     CertificateApprover,
     CertificateSigner,
     CertificateCleaner,
+    BootstrapSigner,
+    TokenCleaner,
     ClusterRoleAggregationController,
     DisruptionController,
     ResourceQuotaController,

@@ -11,6 +11,7 @@ from ..apiserver.bootstrap_policy import CONTROLLER_PREFIX, RULES
 
 # controller → its service account in kube-system
 ACCOUNTS = {
+    "bootstrap-signer": "bootstrap-signer",
     "certificatesigningrequest-approving": "certificate-controller",
     "certificatesigningrequest-cleaner": "certificate-controller",
     "certificatesigningrequest-signing": "certificate-controller",
@@ -39,6 +40,7 @@ ACCOUNTS = {
     "serviceaccount": "service-account-controller",
     "statefulset": "statefulset-controller",
     "taint-eviction": "node-controller",
+    "token-cleaner": "token-cleaner",
     "ttl-after-finished": "ttl-after-finished-controller",
     "validatingadmissionpolicy-status": "validatingadmissionpolicy-status-controller",
 }
@@ -65,5 +67,7 @@ def only_updates(controller: str, resource: str, subresource: str | None) -> boo
     role = CONTROLLER_PREFIX + ACCOUNTS[controller] if controller in ACCOUNTS else CONTROLLER_MANAGER
     names = ("*", f"{resource}/{subresource}" if subresource else resource)
     return not any(
-        "patch" in rule["verbs"] and name in rule["resources"] for rule in RULES[role] for name in names
+        "patch" in rule["verbs"] and name in rule["resources"]
+        for rule in RULES.get(role, ())
+        for name in names
     )

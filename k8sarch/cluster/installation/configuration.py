@@ -31,6 +31,11 @@ class ClusterConfiguration(NamedTuple):
         return f"registry.k8s.io/{OTHER_IMAGES.get(program, f'{program}:{self.version}')}"
 
 
+class Dumper(yaml.CSafeDumper):
+    def ignore_aliases(self, data: Any) -> bool:
+        return True
+
+
 def dump_yaml(value: Any) -> str:
-    """Format a file as kubeadm does. No list or dictionary may occur twice in `value`."""
-    return yaml.dump(value, Dumper=yaml.CSafeDumper, width=1_000)
+    """Format a file as kubeadm does."""
+    return yaml.dump(value, Dumper=Dumper, width=1_000)

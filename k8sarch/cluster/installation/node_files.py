@@ -3,8 +3,12 @@
 Source: kubernetes.io, "Configuring each kubelet in your cluster using kubeadm".
 """
 
+import posixpath
+from collections.abc import Mapping
+
 from ..cni.address_plan import DNS_SERVER
 from ..kernel.binary import executable
+from ..kernel.files import Files
 from ..systemd.units import FOLDERS, WANTS
 from .configuration import KUBERNETES, MANIFESTS, PKI, dump_yaml
 
@@ -30,6 +34,14 @@ ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS \
 $KUBELET_EXTRA_ARGS
 """
+
+
+def write_tree(files: Files, tree: Mapping[str, str | None]) -> None:
+    """Write files, and make their folders. Raises FileFault."""
+    for path, text in tree.items():
+        files.make_directory(path if text is None else posixpath.dirname(path), with_parents=True)
+        if text is not None:
+            files.write(path, text)
 
 
 def service_files(name: str, description: str, restart_seconds: int) -> Tree:

@@ -3,7 +3,10 @@
 Source: kubernetes.io, "Installing kubeadm" and "Container Runtimes".
 """
 
+from ..kernel.binary import identify_executable
+from ..kernel.files import Files
 from .node_files import Tree
+from .versions import VERSION, Version, parse_version
 
 PACKAGES = ("kubeadm", "kubectl", "kubelet")
 REPOSITORY = "https://pkgs.k8s.io/core:/stable:/{}/deb"  # of a minor version, such as v1.37
@@ -11,6 +14,7 @@ SOURCES, KEYRINGS = "/etc/apt/sources.list.d", "/etc/apt/keyrings"
 INDEX = "/var/lib/apt/lists/pkgs.k8s.io"  # the minor versions that `apt-get update` found
 HELD = "/var/lib/dpkg/held"
 KEY = "234654DA9A296436"
+ARMORED_KEY = f"-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n{KEY}\n-----END PGP PUBLIC KEY BLOCK-----\n"
 FORWARDING = "/proc/sys/net/ipv4/ip_forward"
 BARE_FILES: Tree = {
     **dict.fromkeys((SOURCES, KEYRINGS, "/etc/sysctl.d", "/etc/modules-load.d")),
@@ -29,3 +33,9 @@ def repository_files(series: str) -> Tree:
         "/etc/sysctl.d/k8s.conf": "net.ipv4.ip_forward = 1\n",
         FORWARDING: "1\n",
     }
+
+
+def installed(files: Files, package: str) -> Version | None:
+    """Return the version of a package's program, if the machine has it."""
+    _, version = identify_executable(files.content(f"/usr/bin/{package}"))
+    return parse_version(version) if VERSION.fullmatch(version) else None

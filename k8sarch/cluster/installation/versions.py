@@ -1,8 +1,8 @@
 """The versions of Kubernetes that can be installed.
 
 Simplified: you can install the newest three minor versions of Kubernetes, and their version skew rules apply.
-But the API and the behaviour of all components are always those of the newest, and all three use the same etcd
-and CoreDNS.
+But the API and the behaviour of all components are always those of the newest, and all three use the same
+etcd and CoreDNS.
 """
 
 import re
@@ -39,3 +39,5 @@ VERSIONS = (  # the oldest first
     *(Version(1, NEWEST.minor - age, patch) for age in (2, 1) for patch in range(OLDER_PATCHES)),
     NEWEST,
 )
+SERIES = tuple(dict.fromkeys(each.series for each in VERSIONS))
+LATEST_PATCHES = tuple({each.series: str(each) for each in VERSIONS}.values())

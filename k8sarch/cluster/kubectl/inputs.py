@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from ..api.gateway_definitions import INSTALL_URLS, definitions
 from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..installation.downloads import OTHER_PLUGINS, PLUGIN_ADVICE, download
 from ..kernel.cost import charge
 from ..runtime.shell.call import Call
 from .key_values import env_pairs
@@ -78,8 +79,11 @@ def manifest_texts(call: Call, name: str, is_recursive: bool) -> list[tuple[str,
         return [(name, text_of(call, name))]
     if INSTALL_URLS.fullmatch(name):
         return [(name, json.dumps(each)) for each in definitions()]
+    if text := download(name):
+        return [(name, text)]
     if "://" in name:
-        raise UsageError(f'error: unable to read URL "{name}": this workstation has no internet')
+        advice = f"\n{PLUGIN_ADVICE}" if OTHER_PLUGINS.search(name) else ""
+        raise UsageError(f'error: unable to read URL "{name}": this workstation has no internet{advice}')
     if not call.files.is_directory(call.path(name)):
         raise UsageError(f'error: the path "{name}" does not exist')
     names = [each for each in files_in(call, name, is_recursive) if each.endswith(MANIFESTS)]

@@ -3,10 +3,11 @@
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from k8sarch.cluster import ClusterSpec, Tape, TapeError
+from k8sarch.cluster import LATEST_PATCHES, ClusterSpec, Tape, TapeError
 from k8sarch.sandbox.limits import TAPE_FILE_BYTES_MAX
 from k8sarch.sandbox.storage.tape_files import tape_of, too_large
 
+BARE = "machines"
 SEED_MAX = 2**31 - 1
 
 
@@ -28,6 +29,15 @@ class NewSandboxForm(forms.Form):
             "This number decides the random choices. The same seed and commands give the same history."
         ),
     )
+    version = forms.ChoiceField(
+        label=_("Kubernetes"),
+        required=False,
+        choices=[*((each, each) for each in reversed(LATEST_PATCHES)), (BARE, _("Not installed"))],
+        help_text=_(
+            "To practise kubeadm, upgrade an older version, or install Kubernetes on empty machines. "
+            "The API is always that of the newest version."
+        ),
+    )
     shop = forms.BooleanField(label=_("Run the shop under constant load"), required=False, initial=True)
 
     def spec(self) -> ClusterSpec:
@@ -38,7 +48,9 @@ class NewSandboxForm(forms.Form):
             workers=data["workers"],
             zones=data["zones"],
             seed=data["seed"],
-            app="shop" if data["shop"] else "none",
+            app="shop" if data["shop"] and data["version"] != BARE else "none",
+            start=BARE if data["version"] == BARE else "cluster",
+            version=data["version"] if data["version"] in LATEST_PATCHES else LATEST_PATCHES[-1],
         )
 
 

@@ -5,7 +5,9 @@ waits for an event returns `Pause(None, memory)`, and is called again after `hos
 """
 
 from ...runtime.shell.call import Program
+from .apt import apt, apt_mark, gpg
 from .ipmitool import ipmitool
+from .kernel_settings import nothing_to_do, sysctl
 from .kubeadm import kubeadm
 from .kubectl import run_kubectl
 from .processes import killall
@@ -22,6 +24,11 @@ EVERYWHERE: dict[str, Program] = {
 }
 ON_MACHINES: dict[str, Program] = {
     **EVERYWHERE,
+    **dict.fromkeys(("apt", "apt-get", "apt-cache"), apt),
+    **dict.fromkeys(("modprobe", "swapoff"), nothing_to_do),
+    "apt-mark": apt_mark,
+    "gpg": gpg,
+    "sysctl": sysctl,
     **dict.fromkeys(("killall", "pkill"), killall),
     "kubeadm": kubeadm,
     "systemctl": systemctl,

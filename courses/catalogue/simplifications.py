@@ -42,7 +42,7 @@ ACTIVITIES = (
     Activity(
         "network",
         gettext_noop("Reaching a Service"),
-        "cni/|^proxy/|endpoint|ingress|gateway|reverse_proxy|"
+        "cni/|dns|^proxy/|endpoint|ingress|gateway|reverse_proxy|"
         "service_addresses|resolvers|load_balancer|outside/users|/network$",
     ),
     Activity("storage", gettext_noop("Storing data in volumes"), "volume|attach_detach|provisioner|disks"),
@@ -59,7 +59,7 @@ ACTIVITIES = (
     Activity(
         "nodes",
         gettext_noop("Breaking and repairing machines"),
-        "faults/|kernel/|node_lifecycle|node_status|eviction|ipmitool|kubeadm|ssh|systemctl",
+        "faults/|kernel/|node_lifecycle|node_status|eviction|ipmitool|kubeadm|ssh|systemd|systemctl",
     ),
     Activity("control-plane", gettext_noop("Studying etcd and watches"), "etcd|client/|watch"),
 )

@@ -21,7 +21,7 @@ from .binaries import BINARIES
 from .cni.dataplane import Dataplane
 from .commands import ByColleague, ByInstructor, Command, CommandError, EndFault, StartFault
 from .controllers.manager import ControllerManager
-from .etcd.member import EtcdMember
+from .etcd.member import QUOTA, EtcdMember
 from .faults import Fault
 from .installation.configuration import ClusterConfiguration
 from .kernel.clock import Instant, seconds
@@ -54,6 +54,14 @@ ACCIDENT_AFTER = seconds(60)
 PREPARED_UNTIL = seconds(6)
 
 
+def extra_args(spec: ClusterSpec) -> tuple[tuple[str, str, str], ...]:
+    """Return the flags in which a cluster differs from the defaults of kubeadm."""
+    found = []
+    if spec.etcd_quota << 20 != QUOTA:
+        found.append(("etcd", "quota-backend-bytes", str(spec.etcd_quota << 20)))
+    return tuple(found)
+
+
 class Cluster:
     """A simulated cluster."""
 
@@ -70,7 +78,7 @@ class Cluster:
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
         self.world.prepared_until = PREPARED_UNTIL
-        self.configuration = ClusterConfiguration(spec.version)
+        self.configuration = ClusterConfiguration(spec.version, extra_args=extra_args(spec))
         self.installed = seconds(spec.certificates) - VALID_FOR  # when the certificates were made
         names = (*spec.control_plane_names(), *spec.worker_names())
         self.world.because = (self.world.journal.enter(0, (), ClusterRacked(spec.seed, names)),)
@@ -97,7 +105,7 @@ class Cluster:
         for name, zone in zones:
             machine = self.world.add_machine(name, "control-plane", zone)
             machine.programs = {
-                "etcd": (EtcdMember, {"peers": members, "content": content, "quota": spec.etcd_quota << 20}),
+                "etcd": (EtcdMember, {"peers": members, "content": content}),
                 "api-server": (
                     APIServer,
                     {

@@ -9,6 +9,7 @@ from .api.document import Document, merged
 from .api.x509 import CERTIFICATE
 from .apiserver.first_objects import shared, stored
 from .cni.configuration import CNI_FILE, cni_configuration
+from .etcd.data_directory import prepared_directory
 from .etcd.messages import KeyValue
 from .installation import addons, kubeadm_objects
 from .installation.configuration import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, ClusterConfiguration
@@ -68,7 +69,7 @@ def machine_files(name: str, config: ClusterConfiguration, members: tuple[str, .
     for package in ("kubelet", "kubeadm", "kubectl"):
         files |= package_files(package, config.version)
     if name in members:
-        files |= {**manifests(config, name, members), ETCD_DATA: None}
+        files |= {**manifests(config, name, members), **prepared_directory(name, ETCD_DATA)}
     return files
 
 

@@ -22,9 +22,11 @@ from .client.cache import Index
 from .client.informer import Informer
 from .client.leader_election import LeaderElection
 from .cni.services import KnownService
-from .etcd.messages import Entry, KeyValue, Snapshot
+from .etcd.membership import Identity
+from .etcd.messages import Entry, KeyValue, Member, Snapshot
 from .etcd.mvcc import Revision, Store
 from .etcd.raft_log import RaftLog
+from .etcd.urls import Listener
 from .kernel.component import attributes_of
 from .kernel.disk import File
 from .kernel.files import Volume
@@ -40,6 +42,9 @@ UNCHANGING = (
     Revision,
     Entry,
     Snapshot,
+    Identity,
+    Member,
+    Listener,
     Cached,
     CachedEvent,
     PodInfo,

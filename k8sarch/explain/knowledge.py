@@ -22,6 +22,7 @@ KNOWN = frozenset(
         "ClusterRacked",
         "CommandGiven",
         "DatabaseDefragmented",
+        "MembershipChanged",
         "EntryJoined",
         "EntryLeft",
         "EvictionCancelled",

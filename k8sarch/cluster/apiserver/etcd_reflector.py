@@ -19,6 +19,7 @@ from ..etcd.messages import (
     WatchCreated,
     WatchResponse,
 )
+from ..etcd.mvcc import ERA
 from ..kernel.clock import minutes
 from ..kernel.component import Part
 from ..kernel.journal import Causes
@@ -39,6 +40,8 @@ CHANGES_REMEMBERED = 1_000  # numbers of the latest changes, kept for servers th
 SYSTEM_NAMESPACES = ("default", "kube-node-lease", "kube-public", "kube-system")
 HOUSEKEEPING_PERIOD = minutes(1)
 NOBODY = User("", ())
+
+Objects = list[tuple[str, str, Document, Causes]]  # each with the plural of its kind and its key
 
 
 class EtcdReflector(Part):
@@ -66,7 +69,7 @@ class EtcdReflector(Part):
 
     def objects_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned all objects: fill the cache and start to watch."""
-        objects: list[tuple[str, str, Document, Causes]] = []
+        objects: Objects = []
         for key_value in answer.key_values:
             place = storage.place_of(key_value.key)
             if place is not None:
@@ -74,6 +77,8 @@ class EtcdReflector(Part):
                 objects.append(
                     (*place, self.guarded(storage.decoded(key_value)), (number,) if number else ())
                 )
+        if self.server.world.is_new_milestone("era", answer.revision // ERA):
+            objects = self.record_replacement(answer.revision, objects)
         self.server.cache.fill(answer.revision, objects)
         server = self.server
         because = server.changed_since(0, server.machine.name, server.address, server.etcd)
@@ -83,6 +88,39 @@ class EtcdReflector(Part):
         # Also watch the revisions that no server has recorded yet, so that a time without any server leaves
         # no gap in the journal.
         self.follow_from(min(self.server.world.milestones.get("revision", 0), answer.revision) + 1)
+
+    def record_replacement(self, revision: int, objects: Objects) -> Objects:
+        """etcd has other data than before: record the differences. Returns the objects with their causes."""
+        world = self.server.world
+        if "data replaced" not in world.milestones or world.recorded_cache is None:
+            return objects
+        because = (world.milestones["data replaced"],)
+        before = {
+            (plural, key): cached.document
+            for plural, kept in world.recorded_cache.objects.items()
+            for key, cached in kept.items()
+        }
+
+        def record(verb: str, plural: str, document: Document, what: str) -> Causes:
+            metadata = document["metadata"]
+            names = metadata.get("namespace"), metadata["name"], metadata.get("uid", "")
+            fact = RoutineStored if plural in ("events", "leases") else ObjectStored
+            stored = fact(verb, plural, *names, revision, document, "etcd", what, (), ())
+            return (self.server.record(stored, because),)
+
+        uids = {(plural, key): document["metadata"].get("uid") for plural, key, document, _ in objects}
+        for place, document in list(before.items()):
+            if uids.get(place, "") != document["metadata"].get("uid"):
+                record("deleted", place[0], before.pop(place), "not in its new data")
+        found = []
+        for plural, key, document, causes in objects:
+            old = before.get((plural, key))
+            if old != document:
+                causes = record("updated" if old else "created", plural, document, "as in its new data")
+            found.append((plural, key, document, causes))
+        world.is_new_milestone("revision", revision)
+        world.recorded_cache = self.server.cache
+        return found
 
     def follow_from(self, revision: int) -> None:
         """Watch all keys in etcd from a revision on."""
@@ -206,6 +244,7 @@ class EtcdReflector(Part):
             ),
             because,
         )
+        self.server.world.recorded_cache = self.server.cache
         revisions = self.server.world.revisions
         revisions[revision] = number
         revisions.pop(revision - CHANGES_REMEMBERED, None)

@@ -13,8 +13,10 @@ manager gives each node the next free range.
 
 from collections.abc import Collection
 
+from ..kernel.addresses import NODE_PREFIX as NODE_PREFIX
+from ..kernel.addresses import node_address as node_address
+
 POD_PREFIX = "10.244."
-NODE_PREFIX = "192.168."
 WORKER_NUMBER_MAX = 250
 DNS_SERVER = "10.96.0.10"  # the cluster IP of the Service kube-dns, as kubeadm chooses it
 FIRST = 2  # .1 is the node's bridge
@@ -38,12 +40,6 @@ def number_of(machine: str) -> int:
 def pod_range(machine: str) -> str:
     """Return the pod range of a machine: 10.244.3.0/24 for worker-3."""
     return f"{POD_PREFIX}{number_of(machine)}.0/24"
-
-
-def node_address(machine: str) -> str:
-    """Return the address of the machine itself: 192.168.0.3 for worker-3, and 192.168.1.3 for cp-3."""
-    role, _, number = machine.rpartition("-")
-    return f"{NODE_PREFIX}{int(role == 'cp')}.{number}"
 
 
 def external_address(cluster_ip: str) -> str:

@@ -249,3 +249,32 @@ class LogWriteFailed(Fact):
 
     def describe(self) -> str:
         return f"etcd on {self.machine} cannot write its log, and exits: no space left on device"
+
+
+@dataclass(frozen=True, slots=True)
+class MembershipChanged(Fact):
+    """`action`: that of a MemberChange. `voters`: how many members can vote now."""
+
+    member: str
+    action: str
+    voters: int
+
+    def describe(self) -> str:
+        what = {
+            "add": "was added as a member",
+            "add-learner": "was added as a learner, which has no vote",
+            "promote": "was promoted to a voting member",
+            "remove": "was removed from the members",
+        }[self.action]
+        return f"{label(self.member)} {what}: a majority is now {self.voters // 2 + 1} of {self.voters}"
+
+
+@dataclass(frozen=True, slots=True)
+class DataReplaced(Fact):
+    """`source`: what the member starts from, such as "a restored snapshot"."""
+
+    member: str
+    source: str
+
+    def describe(self) -> str:
+        return f"{label(self.member)} starts from {self.source}"

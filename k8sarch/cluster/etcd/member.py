@@ -10,6 +10,10 @@ Source: etcd `server/etcdserver` (raft.go, v3_server.go, server.go, api/v3rpc/qu
 
 After a start, the store is rebuilt from the last snapshot and the log; etcd also keeps the store itself on
 disk. A read without a known leader waits for one, like a write, up to the request time-out.
+
+Simplified: when a member starts from a restored snapshot, or from any other data than it had, the revision
+jumps to the next million and all clients read everything again. Real etcd does so only after a restore with
+`--bump-revision` and `--mark-compacted`. Without them, components keep stale caches until they are restarted.
 """
 
 from collections import deque
@@ -22,19 +26,34 @@ from ..kernel.impairments import DISK_FULL
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from ..kernel.structs import struct
-from . import mvcc, raft
+from . import data_directory, mvcc, raft
+from .data_directory import DATABASE, LOG_FILE
 from .facts import (
     AlarmDisarmed,
     AlarmRaised,
     DatabaseDefragmented,
+    DataReplaced,
     ElectionStarted,
     HistoryCompacted,
     LeaderElected,
     LeaderFollowed,
     LogWriteFailed,
+    MembershipChanged,
     RequestTimedOut,
+    machine_of,
+)
+from .membership import (
+    REMOVED,
+    Identity,
+    Members,
+    MembershipError,
+    changed,
+    check_change,
+    new_identity,
+    prepared_members,
 )
 from .messages import (
+    BAD_MEMBER,
     NO_SPACE,
     TIMED_OUT,
     TIMED_OUT_AFTER_LEADER_FAILURE,
@@ -44,6 +63,7 @@ from .messages import (
     AlarmReply,
     AppendReply,
     AskProgress,
+    BumpRevision,
     CancelWatch,
     Command,
     Compact,
@@ -53,12 +73,16 @@ from .messages import (
     Entry,
     Forward,
     KeyValue,
+    MemberChange,
+    MembersReply,
     Range,
     RangeReply,
     ReadIndexReply,
     ReadIndexRequest,
     Refused,
+    SaveSnapshot,
     Snapshot,
+    SnapshotReply,
     Status,
     StatusReply,
     Txn,
@@ -82,6 +106,7 @@ from .plan import (
     StoreSnapshot,
 )
 from .quiescence import ELECTION, HEARTBEAT, Quiescence, is_quiescent
+from .urls import Listener, process_at
 from .watch import Envelope, Watchers
 
 REQUEST_TIMEOUT = seconds(7)  # etcd ReqTimeout(): 5 s plus two election time-outs
@@ -91,7 +116,7 @@ READ_INDEX_RETRY = ms(500)  # etcd readIndexRetryTime
 REQUESTS_MAX = 5_000
 # etcd adjustTicks(): a starting member waits for a leader for two ticks plus its random share.
 BOOT_TICKS_SKIPPED = 8
-LOG_FILE = "log"
+PURGE_PERIOD = seconds(30)  # etcd purgeFileInterval
 QUOTA = 2 * 1024**3  # --quota-backend-bytes
 DEFRAGMENTED_PER_SECOND = 100 * 1024**2  # bytes; typical for an SSD
 ROUNDS_REMEMBERED = 64  # revisions whose details are kept until an API server records them
@@ -108,11 +133,22 @@ class Waiting:
 
 
 class EtcdMember(Component):
-    """A member of etcd. `peers` are the addresses of all members and may include its own. `content` is the
-    initial content of the store, and `quota` the largest size of its file in bytes."""
+    """A member of etcd. Its log says to which cluster it belongs. Without a log, that is a prepared cluster
+    with the members at the addresses `peers`, and the keys `content`.
+
+    `quota`: the largest size of its file in bytes. `directory`: its data directory. `source`: what it starts
+    from, if that is not the data of its last run. `listener`: how clients reach it.
+    """
 
     __slots__ = (
         "boot",
+        "identity",
+        "members",
+        "peer_ids",
+        "member_name",
+        "directory",
+        "source",
+        "listener",
         "log_file",
         "state",
         "store",
@@ -144,13 +180,25 @@ class EtcdMember(Component):
         peers: tuple[str, ...],
         content: tuple[KeyValue, ...] = (),
         quota: int = QUOTA,
+        member_name: str = "",
+        directory: str = "",
+        source: str = "",
+        listener: Listener | None = None,
     ) -> None:
         super().__init__(machine, name)
         # Distinguishes this process from earlier ones at the same address.
         self.boot = machine.starts
         self.log_file = self.file(LOG_FILE)
-        self.state = raft.RaftState(self.address, peers)
-        self.store = mvcc.Store(content)
+        if not self.log_file.synced:
+            members = prepared_members(tuple(sorted({*peers, self.address})))
+            self.log_file.replace([new_identity(members, self.address, "prepared", content)])
+        self.identity: Identity = self.log_file.synced[0]
+        self.members: Members = ()
+        self.peer_ids: dict[str, int] = {}  # see `knows`
+        self.member_name = member_name or machine.name
+        self.directory, self.source, self.listener = directory, source, listener
+        self.state = raft.RaftState(self.address, ())
+        self.store = mvcc.Store(self.identity.content)
         self.quota = quota
         # Messages of clients, with their causes, that wait for a defragmentation. None: there is none.
         self.postponed: list[tuple[object, str, Causes]] | None = None
@@ -179,11 +227,15 @@ class EtcdMember(Component):
 
     def start(self) -> None:
         """Load the state from disk, and start the election timer."""
-        self.connect(self.state.peers)
+        if self.source:
+            self.world.milestones["data replaced"] = self.record(DataReplaced(self.address, self.source))
+        self.world.milestones[self.address] = self.identity.cluster_id ^ self.identity.member_id
+        self.set_members(self.identity.members)
         self.recover()
+        self.connect(self.state.peers)
         self.leader_since = self.world.now
         ticks = raft.ELECTION_TICKS - BOOT_TICKS_SKIPPED + self.rng.below(raft.ELECTION_TICKS)
-        if not self.state.peers:
+        if self.state.quorum == 1:
             ticks = 1
         self.timeout = self.within_a_tick(ticks)
         self.listen_step(LISTEN)
@@ -195,7 +247,7 @@ class EtcdMember(Component):
         again for each attempt."""
         refused = []
         for peer in peers:
-            other = self.world.machines[peer.partition("/")[0]]
+            other = self.world.machines[machine_of(peer)]
             succeeds = not (self.machine.has_expired or other.has_expired)
             self.world.links.handshake(self.machine.name, other.name, succeeds)
             if not succeeds:
@@ -213,8 +265,8 @@ class EtcdMember(Component):
                 case Snapshot():
                     state.snapshot = record
                     state.log = raft.RaftLog(record.index, record.term)
-                    self.store.thaw(record.content)
-                    self.applied = commit = record.index
+                    self.load(record)
+                    commit = record.index
                 case Save():
                     state.term, state.vote = record.term, record.voted_for
                 case LogBegin():
@@ -225,11 +277,119 @@ class EtcdMember(Component):
         state.log.commit = min(commit, state.log.last_index)
         self.apply(state.log.commit)
 
+    def load(self, snapshot: Snapshot) -> None:
+        self.store.thaw(snapshot.content)
+        self.applied = snapshot.index
+        if snapshot.index > self.identity.index and snapshot.members != self.members:
+            self.set_members(snapshot.members)
+
+    def fail(self, message: str) -> None:
+        """Exit with an error."""
+        machine, name = self.machine, self.name
+        machine.write_log(name, f"{message}\n")
+        machine.record_failure(name, message)
+        machine.exit(name, 1)
+
+    def file_changed(self, path: str) -> None:
+        """Notice that the database was copied or deleted. If it was moved, its open file still works."""
+        if not self.directory:
+            return
+        machine, label = self.machine, data_directory.current_label(self.machine)
+        files = machine.invocations[self.name].files
+        if files.content(f"{self.directory}/{DATABASE}") == label:
+            if machine.files.content(path) == label and data_directory.count_files(self.world, label) > 1:
+                data_directory.relabel(machine, files, self.directory)
+        elif "purge" not in self.armed and label not in machine.root.contents.values():
+            error = (
+                f"failed to purge snap db file: open {self.directory}/member/snap: no such file or directory"
+            )
+            self.arm("purge", PURGE_PERIOD, self.fail, error, None, "Then it misses its files, and exits.")
+
+    # Membership
+
+    def set_members(self, members: Members) -> None:
+        if self.quiescence is not None:
+            self.quiescence.end()
+        if all(each.id != self.identity.member_id for each in members):
+            self.after(0, self.fail, REMOVED)
+            return
+        self.members = members
+        self.peer_ids = {each.address: self.identity.cluster_id ^ each.id for each in members}
+        learners = tuple(each.address for each in members if each.is_learner)
+        if plan := raft.set_members(self.state, tuple(self.peer_ids), learners):
+            self.carry_out(plan)
+
+    def knows(self, address: str) -> bool:
+        """Whether a process is a member of our cluster. etcd sends the IDs of both with each connection."""
+        return self.peer_ids.get(address, -1) == self.world.milestones.get(address)
+
+    def change_members(self, request: MemberChange, client: str) -> None:
+        world = self.world
+        address = process_at(world, request.peer_url)
+        request = MemberChange(request.id, request.action, request.peer_url, request.member_id, "", address)
+        connected = [
+            each
+            for each in self.peer_ids
+            if self.knows(each) and not world.is_down(each) and world.reaches(self.address, each, None)
+        ]
+        try:
+            check_change(self.members, request, connected)
+        except MembershipError as error:
+            self.send(client, Refused(request.id, BAD_MEMBER, str(error)))
+        else:
+            self.write(request, client)
+
+    def is_changing_members(self) -> bool:
+        """Whether a change of the membership may be under way. Only one at a time is safe."""
+        log = self.state.log
+        entries = log.slice(max(self.applied, log.offset) + 1, log.last_index)
+        commands = [entry.command for entry in entries] + [command for command, _ in self.proposed]
+        return any(each is None or changes_members(each) for each in commands)
+
+    def apply_member_change(self, entry: Entry, request: MemberChange, mine: Waiting | None) -> None:
+        if entry.index <= self.identity.index:  # we joined later
+            return
+        cluster_id = self.identity.cluster_id
+        try:
+            members, member = changed(self.members, request, entry.index)
+        except MembershipError as error:
+            answer: object = Refused(request.id, BAD_MEMBER, str(error))
+        else:
+            if not request.name and self.world.is_new_milestone(f"members of {cluster_id}", entry.index):
+                voters = sum(not each.is_learner for each in members)
+                self.world.because = (self.record(MembershipChanged(member.address, request.action, voters)),)
+            self.set_members(members)
+            answer = MembersReply(request.id, members, cluster_id)
+        if mine is not None:
+            self.send(mine.client, answer)
+
+    def announce(self, _: None) -> None:
+        """Propose our name, and the revision with which replaced data continues, until both are applied."""
+        requests: list[MemberChange | BumpRevision] = []
+        own, revision = self.identity.member_id, self.world.milestones.get(f"era of {self.address}", 0)
+        if self.store.revision < revision:
+            requests.append(BumpRevision(revision))
+        if any(each.id == own and each.name != self.member_name for each in self.members):
+            requests.append(MemberChange(0, "publish", "", own, self.member_name))
+        for request in requests:
+            self.propose(Command(self.address, 0, request), self.world.because)
+        if requests and self.state.leader:
+            self.arm(
+                "announce", REQUEST_TIMEOUT, self.announce, then="Then it checks that the others know it."
+            )
+
     # Receiving messages
 
     def receive(self, message: object, sender: str) -> None:
         kind = type(message)
-        if kind in FROM_PEERS:
+        if kind not in BETWEEN_MEMBERS:
+            self.serve(message, sender)
+        elif not self.knows(sender):
+            return
+        elif "data replaced" in self.world.milestones and (panic := raft.contradiction(self.state, message)):
+            self.world.because = (self.world.milestones["data replaced"],)
+            self.fail(f"panic: {panic}")
+        elif kind in FROM_PEERS:
             plan = RULES[kind](self.state, message, sender, self.world.now)
             if plan:
                 self.carry_out(plan)
@@ -239,8 +399,6 @@ class EtcdMember(Component):
             self.read_index_known(message.number, message.index)
         elif type(message) is Forward:
             self.propose(message.command, self.world.because)
-        else:
-            self.serve(message, sender)
 
     def serve(self, message: object, sender: str) -> None:
         """Handle a message of a client."""
@@ -254,6 +412,12 @@ class EtcdMember(Component):
                 self.write(message, sender)
             case Range():
                 self.answer_range(Waiting(sender, message, self.world.because, self.world.now))
+            case MemberChange(action="list"):
+                self.read(message, sender)
+            case MemberChange():
+                self.change_members(message, sender)
+            case SaveSnapshot():
+                self.send(sender, SnapshotReply(message.id, data_directory.save(self.machine, self.store)))
             case Defragment():
                 self.defragment(message, sender)
             case Watch():
@@ -276,6 +440,8 @@ class EtcdMember(Component):
                     self.store.in_use,
                     self.quota,
                     self.store.alarms,
+                    self.identity.cluster_id,
+                    self.members,
                 )
                 self.send(sender, reply)
             case ConnectionClosed(client) | ConnectionRefused(client):
@@ -354,7 +520,7 @@ class EtcdMember(Component):
         self.log_file.write(step)
 
     def store_snapshot(self, step: StoreSnapshot) -> None:
-        self.log_file.replace([step.snapshot, Save(self.state.term, self.state.vote)])
+        self.log_file.replace([self.identity, step.snapshot, Save(self.state.term, self.state.vote)])
 
     def send_step(self, step: Send) -> None:
         message, because = step.message, step.because
@@ -377,8 +543,7 @@ class EtcdMember(Component):
 
     def restore(self, step: Restore) -> None:
         """Load a snapshot. Requests of our clients that it covers are answered only by their time-out."""
-        self.store.thaw(step.snapshot.content)
-        self.applied = step.snapshot.index
+        self.load(step.snapshot)
         self.deliver(self.watchers.catch_all_up(self.store))
         self.serve_reads()
 
@@ -466,7 +631,7 @@ class EtcdMember(Component):
 
     # Writing
 
-    def write(self, request: Txn | Compact | Alarm, client: str) -> None:
+    def write(self, request: Txn | Compact | Alarm | MemberChange, client: str) -> None:
         """Handle a client's write. It goes through the log, unless the transaction only reads."""
         cost = 0
         if type(request) is Txn:
@@ -502,6 +667,8 @@ class EtcdMember(Component):
         another member is dropped."""
         state = self.state
         if state.role == raft.LEADER:
+            if changes_members(command) and self.is_changing_members():
+                return  # its client times out
             if self.syncing:
                 # Commands that arrive while the disk is busy are sent together.
                 self.proposed.append((command, because))
@@ -521,6 +688,7 @@ class EtcdMember(Component):
         if not self.state.leader:
             return
         self.leader_since = self.world.now
+        self.announce(None)
         held, self.held = self.held, {}
         for number, waiting in held.items():
             self.writing[number] = waiting
@@ -575,6 +743,14 @@ class EtcdMember(Component):
         if type(request) is Alarm:
             self.apply_alarm(entry, request, mine)
             return
+        if type(request) is MemberChange:
+            self.apply_member_change(entry, request, mine)
+            return
+        if type(request) is BumpRevision:
+            if request.revision > self.store.revision:
+                self.store.skip_to(request.revision)
+                self.deliver(self.watchers.catch_all_up(self.store))
+            return
         assert isinstance(request, Compact), f"{request!r} is in the log"
         try:
             self.store.compact(request.revision)
@@ -594,7 +770,8 @@ class EtcdMember(Component):
             store.alarms = tuple(dict.fromkeys((*before, request.member)))
         elif request.action == "disarm":
             store.alarms = ()
-        if store.alarms != before and self.world.is_new_milestone("alarm", entry.index):
+        kind = f"alarm of {self.identity.cluster_id}"
+        if store.alarms != before and self.world.is_new_milestone(kind, entry.index):
             fact = AlarmRaised(request.member, self.quota) if store.alarms else AlarmDisarmed(before)
             self.world.milestones["last alarm"] = self.record(fact)
         if request.action == "raise":
@@ -654,11 +831,12 @@ class EtcdMember(Component):
         """Replace the older part of the log by a snapshot, in memory and on disk."""
         state = self.state
         log = state.log
-        snapshot = Snapshot(self.applied, log.term_at(self.applied) or 0, self.store.frozen())
+        snapshot = Snapshot(self.applied, log.term_at(self.applied) or 0, self.store.frozen(), self.members)
         raft.compact(state, snapshot)
         # The whole file is replaced at once, so data that was still being written is included.
         self.log_file.replace(
             [
+                self.identity,
                 snapshot,
                 LogBegin(log.offset, log.offset_term),
                 Save(state.term, state.vote),
@@ -668,7 +846,7 @@ class EtcdMember(Component):
 
     # Reading
 
-    def read(self, request: Range | Txn, client: str) -> None:
+    def read(self, request: Range | Txn | MemberChange, client: str) -> None:
         """Handle a linearizable read. All waiting reads share one question to the leader."""
         if len(self.reading) >= REQUESTS_MAX:
             self.send(client, Refused(request.id, TOO_MANY_REQUESTS, WHY[TOO_MANY_REQUESTS]))
@@ -740,6 +918,9 @@ class EtcdMember(Component):
                 waiting = self.reading.pop(number)
                 if type(waiting.request) is Range:
                     self.answer_range(waiting)
+                elif type(waiting.request) is MemberChange:
+                    reply = MembersReply(waiting.request.id, self.members, self.identity.cluster_id)
+                    self.send(waiting.client, reply, waiting.because)
                 else:
                     self.answer_reading_txn(waiting)
 
@@ -825,8 +1006,13 @@ class EtcdMember(Component):
             self.world.post(self.address, envelope.to, envelope.message, envelope.because, None)
 
 
+def changes_members(command: Command) -> bool:
+    return type(command.request) is MemberChange and command.request.action != "publish"
+
+
 RULES = raft.RULES
 FROM_PEERS = frozenset(raft.FROM_PEERS)
+BETWEEN_MEMBERS = FROM_PEERS | {ReadIndexRequest, ReadIndexReply, Forward}
 WRITES = frozenset((Save, Store, StoreSnapshot))
 CARRY_OUT: dict[type, Callable[..., None]] = {
     Save: EtcdMember.save,

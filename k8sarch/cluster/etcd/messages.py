@@ -25,7 +25,7 @@ class Command:
 
     origin: str
     number: int
-    request: "Txn | Compact | Alarm"
+    request: "Txn | Compact | Alarm | MemberChange | BumpRevision"
     cost: int = 0
 
 
@@ -41,12 +41,31 @@ class Entry:
 
 
 @struct
+class Member:
+    """`name`: empty until it has started. `address`: of the process that `peer_url` leads to."""
+
+    id: int
+    name: str
+    peer_url: str
+    address: str
+    is_learner: bool = False
+
+
+@struct
+class BumpRevision:
+    """In the log: continue with this revision, and mark all earlier ones as compacted."""
+
+    revision: int
+
+
+@struct
 class Snapshot:
     """The content of the store after the entries up to `index` (see `mvcc.Store.frozen`)."""
 
     index: int
     term: int
     content: tuple[Any, ...]
+    members: tuple[Member, ...] = ()
 
 
 @struct
@@ -304,6 +323,43 @@ class AlarmReply:
 
 
 @struct
+class MemberChange:
+    """`action`: "list", "add", "add-learner", "promote", "remove", or "publish", with which a member tells
+    its `name`. Either `peer_url` or `member_id` says who is meant. etcd fills in `address`."""
+
+    id: int
+    action: str
+    peer_url: str = ""
+    member_id: int = 0
+    name: str = ""
+    address: str = ""
+
+
+@struct
+class MembersReply:
+    """The members after the change."""
+
+    id: int
+    members: tuple[Member, ...]
+    cluster_id: int
+
+
+@struct
+class SaveSnapshot:
+    """Ask a member for a copy of its database. That needs no majority."""
+
+    id: int
+
+
+@struct
+class SnapshotReply:
+    """`label`: the content of the file, see data_directory.py."""
+
+    id: int
+    label: str
+
+
+@struct
 class Defragment:
     """Ask a member to rewrite its database file without the free pages."""
 
@@ -393,6 +449,8 @@ class StatusReply:
     in_use: int  # bytes of the file that are not free
     quota: int
     alarms: tuple[str, ...]  # the members that have no space
+    cluster_id: int
+    members: tuple[Member, ...]
 
 
 @struct
@@ -413,6 +471,7 @@ TOO_MANY_REQUESTS = "too-many-requests"
 DUPLICATE_KEY = "duplicate-key"
 TOO_LARGE = "too-large"
 NO_SPACE = "no-space"
+BAD_MEMBER = "bad-member"
 SANDBOX_FULL = "sandbox-full"
 
 WHY = {

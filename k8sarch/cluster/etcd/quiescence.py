@@ -47,11 +47,14 @@ def is_quiescent(leader: EtcdMember) -> bool:
     world, state = leader.world, leader.state
     if state.role != raft.LEADER or leader.syncing or state.log.commit != state.log.last_index:
         return False
+    if state.learners or world.quiescence is not None:  # a world can have several clusters of etcd
+        return False
     for peer in state.peers:
         member = world.process_as(peer, type(leader))
         if not (
             member is not None
             and member.alive == RUNNING
+            and leader.knows(peer)
             and not member.syncing
             and world.links.is_clear(leader.machine.name, member.machine.name)
             and raft.is_in_step(state, member.state)

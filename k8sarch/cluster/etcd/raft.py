@@ -7,7 +7,7 @@ Source: Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm
 sections 6.4 (reads), 9.6 (pre-vote) and 10.2.1 (the leader writes to its disk in parallel with its
 followers); etcd raft `raft.go` for pre-vote with check-quorum and for the leader's view of a follower.
 
-Simplified: membership is fixed, and leadership cannot be transferred. A member does not tick every 100 ms;
+Simplified: leadership cannot be transferred. A member does not tick every 100 ms;
 its timers are set to the tick at which it would act. A lost snapshot is sent again after an election
 time-out; etcd's transport reports the loss.
 """
@@ -133,6 +133,7 @@ class RaftState:
     __slots__ = (
         "me",
         "peers",
+        "learners",
         "quorum",
         "term",
         "vote",
@@ -155,6 +156,7 @@ class RaftState:
     def __init__(self, me: str, members: tuple[str, ...]) -> None:
         self.me = me
         self.peers = tuple([member for member in sorted(members) if member != me])
+        self.learners: tuple[str, ...] = ()  # the members without a vote
         self.quorum = (len(self.peers) + 1) // 2 + 1
         self.term = 0
         self.vote = ""  # the member that we voted for in `term`
@@ -179,6 +181,46 @@ class RaftState:
         """All members in order, including this one."""
         return tuple(sorted((self.me, *self.peers)))
 
+    @property
+    def voters(self) -> int:
+        """The number of members that vote."""
+        return len(self.peers) + 1 - len(self.learners)
+
+
+def set_members(state: RaftState, members: tuple[str, ...], learners: tuple[str, ...]) -> Plan:
+    """Change the membership (thesis 4.1). A smaller majority may commit more entries."""
+    state.peers = tuple([member for member in sorted(members) if member != state.me])
+    state.learners = learners
+    state.quorum = state.voters // 2 + 1
+    state.votes = {voter: granted for voter, granted in state.votes.items() if voter in members}
+    plan: list[Step] = []
+    if state.role == LEADER:
+        for peer in state.peers:
+            if peer not in state.progress:
+                state.progress[peer] = Progress(state.log.last_index + 1)
+                state.progress[peer].active = True  # it has until the next check of the quorum
+        state.progress = {peer: state.progress[peer] for peer in state.peers}
+        advance_commit(state, plan)
+    return plan
+
+
+def contradiction(state: RaftState, message: object) -> str:
+    """Return the panic for a message that is impossible unless a member has lost data, or ""."""
+    last = state.log.last_index
+    match message:
+        case Heartbeat(term=term, commit=index) | AppendReply(term=term, index=index, accepted=True) if (
+            term >= state.term and index > last
+        ):
+            return (
+                f"tocommit({index}) is out of range [lastIndex({last})]. "
+                "Was the raft log corrupted, truncated, or lost?"
+            )
+        case Heartbeat() | AppendEntries() | InstallSnapshot() if (
+            state.role == LEADER and message.term == state.term
+        ):
+            return f"[simulated] Two members lead term {state.term}, because data was lost."
+    return ""
+
 
 def step(state: RaftState, message: object, sender: str, now: Instant) -> Plan:
     """Handle `message` from `sender` at `now`, by a clock that never goes backwards. Updates `state` and
@@ -193,6 +235,8 @@ def on_election_due(state: RaftState, _: ElectionDue, sender: str, now: Instant)
     """No leader was heard for a whole election time-out: start a pre-vote (thesis 9.6)."""
     if state.role == LEADER:
         return NOTHING
+    if state.me in state.learners:
+        return [LISTEN]
     plan: list[Step] = []
     if state.leader:
         plan.append(
@@ -204,7 +248,7 @@ def on_election_due(state: RaftState, _: ElectionDue, sender: str, now: Instant)
     state.attempts += 1
     become(state, PRE_CANDIDATE, leader="")
     state.votes = {state.me: True}
-    if not state.peers:
+    if state.quorum == 1:
         return [*plan, *start_election(state)]
     asked = state.term + 1
     plan.append(
@@ -228,7 +272,7 @@ def start_election(state: RaftState) -> list[Step]:
     state.vote = state.me
     state.votes = {state.me: True}
     plan: list[Step] = [Record(ElectionStarted(state.me, state.term, pre=False)), Save(state.term, state.me)]
-    if not state.peers:
+    if state.quorum == 1:
         return [*plan, *become_leader(state)]
     request = VoteRequest(state.term, state.log.last_index, state.log.last_term)
     return [*plan, LISTEN_FRESH, *[Send(peer, request) for peer in state.peers]]
@@ -292,6 +336,8 @@ def count_vote(
 ) -> Plan:
     """Count a vote. Returns `won(state)` when a majority says yes, and the plan to follow when a majority
     says no."""
+    if voter in state.learners:
+        return NOTHING
     state.votes.setdefault(voter, granted)
     yes = sum(state.votes.values())
     if yes >= state.quorum:
@@ -326,7 +372,7 @@ def enter_term(state: RaftState, term: int) -> list[Step]:
     """Become a follower without a leader in a later term. The caller must plan the Save."""
     plan: list[Step] = []
     if state.role == LEADER:
-        plan.append(Record(LeaderSteppedDown(state.me, state.term, term, 0, len(state.peers) + 1)))
+        plan.append(Record(LeaderSteppedDown(state.me, state.term, term, 0, state.voters)))
     state.term, state.vote = term, ""
     become(state, FOLLOWER, leader="")
     plan.append(LISTEN_FRESH)
@@ -359,7 +405,7 @@ def become_leader(state: RaftState) -> list[Step]:
     state.round = state.beats = 0
     state.progress = {peer: Progress(log.last_index + 1) for peer in state.peers}
     return [
-        Record(LeaderElected(state.me, state.term, len(voters), len(state.peers) + 1, voters)),
+        Record(LeaderElected(state.me, state.term, len(voters), state.voters, voters)),
         BEAT,
         *append(state, ((None, ()),)),
     ]
@@ -533,8 +579,9 @@ def advance_commit(state: RaftState, plan: list[Step]) -> None:
     (figure 8)."""
     log = state.log
     held = [state.stable]
-    for progress in state.progress.values():
-        held.append(progress.match)
+    for peer, progress in state.progress.items():
+        if peer not in state.learners:
+            held.append(progress.match)
     held.sort()
     index = held[-state.quorum]
     if index <= log.commit or log.term_at(index) != state.term:
@@ -567,9 +614,9 @@ def check_quorum(state: RaftState, now: Instant) -> Plan:
     """Step down unless a majority was heard since the last check (etcd's CheckQuorum)."""
     silent = tuple([peer for peer, progress in state.progress.items() if not progress.active])
     if silent:
-        heard_from = len(state.peers) + 1 - len(silent)
+        heard_from = state.voters - sum(peer not in state.learners for peer in silent)
         if heard_from < state.quorum:
-            fact = LeaderSteppedDown(state.me, state.term, 0, heard_from, len(state.peers) + 1)
+            fact = LeaderSteppedDown(state.me, state.term, 0, heard_from, state.voters)
             return [Record(fact, silent=silent), *follow(state, state.term, "", now)]
         stop_sending_ahead(state, silent)
     for progress in state.progress.values():
@@ -690,7 +737,8 @@ def on_round_answered(state: RaftState, term: int, round_: int) -> Plan:
 
 def confirm_reads(state: RaftState, plan: list[Step]) -> None:
     """Answer the reads that a majority has confirmed."""
-    heard_rounds = sorted([state.round, *[progress.round for progress in state.progress.values()]])
+    rounds = [progress.round for peer, progress in state.progress.items() if peer not in state.learners]
+    heard_rounds = sorted([state.round, *rounds])
     answer_reads(state, heard_rounds[-state.quorum], plan)
 
 

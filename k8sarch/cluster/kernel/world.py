@@ -87,6 +87,7 @@ class World:
         "details",
         "rounds",
         "revisions",
+        "recorded_cache",
         "wire",
         "records_heartbeats",
         "routes",
@@ -118,6 +119,7 @@ class World:
             int, tuple[Any, ...]
         ] = {}  # revision of etcd → how it was committed, until it is recorded
         self.revisions: dict[int, int] = {}  # recent revision of etcd → the change that recorded it
+        self.recorded_cache: Any = None  # the watch cache of the API server that recorded the last revision
         # Messages that arrived or were lost, recorded only while a viewer needs them
         self.wire: list[WireRecord] | None = None
         self.records_heartbeats = (

@@ -9,9 +9,18 @@ from itertools import islice
 
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver.storage import FOLDERS, ROOT, place_of, writer_of
-from k8sarch.cluster.etcd.member import LOG_FILE
-from k8sarch.cluster.etcd.messages import Alarm, Compact, Delete, Entry, Get, Put, Snapshot, Txn
-from k8sarch.cluster.etcd.plan import LogBegin, Store
+from k8sarch.cluster.etcd.data_directory import LOG_FILE, log_in
+from k8sarch.cluster.etcd.messages import (
+    Alarm,
+    BumpRevision,
+    Compact,
+    Delete,
+    Entry,
+    Get,
+    MemberChange,
+    Put,
+    Txn,
+)
 from k8sarch.cluster.etcd.raft_log import RaftLog
 from k8sarch.cluster.kernel.machine import Machine
 from k8sarch.explain.scenes.rows import Row
@@ -22,16 +31,8 @@ ROUTINE = (FOLDERS["leases"], FOLDERS["events"], FOLDERS["endpoints"])
 
 def log_on_disk(machine: Machine) -> RaftLog:
     """Return the log that a stopped member will load when it starts."""
-    log, commit = RaftLog(), 0
     file = machine.disk.files.get(LOG_FILE)
-    for record in file.synced if file else ():
-        if isinstance(record, Snapshot | LogBegin):
-            log, commit = RaftLog(record.index, record.term), max(commit, record.index)
-        elif isinstance(record, Store):
-            commit = max(commit, record.commit)
-            log.put(record.entries)
-    log.commit = min(commit, log.last_index)
-    return log
+    return log_in(file.synced if file else [])
 
 
 def shown_indexes(newest: RaftLog, logs: list[RaftLog], *, is_stuck: bool) -> list[int]:
@@ -60,14 +61,8 @@ def is_replaced(entry: Entry, newest: RaftLog) -> bool:
 def is_routine(entry: Entry) -> bool:
     request = entry.command and entry.command.request
     if isinstance(request, Txn):
-        return not is_restore(entry) and main_operation(request).key.startswith(ROUTINE)
+        return main_operation(request).key.startswith(ROUTINE)
     return isinstance(request, Alarm) and request.action == "list"
-
-
-def is_restore(entry: Entry) -> bool:
-    """Whether etcdutl wrote the entry. The API server always makes a write depend on a comparison."""
-    request = entry.command and entry.command.request
-    return isinstance(request, Txn) and not request.compares
 
 
 def main_operation(request: Txn) -> Put | Delete | Get:
@@ -99,7 +94,7 @@ def verb_of(key: str, value: object, *, is_new: bool) -> str:
 
 def entry_row(entry: Entry) -> Row:
     """Return {index, term, change, verb}, and for a write of an object the fields of `object_of`. Other verbs
-    are empty (the first entry of a leader), compact, raise, disarm and restore."""
+    are empty (the first entry of a leader), compact, raise, disarm, member and restore."""
     row: Row = {"index": entry.index, "term": entry.term, "change": entry.because[0] if entry.because else 0}
     if entry.command is None:
         return row | {"verb": "empty"}
@@ -108,7 +103,9 @@ def entry_row(entry: Entry) -> Row:
         return row | {"verb": "compact"}
     if isinstance(request, Alarm):
         return row | {"verb": request.action}
-    if is_restore(entry):
+    if isinstance(request, MemberChange):
+        return row | {"verb": "member"}
+    if isinstance(request, BumpRevision):
         return row | {"verb": "restore"}
     operation = main_operation(request)
     is_new = any(each.key == operation.key and each.value == 0 for each in request.compares)

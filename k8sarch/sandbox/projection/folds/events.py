@@ -47,6 +47,8 @@ FOLDS: dict[str, Fold] = {
             "OverloadEnded",
             "SnapshotInstalled",
             "DatabaseDefragmented",
+            "DataReplaced",
+            "MembershipChanged",
             "ReadinessChanged",
         ),
         _normal_event,

@@ -40,6 +40,7 @@ function wordsOf(entry) {
     compact: [[t('compact')], [t('the history')]],
     raise: [[t('raise alarm')], ['NOSPACE']],
     disarm: [[t('disarm alarm')], ['NOSPACE']],
+    member: [[t('change')], [t('a member')]],
     restore: [[t('restore')], [t('the snapshot')]],
   }[entry.verb];
   const verb = verbName(entry.verb);

@@ -59,7 +59,7 @@ ACTIVITIES = (
     Activity(
         "nodes",
         gettext_noop("Breaking and repairing machines"),
-        "faults/|kernel/|node_lifecycle|node_status|eviction|ipmitool|kubeadm|ssh|systemd|systemctl",
+        "binaries/|faults/|kernel/|node_lifecycle|node_status|eviction|ipmitool|kubeadm|ssh|systemd|systemctl",
     ),
     Activity("control-plane", gettext_noop("Studying etcd and watches"), "etcd|client/|watch"),
 )

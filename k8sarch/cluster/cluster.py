@@ -111,8 +111,6 @@ class Cluster:
                     {
                         "quota": self.quota,
                         "originals": originals,
-                        "max_requests_inflight": spec.inflight_limits[0],
-                        "max_mutating_requests_inflight": spec.inflight_limits[1],
                         "speed": spec.api_speed,
                     },
                 ),

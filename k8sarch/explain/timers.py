@@ -9,7 +9,7 @@ from typing import Any, NamedTuple, cast
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources.lease import Lease, holder_address
 from k8sarch.cluster.api.times import instant_of
-from k8sarch.cluster.client.leader_election import LEASE_DURATION, Candidate, holder_of
+from k8sarch.cluster.client.leader_election import Candidate, holder_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers.manager import ControllerManager
 from k8sarch.cluster.etcd.member import EtcdMember
@@ -35,6 +35,7 @@ LABELS = {  # name, or the part before its colon → (label, kind)
     "client: calls": ("oldest call", ROUTINE),
     "lease: attempt": ("next check of the lease", ROUTINE),
     "lease: renew deadline": ("its leadership, unless renewed", ROUTINE),
+    "etcd keepalive": ("next check of etcd", ROUTINE),
     "tick": ("next periodic check", ROUTINE),
     "runtime check": ("next check of the runtime", ROUTINE),
     "node status": ("next check of its node", ROUTINE),
@@ -322,9 +323,10 @@ def leader_leases(cluster: Cluster) -> list[Timer]:
                     "old lease",
                     ROUTINE,
                     f"components/{component.address}",
-                    election.record_changed + LEASE_DURATION,
+                    election.record_changed + election.held_for,
                     election.record_changed,
-                    f"Then it may take the lease {election.lease}: nobody has renewed it for 15 s.",
+                    f"Then it may take the lease {election.lease}: "
+                    f"nobody has renewed it for {election.held_for // 1_000_000} s.",
                     (),
                     holder_address(election.record),
                     True,

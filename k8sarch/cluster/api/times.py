@@ -95,3 +95,9 @@ def human_duration(duration: Duration) -> str:
     if years < 8:
         return f"{years}y{days % 365}d" if days % 365 else f"{years}y"
     return f"{years}y"
+
+
+def klog_line(level: str, instant: Instant, source: str, message: str) -> str:
+    """Format a line of a component's log. `level`: I, W, E or F. `source`: such as run.go:72."""
+    time = micro_timestamp(instant)
+    return f"{level}{time[5:7]}{time[8:10]} {time[11:-1]}       1 {source}] {message}"

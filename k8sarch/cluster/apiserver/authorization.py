@@ -1,5 +1,5 @@
 """Authorization: the group system:masters may do everything. For all others, the node authorizer
-(node_authorizer.py) or RBAC (rbac.py) must allow a request.
+(node_authorizer.py) or RBAC (rbac.py) must allow a request, unless --authorization-mode names others.
 
 Source: k8s `pkg/kubeapiserver/authorizer/reload.go`; apiserver `pkg/endpoints/filters/authorization.go` and
 `impersonation.go`, `pkg/endpoints/request/requestinfo.go`.
@@ -48,11 +48,14 @@ ALLOWED = Decision(True)
 
 def decide(user: User, asked: Asked, objects: Objects) -> Decision:
     """Ask the authorizers in turn, until one allows the action."""
-    if MASTERS in user.groups:
+    modes = objects.settings.authorization_modes
+    if MASTERS in user.groups or "AlwaysAllow" in modes:
         return ALLOWED
-    refusal = node_refusal(user.node, asked, objects) if user.node else ""
+    refusal = node_refusal(user.node, asked, objects) if user.node and "Node" in modes else ""
     if refusal is None:
         return ALLOWED
+    if "RBAC" not in modes:
+        return Decision(False, "Everything is forbidden." if "AlwaysDeny" in modes else refusal)
     if grant := grant_for(user, asked, objects):
         return Decision(True, "", grant)
     missing = joined_errors(missing_roles(user, asked.namespace, objects))

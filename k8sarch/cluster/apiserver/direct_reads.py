@@ -18,7 +18,7 @@ from ..kernel.component import RUNNING
 from ..kernel.cost import Cost, charge_bytes, meter
 from ..kernel.world import World
 from . import routes
-from .authentication import ANONYMOUS, User, authenticated
+from .authentication import ANONYMOUS, User
 from .authorization import authorize, demand
 from .discovery import discovered
 from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
@@ -50,7 +50,7 @@ class DirectRead:
         server = self.server
         number = server.world.milestones[COUNT]
         try:
-            user = server.bearer(token) if token else authenticated(ANONYMOUS)
+            user = server.bearer(token) if token else server.identify(ANONYMOUS)
             try:
                 request = routes.parse(number, method, self.target, None, user=user.name)
             except NoSuchPath:  # not the path of a kind

@@ -1,5 +1,5 @@
-"""The API server: authenticates, authorizes, admits and validates requests, and stores objects in the etcd
-member on its machine.
+"""The API server: authenticates, authorizes, admits and validates requests, and stores objects in etcd,
+by default through the member on its machine.
 
 It has no state except the watch cache, which is filled from etcd after each start. A write is answered when
 this server has received its revision, and the response carries the change that stored it. A write that is
@@ -42,12 +42,13 @@ from ..kernel.machine import Machine
 from . import component_status, storage
 from .api_services import Availability, check_available
 from .audit import Audit
-from .authentication import User, authenticated
+from .authentication import ANONYMOUS, User, authenticated
 from .authorization import authorize, impersonated
 from .bootstrap_tokens import TOKEN, bootstrap_user
 from .certificates import LOG, LOG_LINES, is_valid, refusal, unreachable_etcd
 from .connections import CONNECTIONS
 from .definitions import Definitions, defined_kind
+from .etcd_client import EtcdClient, EtcdEndpoint
 from .etcd_reflector import EtcdReflector
 from .facts import RequestRefused, RoutineRefused, StoreLost
 from .flow_control.dispatcher import REQUEST_TIMEOUT, FlowControl
@@ -65,6 +66,7 @@ from .quota import Quota
 from .reads import Reads
 from .restoration import Restoration
 from .routes import kind_of
+from .settings import AccessSettings
 from .stages import stage_of
 from .tokens import note_of_use, verified
 from .watch_cache import WatchCache
@@ -89,7 +91,9 @@ UNREACHABLE = (
 class APIServer(Component):
     __slots__ = (
         "quota",
+        "settings",
         "etcd",
+        "etcd_client",
         "cache",
         "audit",
         "reflector",
@@ -122,10 +126,14 @@ class APIServer(Component):
         max_mutating_requests_inflight: int = 200,
         priority_and_fairness: bool = True,
         speed: int = SPEED,
+        settings: AccessSettings | None = None,
+        etcd_endpoints: tuple[EtcdEndpoint, ...] = (),
     ) -> None:
         super().__init__(machine, name)
         self.quota = quota or Quota.for_workers(WORKERS_MAX)
+        self.settings = settings or AccessSettings()
         self.etcd = f"{machine.name}/etcd"
+        self.etcd_client = EtcdClient(self, etcd_endpoints)
         self.cache = WatchCache()
         self.audit = Audit(self.world, self.address)
         self.reflector, self.reads, self.watches, self.writes = (
@@ -179,7 +187,8 @@ class APIServer(Component):
     def receive(self, message: object, sender: str) -> None:
         match message:
             case WatchResponse():
-                self.reflector.follow(message)
+                if sender == self.etcd:
+                    self.reflector.follow(message)
             case Request() if sender in self.connections:
                 self.handle(message, sender)
             case TxnReply() | RangeReply():
@@ -236,7 +245,7 @@ class APIServer(Component):
                     process = self.world.process(client)
                     if process is not None and not is_valid(process.expires, self.clock) and not token:
                         self.refuse_certificate(process)
-                    user = self.bearer(token) if token else authenticated(request.user)
+                    user = self.bearer(token) if token else self.identify(request.user)
                     stage = "authorization"
                     if token or "impersonateUser" in options:
                         user = impersonated(user, request, objects)
@@ -283,6 +292,12 @@ class APIServer(Component):
             self.audit.refused(request, client, error, is_routine=True)
             response = Response(request.id, error.code, error.status(), retry_after=int(error.code == 429))
             self.answer(client, response, self.world.because)
+
+    def identify(self, name: str) -> User:
+        """The user of a request without a token. Raises Unauthorized."""
+        if name == ANONYMOUS and not self.settings.allows_anonymous:
+            raise Unauthorized()
+        return authenticated(name)
 
     def bearer(self, token: str) -> User:
         """The user of a token. Raises Unauthorized."""
@@ -394,6 +409,9 @@ class APIServer(Component):
         connection is possible."""
         if self.is_refused_by_etcd:
             raise StoreError(unreachable_etcd(self.machine.certificates, self.clock))
+        if self.etcd_client.error:
+            operation.because = self.world.because = merge(self.etcd_client.causes(), operation.because)
+            raise StoreError(self.etcd_client.error)
         operation.step = step
         self.pending[message.id] = operation
         if "requests" not in self.armed:

@@ -425,10 +425,11 @@ def served(kind: type[Resource], document: Document | None) -> Document | None:
 class Lookup:
     """Looks up objects for the checks of a request; see Objects (admission/attempt.py)."""
 
-    __slots__ = ("writes", "waited", "answers", "changes")
+    __slots__ = ("writes", "settings", "waited", "answers", "changes")
 
     def __init__(self, writes: Writes) -> None:
         self.writes = writes
+        self.settings = writes.server.settings
         self.waited: Duration = 0
         self.answers: dict[str, str] = {}
         self.changes: list[tuple[str, Document, Document]] = []

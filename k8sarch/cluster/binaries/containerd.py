@@ -1,11 +1,72 @@
-"""The start of containerd."""
+"""The start of containerd.
 
+Source: containerd 2.1, cmd/containerd/command/main.go and cmd/containerd/server/config.
+
+Simplified: of containerd's config.toml, only `disabled_plugins` and the address of its socket have an effect.
+"""
+
+import tomllib
 from typing import Any
 
+from ..api.times import micro_timestamp
 from ..cni.configuration import CNI_FOLDER
-from ..kernel.binary import Invocation
+from ..installation.node_files import CONTAINERD_CONFIG, CONTAINERD_DEFAULTS
+from ..kernel.binary import Invocation, StartError
+from ..kernel.cost import TooExpensive, charge
 from ..kernel.machine import Machine
+from ..runtime.runtime import SOCKET
+from .flags import FlagError, Flags, flag_types
+from .startup import Startup, quoted
+
+FLAGS = flag_types(string="a address c config l log-level root state")
+CRI_PLUGINS = ("cri", "io.containerd.grpc.v1.cri", "io.containerd.cri.v1.runtime")
+USUAL = tomllib.loads(CONTAINERD_DEFAULTS)
+BRACKETS_MAX = 100  # tomllib recurses into nested values
 
 
 def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
-    return {"cni_folder": CNI_FOLDER}
+    try:
+        flags = Flags(invocation.command[1:], FLAGS, is_go=True)
+    except FlagError as error:
+        raise StartError(f"containerd: {error}") from None
+    config, path = {}, flags.get("config", flags.get("c"))
+    if path or invocation.files.exists(CONTAINERD_CONFIG):
+        config = parse_toml(
+            Startup(machine, invocation).read(path or CONTAINERD_CONFIG, "containerd: {error}")
+        )
+    address = field(field(config, "grpc", dict), "address", str)
+    socket = flags.get("address", flags.get("a")) or address or SOCKET
+    has_cri = not any(name in CRI_PLUGINS for name in field(config, "disabled_plugins", list))
+    unused = [f"--{name}" for name in flags.without_effect(())]
+    unused += [
+        key
+        for key in config
+        if key not in ("grpc", "disabled_plugins", "version") and config[key] != USUAL.get(key)
+    ]
+    if unused:
+        time = micro_timestamp(machine.world.now + machine.clock_skew)
+        message = quoted(
+            f"[simulated] These settings have no effect in this simulation: {', '.join(unused):.200}"
+        )
+        invocation.supervisor.write(f'time="{time}" level=warning msg={message}\n')
+    return {"cni_folder": CNI_FOLDER, "socket": socket, "has_cri": has_cri}
+
+
+def parse_toml(text: str) -> dict[str, Any]:
+    if text == CONTAINERD_DEFAULTS:
+        return USUAL
+    # The time for a dotted key grows with the square of its length.
+    charge(2 * len(text) + sum(line.count(".") ** 2 for line in text.split("\n")))
+    if text.count("[") + text.count("{") > BRACKETS_MAX:
+        raise TooExpensive
+    try:
+        return tomllib.loads(text)
+    except ValueError as error:
+        raise StartError(f"containerd: failed to unmarshal TOML: toml: {error}") from None
+
+
+def field(table: dict[str, Any], name: str, type_: type) -> Any:
+    value = table.get(name, type_())
+    if not isinstance(value, type_):
+        raise StartError(f"containerd: failed to unmarshal TOML: toml: cannot decode the value of {name}")
+    return value

@@ -88,7 +88,7 @@ def flag_types(**names: str) -> dict[str, str]:
 class Flags:
     """The flags of one command line. Raises FlagError.
 
-    `arguments`: without the program. `is_go`: whether the syntax and the errors are those of Go's package flag.
+    `arguments`: without the program. `is_go`: whether syntax and errors are those of Go's package flag.
     """
 
     def __init__(self, arguments: Sequence[str], types: Mapping[str, str], is_go: bool = False) -> None:

@@ -3,6 +3,7 @@
 Source: `--help` of each program, v1.34.3.
 """
 
+from ..apiserver.admission import PLUGINS, plugin_name
 from .flags import flag_types
 
 COMMON = flag_types(
@@ -164,4 +165,15 @@ KUBE_PROXY = COMMON | flag_types(
         pod-bridge-interface pod-interface-name-prefix proxy-mode show-hidden-metrics-for-version
         write-config-to""",
     strings="ipvs-exclude-cidrs nodeport-addresses",
+)
+
+PLUGINS_WITHOUT_EFFECT = (
+    "AlwaysAdmit", "AlwaysDeny", "AlwaysPullImages", "ClusterTrustBundleAttest", "DenyServiceExternalIPs",
+    "EventRateLimit", "ExtendedResourceToleration", "ImagePolicyWebhook", "LimitPodHardAntiAffinityTopology",
+    "NamespaceAutoProvision", "NamespaceExists", "OwnerReferencesPermissionEnforcement", "PodNodeSelector",
+    "PodTolerationRestriction", "PodTopologyLabels",
+)  # fmt: skip
+ADMISSION_PLUGINS = (
+    *(plugin_name(getattr(plugin, "admit", None) or plugin.validate) for plugin in PLUGINS),
+    *PLUGINS_WITHOUT_EFFECT,
 )

@@ -1,12 +1,213 @@
-"""The start of kubelet."""
+"""The start of the kubelet. A flag overrides the same setting in the file that --config names.
 
+Source: cmd/kubelet/app/server.go, pkg/kubelet/apis/config (v1beta1/defaults.go, validation/validation.go),
+pkg/kubelet/eviction/helpers.go.
+
+Simplified: a kubelet's `maxPods` is at most 200. Its eviction thresholds do not reduce what is allocatable.
+"""
+
+import posixpath
+import struct
 from typing import Any
 
-from ..installation.configuration import MANIFESTS
-from ..kernel.binary import Invocation
+from ..api.document import Document
+from ..api.quantity import units
+from ..apiserver.admission.node_restriction import is_restricted
+from ..cni.names import is_address
+from ..kernel.binary import Invocation, StartError
+from ..kernel.files import FULL_DISK
 from ..kernel.machine import Machine
+from ..kubelet.node_status import CAPACITY
+from ..kubelet.settings import DEFAULTS, KubeletSettings
+from ..runtime.runtime import cri_error
+from .config_file import ConfigFile
+from .credentials import load_authorities, use_kubeconfig
+from .flags import FlagError, Flags, to_float
+from .known_flags import KUBELET
+from .startup import PORT_MAX, Startup, check
+
+PODS_MAX = 200  # fewer than the addresses of a node
+FAILED = "failed to run Kubelet: "
+FIELDS = {  # the settings that have an effect → their type and their flag
+    "authentication.x509.clientCAFile": ("string", "client-ca-file"),
+    "clusterDNS": ("[]string", "cluster-dns"),
+    "clusterDomain": ("string", "cluster-domain"),
+    "containerRuntimeEndpoint": ("string", "container-runtime-endpoint"),
+    "evictionHard": ("map[string]string", "eviction-hard"),
+    "evictionPressureTransitionPeriod": ("duration", "eviction-pressure-transition-period"),
+    "healthzPort": ("int32", "healthz-port"),
+    "maxPods": ("int32", "max-pods"),
+    "mergeDefaultEvictionSettings": ("bool", ""),
+    "nodeStatusReportFrequency": ("duration", ""),
+    "nodeStatusUpdateFrequency": ("duration", "node-status-update-frequency"),
+    "port": ("int32", "port"),
+    "registerNode": ("bool", "register-node"),
+    "registerWithTaints": ("[]v1.Taint", "register-with-taints"),
+    "staticPodPath": ("string", "pod-manifest-path"),
+}
+USUAL = {
+    "authentication.anonymous.enabled": False,
+    "authentication.webhook.enabled": True,
+    "authorization.mode": "Webhook",
+    "cgroupDriver": "systemd",
+    "healthzBindAddress": "127.0.0.1",
+    "rotateCertificates": True,
+}
+EVICTION_HARD = {"memory.available": "100Mi", "nodefs.available": "10%", "imagefs.available": "15%"}
+OTHER_SIGNALS = (
+    "allocatableMemory.available", "containerfs.available", "containerfs.inodesFree", "imagefs.inodesFree",
+    "nodefs.inodesFree", "pid.available",
+)  # fmt: skip
 
 
 def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
-    invocation.ports = (10250, 10248)
-    return {"static_pod_path": MANIFESTS}
+    with Startup(machine, invocation) as start:
+        flags = start.flags = parse_flags(invocation)
+        fields = read_fields(start)
+        validate(fields)
+        invocation.ports = tuple(
+            filter(None, (fields.get("port") or 10250, fields.get("healthzPort", 10248)))
+        )
+        if path := fields.get("authentication.x509.clientCAFile"):
+            prefix = f"failed to construct kubelet dependencies: unable to load client CA file {path}: "
+            load_authorities(invocation.files, path, prefix)
+        if flags.get("kubeconfig"):
+            load_kubeconfig(start)
+        else:
+            start.log("I", "server.go:648", '"Standalone mode, no API client"')
+        settings = kubelet_settings(start, fields)
+        if error := cri_error(machine, settings.runtime_endpoint):
+            raise StartError(FAILED + error)
+        return {"settings": settings}
+
+
+def parse_flags(invocation: Invocation) -> Flags:
+    """Return the flags. Their values have the same form as in the file."""
+    try:
+        flags = Flags(invocation.command[1:], KUBELET)
+        values = flags.values
+        if "register-with-taints" in values:
+            values["register-with-taints"] = tuple(map(parse_taint, values["register-with-taints"]))
+    except FlagError as error:
+        raise StartError(f"failed to parse kubelet flag: {error}") from None
+    if flags.operands:
+        raise StartError(f"unknown command {flags.operands[0]}")
+    for name, separator in (("eviction-hard", "<"), ("node-labels", "=")):
+        if name in values:
+            values[name] = dict(each.partition(separator)[::2] for each in values[name] if each)
+    if labels := sorted(filter(is_restricted, values.get("node-labels", ()))):
+        raise StartError(
+            "failed to validate kubelet flags: unknown 'kubernetes.io' or 'k8s.io' labels specified with "
+            f"--node-labels: [{' '.join(labels)}]"
+        )
+    return flags
+
+
+def parse_taint(text: str) -> Document:
+    pair, _, effect = text.partition(":")
+    if effect not in ("NoSchedule", "PreferNoSchedule", "NoExecute"):
+        why = f"effect: {effect}, unsupported taint effect" if effect else f"spec: {text}"
+        raise FlagError(f'invalid argument "{text}" for "--register-with-taints" flag: invalid taint {why}')
+    key, _, value = pair.partition("=")
+    return {"key": key, "effect": effect, **({"value": value} if value else {})}
+
+
+def read_fields(start: Startup) -> dict[str, Any]:
+    """Return those of FIELDS that a flag or the file sets."""
+    path = start.flags.get("config")
+    failed = "failed to load kubelet config file, path: {path}, error: "
+    failed += "failed to load Kubelet config file {path}, error failed to "
+    file = ConfigFile("KubeletConfiguration", f"{failed}decode: ".format(path=path))
+    if path:
+        text = start.read(path, failed + 'read kubelet config file "{path}", error: {error}')
+        file.load(text, "kubelet.config.k8s.io/v1beta1")
+    found = {name: start.flags.get(flag, file.get(name, type_)) for name, (type_, flag) in FIELDS.items()}
+    file.warn_unused(start, USUAL)
+    if folder := found["staticPodPath"]:  # relative to the file
+        found["staticPodPath"] = posixpath.normpath(
+            posixpath.join("/", posixpath.dirname(path or ""), folder)
+        )
+    return {name: value for name, value in found.items() if value is not None}
+
+
+def validate(fields: dict[str, Any]) -> None:
+    is_port = PORT_MAX, "must be between 1 and 65535, inclusive"
+    rules = {"healthzPort": is_port, "maxPods": (1 << 31, "must not be a negative number"), "port": is_port}
+    problems = [
+        f"invalid configuration: {name} (--{FIELDS[name][1]}) {fields[name]} {rule}"
+        for name, (most, rule) in rules.items()
+        if not 0 <= fields.get(name, 0) <= most
+    ]
+    check(problems, "failed to validate kubelet configuration, error: {}")
+
+
+def load_kubeconfig(start: Startup) -> None:
+    invocation, path = start.invocation, start.flags.get("kubeconfig")
+    bootstrap = start.flags.get("bootstrap-kubeconfig")
+    if bootstrap and not invocation.files.is_file(posixpath.join("/", path)):
+        use_kubeconfig(invocation, bootstrap, f"{FAILED}unable to load bootstrap kubeconfig: ")
+    else:
+        use_kubeconfig(invocation, path, f"{FAILED}invalid kubeconfig: ")
+
+
+def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
+    """Apply the defaults. In most fields, zero stands for the default."""
+
+    def period(name: str, default: int) -> int:
+        return start.bounded(name, fields.get(name) or default)
+
+    if fields.get("maxPods", 0) > PODS_MAX:
+        start.warn(f"maxPods is outside the range of this simulation. Using {PODS_MAX}.")
+    memory, *disk = thresholds(start, fields)
+    status_period = period("nodeStatusUpdateFrequency", DEFAULTS.status_period)
+    report_period = status_period if fields.get("nodeStatusUpdateFrequency") else DEFAULTS.report_period
+    return KubeletSettings(
+        static_pod_path=fields.get("staticPodPath", ""),
+        runtime_endpoint=fields.get("containerRuntimeEndpoint") or DEFAULTS.runtime_endpoint,
+        is_standalone=not start.flags.get("kubeconfig"),
+        registers_node=fields.get("registerNode", True),
+        labels=tuple(start.flags.get("node-labels", {}).items()),
+        taints=fields.get("registerWithTaints", ()),
+        max_pods=min(fields.get("maxPods") or DEFAULTS.max_pods, PODS_MAX),
+        memory_threshold=memory,
+        disk_threshold=max(disk),
+        pressure_transition_period=period(
+            "evictionPressureTransitionPeriod", DEFAULTS.pressure_transition_period
+        ),
+        cluster_dns=tuple(filter(is_address, fields.get("clusterDNS", ())[:3])),
+        cluster_domain=fields.get("clusterDomain", "")[:253],
+        status_period=status_period,
+        report_period=period("nodeStatusReportFrequency", report_period),
+    )
+
+
+def thresholds(start: Startup, fields: dict[str, Any]) -> list[int]:
+    """Return the bytes for each signal of EVICTION_HARD. If any signal is set, the others have no default."""
+    given = fields.get("evictionHard", EVICTION_HARD)
+    if fields.get("mergeDefaultEvictionSettings"):
+        given = EVICTION_HARD | given
+    try:
+        found = {signal: threshold(signal, text) for signal, text in given.items()}
+    except ValueError as error:
+        raise StartError(f"{FAILED}{error}") from None
+    for signal in OTHER_SIGNALS:
+        if signal in found:
+            start.warn(f"The eviction signal {signal} is valid, but has no effect in this simulation.")
+    return [found.get(signal, 0) for signal in EVICTION_HARD]
+
+
+def threshold(signal: str, text: str) -> int:
+    """Return the bytes of a quantity or a percentage. Raises ValueError."""
+    if signal not in (*EVICTION_HARD, *OTHER_SIGNALS):
+        raise ValueError(f"unsupported eviction signal {signal}")
+    if not text.endswith("%"):
+        if units(text) <= 0:
+            raise ValueError(f"eviction threshold {signal} must be positive: {text}")
+        return units(text)
+    share = to_float(text[:-1]) / 100
+    if not 0 <= share <= 1:
+        bound = ">= 0%" if share < 0 else "<= 100%"
+        raise ValueError(f"eviction percentage threshold {signal} must be {bound}: {text}")
+    capacity = units(CAPACITY["memory"]) if signal == "memory.available" else FULL_DISK
+    (as_float32,) = struct.unpack("f", struct.pack("f", share))
+    return 0 if text == "100%" else int(capacity * as_float32)

@@ -65,6 +65,8 @@ class EventRecorder:
     ) -> None:
         """Record an event about the object `about`, whose document needs kind, apiVersion and metadata.
         `type_`: Normal, Warning."""
+        if self.client.is_stopped:
+            return
         metadata = about["metadata"]
         uid = metadata.get("uid", "")
         now, namespace = self.client.component.clock, metadata.get("namespace") or "default"

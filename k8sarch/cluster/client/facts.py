@@ -12,8 +12,12 @@ class LeadershipAcquired(Fact):
 
     lease: str
     leader: str
+    lease_seconds: int = 15  # of the previous holder
+    is_elected: bool = True
 
     def describe(self) -> str:
+        if not self.is_elected:
+            return f"{self.leader} acts without a lease: its leader election is off"
         return f"{self.leader} now leads: it holds the lease {self.lease}"
 
 

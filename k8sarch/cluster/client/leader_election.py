@@ -19,12 +19,12 @@ first and retries for up to 10 s.
 """
 
 from collections.abc import Callable
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from ..api.document import Document
 from ..api.resources.lease import Lease, holder_address
 from ..api.times import micro_timestamp
-from ..kernel.clock import Instant, seconds
+from ..kernel.clock import Duration, Instant, seconds
 from ..kernel.component import Component, Part
 from ..kernel.journal import merge
 from ..kernel.rng import Rng
@@ -35,8 +35,20 @@ from .facts import LeadershipAcquired, LeadershipLost
 LEASE_DURATION = seconds(15)
 RENEW_DEADLINE = seconds(10)
 RETRY_PERIOD = seconds(2)
-JITTER_MAX = RETRY_PERIOD * 12 // 10
 NAMESPACE = "kube-system"
+
+
+class ElectionSettings(NamedTuple):
+    """The --leader-elect flags. Without an election, every process acts."""
+
+    is_enabled: bool = True
+    lease_duration: Duration = LEASE_DURATION
+    renew_deadline: Duration = RENEW_DEADLINE
+    retry_period: Duration = RETRY_PERIOD
+
+    @property
+    def jitter_max(self) -> Duration:
+        return self.retry_period * 12 // 10
 
 
 class Candidate(Protocol):
@@ -59,6 +71,7 @@ class LeaderElection(Part):
     __slots__ = (
         "client",
         "lease",
+        "settings",
         "identity_rng",
         "identity",
         "on_started",
@@ -74,10 +87,16 @@ class LeaderElection(Part):
     )
 
     def __init__(
-        self, client: Client, lease: str, on_started: Callable[[], None], on_stopped: Callable[[], None]
+        self,
+        client: Client,
+        lease: str,
+        on_started: Callable[[], None],
+        on_stopped: Callable[[], None],
+        settings: ElectionSettings | None = None,
     ) -> None:
         self.client = client
         self.lease = lease
+        self.settings = settings or ElectionSettings()
         component = client.component
         # a separate random stream, so that identities do not influence other decisions
         self.identity_rng = Rng(
@@ -103,7 +122,20 @@ class LeaderElection(Part):
 
     def start(self) -> None:
         """Start to compete for the lease."""
-        self.attempt(None)
+        if self.settings.is_enabled:
+            self.attempt(None)
+            return
+        component, self.leads = self.client.component, True
+        acquired = LeadershipAcquired(self.lease, component.address, is_elected=False)
+        component.world.because = (component.record(acquired),)
+        self.on_started()
+
+    @property
+    def held_for(self) -> Duration:
+        """How long the lease is valid after a renewal. Its holder decides that."""
+        if self.record is None:
+            return self.settings.lease_duration
+        return seconds(self.record["spec"].get("leaseDurationSeconds") or 0)
 
     def release(self) -> None:
         """Release the lease if we hold it, so that the next leader need not wait. The response is ignored."""
@@ -128,7 +160,12 @@ class LeaderElection(Part):
             self.write(self.record)
         else:
             self.client.get(
-                "leases", self.lease, NAMESPACE, then=self.read, because=(), timeout=RENEW_DEADLINE
+                "leases",
+                self.lease,
+                NAMESPACE,
+                then=self.read,
+                because=(),
+                timeout=self.settings.renew_deadline,
             )
 
     def read(self, reply: Reply, _: None) -> None:
@@ -137,7 +174,7 @@ class LeaderElection(Part):
         if reply.ok:
             self.observe(reply)
             holder = reply.body["spec"].get("holderIdentity") or ""
-            is_held = self.record_changed + LEASE_DURATION > component.now
+            is_held = self.record_changed + self.held_for > component.now
             if holder in ("", self.identity) or not is_held:
                 if holder != self.identity:
                     self.silence = self.why_silent(reply.body) if holder else ()
@@ -156,7 +193,7 @@ class LeaderElection(Part):
         is_ours = before.get("holderIdentity") == self.identity
         spec = {
             "holderIdentity": self.identity,
-            "leaseDurationSeconds": LEASE_DURATION // seconds(1),
+            "leaseDurationSeconds": self.settings.lease_duration // seconds(1),
             "acquireTime": before.get("acquireTime", now) if is_ours else now,
             "renewTime": now,
             "leaseTransitions": before.get("leaseTransitions", 0) + (0 if is_ours or lease is None else 1),
@@ -174,7 +211,7 @@ class LeaderElection(Part):
                 then=self.written,
                 argument=self.identity,
                 because=(),
-                timeout=RENEW_DEADLINE,
+                timeout=self.settings.renew_deadline,
             )
         else:
             self.client.update(
@@ -183,7 +220,7 @@ class LeaderElection(Part):
                 then=self.written,
                 argument=self.identity,
                 because=(),
-                timeout=RENEW_DEADLINE,
+                timeout=self.settings.renew_deadline,
             )
 
     def written(self, reply: Reply, identity: str) -> None:
@@ -194,24 +231,28 @@ class LeaderElection(Part):
             self.must_read = True
             self.try_again()
             return
+        waited = 0 if self.leads else self.held_for
         self.observe(reply)
         self.must_read = False
         component.arm(
             "lease: renew deadline",
-            RETRY_PERIOD + RENEW_DEADLINE,
+            self.settings.retry_period + self.settings.renew_deadline,
             self.give_up,
             None,
             (),
             f"Then {component.address} no longer leads: it could not renew {self.lease}.",
         )
         component.arm(
-            "lease: attempt", RETRY_PERIOD, self.attempt, then=f"Then it renews the lease {self.lease}."
+            "lease: attempt",
+            self.settings.retry_period,
+            self.attempt,
+            then=f"Then it renews the lease {self.lease}.",
         )
         if not self.leads:
             self.leads = True
             # without a previous holder, the cause is that this process was started
             ended = self.silence or component.changed_since(0, component.machine.name, component.address)
-            acquired = LeadershipAcquired(self.lease, component.address)
+            acquired = LeadershipAcquired(self.lease, component.address, waited // seconds(1))
             number = component.record(acquired, merge(ended, reply.because))
             self.silence = ()
             component.world.because = (number,)
@@ -220,11 +261,11 @@ class LeaderElection(Part):
     def try_again(self) -> None:
         """Schedule the next attempt after the retry period, with jitter for a standby."""
         component = self.client.component
-        jitter = 0 if self.leads else component.rng.below(JITTER_MAX)
+        jitter = 0 if self.leads else component.rng.below(self.settings.jitter_max)
         what = "tries again to renew" if self.leads else "checks whether it may take"
         component.arm(
             "lease: attempt",
-            RETRY_PERIOD + jitter,
+            self.settings.retry_period + jitter,
             self.attempt,
             then=f"Then it {what} the lease {self.lease}.",
         )
@@ -244,7 +285,8 @@ class LeaderElection(Part):
         self.leads = False
         self.must_read = True
         component = self.client.component
-        lost = LeadershipLost(self.lease, component.address, "it could not renew the lease for 10 s")
+        why = f"it could not renew the lease for {self.settings.renew_deadline // seconds(1)} s"
+        lost = LeadershipLost(self.lease, component.address, why)
         number = component.record(lost, self.why_unrenewed())
         component.world.details[f"lost {self.lease} {component.address}"] = (number,)
         self.lost = (number,)

@@ -13,12 +13,13 @@ from ..apiserver.authentication import CONTROLLER_MANAGER
 from ..client.client import BALANCER, Client
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
-from ..client.leader_election import LeaderElection
+from ..client.leader_election import ElectionSettings, LeaderElection
 from ..kernel.component import Component
 from ..kernel.machine import Machine
 from . import COMPANIONS, CONTROLLERS, INDICES, ON_DEMAND, RARE, RARE_INDICES, WATCHED
 from .accounts import records_events, user_of
 from .controller import DEFINITIONS, Cache
+from .node_lifecycle import LifecycleSettings, NodeLifecycleController
 from .pod_tally import PodTally
 from .runner import Runner
 
@@ -32,13 +33,20 @@ class ControllerManager(Component):
     parts = tuple(controller.name for controller in CONTROLLERS)
 
     def __init__(
-        self, machine: Machine, name: str, balancer: str = BALANCER, controllers_off: tuple[str, ...] = ()
+        self,
+        machine: Machine,
+        name: str,
+        balancer: str = BALANCER,
+        controllers_off: tuple[str, ...] = (),
+        election: ElectionSettings | None = None,
+        node_lifecycle: LifecycleSettings | None = None,
     ) -> None:
         super().__init__(machine, name)
         self.controllers_off = controllers_off  # as in --controllers=*,-NAME
         self.client = Client(self, CONTROLLER_MANAGER, balancer)
         self.client.users = USERS
-        self.election = LeaderElection(self.client, LEASE, self.begin, self.end)
+        self.election = LeaderElection(self.client, LEASE, self.begin, self.end, election)
+        self.node_lifecycle = node_lifecycle or LifecycleSettings()
         self.informers: dict[str, Informer] = {}
         self.runners: dict[str, Runner] = {}
         self.began: tuple[int, ...] = ()  # the change that made this process the leader
@@ -54,6 +62,9 @@ class ControllerManager(Component):
     def begin(self) -> None:
         """Start to lead: create the informers and a runner for each controller."""
         self.began = self.world.because
+        for name in self.parts:
+            self.world.record_switch(self.name, name, is_on=name not in self.controllers_off)
+            self.world.because = self.began
         for resource, selector in WATCHED.items():
             informer = self.informers[resource] = Informer(
                 self.client, resource, field_selector=selector, then_synced=self.synced
@@ -73,7 +84,9 @@ class ControllerManager(Component):
                 continue
             agent = controller.name if records_events(controller.name) else ""
             events = EventRecorder(self.client, controller.source, agent)
-            runner = self.runners[controller.name] = Runner(self, self.client, events, cache, controller())
+            has_settings = controller is NodeLifecycleController
+            instance = NodeLifecycleController(self.node_lifecycle) if has_settings else controller()
+            runner = self.runners[controller.name] = Runner(self, self.client, events, cache, instance)
             for resource in self.informers:
                 runner.follow(runner.controller.watch_of(resource))
 

@@ -7,7 +7,7 @@ posted a status) it sets the conditions to Unknown. If the node was ready before
 pods as not ready. Pods of a node that was not ready keep their status (kubernetes issue 112733).
 
 NoSchedule taints follow the conditions immediately. NoExecute taints are added at the next check, to one node
-per zone every ten seconds.
+per zone every ten seconds. Flags change these numbers.
 
 Source: pkg/controller/nodelifecycle/node_lifecycle_controller.go, scheduler/rate_limited_queue.go (v1.34).
 Before it gives a node up, it reads the Lease from the API server (NodeControllerLeaseCircuitBreaker, v1.37).
@@ -15,6 +15,7 @@ Before it gives a node up, it reads the Lease from the API server (NodeControlle
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from ..api.conditions import condition_status
 from ..api.document import Document, get, replaced
@@ -42,14 +43,8 @@ from .plan import (
 
 MONITOR_PERIOD = seconds(5)  # --node-monitor-period
 MONITOR_GRACE_PERIOD = seconds(50)  # --node-monitor-grace-period
-STARTUP_GRACE_PERIOD = seconds(60)  # --node-startup-grace-period
-EVICTION_PAUSE = seconds(10)  # --node-eviction-rate 0.1
-SECONDARY_EVICTION_PAUSE = seconds(100)  # --secondary-node-eviction-rate 0.01
-# --large-cluster-size-threshold: in a disrupted zone with at most this many nodes, no more nodes are tainted
-LARGE_ZONE = 50
 # a zone counts as disrupted only if at least this many nodes fail
 UNHEALTHY_NODES_MIN = 3
-UNHEALTHY_THRESHOLD = (55, 100)  # --unhealthy-zone-threshold
 EXCLUDED = "node.kubernetes.io/exclude-disruption"  # a label: the node does not count for its zone
 ZONES_KEY = ":zones"  # not a valid node name
 
@@ -69,6 +64,22 @@ MANAGED = (NOT_READY, UNREACHABLE, UNSCHEDULABLE, *PRESSURE_TAINTS.values())
 
 ZoneKey = tuple[str, str]  # region and zone
 NORMAL, PARTIAL, FULL = "Normal", "PartialDisruption", "FullDisruption"
+
+
+class LifecycleSettings(NamedTuple):
+    """The flags of this controller. A pause is the inverse of an eviction rate, and None for a rate of 0.
+    In a disrupted zone with at most `large_zone` nodes, no more nodes are tainted."""
+
+    monitor_period: Duration = MONITOR_PERIOD
+    grace_period: Duration = MONITOR_GRACE_PERIOD
+    startup_grace_period: Duration = seconds(60)
+    eviction_pause: Duration | None = seconds(10)
+    secondary_eviction_pause: Duration | None = seconds(100)
+    large_zone: int = 50
+    unhealthy_threshold: float = 0.55
+
+
+DEFAULTS = LifecycleSettings()
 
 
 @dataclass(slots=True)
@@ -146,21 +157,20 @@ def node_event(reference: Document, reason: str, message: str) -> WriteEvent:
     return WriteEvent(reference, "Normal", reason, f"Node {reference['metadata']['name']} event: {message}")
 
 
-def zone_state(not_ready: int, size: int) -> str:
+def zone_state(not_ready: int, size: int, threshold: float = DEFAULTS.unhealthy_threshold) -> str:
     """Return the state of a zone: NORMAL, PARTIAL or FULL."""
     if not_ready and not_ready == size:
         return FULL
-    part, whole = UNHEALTHY_THRESHOLD
-    if not_ready >= UNHEALTHY_NODES_MIN and not_ready * whole >= part * size:
+    if not_ready >= UNHEALTHY_NODES_MIN and not_ready / size >= threshold:
         return PARTIAL
     return NORMAL
 
 
-def eviction_pause(zone: Zone) -> Duration | None:
+def eviction_pause(zone: Zone, settings: LifecycleSettings) -> Duration | None:
     """Return the time between two NoExecute taints in this zone, or None if no node may be tainted."""
     if zone.state != PARTIAL:
-        return EVICTION_PAUSE
-    return SECONDARY_EVICTION_PAUSE if zone.size > LARGE_ZONE else None
+        return settings.eviction_pause
+    return settings.secondary_eviction_pause if zone.size > settings.large_zone else None
 
 
 class NodeLifecycleController(Controller):
@@ -170,9 +180,9 @@ class NodeLifecycleController(Controller):
     source = "node-controller"
     workers = 8  # UpdateWorkerSize
     watches = (Watch("nodes", node_changed),)
-    tick = MONITOR_PERIOD
 
-    def __init__(self) -> None:
+    def __init__(self, settings: LifecycleSettings = DEFAULTS) -> None:
+        self.settings, self.tick = settings, settings.monitor_period
         self.memory = Memory()
 
     # The check every five seconds
@@ -226,12 +236,16 @@ class NodeLifecycleController(Controller):
 
     def grace(self, health: Health) -> Duration:
         """Return how long the node may be silent."""
-        return MONITOR_GRACE_PERIOD if health.has_posted else STARTUP_GRACE_PERIOD
+        return self.settings.grace_period if health.has_posted else self.settings.startup_grace_period
 
     def update_zones(self, nodes: dict[str, Document], now: Instant) -> None:
         """Count the failing nodes of each zone, and halt evictions if all nodes fail."""
         memory = self.memory
-        stopped = [zone for zone in memory.zones.values() if memory.is_halted or eviction_pause(zone) is None]
+        stopped = [
+            zone
+            for zone in memory.zones.values()
+            if memory.is_halted or eviction_pause(zone, self.settings) is None
+        ]
         for zone in memory.zones.values():
             zone.size = zone.not_ready = 0
         for name, node in nodes.items():
@@ -242,12 +256,13 @@ class NodeLifecycleController(Controller):
         inhabited = {zone_of(node) for node in nodes.values()}
         memory.zones = {key: zone for key, zone in memory.zones.items() if key in inhabited}
         for key, zone in memory.zones.items():
-            state = zone_state(zone.not_ready, zone.size)
+            state = zone_state(zone.not_ready, zone.size, self.settings.unhealthy_threshold)
             if state != zone.state:
                 zone.state = state
                 memory.changed_zones.append(key)
         for zone in stopped:  # wait one interval before the first taint after a halt
-            zone.next_taint_at = max(zone.next_taint_at, now + (eviction_pause(zone) or EVICTION_PAUSE))
+            pause = eviction_pause(zone, self.settings) or self.settings.eviction_pause or 0
+            zone.next_taint_at = max(zone.next_taint_at, now + pause)
         was_halted = memory.is_halted
         states = [zone.state for zone in memory.zones.values() if zone.size]
         memory.is_halted = bool(states) and all(state == FULL for state in states)
@@ -456,14 +471,14 @@ class NodeLifecycleController(Controller):
     def wait_for_taint(self, name: str, zone: Zone, now: Instant) -> Duration | None:
         """Return how long the node must wait for its NoExecute taint, or None if its zone is halted. 0
         means now, and starts the next interval."""
-        pause = eviction_pause(zone)
+        pause = eviction_pause(zone, self.settings)
         zone.waiting.setdefault(name, True)
         if pause is None:
             return None
         place = list(zone.waiting).index(name)
         due = zone.next_taint_at + place * pause
         if due > now or place:
-            return max(due - now, MONITOR_PERIOD)
+            return max(due - now, self.tick)
         del zone.waiting[name]
         zone.next_taint_at = now + pause
         return 0

@@ -1,21 +1,26 @@
-"""Switches off one controller: restarts every controller manager without it, as with
+"""Switches off one controller: adds it to the flag in the manifest of every controller manager, as in
 `--controllers=*,-replicaset-controller`.
 
-The flag is read when the process starts, so each controller manager loses its memory.
+The kubelets then replace the static pods, so each controller manager loses its memory.
 
 Source: kubernetes.io, kube-controller-manager reference, --controllers.
 """
 
+import re
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import ClassVar
 
-from ..kernel.facts import Switched
+from ..installation.controller_names import canonical_name, flag_name
+from ..kernel.files import FileFault
 from ..kernel.machine import Machine
 from ..kernel.world import World
 from .fault import Fault, FaultError
 
 PROCESS = "controller-manager"
-SETTING = "controllers_off"
+MANIFEST = "/etc/kubernetes/manifests/kube-controller-manager.yaml"
+FLAG = re.compile(r"--controllers=([\w*,-]*)")
+PROGRAM = re.compile(r"^( *- )kube-controller-manager$", re.MULTILINE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,10 +38,10 @@ class SwitchOffController(Fault):
             raise FaultError(f"There is no controller {self.controller!r}; there are {', '.join(known)}.")
 
     def start(self, world: World) -> None:
-        restart(world, self.controller, is_on=False)
+        edit_manifests(world, self.controller, is_on=False)
 
     def end(self, world: World) -> None:
-        restart(world, self.controller, is_on=True)
+        edit_manifests(world, self.controller, is_on=True)
 
     def describe(self, heals: bool) -> str:
         return f"You switched {'on' if heals else 'off'} the {self.controller} controller"
@@ -47,17 +52,24 @@ def machines(world: World) -> list[Machine]:
     return [machine for machine in world.machines.values() if PROCESS in machine.programs]
 
 
-def restart(world: World, controller: str, is_on: bool) -> None:
-    """Restart each controller manager with or without the controller. One that is not running applies the
-    setting when it starts."""
-    world.state_changed(f"{PROCESS} {controller}", Switched(PROCESS, controller, is_on))
-    because = world.because
+def edit_manifests(world: World, controller: str, is_on: bool) -> None:
+    """Change the flag on each machine that has the manifest, and can write it."""
+    world.record_switch(PROCESS, controller, is_on)
     for machine in machines(world):
-        program, settings = machine.programs[PROCESS]
-        off = [name for name in settings.get(SETTING, ()) if name != controller]
-        off += [] if is_on else [controller]
-        machine.programs[PROCESS] = (program, {**settings, SETTING: tuple(off)})
-        if PROCESS in machine.components:
-            world.because = because
-            machine.kill(PROCESS)
-            machine.start(PROCESS)
+        with suppress(FileFault):
+            machine.files.write(MANIFEST, switched(machine.files.read(MANIFEST), controller, is_on))
+
+
+def switched(manifest: str, controller: str, is_on: bool) -> str:
+    """Return a manifest with or without a controller."""
+    if not FLAG.search(manifest):
+        manifest = PROGRAM.sub(r"\g<0>\n\1--controllers=*", manifest, count=1)
+    name = flag_name(controller)
+
+    def edit(flag: re.Match[str]) -> str:
+        names = [each for each in flag[1].split(",") if canonical_name(each.removeprefix("-")) != name]
+        if not is_on or "*" not in names:
+            names.append(name if is_on else f"-{name}")
+        return f"--controllers={','.join(filter(None, names))}"
+
+    return FLAG.sub(edit, manifest, count=1)

@@ -17,6 +17,17 @@ Tree = dict[str, str | None]  # absolute path → content; None for a directory
 UNITS = FOLDERS[0]
 KUBELET_CONFIG, KUBELET_FLAGS = "/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env"
 CRI_SOCKET = "unix:///var/run/containerd/containerd.sock"
+CONTAINERD_CONFIG = "/etc/containerd/config.toml"
+CONTAINERD_DEFAULTS = """\
+version = 3
+disabled_plugins = []
+
+[grpc]
+  address = '/run/containerd/containerd.sock'
+
+[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
+  SystemdCgroup = true
+"""
 EMPTY_FOLDERS = (
     "/home", "/media", "/mnt", "/opt", "/root", "/srv", "/tmp", "/var/tmp", "/var/lib", "/var/log",
     "/etc/ssl/certs", "/usr/share/ca-certificates", "/usr/local/bin",
@@ -61,6 +72,7 @@ def system_files(machine: str) -> Tree:
         "/etc/hostname": f"{machine}\n",
         "/etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n",
         "/usr/bin/containerd": executable("containerd", "v2.1.0"),
+        CONTAINERD_CONFIG: CONTAINERD_DEFAULTS,
         **service_files("containerd", "containerd container runtime", 5),
     }
 

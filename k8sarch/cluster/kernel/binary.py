@@ -47,6 +47,7 @@ class Invocation:
     version: str
     supervisor: Supervisor
     ports: tuple[int, ...] = field(default=())
+    probe_status: int = 200  # what its health endpoints answer to a request without credentials
     endpoint: Endpoint | None = None  # from its kubeconfig
     # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd
     tls: dict[str, TLSFiles] = field(default_factory=dict)

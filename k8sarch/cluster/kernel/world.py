@@ -13,7 +13,7 @@ from .clock import Duration, Instant
 from .component import DEAD, FROZEN, RUNNING, Component, ConnectionClosed, ConnectionRefused, attributes_of
 from .cost import meter
 from .event_queue import Callback, EventQueue, Owner
-from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped
+from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped, Switched
 from .journal import Causes, Fact, Journal
 from .links import Links
 from .machine import C, Machine
@@ -225,6 +225,19 @@ class World:
     def processes_on(self, name: str) -> dict[str, Component]:
         """The processes of a machine, now and later; none if it does not exist."""
         return self.machines[name].components if name in self.machines else {}
+
+    def has_other_port(self, address: str, port: int) -> bool:
+        """Whether a binary runs at `address`, and its main port is not `port`."""
+        machine, _, process = address.partition("/")
+        invocation = self.machines[machine].invocations.get(process) if machine in self.machines else None
+        return invocation is not None and invocation.ports[:1] != (port,)
+
+    def record_switch(self, process: str, part: str, is_on: bool) -> None:
+        """Record that a part of a program is switched on or off, unless that is known."""
+        key = f"{process} {part}"
+        if is_on == bool(self.details.get(key)):
+            self.state_changed(key, Switched(process, part, is_on))
+            self.details[key] = () if is_on else self.because
 
     def state_changed(self, name: str, fact: Fact, routine: bool = False) -> None:
         """Record a change of state of a machine or process, and remember it as the last one of that name."""

@@ -3,6 +3,9 @@
 The scheduler has checked most of this, but a pod that names its node has not been through the scheduler.
 
 Source: pkg/kubelet/lifecycle/predicate.go, pkg/kubelet/sysctl/allowlist.go; the messages are upstream's.
+
+Simplified: if you lower a kubelet's `maxPods`, the pods that already run stay, and critical pods still start
+without displacing others.
 """
 
 from collections.abc import Iterable, Mapping
@@ -11,7 +14,7 @@ from ..api.amounts import ZERO, pod_amounts
 from ..api.document import Document, get
 from ..api.node_selector import matches
 from ..api.pod_security import SAFE_SYSCTLS
-from ..api.pod_spec import EVERY_ADDRESS, host_ports
+from ..api.pod_spec import EVERY_ADDRESS, host_ports, is_critical
 from ..api.quantity import thousandths
 from ..api.taints import is_tolerated, taint_of
 from .node_status import CAPACITY
@@ -37,11 +40,13 @@ def requests_of(pod: Document) -> dict[str, int]:
 
 
 def refusal(
-    pod: Document, node: Document, used: dict[str, int], others: Iterable[Document]
+    pod: Document, node: Document, used: dict[str, int], others: Iterable[Document], max_pods: int
 ) -> Refusal | None:
     """Return why a pod cannot run on a node, or None. `used` and `others`: the requests of the pods that run
     there, and these pods."""
-    if found := unsupported(pod) or shortage(requests_of(pod), used, capacities_of(node)):
+    capacities = capacities_of(node)
+    capacities[PODS] = max(max_pods * 1000, CAPACITIES[PODS] if is_critical(pod) else 0)
+    if found := unsupported(pod) or shortage(requests_of(pod), used, capacities):
         return found
     if not is_selected(pod, node):
         failed = "NodeAffinity"

@@ -1,6 +1,6 @@
 """Evicts pods while the node has too little free memory or disk space, one at a time.
 
-Less than 100 MiB of memory or 15 % of the disk is too little. First go the pods that use more than they
+By default, the thresholds are 100 MiB of memory and 15 % of the disk. First go pods that use more than they
 requested; among them those of lower priority, then those that exceed their request the most. An evicted pod
 is stopped at once, and has failed; its controller replaces it on another node. The node's condition stays for
 five minutes. MemoryPressure keeps out new pods without requests, and DiskPressure all. Before it evicts a pod
@@ -30,8 +30,7 @@ from ..api.amounts import ZERO, Amount, amounts_of, pod_amounts
 from ..api.document import Document, get
 from ..api.pod_spec import is_critical, quality_of_service
 from ..api.taints import tolerated_for
-from ..kernel.clock import Instant, minutes, seconds
-from ..kernel.files import FULL_DISK
+from ..kernel.clock import Instant, seconds
 from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..runtime.containers import containers_of
@@ -46,14 +45,9 @@ if TYPE_CHECKING:
 
 PERIOD = seconds(10)
 MEMORY, STORAGE = "memory", "ephemeral-storage"
-THRESHOLDS = {  # resource → the free bytes below which pods are evicted
-    MEMORY: 100 * MEBIBYTE,
-    STORAGE: int(FULL_DISK * 0.1500000059604645),  # imagefs.available<15%, which Go keeps as a float32
-}
 CONDITIONS = {MEMORY: "MemoryPressure", STORAGE: "DiskPressure"}
 FACTS = {MEMORY: MemoryRanShort, STORAGE: DiskRanShort}
 IMPAIRMENTS = {MEMORY: MEMORY_PRESSURE, STORAGE: DISK_FULL}
-TRANSITION_PERIOD = minutes(5)
 TAINT = {"key": "node.kubernetes.io/memory-pressure", "effect": "NoSchedule"}
 
 
@@ -70,17 +64,21 @@ class Eviction:
 
     def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
+        self.thresholds = {
+            MEMORY: kubelet.settings.memory_threshold,
+            STORAGE: kubelet.settings.disk_threshold,
+        }
         self.checked_at = -PERIOD
         self.shortages: dict[str, Shortage] = {}  # by resource
 
     @property
     def conditions(self) -> list[str]:
-        """The conditions of the node: what is short, or was within the last five minutes."""
-        now = self.kubelet.now
+        """The conditions of the node: what is short, or was within the transition period."""
+        now, period = self.kubelet.now, self.kubelet.settings.pressure_transition_period
         return [
             condition
             for resource, condition in CONDITIONS.items()
-            if resource in self.shortages and now - self.shortages[resource].at < TRANSITION_PERIOD
+            if resource in self.shortages and now - self.shortages[resource].at < period
         ]
 
     @property
@@ -109,7 +107,7 @@ class Eviction:
         self.checked_at = kubelet.now
         containers = containers_of(kubelet)
         available = {MEMORY: containers.available_memory(), STORAGE: containers.free_disk()}
-        starved = [resource for resource, free in available.items() if free < THRESHOLDS[resource]]
+        starved = [resource for resource, free in available.items() if free < self.thresholds[resource]]
         for resource in starved:
             self.note_shortage(resource, available[resource])
         if self.evict_above_limits() or not starved:
@@ -143,7 +141,7 @@ class Eviction:
         runtime = self.kubelet.world.process_as(self.kubelet.runtime, Runtime)
         if runtime is not None:
             runtime.images.remove_unused(self.shortages[STORAGE].because)
-        return containers_of(self.kubelet).free_disk() >= THRESHOLDS[STORAGE]
+        return containers_of(self.kubelet).free_disk() >= self.thresholds[STORAGE]
 
     # Choosing a pod
 
@@ -181,7 +179,7 @@ class Eviction:
         """Stop a pod because the node runs short of a resource."""
         message = (
             f"The node was low on resource: {resource}. "
-            f"Threshold quantity: {bytes_text(THRESHOLDS[resource])}, "
+            f"Threshold quantity: {bytes_text(self.thresholds[resource])}, "
             f"available: {bytes_text(available // 1024 * 1024)}. "
         )
         for name, used in self.usage(worker, resource).items():

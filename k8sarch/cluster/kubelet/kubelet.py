@@ -34,7 +34,7 @@ from ..runtime.messages import (
     ServingChanged,
     Status,
 )
-from ..runtime.runtime import Runtime
+from ..runtime.runtime import Runtime, cri_error
 from .adoption import Adoption
 from .disks import Disks
 from .eviction import Eviction
@@ -46,6 +46,7 @@ from .pod_workers import PodWorkers
 from .prober import Prober
 from .runtime_events import RuntimeEvents
 from .server import Server
+from .settings import DEFAULTS, KubeletSettings
 from .sources import Sources, is_sample
 from .static_pods import StaticPods
 from .status_writer import StatusWriter
@@ -57,8 +58,9 @@ RUNTIME_CHECK_PERIOD = seconds(5)
 class Kubelet(Component):
     """The agent of one node."""
 
-    def __init__(self, machine: Machine, name: str, static_pod_path: str = "") -> None:
+    def __init__(self, machine: Machine, name: str, settings: KubeletSettings = DEFAULTS) -> None:
         super().__init__(machine, name)
+        self.settings = settings
         self.runtime = f"{machine.name}/runtime"
         self.client = Client(self, user=f"system:node:{machine.name}")
         self.events = EventRecorder(self.client, "kubelet", instance=machine.name)
@@ -72,7 +74,7 @@ class Kubelet(Component):
         self.last_environment: tuple[tuple[str, str], ...] = ()  # of the container that started last
         self.hooks = Hooks(self)
         self.pods = PodWorkers(self)
-        self.static_pods = StaticPods(self, static_pod_path)
+        self.static_pods = StaticPods(self, settings.static_pod_path)
         self.runtime_events = RuntimeEvents(self)
         self.adoption = Adoption(self)
         self.server = Server(self)
@@ -98,8 +100,10 @@ class Kubelet(Component):
         self.has_network = True
 
     def start(self) -> None:
-        self.client.start()
-        self.heartbeat.start()
+        self.heartbeat.because = self.world.because
+        if not self.settings.is_standalone:
+            self.client.start()
+            self.heartbeat.start()
         self.check_runtime(None)
 
     def file_changed(self, path: str) -> None:
@@ -170,6 +174,8 @@ class Kubelet(Component):
 
     def runtime_ready(self, status: Ready) -> None:
         """Handle a status answer. If the runtime did not respond before, list its pods first."""
+        if not self.runtime_answers and cri_error(self.machine, self.settings.runtime_endpoint):
+            return
         self.is_check_answered, self.runtime_heard = True, self.world.now
         if status.has_network != self.has_network:
             self.has_network = status.has_network

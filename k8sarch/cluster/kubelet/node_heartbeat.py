@@ -13,11 +13,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ..api.document import Document, get
+from ..api.document import Document, get, merged
 from ..api.schema import RELEASE
 from ..client.client import Reply
 from ..client.informer import Event
-from ..kernel.clock import Duration, Instant, minutes, ms, seconds
+from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.journal import Causes, merge
 from ..kernel.rng import Rng
 from .facts import NodeReadinessReported, NodeRegistered
@@ -37,8 +37,6 @@ if TYPE_CHECKING:
 
 
 LEASE_PERIOD = seconds(10)
-STATUS_PERIOD = seconds(10)
-REPORT_PERIOD = minutes(5)
 TRIES_MAX = 5
 BACK_OFF_FIRST = ms(100)
 BACK_OFF_MAX = seconds(7)
@@ -58,7 +56,7 @@ class NodeHeartbeat:
         self.verdict: tuple[str, str, str] | None = None  # the last recorded readiness
         self.verdict_because: Causes = ()
         self.reported: Instant | None = None  # when the status was last written successfully
-        self.report_period = REPORT_PERIOD
+        self.report_period = kubelet.settings.report_period
         self.rng = Rng(kubelet.world.seed, f"{kubelet.address} reports")
         self.is_reporting = False
         self.written = 0  # the change that last wrote the status
@@ -71,7 +69,6 @@ class NodeHeartbeat:
 
     def start(self) -> None:
         """Register the node and start to renew the Lease."""
-        self.because = self.kubelet.world.because
         self.register(None)
         self.renew(None)
 
@@ -80,9 +77,24 @@ class NodeHeartbeat:
     def register(self, _: None) -> None:
         """Create the Node object. An existing one is kept."""
         kubelet = self.kubelet
+        settings = kubelet.settings
+        if not settings.registers_node:
+            self.update_status(None)
+            return
         verdict = readiness(kubelet.runtime_heard, kubelet.now, kubelet.has_network)
         document = node_document(self.name, kubelet.machine.zone, verdict, kubelet.clock, self.version)
+        document["metadata"]["labels"].update(settings.labels)
+        if settings.taints:
+            document["spec"]["taints"] = list(settings.taints)
+        document["status"] = merged(document["status"], self.capacity_changes(document))
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
+
+    def capacity_changes(self, node: Document) -> Document:
+        """Return the patch of a node's status that gives it the configured number of pods."""
+        pods = str(self.kubelet.settings.max_pods)
+        if get(node, "status.capacity.pods") == pods:
+            return {}
+        return {"capacity": {"pods": pods}, "allocatable": {"pods": pods}}
 
     def registered(self, reply: Reply, _: None) -> None:
         """Handle the reply to the registration, and retry it if necessary."""
@@ -113,10 +125,12 @@ class NodeHeartbeat:
     def update_status(self, _: None) -> None:
         """Check the node's conditions periodically."""
         kubelet = self.kubelet
-        jitter = kubelet.rng.below(STATUS_PERIOD * 4 // 100)
+        if kubelet.settings.is_standalone:
+            return
+        jitter = kubelet.rng.below(kubelet.settings.status_period * 4 // 100)
         kubelet.arm(
             "node status",
-            STATUS_PERIOD + jitter,
+            kubelet.settings.status_period + jitter,
             self.update_status,
             then="Then it checks the conditions of its node.",
         )
@@ -124,7 +138,7 @@ class NodeHeartbeat:
         self.report()
 
     def report(self) -> None:
-        """Write the node status if it changed or is older than five minutes."""
+        """Write the node status if it changed or is older than the report period."""
         kubelet = self.kubelet
         verdict = readiness(kubelet.runtime_heard, kubelet.world.now, kubelet.has_network)
         if self.verdict is None or verdict[0] != self.verdict[0]:
@@ -151,11 +165,13 @@ class NodeHeartbeat:
             changed = True
         if is_old and get(self.node, "status.nodeInfo.kubeletVersion") != self.version:
             status["nodeInfo"], because = {"kubeletVersion": self.version}, merge(self.because, because)
+        if capacity := self.capacity_changes(self.node):
+            status, because, changed = merged(status, capacity), merge(because, self.because), True
         if changed or is_old:
             self.is_reporting = True
-            self.report_period = REPORT_PERIOD
+            self.report_period = kubelet.settings.report_period
             if changed or self.reported is None:
-                self.report_period = REPORT_PERIOD // 2 + self.rng.below(REPORT_PERIOD)
+                self.report_period = self.report_period // 2 + self.rng.below(self.report_period)
             kubelet.client.patch(
                 "nodes",
                 self.name,

@@ -122,7 +122,8 @@ class PodWorkers:
     def start(self, _: Informer | None) -> None:
         """Start to run pods, if both lists have arrived."""
         kubelet = self.kubelet
-        if self.is_open or not self.is_listed or not kubelet.pod_informer.synced:
+        knows_pods = kubelet.pod_informer.synced or kubelet.settings.is_standalone
+        if self.is_open or not self.is_listed or not knows_pods:
             return
         self.is_open = True
         for key, document in kubelet.pod_informer.cache.items():
@@ -262,7 +263,8 @@ class PodWorkers:
             change = kubelet.record(PodAccepted(kubelet.machine.name, key, uid), because)
             others = (each.pod for each in self.workers.values() if each.requests and not is_static)
             node = kubelet.heartbeat.node or {}
-            if refused := kubelet.eviction.refusal(document) or refusal(document, node, self.used, others):
+            refused = kubelet.eviction.refusal(document)
+            if refused := refused or refusal(document, node, self.used, others, kubelet.settings.max_pods):
                 worker.rejected = refused[0], f"Pod was rejected: {refused[1]}"
                 change = kubelet.record(
                     PodRejected(kubelet.machine.name, key, uid, *worker.rejected), because
@@ -394,7 +396,7 @@ class PodWorkers:
         wanted = requests_of(worker.pod)
         others = {name: amount - worker.requests.get(name, 0) for name, amount in self.used.items()}
         worker.resize = infeasibility(wanted)
-        refused = shortage(wanted, others)
+        refused = shortage({**wanted, "pods": 0}, others)
         if refused is not None:
             worker.resize = worker.resize or ("Deferred", refused[1])
         else:

@@ -26,6 +26,7 @@ from .facts import BackendDown, BackendSilent, BackendUp
 CHECK_PERIOD = seconds(10)  # inter
 CHECK_PERIOD_DOWN = seconds(5)  # downinter
 CONNECT_TIMEOUT = seconds(5)
+PORT = 6443
 RISE, FALL = 2, 2
 
 
@@ -69,6 +70,8 @@ class LoadBalancer(Component):
         match message:
             case OpenConnection():
                 self.open(message, sender)
+            case Readiness() if self.world.has_other_port(sender, PORT):
+                self.refused(sender)
             case Readiness():
                 self.handle_readiness(self.backend(sender), message)
             case ConnectionRefused(to=address):
@@ -129,7 +132,10 @@ class LoadBalancer(Component):
 
     def is_refused_by(self, backend: Backend) -> bool:
         """Return whether the machine responds but no process listens."""
-        return self.reaches(backend) and self.world.process(backend.address) is None
+        world, address = self.world, backend.address
+        return self.reaches(backend) and (
+            world.process(address) is None or world.has_other_port(address, PORT)
+        )
 
     # Checks
 

@@ -15,7 +15,7 @@ from ..client.client import Client
 from ..client.informer import Event, Informer
 from ..cni.dataplane import dataplane_of
 from ..cni.services import KnownService
-from ..kernel.clock import Instant, seconds
+from ..kernel.clock import Duration, Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.cost import meter
 from ..kernel.journal import Causes, merge
@@ -33,8 +33,9 @@ BY_SERVICE = "by service"
 class KubeProxy(Component):
     """Keeps the rules of its node in line with the API."""
 
-    def __init__(self, machine: Machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str, sync_period: Duration = SYNC_PERIOD_MIN) -> None:
         super().__init__(machine, name)
+        self.sync_period = sync_period
         self.client = Client(self, user="system:kube-proxy")
         self.services = Informer(self.client, "services", then=self.service_changed, then_synced=self.synced)
         self.slices = Informer(
@@ -43,7 +44,7 @@ class KubeProxy(Component):
         self.by_service = self.slices.index(BY_SERVICE, services_of)
         self.due_services: dict[str, tuple[int, ...]] = {}  # Services to update → causes
         self.node: Informer | None = None  # of its own Node; it starts with the first hints
-        self.synced_at: Instant = -SYNC_PERIOD_MIN
+        self.synced_at: Instant = -self.sync_period
 
     def start(self) -> None:
         dataplane = dataplane_of(self)
@@ -98,7 +99,7 @@ class KubeProxy(Component):
         if self.due("rules") is None:
             self.arm(
                 "rules",
-                max(self.synced_at + SYNC_PERIOD_MIN - self.world.now, 0),
+                max(self.synced_at + self.sync_period - self.world.now, 0),
                 self.sync,
                 then="Then it updates the rules of its node.",
             )

@@ -75,6 +75,8 @@ class Shim:
             return f"{request}dial tcp {address}: connect: connection refused"
         if probe.path and self.is_frozen:
             return f"{request}{TOO_SLOW}"
+        if probe.path and (status := self.containers.machine.invocations[self.name].probe_status) != 200:
+            return f"HTTP probe failed with statuscode: {status}"
         if probe.path and probe.path.partition("?")[0] not in HEALTH_PATHS:
             return "HTTP probe failed with statuscode: 404"
         return ""

@@ -37,6 +37,7 @@ from .messages import (
 )
 
 REGISTRY = "registry/images"
+SOCKET = "/run/containerd/containerd.sock"
 SANDBOX_LATENCY = ms(300)  # typical time for the pause container and CNI
 START_LATENCY = ms(150)  # snapshot, create and start
 
@@ -44,12 +45,22 @@ START_LATENCY = ms(150)  # snapshot, create and start
 class Runtime(Component):
     """Executes the kubelet's requests."""
 
-    def __init__(self, machine: Machine, name: str, registry: str = REGISTRY, cni_folder: str = "") -> None:
+    def __init__(
+        self,
+        machine: Machine,
+        name: str,
+        registry: str = REGISTRY,
+        cni_folder: str = "",
+        socket: str = SOCKET,
+        has_cri: bool = True,
+    ) -> None:
         """Without a `cni_folder`, the pod network needs no configuration."""
         super().__init__(machine, name)
         self.images = ImageStore(self, registry)
         self.listener = ""  # address of the kubelet that last sent ListPods; it receives all exits
         self.cni_folder = cni_folder
+        self.socket = socket
+        self.has_cri = has_cri
         self.status = Ready(not cni_folder or has_network(machine.files, cni_folder))
         self.status_because: Causes = ()
 
@@ -128,3 +139,20 @@ class Runtime(Component):
         process = containers_of(self).stop(message.uid, message.container, message.grace, message.why)
         if process is not None and process.state != RUNNING:
             self.send(sender, exit_of(message.uid, process), (process.change,))
+
+
+def cri_error(machine: Machine, endpoint: str) -> str:
+    """Return why a client cannot use the runtime at `endpoint`, or ""."""
+    runtime, path = machine.components.get("runtime"), endpoint.removeprefix("unix://")
+    # /var/run is a link to /run
+    if not isinstance(runtime, Runtime) or path.removeprefix("/var") != runtime.socket.removeprefix("/var"):
+        why = (
+            'Unavailable desc = connection error: desc = "transport: Error while dialing: '
+            f'dial unix {path}: connect: no such file or directory"'
+        )
+    elif not runtime.has_cri:
+        why = "Unimplemented desc = unknown service runtime.v1.RuntimeService"
+    else:
+        return ""
+    what = f'validate service connection: validate CRI v1 runtime API for endpoint "{endpoint}"'
+    return f"{what}: rpc error: code = {why}"

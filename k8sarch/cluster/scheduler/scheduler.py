@@ -21,7 +21,7 @@ from ..api.volumes import claim_names
 from ..client.client import BALANCER, Client, Reply
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
-from ..client.leader_election import LeaderElection
+from ..client.leader_election import ElectionSettings, LeaderElection
 from ..kernel.clock import minutes, ms, seconds
 from ..kernel.component import Component
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, meter
@@ -72,10 +72,12 @@ class AssumedPod(NamedTuple):
 class Scheduler(Component):
     """One scheduler process. Only the holder of the Lease schedules pods."""
 
-    def __init__(self, machine: Machine, name: str, balancer: str = BALANCER) -> None:
+    def __init__(
+        self, machine: Machine, name: str, balancer: str = BALANCER, election: ElectionSettings | None = None
+    ) -> None:
         super().__init__(machine, name)
         self.client = Client(self, "system:kube-scheduler", balancer)
-        self.election = LeaderElection(self.client, LEASE, self.begin, self.end)
+        self.election = LeaderElection(self.client, LEASE, self.begin, self.end, election)
         self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.rng)
         self.retry_on = {plugin.name: plugin.retry_on for plugin in self.framework.filters}
         self.events = EventRecorder(self.client, NAME, instance=f"{NAME}-{machine.name}")

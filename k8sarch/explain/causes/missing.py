@@ -77,7 +77,8 @@ def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
         names, runs = listed([program(each.address) for each in running]), "runs and does"
         answer.message = (
             f"No scheduler leads: {names} {runs if len(running) == 1 else 'run and do'} not hold the lease. "
-            "A scheduler can take it when nobody has renewed it for 15 s, even if it led before its restart."
+            "A scheduler can take it when nobody has renewed it for "
+            f"{running[0].election.held_for // 1_000_000} s, even if it led before its restart."
         )
         lost = context.records.last("LeadershipLost", lease="kube-scheduler")
         if lost is not None and not answer.absent:

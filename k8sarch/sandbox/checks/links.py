@@ -466,7 +466,9 @@ def lease_unrenewed(causes: Causes) -> Link | None:
     if taken is None or ended is None:
         return None
     program = taken.fact.leader.rpartition("/")[2]
-    message = f"The {program} on {ended.fact.machine} did not renew its Lease for 15 s."
+    message = (
+        f"The {program} on {ended.fact.machine} did not renew its Lease for {taken.fact.lease_seconds} s."
+    )
     return Link(message, taken.at - 1, ended)
 
 

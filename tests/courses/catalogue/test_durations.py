@@ -9,9 +9,14 @@ from courses.catalogue.durations import durations_in, numbers_in, unproven
 from k8sarch.cluster.api.pod_spec import POD_DEFAULTS, PROBE_DEFAULTS
 from k8sarch.cluster.api.resources.admissionpolicy import with_defaults
 from k8sarch.cluster.api.resources.deployment import Deployment
-from k8sarch.cluster.apiserver.admission.default_tolerations import TOLERATION_SECONDS
+from k8sarch.cluster.apiserver.settings import TOLERATION_SECONDS
 from k8sarch.cluster.client import client
-from k8sarch.cluster.client.leader_election import JITTER_MAX, LEASE_DURATION, RENEW_DEADLINE, RETRY_PERIOD
+from k8sarch.cluster.client.leader_election import (
+    LEASE_DURATION,
+    RENEW_DEADLINE,
+    RETRY_PERIOD,
+    ElectionSettings,
+)
 from k8sarch.cluster.controllers import attach_detach, job, node_lifecycle, runner
 from k8sarch.cluster.etcd import raft
 from k8sarch.cluster.kubectl import kubectl
@@ -28,6 +33,7 @@ GRACE, PROBE = POD_DEFAULTS["terminationGracePeriodSeconds"], PROBE_DEFAULTS
 WEB_PROBE = shop_objects()[-1]["spec"]["template"]["spec"]["containers"][0]["readinessProbe"]
 ELECTION = raft.ELECTION_TIMEOUT
 CPU = cpu_time.CpuTime(limit=200)
+JITTER_MAX = ElectionSettings().jitter_max
 REPLACED = node_lifecycle.MONITOR_GRACE_PERIOD + TOLERATION_SECONDS * SECOND
 
 

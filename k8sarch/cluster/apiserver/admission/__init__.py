@@ -57,7 +57,6 @@ PLUGINS: tuple[ModuleType, ...] = (
     storage_object_in_use_protection,
     persistent_volume_claim_resize,
     runtime_class,
-    runtime_class,
     certificate_approval,
     certificate_signing,
     certificate_subject_restriction,
@@ -85,17 +84,19 @@ def plugins_for(phase: str, verb: str, plural: str, subresource: str | None) -> 
     )
 
 
-def chosen(phase: str, attempt: Attempt) -> tuple[Plugin, ...]:
+def chosen(phase: str, attempt: Attempt, objects: Objects) -> tuple[Plugin, ...]:
     """The functions of a phase for a write. All custom kinds have the same ones."""
     plural = attempt.kind.plural
-    return plugins_for(phase, attempt.verb, plural if plural in BY_PLURAL else "", attempt.subresource)
+    plugins = plugins_for(phase, attempt.verb, plural if plural in BY_PLURAL else "", attempt.subresource)
+    off = objects.settings.plugins_off
+    return tuple(each for each in plugins if plugin_name(each) not in off) if off else plugins
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
     """Run the mutating phase, each plugin with the document that the previous one returned. If a policy or a
     webhook has changed the object, all plugins run a second time."""
     is_changed = False
-    for plugin in chosen("admit", attempt):
+    for plugin in chosen("admit", attempt, objects):
         document = call(plugin, attempt, objects)
         if document is not attempt.document:
             objects.changes.append((plugin_name(plugin), attempt.document, document))
@@ -108,7 +109,7 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
 
 def validate(attempt: Attempt, objects: Objects) -> None:
     """Run the validating phase, with the object as it will be stored."""
-    for plugin in chosen("validate", attempt):
+    for plugin in chosen("validate", attempt, objects):
         call(plugin, attempt, objects)
 
 

@@ -7,6 +7,7 @@ from ...api.errors import Forbidden
 from ...api.resource import Resource
 from ...kernel.clock import Duration, Instant
 from ..authentication import User
+from ..settings import AccessSettings
 
 
 class NotYet(Forbidden):
@@ -61,6 +62,7 @@ class Objects(Protocol):
     `changes`: each plugin that changed the object, with the document before and after it.
     """
 
+    settings: AccessSettings
     answers: dict[str, str]
     waited: Duration
     changes: list[tuple[str, Document, Document]]

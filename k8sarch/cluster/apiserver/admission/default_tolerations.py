@@ -5,11 +5,11 @@ Source: `plugin/pkg/admission/defaulttolerationseconds/admission.go`.
 """
 
 from ...api.document import Document
+from ..settings import TOLERATION_SECONDS
 from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
 RESOURCES = ("pods",)
-TOLERATION_SECONDS = 300
 NOT_READY, UNREACHABLE = "node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"
 DEFAULTS: tuple[Document, ...] = tuple(
     {"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": TOLERATION_SECONDS}
@@ -22,8 +22,8 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     document = attempt.document
     tolerations = document["spec"].get("tolerations") or []
     missing = [
-        default
-        for default in DEFAULTS
+        default if seconds == TOLERATION_SECONDS else {**default, "tolerationSeconds": seconds}
+        for default, seconds in zip(DEFAULTS, objects.settings.toleration_seconds, strict=True)
         if not any(tolerates(toleration, default["key"]) for toleration in tolerations)
     ]
     if not missing:

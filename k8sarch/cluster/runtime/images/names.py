@@ -1,13 +1,15 @@
 """The names of images, and whether a registry has them.
 
 Nobody can know which images exist in the world. Those of Docker Hub without a user name are a known list,
-official images have versions, and some hosts are reserved for examples. Any other name is assumed to exist.
+official images have versions, and some hosts are reserved for examples. A name in registry.k8s.io that only
+resembles that of a component is a mistake. Any other name is assumed to exist.
 
 Source: distribution/reference (normalization); containerd, core/remotes/docker (messages); Docker Hub's list
 of official images; RFC 2606 (reserved names).
 """
 
 import re
+from difflib import get_close_matches
 from hashlib import sha256
 from typing import NamedTuple
 
@@ -38,6 +40,13 @@ windowsservercore xenial zts
 """
 TAG_WORDS = frozenset(TAG_WORD_LIST.split())
 VERSION = re.compile(r"v?\d+(\.\d+)*[a-z]*\d*$")
+COMPONENT_TAGS = {
+    **dict.fromkeys(
+        ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "coredns/coredns"),
+        r"v1\.[1-3]?[0-9]\.[12]?[0-9](-(alpha|beta|rc)\.[0-9])?",
+    ),
+    "etcd": r"v?3\.[0-7]\.[12]?[0-9](-[0-9])?",
+}
 RESERVED = re.compile(r"(^|\.)(invalid|example|test|example\.(com|net|org))(:\d+)?$")
 PLACEHOLDER = re.compile(
     r"(^|[/_-])(no-such|not?-?exist|non-?exist|does-?nt?-?(not-?)?exist|invalid|my-?(\w+-)?project|your-)"
@@ -105,11 +114,22 @@ def why_absent(reference: str, image: Image | None) -> str:
             f"{failed}pull access denied, repository does not exist or may require authorization: "
             "server message: insufficient_scope: authorization failed"
         )
-    if PLACEHOLDER.search(name.tag) or (
-        (is_official or (image is not None and image.newest)) and not has_tag(name.tag, image)
+    if (
+        is_missing_component(name, image)
+        or PLACEHOLDER.search(name.tag)
+        or ((is_official or (image is not None and image.newest)) and not has_tag(name.tag, image))
     ):
         return f"{failed}{name}: not found"
     return ""
+
+
+def is_missing_component(name: Name, image: Image | None) -> bool:
+    """Return whether a name in registry.k8s.io is a misspelt component, or one with a malformed tag."""
+    if name.host != "registry.k8s.io":
+        return False
+    if name.repository in COMPONENT_TAGS:
+        return bool(name.tag) and not re.fullmatch(COMPONENT_TAGS[name.repository], name.tag)
+    return image is None and bool(get_close_matches(name.repository[:40], COMPONENT_TAGS, 1, 0.75))
 
 
 def pull_error(reference: str, why: str) -> str:

@@ -29,14 +29,21 @@ from k8sarch.explain.scenes.node.settings import settings_of
 from k8sarch.explain.scenes.node.shutdown import shutdown_of
 from k8sarch.explain.scenes.node.subject import Subject, subject_of
 from k8sarch.explain.scenes.rows import Row, Tables
+from k8sarch.explain.view import ClusterView
 
 VOLUMES_SHOWN = 6
 IMAGE_ERRORS = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
 
 
+def grace_period(cluster: Cluster) -> int:
+    """Return how long the leading controller manager lets a node be silent."""
+    leaders = [each for each in ClusterView(cluster).processes("controller-manager") if each.election.leads]
+    return leaders[0].node_lifecycle.grace_period if leaders else MONITOR_GRACE_PERIOD
+
+
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     subject = subject_of(cluster, focus, hides=hides)
-    head: Row = {"machine": subject.machine, "pod": subject.key, "silence": MONITOR_GRACE_PERIOD}
+    head: Row = {"machine": subject.machine, "pod": subject.key, "silence": grace_period(cluster)}
     found: Tables = {"subject": {"node": head}, "usage": machine_usage(subject)}
     if not subject.pod:
         return found

@@ -87,6 +87,7 @@ from .kernel.facts import (
 from .kernel.journal import Change, Fact
 from .kubectl.kubectl import changes_nothing
 from .kubectl.parser import in_short
+from .kubectl.remote_lines import READS
 from .kubectl.typed import needs_shell
 from .kubelet.facts import ContainerBackedOff, DiskRanShort, MemoryRanShort
 from .outside.facts import (
@@ -108,6 +109,7 @@ from .spec import ClusterSpec, SpecError, spec_from
 from .tape import Tape, TapeError, tape_from
 
 __all__ = [
+    "READS",
     "LATEST_PATCHES",
     "RESOURCES",
     "EPOCH",

@@ -23,6 +23,7 @@ import orjson
 
 from .faults import Fault, FaultError, fault_from
 from .kubectl.parser import in_short
+from .kubectl.remote_lines import unwrap
 from .kubectl.typed import begins_program
 
 if TYPE_CHECKING:
@@ -150,8 +151,9 @@ class Script(Command):
         return f"{self.verb} {orjson.dumps(written).decode()}"
 
     def describe(self) -> str:
-        first, _, more = self.typed.partition("\n")
-        return f"You typed: {first}{' …' if more else ''}"
+        machine, typed = unwrap(self.typed)
+        first, _, more = typed.partition("\n")
+        return f"You typed{machine and f' on {machine}'}: {first}{' …' if more else ''}"
 
     def execute(self, cluster: Cluster) -> None:
         kubectl = cluster.workstation_process("kubectl")

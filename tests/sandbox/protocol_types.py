@@ -369,6 +369,7 @@ class PrintedMessage(TypedDict):
     text: str
     more: NotRequired[bool]
     failed: NotRequired[bool]
+    directory: NotRequired[str]
     print: int
 
 

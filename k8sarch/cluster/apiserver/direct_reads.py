@@ -48,7 +48,7 @@ class DirectRead:
         """Return the answer, or None if it comes later. `token`: the bearer token, or "". A client without
         `patience` cannot wait, and bypasses flow control."""
         server = self.server
-        number = server.world.milestones[COUNT]
+        number = server.world.milestones.get(COUNT, 0)
         try:
             user = server.bearer(token) if token else server.identify(ANONYMOUS)
             try:

@@ -216,11 +216,15 @@ class ProcessThawed(Fact):
 
 @dataclass(frozen=True, slots=True)
 class TerminalPrinted(Fact):
-    """kubectl or etcdctl finished `line`. `text`: its output. `exit_code`: 0 on success."""
+    """kubectl or etcdctl finished `line`. `text`: its output. `exit_code`: 0 on success.
+
+    `directory`: for a line of an ssh session, the current one; "" if the connection is lost.
+    """
 
     line: str
     text: str
     exit_code: int
+    directory: str | None = None
 
     def describe(self) -> str:
         program = self.line.partition(" ")[0]

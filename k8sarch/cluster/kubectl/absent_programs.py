@@ -24,7 +24,7 @@ FOR_CONTAINERS = {  # subcommand of docker and its relatives → advice
         "The nodes pull the images that pods name. Try: kubectl run NAME --image=IMAGE",
     ),
 }
-CONTAINER_TOOLS = ("docker", "podman", "nerdctl", "crictl", "ctr")
+CONTAINER_TOOLS = ("docker", "podman", "nerdctl", "ctr")
 ADVICE = {
     **dict.fromkeys((*CONTAINER_TOOLS, "k9s"), LIST_CONTAINERS),
     "docker-compose": APPLY,
@@ -38,7 +38,11 @@ ADVICE = {
         ("systemctl", "service"),
         "To see whether the kubelets work: kubectl get nodes, or ssh worker-1 systemctl status kubelet",
     ),
-    **dict.fromkeys(("journalctl", "dmesg"), "To see what happened: kubectl events --all-namespaces"),
+    **dict.fromkeys(
+        ("crictl", "iptables-save", "journalctl", "ss"),
+        "It is on the machines of the cluster. To enter one: ssh worker-1",
+    ),
+    "dmesg": "To see what happened: kubectl events --all-namespaces",
     **dict.fromkeys(("ps", "htop", "free"), "To see what runs and what it uses: kubectl top pods"),
     **{
         name: f'Click "Connect kubectl" to pipe the output of your own kubectl into your own {name}, or '

@@ -25,8 +25,8 @@ from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
 from .raw_request import Raw
 from .refusals import NO_ANSWER_TO_DIAL
+from .remote_lines import leaves_machines_unchanged, unwrap
 from .script import SCRIPTS_MAX, Script, Shell
-from .tools import ssh
 from .tools.kubectl import Run
 from .typed import kubectl_in, needs_shell
 from .verb import TOO_LARGE, Verb
@@ -58,8 +58,8 @@ def changes_nothing(line: str) -> bool:
 
 def only_reads(line: str) -> bool:
     if needs_shell(line) or not line.startswith("kubectl"):
-        inside = kubectl_in(line)
-        return inside is not None and all(map(reads, inside)) and not ssh.CHANGES.search(line)
+        inside = kubectl_in(unwrap(line)[1])
+        return inside is not None and all(map(reads, inside)) and leaves_machines_unchanged(line, reads)
     return reads(line)
 
 
@@ -155,11 +155,13 @@ class Kubectl(Component):
         if not self.running:
             self.client.stop()
 
-    def show(self, line: str, text: str, exit_code: int, because: Causes) -> None:
+    def show(
+        self, line: str, text: str, exit_code: int, because: Causes, directory: str | None = None
+    ) -> None:
         """Record the output of a line."""
         if len(text) > PRINTED_MAX:
             text = f"{text[:PRINTED_MAX]}\n… (cut after {PRINTED_MAX} characters)"
-        self.record(TerminalPrinted(line, text, exit_code), because)
+        self.record(TerminalPrinted(line, text, exit_code, directory), because)
 
     def write(self, verb: Verb, texts: list[str]) -> None:
         """Show what a running command has printed."""

@@ -11,14 +11,12 @@ internet.
 from __future__ import annotations
 
 import posixpath
-import re
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING, cast
 
-from ..cni.address_plan import machine_of
-from ..cni.connections import REFUSED, connection_of, follow
-from ..kernel.clock import Instant, minutes, ms
+from ..cni.connections import REFUSED
+from ..kernel.clock import Instant, minutes
 from ..kernel.cost import (
     TooExpensive,
     budget,
@@ -29,25 +27,21 @@ from ..kernel.facts import INTERRUPTED, TerminalWrote
 from ..kernel.files import FileFault, Files, Space, Volume
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
-from ..runtime.containers import Containers
 from ..runtime.programs import KILLED
 from ..runtime.shell.call import Call, Later, Program
 from ..runtime.shell.code import Compiled
-from ..runtime.shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
+from ..runtime.shell.commands.network import HttpRequest, HttpResponse
 from ..runtime.shell.commands.system import kill
-from ..runtime.shell.commands.text import cat
 from ..runtime.shell.credit import STEP_COST_MAX, Credit, Processor
 from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
-from ..runtime.shell.tasks import PATH, TOO_EXPENSIVE, Tasks
+from ..runtime.shell.tasks import TOO_EXPENSIVE, Tasks
 from ..runtime.shell.words import SyntaxFault
-from ..runtime.surroundings import with_reply
-from .host import PIPE_MAX, Host
-from .local_port import LOCALHOST, LocalRequest
+from .host import HOME, LOCALHOSTS, PIPE_MAX, REQUEST_COST, Host, keep_shell, login_shell
+from .local_port import LOCALHOST
 from .printers import PRINTED_MAX
-from .session import Session
+from .session import Login, Session
 from .tools import EVERYWHERE
-from .tools.kubectl import KUBECTL_COST
 from .typed import PROGRAMS
 
 if TYPE_CHECKING:
@@ -58,16 +52,7 @@ SCRIPTS_MAX = 8  # that run at the same time
 LASTS_MAX = minutes(60)
 BURST = 300_000  # the credit of a line; enough to search the longest list of kubectl without waiting
 MEMORY_MAX = 24 * 1_048_576  # bytes that all running lines hold in variables, pipes and code
-KEPT_MAX = 1_048_576  # bytes of the variables and functions that last from line to line
-HOME = "/root"
 PROCESSES = 1_000  # the numbers that each line has for its processes
-LOCALHOSTS = ("localhost", LOCALHOST, "::1")
-IPV4 = re.compile(r"(\d{1,3}\.){3}\d{1,3}")
-
-
-def no_editor(call: Call) -> int:
-    """vi, nano and others"""
-    return call.print_error("the editor needs a line of its own, with one file: vi FILE")
 
 
 def end_jobs(call: Call) -> int:
@@ -110,8 +95,6 @@ class Workstation(Host):
     ip = "198.51.100.10"
     own_programs: Mapping[str, Program] = {
         **EVERYWHERE,
-        **dict.fromkeys(("less", "more"), cat),
-        **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
         "kill": end_jobs,
         "jobs": list_jobs,
         "kubeadm": run_elsewhere,
@@ -129,38 +112,10 @@ class Workstation(Host):
 
     def fetch(self, request: HttpRequest) -> HttpResponse | Later:
         """Send an HTTP request to a local port or to a node port."""
-        charge(KUBECTL_COST + len(request.content) // 10)
-        kubectl, host, port = self.script.kubectl, request.host, request.port
-        if host in LOCALHOSTS:
-            verb = next((each for each in kubectl.running if port in each.ports), None)
-            if verb is None:
-                return HttpResponse(error=REFUSED, address=LOCALHOST)
-            asked = LocalRequest(request, Later(), self.script, kubectl.world.now)
-            kubectl.after(0, verb.serve, asked)
-            return asked.reply
-        if not IPV4.fullmatch(host):
-            return HttpResponse(error=UNKNOWN_HOST)
-        trace = follow(kubectl, self.ip, host, port)._replace(at=kubectl.now)
-        reached = connection_of(trace)
-        if reached.error:
-            kubectl.world.traces.typed = trace
-            return HttpResponse(error=reached.error, address=host, took=ms(1))
-        containers = kubectl.world.machines[machine_of(reached.ip)].component("containers", Containers)
-        reply = containers.programs.respond(
-            reached.ip,
-            reached.port,
-            self.ip,
-            request.path,
-            request.named or host,
-            "",
-            request.method,
-            request.headers,
-        )
-        delay = kubectl.world.links.request_delay(trace.node, containers.machine.name)
-        delay += kubectl.world.links.request_delay(kubectl.machine.name, trace.node)
-        reply = reply._replace(took=reply.took + delay)
-        kubectl.world.traces.typed = reply.onward or with_reply(trace, reply)
-        return reply._replace(address=host)
+        charge(REQUEST_COST + len(request.content) // 10)
+        if request.host in LOCALHOSTS:
+            return self.ask_local_port(request) or HttpResponse(error=REFUSED, address=LOCALHOST)
+        return self.ask_pod(self.kubectl, request)
 
 
 class Shell:
@@ -171,10 +126,9 @@ class Shell:
         own.contents = {HOME.strip("/"): None, "tmp": None}
         self.files = Files(own, [], Space())
         self.processor = Processor()
-        self.task = Task(0, 0, 0, Compiled(()), [None, None, None])
-        self.task.name, self.task.is_bash, self.task.folder, self.task.options = "bash", True, HOME, "i"
-        self.task.variables = {"PATH": PATH, "HOME": HOME, "HOSTNAME": Workstation.hostname, "USER": "root"}
-        self.task.exported = dict.fromkeys(self.task.variables)
+        self.task = login_shell(Workstation.hostname)
+        self.task.options = "i"
+        self.logins: dict[str, Login] = {}  # the shells on other machines
         self.jobs: dict[int, int] = {}  # job in the background → its process
         self.processes = PROCESSES  # the number of the last process, as far as lines have theirs
 
@@ -183,14 +137,6 @@ class Shell:
         with suppress(FileFault):
             for name, text in files:
                 self.files.write(posixpath.join(self.task.folder, posixpath.basename(name)), text)
-
-    def keep(self, task: Task) -> None:
-        """Keep the variables and the current directory of a line that has ended, unless they are too
-        large."""
-        if task.size_of_names({}) > KEPT_MAX:
-            return
-        for name in ("variables", "exported", "functions", "folder", "status", "background"):
-            setattr(self.task, name, getattr(task, name))
 
 
 class Script:
@@ -213,6 +159,7 @@ class Script:
         self.tasks.count = shell.processes
         shell.processes += PROCESSES
         self.sessions: list[Session] = []  # its commands on other machines
+        self.directory: str | None = None  # see TerminalPrinted
         self.root: Task | None = None  # the shell; None when only jobs in the background are left
 
     def start(self) -> None:
@@ -250,7 +197,7 @@ class Script:
         self.kubectl.drop(self)
         is_over = not self.tasks.tasks or len(self.text) > PRINTED_MAX or world.now >= self.ends
         if self.root is not None and (is_over or not self.has_process(str(self.root.number))):
-            self.shell.keep(self.root)
+            keep_shell(self.shell.task, self.root)
             self.root = None
         if is_over:
             self.end()
@@ -265,8 +212,7 @@ class Script:
         """Run the programs on all machines as far as the credit allows. Returns when the next one is due."""
         credit = self.tasks.credit
         while True:
-            for session in list(self.sessions):
-                session.check()
+            self.check_sessions()
             ready = [tasks for tasks in self.everywhere if tasks.has_ready(now)]
             if not ready:
                 return min(filter(None, (tasks.next_wake() for tasks in self.everywhere)), default=None)
@@ -287,10 +233,14 @@ class Script:
         """About how many bytes its processes hold."""
         return sum(tasks.memory for tasks in self.everywhere)
 
-    def connect(self, call: Call, machine: Machine, line: str) -> Session:
-        """Start a command on another machine. Raises SyntaxFault."""
-        self.sessions.append(Session(call, machine, line))
+    def connect(self, call: Call, machine: Machine, code: Compiled, name: str) -> Session:
+        """Start a command on another machine."""
+        self.sessions.append(Session(call, machine, code, name))
         return self.sessions[-1]
+
+    def check_sessions(self) -> None:
+        for session in list(self.sessions):
+            session.check()
 
     def wake(self, wake: Instant) -> None:
         """Continue after a pause."""
@@ -325,7 +275,11 @@ class Script:
         self.kubectl.scripts.remove(self)
         self.kubectl.drop(self)
         self.kubectl.show(
-            self.line, self.text.removesuffix("\n"), self.exit_code, merge(self.refusals, self.because)
+            self.line,
+            self.text.removesuffix("\n"),
+            self.exit_code,
+            merge(self.refusals, self.because),
+            self.directory,
         )
         self.text, self.root = "", None  # a timer can refer to the script for another hour
         for tasks in self.everywhere:

@@ -469,7 +469,11 @@ class PodWorkers:
                         self.renew(container)
                 spec = worker.pod["spec"]
                 request = RunPodSandbox(
-                    worker.uid, worker.key, port_mappings(spec), bool(spec.get("hostNetwork"))
+                    worker.uid,
+                    worker.key,
+                    port_mappings(spec),
+                    bool(spec.get("hostNetwork")),
+                    worker.pod["metadata"].get("labels"),
                 )
                 self.send_request(request, worker.because)
             case Pull(name):

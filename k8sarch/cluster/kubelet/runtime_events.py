@@ -66,7 +66,16 @@ class RuntimeEvents:
     def sandbox_gone(self, message: SandboxGone) -> None:
         """The sandbox of a pod was removed."""
         worker = self.kubelet.pods.workers.get(message.uid)
-        if worker is not None and worker.sandbox == REMOVING:
+        if worker is not None and worker.sandbox == READY and not message.was_asked:
+            for container in worker.containers.values():
+                if container.stage in (PULLING, STARTING):
+                    container.apply("lost")
+            self.kubelet.adoption.mark_lost(worker)
+            worker.because = merge(self.kubelet.world.because, worker.because)
+            text = "Pod sandbox changed, it will be killed and re-created."
+            self.kubelet.events.record(worker.pod, "Normal", "SandboxChanged", text, worker.because)
+            self.kubelet.pods.sync(worker)
+        elif worker is not None and worker.sandbox == REMOVING:
             worker.sandbox, worker.ip = NO_SANDBOX, ""
             worker.status_causes = merge(self.kubelet.world.because, worker.status_causes)
             self.kubelet.pods.sync(worker)

@@ -6,7 +6,7 @@ starts, signals and lists them through the methods below, which stand for system
 exits if it is running.
 """
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from hashlib import blake2b
 
 from ..cni.address_plan import address_after, node_address
@@ -32,7 +32,15 @@ from .image_store import FILE as IMAGES
 from .images import image_named
 from .log import Log, LogLine, Output
 from .lookups import Lookup, look_up, names_to_try
-from .messages import ContainerExited, ContainerSeen, Probe, ProbeResult, SandboxSeen, ServingChanged
+from .messages import (
+    ContainerExited,
+    ContainerSeen,
+    Probe,
+    ProbeResult,
+    SandboxGone,
+    SandboxSeen,
+    ServingChanged,
+)
 from .pages import ALL_HEALTHY
 from .probe_answers import check
 from .programs import SHELL_MEMORY, VOLUMES, Programs
@@ -45,6 +53,7 @@ SIGKILL_CODE = 137  # 128 + 9
 REFUSES = ms(50)  # how long a program runs that cannot start
 RELEASED_MAX = 253  # maximum number of released addresses that are remembered: the whole range of a node
 KEPT_MAX = 100  # maximum number of containers whose logs outlive their sandbox
+STOPPED_MAX = 10
 KEPT_BYTES_MAX = 8_192  # kept of the log of an ended container
 MACHINE_MEMORY = 8 * 1024 * MEBIBYTE
 SYSTEM_MEMORY = 600 * MEBIBYTE  # used by the system, the kubelet and the runtime
@@ -102,6 +111,8 @@ class Process:
     guesses: int = 0  # how often a program of an unknown image was assumed to succeed
     corefile: Corefile | None = None  # if it is CoreDNS
     shim: Shim | None = None  # while it runs a component of the cluster
+    earlier: "Process | None" = None  # the previous instance
+    is_removed: bool = False  # with crictl
 
     @property
     def is_steady(self) -> bool:
@@ -151,6 +162,15 @@ class Sandbox:
     volumes: dict[str, Volume] = field(default_factory=dict)  # those with the lifetime of the pod
     # container → when its memory changed, and the bytes that it then used; only for the Node scene
     samples: dict[str, list[tuple[Instant, int]]] = field(default_factory=dict)
+    created_at: Instant = 0
+    labels: dict[str, str] | None = None
+    attempt: int = 0
+    is_ready: bool = True
+    is_removed: bool = False  # with crictl
+
+    @property
+    def id(self) -> str:
+        return container_id(self.uid, "", self.change)
 
     def sample(self, process: Process, now: Instant) -> None:
         """Remember how much memory a container uses now."""
@@ -195,6 +215,7 @@ class Containers(Component):
         self.released: dict[str, int] = {}  # released address → the change that released it
         # (uid, container) → the current and the previous log, after the sandbox was removed
         self.kept: dict[tuple[str, str], tuple[Log, Log]] = {}
+        self.stopped: list[Sandbox] = []  # see `stop_sandbox`
         self.programs = Programs(self)
 
     def die(self) -> None:
@@ -214,7 +235,10 @@ class Containers(Component):
             # A pod that was requested while the runtime was down had to wait for its start.
             began = self.changed_since(max(asked, default=0), f"{self.machine.name}/runtime")
             change = self.record(SandboxCreated(self.machine.name, pod, ip), merge(asked, began))
-            sandbox = self.sandboxes[uid] = Sandbox(uid, pod, ip, change)
+            sandbox = self.sandboxes[uid] = Sandbox(uid, pod, ip, change, created_at=self.now)
+            for earlier in self.stopped:
+                if earlier.uid == uid:
+                    sandbox.attempt, sandbox.volumes = earlier.attempt + 1, earlier.volumes
             if not has_host_network:
                 self.by_ip[ip] = sandbox
             self.released.pop(ip, None)
@@ -264,6 +288,18 @@ class Containers(Component):
             del self.released[next(iter(self.released))]
         return change
 
+    def stop_sandbox(self, sandbox: Sandbox, removes: bool) -> None:
+        """Stop a pod although the kubelet did not ask for that. Its next sandbox gets its volumes."""
+        sandbox.is_ready, sandbox.is_removed = False, removes
+        if self.sandboxes.get(sandbox.uid) is sandbox:
+            self.stopped = [*self.stopped, sandbox][-STOPPED_MAX:]
+            change = self.remove_sandbox(sandbox.uid)
+            self.send(f"{self.machine.name}/runtime", SandboxGone(sandbox.uid, was_asked=False), (change,))
+
+    def kill(self, sandbox: Sandbox, process: Process, why: str) -> None:
+        """Send SIGKILL to a container."""
+        self.exit((sandbox.uid, process, SIGKILL_CODE, why))
+
     def run(
         self, uid: str, container: str, reference: str, attempt: int, config: ContainerConfig = DEFAULT
     ) -> Process:
@@ -283,6 +319,7 @@ class Containers(Component):
             reference=reference,
             config=config,
             cpu=CpuTime(config.cpu_limit),
+            earlier=previous and replace(previous, files=None, earlier=None),
         )
         sandbox.processes[container] = process
         self.programs.recount()

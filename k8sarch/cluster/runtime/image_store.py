@@ -36,6 +36,7 @@ class ImageStore:
         self.pulled: dict[str, Instant] = {}  # reference → when this process downloaded it
         self.waiting: deque[tuple[PullImage, str, Instant, tuple[int, ...]]] = deque()
         self.is_pulling = False
+        self.last_error = ""
         # keeps numbers distinct from those of an earlier process
         self.fetches = component.machine.starts << 20
         self.pending_fetch = 0  # number of the pending fetch, or 0
@@ -122,7 +123,7 @@ class ImageStore:
     def failed(self, why: str, because: Causes) -> None:
         """Record the failure and answer the request."""
         component = self.component
-        image = self.waiting[0][0].image
+        image, self.last_error = self.waiting[0][0].image, why
         change = component.record(ImagePullFailed(component.machine.name, image, why), because)
         self.finish((change,), False, why)
 

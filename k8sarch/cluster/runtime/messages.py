@@ -21,6 +21,7 @@ class RunPodSandbox(NamedTuple):
     pod: str
     host_ports: tuple[tuple[str, int, int], ...] = ()  # protocol, port of the node, port of the pod
     has_host_network: bool = False
+    labels: dict[str, str] | None = None
 
 
 class SandboxRunning(NamedTuple):
@@ -111,9 +112,10 @@ class RemovePodSandbox(NamedTuple):
 
 
 class SandboxGone(NamedTuple):
-    """The sandbox and the containers of the pod are gone."""
+    """The sandbox and the containers of the pod are gone. `was_asked`: by the kubelet."""
 
     uid: str
+    was_asked: bool = True
 
 
 class Status(NamedTuple):

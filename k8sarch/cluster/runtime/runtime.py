@@ -22,6 +22,7 @@ from .messages import (
     ContainerExited,
     ContainerRunning,
     ImageLayers,
+    ImagePresent,
     ImageRefused,
     ListPods,
     PodList,
@@ -90,7 +91,9 @@ class Runtime(Component):
                 self.after(self.delay(START_LATENCY, message.uid), self.start_container, (message, sender))
             case StopContainer():
                 self.stop_container(message, sender)
-            case ContainerExited():
+            case ImagePresent() | ImageRefused():
+                pass  # the end of `crictl pull`
+            case ContainerExited() | SandboxGone():
                 if self.listener:
                     self.send(self.listener, message)
             case RemovePodSandbox():
@@ -110,6 +113,7 @@ class Runtime(Component):
         """Create the sandbox of a pod."""
         message, sender = entry
         sandbox = containers_of(self).make_sandbox(message.uid, message.pod, message.has_host_network)
+        sandbox.labels = message.labels
         if not message.has_host_network:
             dataplane_of(self).map_ports(sandbox.ip, message.host_ports)
         self.send(sender, SandboxRunning(message.uid, sandbox.ip), (sandbox.change,))

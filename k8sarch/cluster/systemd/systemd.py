@@ -162,6 +162,7 @@ class Systemd(Component):
         super().__init__(machine, name)
         self.services: dict[str, Service] = {}
         self.last_pid = 600
+        self.booted = self.now
 
     def start(self) -> None:
         because = self.world.because

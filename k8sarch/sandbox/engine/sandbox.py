@@ -238,4 +238,6 @@ class Sandbox:
                 return
         if isinstance(fact, TerminalPrinted):
             notice["failed"] = fact.exit_code != 0 and str(asked) not in self.projection.turning_points.rows
+            if fact.directory is not None:
+                notice["directory"] = fact.directory
         self.output.notices.append({**notice, "text": shortened(fact.text, PRINTED_LETTERS_MAX)})

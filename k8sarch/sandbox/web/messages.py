@@ -253,6 +253,7 @@ ANSWERS: dict[str, Answer] = {
             "text": "the whole output; with `more` only what is new",
             "more": "whether the line still runs",
             "failed": "whether the line failed and changed nothing; missing while it runs",
+            "directory": "after a line of an ssh session, the current one; empty if the connection is lost",
             "print": "numbers the outputs of this sandbox",
         },
     ),

@@ -5,18 +5,26 @@ waits for an event returns `Pause(None, memory)`, and is called again after `hos
 """
 
 from ...runtime.shell.call import Program
+from ...runtime.shell.commands.text import cat
 from .apt import apt, apt_mark, gpg
+from .common import no_editor
+from .crictl import crictl
 from .ipmitool import ipmitool
+from .iptables import iptables, iptables_save
+from .journalctl import journalctl
 from .kernel_settings import nothing_to_do, sysctl
 from .kubeadm import kubeadm
 from .kubectl import run_kubectl
-from .processes import killall
+from .network import ip, sockets
+from .processes import free, kill, pgrep, ps, reboot, uptime
 from .ssh import scp, ssh
-from .sudo import sudo
-from .systemctl import systemctl
+from .sudo import su, sudo
+from .systemctl import service, systemctl
 
 EVERYWHERE: dict[str, Program] = {
     **dict.fromkeys(("kubectl", "k"), run_kubectl),
+    **dict.fromkeys(("less", "more"), cat),
+    **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
     "ipmitool": ipmitool,
     "scp": scp,
     "ssh": ssh,
@@ -29,7 +37,20 @@ ON_MACHINES: dict[str, Program] = {
     "apt-mark": apt_mark,
     "gpg": gpg,
     "sysctl": sysctl,
-    **dict.fromkeys(("killall", "pkill"), killall),
+    **dict.fromkeys(("kill", "killall", "pkill"), kill),
+    **dict.fromkeys(("pgrep", "pidof"), pgrep),
+    **dict.fromkeys(("reboot", "poweroff", "shutdown"), reboot),
+    **dict.fromkeys(("ss", "netstat"), sockets),
+    "crictl": crictl,
+    "free": free,
+    "ip": ip,
+    "iptables": iptables,
+    "iptables-save": iptables_save,
+    "journalctl": journalctl,
+    "ps": ps,
+    "service": service,
+    "su": su,
+    "uptime": uptime,
     "kubeadm": kubeadm,
     "systemctl": systemctl,
 }

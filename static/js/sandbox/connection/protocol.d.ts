@@ -375,6 +375,7 @@ export interface PrintedMessage {
   text: string;
   more?: boolean;
   failed?: boolean;
+  directory?: string;
   print: number;
 }
 

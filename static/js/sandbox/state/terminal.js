@@ -13,6 +13,7 @@ import { readStored, store } from './storage.js';
  * @property {string} line
  * @property {string} [shown] What the terminal shows instead of the line.
  * @property {string | null} text The output; null until there is some.
+ * @property {string} [directory] After a line of an ssh session; empty if the connection is lost.
  * @property {boolean} isDone
  * @property {boolean} [isReadOnly]
  * @property {number} since When it was entered (`performance.now()`).
@@ -86,10 +87,10 @@ export class Terminal {
   /**
    * Store the output of a command.
    *
-   * @param {Pick<PrintedMessage, 'id' | 'line' | 'text' | 'more'> & {print?: number}} output
+   * @param {Pick<PrintedMessage, 'id' | 'line' | 'text' | 'more' | 'directory'> & {print?: number}} output
    * @returns {Entry | null} Null if it was already received before the connection was lost.
    */
-  receive({ id, line, text, more = false, print }) {
+  receive({ id, line, text, more = false, print, directory }) {
     if (print !== undefined && print <= (this.lastPrint ?? -1)) return null;
     this.lastPrint = print ?? this.lastPrint;
     let entry = id ? this.find(id) : this.entries.find((each) => !each.isDone && each.line === line);
@@ -100,6 +101,7 @@ export class Terminal {
     }
     entry.text = more ? (entry.text ?? '') + text : text;
     entry.isDone = !more;
+    if (directory !== undefined) entry.directory = directory;
     return entry;
   }
 

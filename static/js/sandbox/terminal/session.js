@@ -10,7 +10,7 @@ import { t } from '../i18n.js';
 import { readStored, store } from '../state/storage.js';
 import { PROMPT } from '../state/terminal.js';
 import { editFile, editObject } from './editing.js';
-import { commandsIn, quoted } from './syntax.js';
+import { commandsIn, lastWord, quoted } from './syntax.js';
 
 /** @import { Document } from '../editor/index.js' */
 /** @import { Page } from '../state/page.js' */
@@ -20,10 +20,11 @@ import { commandsIn, quoted } from './syntax.js';
  * A shell in a container or on a machine.
  *
  * @typedef {object} Remote
- * @property {string} host What the prompt shows of it.
+ * @property {string} [machine] For ssh. The cluster keeps the variables and the directory of that shell.
  * @property {(script: string) => string} wrap The line that runs a script there.
  * @property {string} [folder] The current directory.
  * @property {string} [home] The directory in which each line begins.
+ * @property {Remote | null} outer The shell from which it was entered.
  * @property {string} [onExit] A command to run when the user leaves.
  */
 
@@ -32,11 +33,14 @@ const HISTORY_MAX = 200;
 const LONG = 1000; // milliseconds until a command counts as running
 const EDIT_OBJECT =
   /^((?:k(?:ubectl)?\s+)?(?:-\S+\s+\S+\s+)?)edit(?=\s+[^\s|;&][^|;&]*$)(?!.*\s(-h|--help)\b)/;
-const EDIT_FILE = /^(?:sudo\s+)?(vim?|nano|code)\s+([\w./~@+-]+|'[^']+'|"[^"]+")$/;
+const EDIT_FILE = /^(?:sudo\s+)?(vim?|nano|code)\s+([\w./~@+${}-]+|'[^']+'|"[^"]+")$/;
 const EXEC = /^(k(?:ubectl)?\s.*\bexec\s.*)\s--\s+((?:\/\S*)?(?:ba|a|da|z)?sh)$/;
 const SSH = /^ssh\s+(?:\w+@)?([\w.-]+)$/;
+const CRICTL_EXEC = /^((?:sudo\s+)?crictl\s+exec(?:\s+-\S+)+\s+\w+)\s+((?:\/\S*)?(?:ba|a|da|z)?sh)$/;
+const SUBSHELL = /^(?:sudo\s+-[is]|(?:sudo\s+)?(?:bash|su(?:\s+-)?(?:\s+root)?))$/;
 const ENTERS = /^To enter it: (.+)$/m; // what kubectl run and debug say with -i
 const INTERACTIVE = /\s(?:-(?:it|ti|i|t)|--stdin|--tty)(?=\s|$)/g;
+const KUBECTL = /^k(ubectl)?(?=\s)/;
 const NAMESPACE = /\s(-n|--namespace)[=\s]+\S+/;
 const IN_BACKGROUND = /[^&]&\s*$/;
 
@@ -65,7 +69,13 @@ export class Session {
   }
 
   get prompt() {
-    return this.#remote ? `${this.#remote.host}${this.#remote.folder} #` : PROMPT;
+    if (!this.#remote) return PROMPT;
+    const { machine, folder = '' } = this.#remote;
+    return machine ? `root@${machine}:${folder.replace(/^\/root(?=\/|$)/, '~')}#` : `${folder} #`;
+  }
+
+  get isOnMachine() {
+    return Boolean(this.#remote?.machine);
   }
 
   get isRemote() {
@@ -126,8 +136,7 @@ export class Session {
 
   /** End the commands in the foreground, and forget those that wait. */
   interrupt() {
-    this.#queue.length = 0;
-    this.#queue = [];
+    this.#forgetQueue();
     for (const { line } of this.running) if (this.page.mayAct) this.page.send({ do: 'interrupt', line });
   }
 
@@ -147,13 +156,21 @@ export class Session {
    * @returns {Promise<string[]>}
    */
   async complete(before, after) {
-    if (this.#remote) return [];
-    const line = before.replace(
-      /^k(ubectl)?(?=\s)/,
-      (program) => program + (after.match(NAMESPACE)?.[0] ?? ''),
-    );
+    if (this.#remote && !(this.isOnMachine && KUBECTL.test(before))) return this.#completePath(lastWord(before));
+    const line = before.replace(KUBECTL, (program) => program + (after.match(NAMESPACE)?.[0] ?? ''));
     const answer = await ask(this.page, { do: 'complete', line }, 'completions');
     return answer?.line === line ? answer.words : [];
+  }
+
+  /**
+   * The files of the machine that begin with a word. This takes a command, which in the past would open a branch.
+   *
+   * @param {string} word
+   */
+  async #completePath(word) {
+    if (!this.isOnMachine || this.page.playback.isPast || !/^[\w./][\w./-]*$/.test(word)) return [];
+    const output = await this.query(`ls -dp ${word}* 2>/dev/null`);
+    return output.split('\n').filter((path) => path.startsWith(word));
   }
 
   /** Resume whatever was waiting for a command that has ended. */
@@ -197,13 +214,16 @@ export class Session {
   }
 
   /**
-   * Each line gets a new remote shell, which first has to change to the current directory.
+   * In a container, each line gets a new shell, which first has to change to the current directory.
    *
    * @param {string} line
+   * @returns {string}
    */
   #wrapped(line, remote = this.#remote) {
     if (!remote) return line;
-    return remote.wrap(remote.folder === remote.home ? line : `cd ${quoted(remote.folder ?? '')} && ${line}`);
+    if (remote.machine) return remote.wrap(line);
+    const script = remote.folder === remote.home ? line : `cd ${quoted(remote.folder ?? '')} && ${line}`;
+    return this.#wrapped(remote.wrap(script), remote.outer);
   }
 
   /**
@@ -212,27 +232,68 @@ export class Session {
    * @param {string} line
    */
   async #begin(line) {
-    const [file, exec, ssh] = [EDIT_FILE, EXEC, SSH].map((pattern) => line.match(pattern));
+    const [file, ssh, remote] = [line.match(EDIT_FILE), line.match(SSH), this.#remote];
+    const exec = line.match(EXEC) ?? line.match(CRICTL_EXEC);
     if (line === 'clear') return this.clear();
     if (file) return editFile(this, line, file[1], file[2]);
-    if (this.#remote) {
-      if (/^(exit|logout)\b/.test(line)) return this.#leave(line);
-      if (/^cd\b/.test(line)) return this.#changeFolder(this.#remote, line, this.echo(line));
+    if (remote && /^(exit|logout)\b/.test(line)) return this.#leave(line, remote);
+    if (remote && !remote.machine) {
+      if (/^cd\b/.test(line)) return this.#changeFolder(remote, line, this.echo(line));
     } else if (EDIT_OBJECT.test(line)) return editObject(this, line, line.replace(EDIT_OBJECT, '$1get'));
     else if (exec && line.match(INTERACTIVE))
-      return this.#changeFolder(containerOf(exec), '', this.echo(line));
-    else if (ssh) return this.#changeFolder(machineOf(ssh[1]), '', this.echo(line));
+      return this.#changeFolder(containerOf(exec, remote), '', this.echo(line));
+    else if (ssh) return this.#logIn(ssh[1], this.echo(line));
+    else if (remote && SUBSHELL.test(line)) {
+      this.#remote = { ...remote, outer: remote }; // the same shell, with one more `exit`
+      return this.echo(line);
+    }
     const shown = this.#remote ? line : undefined;
     const entry = runCommand(this.page, this.#wrapped(line), { tab: this.tab, prompt: this.prompt, shown });
     if (IN_BACKGROUND.test(line)) return;
     const output = await this.#outputOf(entry);
+    if (remote && remote === this.#remote && entry.directory !== undefined) this.#follow(remote, entry.directory);
     const started = /\b(run|debug)\b/.test(line) && output.match(ENTERS)?.[1].match(EXEC);
     if (started && line.match(INTERACTIVE))
-      await this.#changeFolder(containerOf(started, /\s--rm\b/.test(line)), '', this.echo(started[0]));
+      await this.#changeFolder(containerOf(started, remote, /\s--rm\b/.test(line)), '', this.echo(started[0]));
   }
 
   /**
-   * Run `cd` in a remote shell, or enter that shell if the line is empty.
+   * @param {string} machine
+   * @param {(text: string) => void} print
+   */
+  async #logIn(machine, print) {
+    const entry = runCommand(this.page, `ssh ${machine} -MS ${this.tab} pwd`, { tab: null });
+    const output = await this.#outputOf(entry);
+    if (!entry.directory) return print(output);
+    const wrap = (/** @type {string} */ script) =>
+      `ssh ${machine} -S ${this.tab} ${/^\w[\w ./=-]*$/.test(script) ? script : quoted(script)}`;
+    this.#remote = { machine, wrap, folder: entry.directory, outer: this.#remote };
+    this.page.redraw();
+  }
+
+  /**
+   * Show the new directory of a shell on a machine. Without one, leave the machine.
+   *
+   * @param {Remote} remote
+   * @param {string} directory
+   */
+  #follow(remote, directory) {
+    let shell = /** @type {Remote | null} */ (remote);
+    for (; shell && shell.machine === remote.machine; shell = shell.outer) shell.folder = directory;
+    if (!directory) {
+      this.#remote = shell;
+      this.#forgetQueue(); // those commands were meant for the machine
+    }
+    this.page.redraw();
+  }
+
+  #forgetQueue() {
+    this.#queue.length = 0;
+    this.#queue = [];
+  }
+
+  /**
+   * Run `cd` in the shell of a container, or enter that shell if the line is empty.
    *
    * @param {Remote} remote
    * @param {string} line
@@ -248,35 +309,29 @@ export class Session {
     this.page.redraw();
   }
 
-  /** @param {string} line */
-  #leave(line) {
-    const { onExit } = this.#remote ?? {};
+  /**
+   * @param {string} line
+   * @param {Remote} remote
+   */
+  #leave(line, { onExit, outer }) {
     const options = { tab: this.tab, prompt: this.prompt, shown: line };
     if (onExit) runCommand(this.page, onExit, options);
     else this.echo(line);
-    this.#remote = null;
+    this.#remote = outer;
   }
 }
 
 /**
- * @param {RegExpMatchArray} match Of EXEC.
+ * @param {RegExpMatchArray} match Of EXEC or CRICTL_EXEC.
+ * @param {Remote | null} outer
  * @param {boolean} [isRemoved] Whether its pod is deleted afterwards.
  * @returns {Remote}
  */
-function containerOf([, command, shell], isRemoved = false) {
+function containerOf([, command, shell], outer, isRemoved = false) {
   const exec = command.replace(INTERACTIVE, '');
   return {
-    host: '',
-    wrap: (script) => `${exec} -- ${shell} -c ${quoted(script)}`,
+    outer,
+    wrap: (script) => `${exec}${exec.startsWith('k') ? ' --' : ''} ${shell} -c ${quoted(script)}`,
     onExit: isRemoved ? exec.replace(' exec', ' delete --wait=false pod').replace(/ -c \S+/, '') : '',
   };
 }
-
-/**
- * @param {string} name
- * @returns {Remote}
- */
-const machineOf = (name) => ({
-  host: `root@${name}:`,
-  wrap: (script) => `ssh ${name} ${/^[\w ./=-]*$/.test(script) ? script : quoted(script)}`,
-});

@@ -29,8 +29,8 @@ def find_command(call: Call) -> Program:
 def find_program(call: Call, word: str) -> Program | None:
     """Return a program of the container, or None."""
     folder, _, name = word.rpartition("/")
-    if word in call.host.own_programs:
-        return call.host.own_programs[word]
+    if (not folder or folder in FOLDERS) and name in call.host.own_programs:
+        return call.host.own_programs[name]
     if (not folder or folder in FOLDERS) and call.host.has(name):
         return COMMANDS.get(name, serve)
     if "/" in word and (content := call.files.content(call.path(word))) is not None:

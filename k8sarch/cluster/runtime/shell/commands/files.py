@@ -30,7 +30,7 @@ def list_files(call: Call) -> int:
         if call.files.is_directory(path) and "d" not in options:
             folders.append(name)
         elif call.files.exists(path):
-            call.print(row(call, path, name, "l" in options))
+            call.print(row(call, path, name, options))
         else:
             status = call.print_error(f"{name}: No such file or directory", 1 if call.host.is_busybox else 2)
     for place, name in enumerate(folders):
@@ -44,14 +44,16 @@ def list_files(call: Call) -> int:
             call.print(("\n" if place else "") + f"{name}:\n")
         if "l" in options:
             call.print(f"total {4 * len(found)}\n")
-        call.print("".join(row(call, posixpath.join(path, each), each, "l" in options) for each in found))
+        call.print("".join(row(call, posixpath.join(path, each), each, options) for each in found))
     return status
 
 
-def row(call: Call, path: str, name: str, is_long: bool) -> str:
+def row(call: Call, path: str, name: str, options: dict[str, str]) -> str:
     """Return one line of ls."""
     charge(2)
-    if not is_long:
+    if "p" in options and call.files.is_directory(path):
+        name += "/"
+    if "l" not in options:
         return f"{name}\n"
     charge(12)
     path = posixpath.normpath(path)
@@ -132,24 +134,24 @@ def copy(call: Call) -> int:
             return call.print_error(f"omitting directory '{source}'")
         if into == path or into.startswith(path.rstrip("/") + "/"):
             return call.print_error(f"'{source}' and '{target}' are the same file")
-        copy_tree(call, path, into)
+        copy_tree(call.files, path, call.files, into)
         if call.name == "mv":
             call.files.remove(path)
     return 0
 
 
-def copy_tree(call: Call, path: str, into: str) -> None:
+def copy_tree(source: Files, path: str, target: Files, into: str) -> None:
     """Copy a file, or a directory with everything below it."""
-    if call.files.is_file(path):
-        size, content = call.files.size(path), call.files.read(path)
+    if source.is_file(path):
+        size, content = source.size(path), source.read(path)
         if size > len(content.encode(errors="replace")):
-            call.files.enlarge(into, size)
+            target.enlarge(into, size)
         else:
-            call.files.write(into, content)
+            target.write(into, content)
         return
-    call.files.make_directory(into, True)
-    for name in call.files.names(path):
-        copy_tree(call, posixpath.join(path, name), posixpath.join(into, name))
+    target.make_directory(into, True)
+    for name in source.names(path):
+        copy_tree(source, posixpath.join(path, name), target, posixpath.join(into, name))
 
 
 def find(call: Call) -> int:
@@ -278,7 +280,7 @@ def free_space(call: Call) -> int:
     shown = [short_size(size) if is_short else str(size // 1_024) for size in sizes]
     share = -(-100 * sizes[1] // FULL_DISK)
     head = ("Filesystem", "Size" if is_short else "1K-blocks", "Used", "Available", "Use%", "Mounted on")
-    for row in (head, ("overlay", *shown, f"{share}%", "/")):
+    for row in (head, ("overlay" if call.host.log else "/dev/sda1", *shown, f"{share}%", "/")):
         call.print("{:20} {:>10} {:>9} {:>9} {:>4} {}\n".format(*row))
     return 0
 

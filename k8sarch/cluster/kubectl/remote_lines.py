@@ -1,0 +1,66 @@
+"""Tells what a line with ssh or scp does. When in doubt, it changes a machine.
+
+The projection asks this outside of every budget, so long lines are not examined.
+"""
+
+import re
+import shlex
+from collections.abc import Callable
+from itertools import groupby
+
+# How the commands begin that change nothing on a machine. Pages use this expression, too.
+READS = (
+    r"(awk|base64|cat|cd|cut|date|df|diff|du|echo|e?grep|export|free|head|hostname|id|ip|iptables(-save)?"
+    r"|journalctl|less|ls|more|netstat|pgrep|pidof|printenv|ps|pwd|sleep|sort|ss|stat|tail|test|tr|uname|uniq"
+    r"|uptime|wc|which|whoami|apt-cache|curl(?!.* -\w*[oOXd])|find(?!.* -(delete|exec))|sed(?!.* -+\w*i)"
+    r"|openssl(?!.* -(key)?out )|systemctl (status|cat|is-\w+|list-[\w-]+)"
+    r"|crictl (ps|pods|images|logs|inspectp?|info|version)"
+    r"|kubeadm (version|certs check-expiration|upgrade plan|token list)"
+    r"|etcd[cu]tl( --\S+)* (get|endpoint|version|(member|alarm) list|snapshot status))"
+)
+READING = re.compile(rf"({READS}|\[|for|done|fi)( |$)")
+REMOTE = re.compile(r"\b(ssh|scp)\s")
+SSH = re.compile(r"ssh (?:-[nqtT] )*[^-\s]\S* (?:-M?S \w+ )?(.+)", re.DOTALL)
+IN_SESSION = re.compile(r"ssh (\S+) -S \w+ (.+)", re.DOTALL)
+PREFIXES = re.compile(r"((sudo|watch( -n ?\d+)?|if|then|else|do|while|until|!|\w+=\S*)( |$))*")
+DISCARDED = re.compile(r"[\d&]?>(&\d| ?/dev/null)")
+OPERATORS = "();|&\n"
+EXAMINED_MAX = 1_000  # characters
+
+
+def leaves_machines_unchanged(line: str, kubectl_reads: Callable[[str], bool]) -> bool:
+    """Whether everything that a line runs with ssh only reads."""
+    if not REMOTE.search(line):
+        return True
+    try:
+        for command in filter(REMOTE.search, split_commands(line)):
+            found = SSH.fullmatch(command)
+            if found is None or ">" in DISCARDED.sub("", found[1]):
+                return False
+            for each in split_commands(found[1]):
+                is_reading = kubectl_reads(each) if each.startswith("kubectl ") else READING.match(each)
+                if not is_reading or "$(" in each or "`" in each:
+                    return False
+    except ValueError:
+        return False
+    return True
+
+
+def split_commands(script: str) -> list[str]:
+    """Return the commands of a script, without quotes and PREFIXES. Raises ValueError."""
+    if len(script) > EXAMINED_MAX:
+        raise ValueError("too long")
+    words = shlex.shlex(DISCARDED.sub("", script), posix=True, punctuation_chars=OPERATORS)
+    words.whitespace, words.whitespace_split, words.commenters = " \t", True, ""
+    groups = groupby(words, lambda word: bool(word.strip(OPERATORS)))
+    commands = (PREFIXES.sub("", " ".join(group), count=1) for is_command, group in groups if is_command)
+    return list(filter(None, commands))
+
+
+def unwrap(line: str) -> tuple[str, str]:
+    """Return the machine and what was typed there, for a line of a session. For another: "" and the line."""
+    found = IN_SESSION.fullmatch(line)
+    if found is None:
+        return "", line
+    machine, typed = found.groups()
+    return machine, typed[1:-1].replace("'\\''", "'") if typed[0] == typed[-1] == "'" else typed

@@ -1,0 +1,86 @@
+"""ss, netstat and ip.
+
+Source: iproute2, ss(8), ip-address(8) and ip-route(8); kubernetes.io, "Ports and Protocols".
+
+Simplified: ss lists only listening TCP sockets, and ip changes nothing. The health ports of the components are
+always bound to 127.0.0.1.
+"""
+
+from ...cni.address_plan import NODE_PREFIX, node_address, pod_range
+from ...runtime.shell.call import Call
+from ..host import host_of
+from ..printers import aligned
+from .common import print_lines
+from .containers import sandboxes_on
+from .processes import processes_of
+
+LOOPBACK_PORTS = (2381, 10248, 10249, 10257, 10259)
+
+
+def sockets(call: Call) -> int:
+    """ss and netstat"""
+    options, _ = call.options()
+    is_ss, invocations = call.name == "ss", host_of(call).machine.invocations
+    rows = [
+        ["State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"]
+        if is_ss
+        else ["Proto", "Recv-Q", "Send-Q", "Local Address", "Foreign Address", "State", "PID/Program name"]
+    ]
+    shows = any(name in options for name in ("l", "a", "--listening")) and (
+        "t" in options or "u" not in options
+    )
+    for each in processes_of(call) if shows else ():
+        ports: tuple[int, ...] = (22,) if each.pid == 1 else ()
+        if each.component:
+            ports = invocations[each.component].ports
+        elif each.container and (process := each.container.process).config.has_host_network:
+            ports = process.ports or process.image.ports if process.is_serving else ()
+        for port in filter(None, ports):
+            ends = f"{'127.0.0.1' if port in LOOPBACK_PORTS else '0.0.0.0'}:{port}", "0.0.0.0:*"
+            rows.append(
+                ["LISTEN", "0", "4096", *ends, f'users:(("{each.name}",pid={each.pid},fd=3))']
+                if is_ss
+                else ["tcp", "0", "0", *ends, "LISTEN", f"{each.pid}/{each.name}"]
+            )
+    return print_lines(call, [aligned([row if "p" in options else row[:-1] for row in rows])])
+
+
+def ip(call: Call) -> int:
+    """ip address, ip link and ip route"""
+    options, words = call.options()
+    subject, verb, *rest = words if len(words) > 1 else (*(words or ["help"]), "show")
+    if verb not in ("show", "s", "list", "ls") or not any(
+        each.startswith(subject) for each in ("address", "link", "route")
+    ):
+        return call.print_error("[simulated] these work: ip address, ip link, ip route")
+    machine, own = host_of(call).machine, call.host.ip
+    pods = [each for each in reversed(sandboxes_on(machine)) if each.is_ready and each.ip != own]
+    if subject.startswith("r"):
+        others = [
+            each.name
+            for each in machine.world.machines.values()
+            if each.role != "outside" and each is not machine
+        ]
+        routes = [f"default via {NODE_PREFIX}255.254 dev eth0"]
+        routes += [f"{pod_range(name)} via {node_address(name)} dev eth0" for name in others]
+        routes += [f"{each.ip} dev veth{each.id[:8]} scope host" for each in pods]
+        routes += [f"{NODE_PREFIX}0.0/16 dev eth0 proto kernel scope link src {own}"]
+        return print_lines(call, [each for each in routes if not rest or rest[-1] in each.split()])
+    devices = [("lo", "127.0.0.1", "127.0.0.1/8"), ("eth0", own, f"{own}/16")]
+    devices += [(f"veth{each.id[:8]}", each.ip, f"{each.gateway}/32") for each in pods]
+    for number, (name, seed, address) in enumerate(devices, 1):
+        if rest and rest[-1] != name:
+            continue
+        flags, mtu, state, scope = "BROADCAST,MULTICAST", 1_500, "UP", "global"
+        link = f"ether 02:42:{bytes(map(int, seed.split('.'))).hex(':')} brd ff:ff:ff:ff:ff:ff"
+        if name == "lo":
+            flags, mtu, state, scope = "LOOPBACK", 65_536, "UNKNOWN", "host"
+            link = "loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00"
+        lines = [
+            f"{number}: {name}: <{flags},UP,LOWER_UP> mtu {mtu} qdisc noqueue state {state}",
+            f"    link/{link}",
+        ]
+        if subject.startswith("a"):
+            lines.append(f"    inet {address} scope {scope} {name}")
+        print_lines(call, [f"{name:16} {state:14} {address}"] if "b" in options else lines)
+    return 0

@@ -46,7 +46,8 @@ class Container(NamedTuple):
     @property
     def log_path(self) -> str:
         """Relative to /var/log/pods."""
-        return f"{self.namespace}_{self.pod}_{self.sandbox.uid}/{self.process.container}/{self.process.attempt}.log"
+        folder = f"{self.namespace}_{self.pod}_{self.sandbox.uid}"
+        return f"{folder}/{self.process.container}/{self.process.attempt}.log"
 
     def lines(self, machine: Machine) -> tuple[LogLine, ...]:
         """Return its log."""

@@ -2,7 +2,7 @@
 
 Source: kubernetes.io, "Debugging Kubernetes nodes with crictl"; cri-tools, cmd/crictl.
 
-Simplified: crictl cannot create pods or containers, and `inspect` shows only the main fields. It does not read
+Simplified: crictl cannot create pods or containers, and `inspect` shows only the main fields. It ignores
 /etc/crictl.yaml. Removing a container does not shorten the kubelet's back-off. After a reboot, the earlier
 containers are gone.
 """

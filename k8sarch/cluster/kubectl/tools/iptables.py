@@ -104,7 +104,8 @@ class ServicePort:
 
     def match(self, note: str, field: str = "port") -> str:
         address = f"-d {self.address}/32 " if field == "port" else ""
-        return f"{address}-p {self.protocol} {comment(self.name + note)} -m {self.protocol} --dport {self.port[field]}"
+        port = f"-m {self.protocol} --dport {self.port[field]}"
+        return f"{address}-p {self.protocol} {comment(self.name + note)} {port}"
 
     def add_rules(self, node: str) -> None:
         nat, policy = self.nat, self.policy

@@ -2,8 +2,8 @@
 
 Source: journalctl(1), systemd.time(7).
 
-Simplified: the journal has only the last lines of each service. They have no priorities, and no explanations for
-`journalctl -x`.
+Simplified: the journal has only the last lines of each service. They have no priorities, and no explanations
+for `journalctl -x`.
 """
 
 import re
@@ -18,7 +18,8 @@ from ..host import host_of
 from .common import UNITS, complain, follow, print_lines
 
 LONG = {"--unit": "u", "--lines": "n", "--since": "S", "--until": "U", "--output": "o"}
-FLAGS = "u n S U o a b e f l q r x --all --boot --catalog --follow --full --no-pager --pager-end --quiet --reverse --utc"
+FLAGS = """u n S U o a b e f l q r x --all --boot --catalog --follow --full --no-pager --pager-end --quiet
+--reverse --utc"""
 RELATIVE = re.compile(r"-?([0-9]{1,6}) ?([dhms])[a-z]*( ago)?")
 
 

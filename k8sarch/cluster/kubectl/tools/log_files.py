@@ -2,8 +2,8 @@
 
 Source: kubernetes.io, "Logging Architecture"; pkg/kubelet/kuberuntime/legacy.go.
 
-Simplified: the log files of containers are read-only, all their lines are marked stdout, and a pod that mounts
-/var/log does not see them.
+Simplified: the log files of containers are read-only, all their lines are marked stdout, and a pod that
+mounts /var/log does not see them.
 """
 
 from ...api.times import micro_timestamp

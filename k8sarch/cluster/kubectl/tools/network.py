@@ -2,8 +2,8 @@
 
 Source: iproute2, ss(8), ip-address(8) and ip-route(8); kubernetes.io, "Ports and Protocols".
 
-Simplified: ss lists only listening TCP sockets, and ip changes nothing. The health ports of the components are
-always bound to 127.0.0.1.
+Simplified: ss lists only listening TCP sockets, and ip changes nothing. The health ports of the components
+are always bound to 127.0.0.1.
 """
 
 from ...cni.address_plan import NODE_PREFIX, node_address, pod_range

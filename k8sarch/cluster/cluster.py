@@ -59,6 +59,10 @@ def extra_args(spec: ClusterSpec) -> tuple[tuple[str, str, str], ...]:
     found = []
     if spec.etcd_quota << 20 != QUOTA:
         found.append(("etcd", "quota-backend-bytes", str(spec.etcd_quota << 20)))
+    if spec.api_seats != ClusterSpec().api_seats:
+        writes = spec.api_seats // 3
+        found.append(("kube-apiserver", "max-requests-inflight", str(spec.api_seats - writes)))
+        found.append(("kube-apiserver", "max-mutating-requests-inflight", str(writes)))
     return tuple(found)
 
 

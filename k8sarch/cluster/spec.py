@@ -74,11 +74,6 @@ class ClusterSpec:
         return self.start == "machines"
 
     @property
-    def inflight_limits(self) -> tuple[int, int]:
-        """--max-requests-inflight and --max-mutating-requests-inflight."""
-        return self.api_seats - self.api_seats // 3, self.api_seats // 3
-
-    @property
     def arrival(self) -> Instant:
         """When the learner arrives."""
         return seconds(self.warm_up)

@@ -20,6 +20,7 @@ from ..kernel.machine import Machine
 from .credentials import load_authorities, load_key, load_key_pair, use_tls
 from .flags import Flags
 from .known_flags import ADMISSION_PLUGINS, API_SERVER, PLUGINS_WITHOUT_EFFECT
+from .request_limits import request_limits
 from .startup import PORT_MAX, Startup, check, quoted
 
 ENDPOINTS_MAX = 10
@@ -48,7 +49,7 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
         elif "RBAC" not in settings.authorization_modes:
             invocation.probe_status = 403
         endpoints = tuple(etcd_endpoint(machine, url) for url in flags.get("etcd-servers")[:ENDPOINTS_MAX])
-        return {"settings": settings, "etcd_endpoints": endpoints}
+        return {"settings": settings, "etcd_endpoints": endpoints, **request_limits(flags)}
 
 
 def problems(flags: Flags) -> Iterator[str]:

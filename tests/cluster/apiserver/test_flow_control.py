@@ -8,7 +8,6 @@ import pytest
 from k8sarch.cluster import Cluster, ClusterSpec
 from k8sarch.cluster.api.flow_defaults import ALL
 from k8sarch.cluster.api.resources.flowcontrol import VERSION
-from k8sarch.cluster.apiserver.flow_control.dispatcher import FlowControl
 from k8sarch.cluster.apiserver.flow_control.levels import deal
 from k8sarch.explain.scenes import SCENES
 from k8sarch.explain.story import Player, sentences
@@ -90,9 +89,9 @@ def test_schema_moves_a_user_to_another_level():
 
 
 def test_without_fairness_one_client_locks_out_the_others():
-    player = started()
-    server = server_of(player)
-    server.flow_control = FlowControl(server, (10, 5), is_fair=False)
+    player = started(15)
+    edit = "s/allow-privileged=true/enable-priority-and-fairness=false/"
+    play(player, f"ssh cp-1 sudo sed -i {edit} /etc/kubernetes/manifests/kube-apiserver.yaml", "90s")
     play(player, FLOOD, "10s")
 
     assert REJECTED not in play(player, f"{READ} --as=bob", "9s")  # it retries ten times

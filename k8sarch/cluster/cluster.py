@@ -12,7 +12,6 @@ from sys import maxsize
 from typing import Any
 
 from .api.custom_kinds import CustomResource
-from .apiserver.certificates import AUTHORITIES, AUTHORITIES_VALID_FOR, VALID_FOR
 from .apiserver.definitions import kinds_defined_in
 from .apiserver.first_objects import first_objects
 from .apiserver.quota import WRITTEN_MAX, Quota
@@ -24,6 +23,7 @@ from .controllers.manager import ControllerManager
 from .etcd.member import QUOTA, EtcdMember
 from .faults import Fault
 from .installation.configuration import ClusterConfiguration
+from .installation.pki import VALID_FOR, admin_kubeconfig
 from .kernel.clock import Instant, seconds
 from .kernel.component import Component
 from .kernel.event_queue import EventQueue
@@ -104,7 +104,6 @@ class Cluster:
             if spec.is_bare
             else originals + prepared_objects(self.configuration, zones, spec.worker_names())
         )
-        expire = seconds(spec.certificates)
         machines = []
         for name, zone in zones:
             machine = self.world.add_machine(name, "control-plane", zone)
@@ -122,8 +121,6 @@ class Cluster:
                 "controller-manager": (ControllerManager, {}),
             }
             self.install_node(machine)
-            machine.disk.file(AUTHORITIES).replace([expire - VALID_FOR + AUTHORITIES_VALID_FOR])
-            machine.certify(expire)
             machines.append(machine)
         balancer = self.world.add_machine("load-balancer", OUTSIDE, "a")
         balancer.programs = {"balancer": (LoadBalancer, {"backends": servers})}
@@ -135,13 +132,13 @@ class Cluster:
             self.world.because = beginning
             machines.append(self.add_worker(name, spec.zone_of_worker(number)))
         workstation = self.world.add_machine("workstation", OUTSIDE, "a")
+        admin = admin_kubeconfig(self.configuration, spec.control_plane_names(), self.installed)
         workstation.programs = {
-            "kubectl": (Kubectl, {}),
+            "kubectl": (Kubectl, {"kubeconfig": "" if spec.is_bare else admin}),
             "api-client": (ApiClient, {}),
             "installer": (Installer, {"app": spec.app, "objects": spec.objects}),
             "etcdctl": (Etcdctl, {}),
         }
-        workstation.certify(expire)  # the certificate in admin.conf
         machines.append(workstation)
         if spec.app == "shop" and spec.rate:
             users = self.world.add_machine("users", OUTSIDE, "a")

@@ -1,10 +1,9 @@
 """Authentication: the user of a request and their groups.
 
-The name that a component sends stands for the common name in its certificate. The groups follow from the
-name, and are those in the certificates that kubeadm issues.
+For a client with a certificate, see certificates.py. The groups of any other client follow from its name.
 
-Simplified: you cannot sign in with a client certificate that the cluster has issued; use `--as` or a token.
-The network plugin, the ingress controller and the storage drivers have all rights, and no service accounts.
+Simplified: the network plugin, the ingress controller and the storage drivers have all rights, and no
+service accounts.
 """
 
 from functools import lru_cache

@@ -16,6 +16,7 @@ from ..api.times import klog_line
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Part
 from ..kernel.journal import merge
+from ..kernel.tls import handshake_error
 
 if TYPE_CHECKING:
     from .server import APIServer
@@ -70,8 +71,14 @@ class EtcdClient(Part):
             why = "i/o timeout"
         elif world.process(address) is None or world.has_other_port(address, endpoint.port):
             why = "connect: connection refused"
+        elif not endpoint.has_tls:
+            return "error reading server preface: EOF"
+        elif address in self.server.connections:
+            return ""
         else:
-            return "" if endpoint.has_tls else "error reading server preface: EOF"
+            own = self.server.machine.tls(self.server.name, "etcd")
+            why = handshake_error(own, machine.tls("etcd", "server"), world.now, world.now)
+            return why and f"transport: authentication handshake failed: {why}"
         return f"transport: Error while dialing: dial tcp {endpoint.host}:{endpoint.port}: {why}"
 
     def fail(self, errors: list[str]) -> None:

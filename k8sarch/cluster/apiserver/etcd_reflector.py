@@ -57,7 +57,7 @@ class EtcdReflector(Part):
 
     def refill(self, _: None) -> None:
         """Watch etcd from the last known revision, or read everything if there is none."""
-        if self.server.is_refused_by_etcd or not self.server.etcd_client.choose_member():
+        if not self.server.etcd_client.choose_member():
             self.server.refill_later()
             return
         self.server.open_connection(self.server.etcd)

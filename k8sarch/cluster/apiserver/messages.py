@@ -11,6 +11,7 @@ from typing import Any
 from ..api.document import Document
 from ..kernel.journal import Causes
 from ..kernel.structs import struct
+from ..kernel.tls import Certificate
 
 Options = dict[str, Any]  # of a request; see Request
 WatchEvent = tuple[str, Document, Causes]  # type, object, causes
@@ -51,6 +52,7 @@ class Request:
     options: Options = field(default_factory=dict)
     user: str = "system:anonymous"
     agent: str = ""
+    certificate: Certificate | None = None  # of the connection
 
 
 @struct

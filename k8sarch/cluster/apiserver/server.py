@@ -36,16 +36,16 @@ from ..etcd.messages import (
 from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
-from ..kernel.impairments import SKEWS
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
+from ..kernel.tls import Certificate
 from . import component_status, storage
 from .api_services import Availability, check_available
 from .audit import Audit
 from .authentication import ANONYMOUS, User, authenticated
 from .authorization import authorize, impersonated
 from .bootstrap_tokens import TOKEN, bootstrap_user
-from .certificates import LOG, LOG_LINES, is_valid, refusal, unreachable_etcd
+from .certificates import authenticate
 from .connections import CONNECTIONS
 from .definitions import Definitions, defined_kind
 from .etcd_client import EtcdClient, EtcdEndpoint
@@ -59,7 +59,17 @@ from .flow_control.work import SPEED, Processor
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
 from .kubelets import Kubelets
 from .limits import WORKSTATION, check_values, limited_warnings, request_budget
-from .messages import Ping, Pong, Readiness, ReadyCheck, Request, Response, StopWatch
+from .messages import (
+    ConnectionOpened,
+    OpenConnection,
+    Ping,
+    Pong,
+    Readiness,
+    ReadyCheck,
+    Request,
+    Response,
+    StopWatch,
+)
 from .metrics import METRICS, Metrics
 from .operation import Operation
 from .quota import Quota
@@ -209,6 +219,8 @@ class APIServer(Component):
                 self.kubelets.answered(message, sender)
             case Ping():
                 self.answer(sender, Pong(message.id), ())
+            case OpenConnection():
+                self.send(sender, ConnectionOpened(self.address), ())
             case ReadyCheck():
                 self.check_ready(message, sender)
             case WatchCreated():
@@ -242,10 +254,11 @@ class APIServer(Component):
                     size_of([request.resource, request.namespace, request.name, options])  # they must be text
                 if user is None:
                     token = options.get("token")
-                    process = self.world.process(client)
-                    if process is not None and not is_valid(process.expires, self.clock) and not token:
-                        self.refuse_certificate(process)
-                    user = self.bearer(token) if token else self.identify(request.user)
+                    user = (
+                        self.bearer(token)
+                        if token
+                        else self.identify(request.user, request.certificate, client)
+                    )
                     stage = "authorization"
                     if token or "impersonateUser" in options:
                         user = impersonated(user, request, objects)
@@ -293,11 +306,12 @@ class APIServer(Component):
             response = Response(request.id, error.code, error.status(), retry_after=int(error.code == 429))
             self.answer(client, response, self.world.because)
 
-    def identify(self, name: str) -> User:
+    def identify(self, name: str, certificate: Certificate | None = None, client: str = "") -> User:
         """The user of a request without a token. Raises Unauthorized."""
-        if name == ANONYMOUS and not self.settings.allows_anonymous:
+        user = authenticate(self, name, certificate, client)
+        if user.name == ANONYMOUS and not self.settings.allows_anonymous:
             raise Unauthorized()
-        return authenticated(name)
+        return user
 
     def bearer(self, token: str) -> User:
         """The user of a token. Raises Unauthorized."""
@@ -327,14 +341,6 @@ class APIServer(Component):
                     return
                 charge(OPERATION_COST)
                 self.proceed(operation, step)
-
-    def refuse_certificate(self, client: Component) -> None:
-        """Log that the certificate of a client has expired. Raises Unauthorized."""
-        log = self.file(LOG)
-        log.replace([*log.records()[1 - LOG_LINES :], refusal(client, self.clock)])
-        causes = self.machine.impaired_by(*SKEWS) or self.changed_since(0, client.machine.name)
-        self.world.because = merge(causes, self.world.because)
-        raise Unauthorized()
 
     def refuse(
         self, request: Request, client: str, error: StatusError, because: Causes, asked: Instant
@@ -407,8 +413,6 @@ class APIServer(Component):
     def ask(self, operation: Operation, message: Range | Txn, step: Callable[..., None]) -> None:
         """Send a request to etcd. `step(operation, answer)` handles the answer. Raises StoreError if no
         connection is possible."""
-        if self.is_refused_by_etcd:
-            raise StoreError(unreachable_etcd(self.machine.certificates, self.clock))
         if self.etcd_client.error:
             operation.because = self.world.because = merge(self.etcd_client.causes(), operation.because)
             raise StoreError(self.etcd_client.error)
@@ -467,11 +471,6 @@ class APIServer(Component):
             )
 
     # Connections
-
-    @property
-    def is_refused_by_etcd(self) -> bool:
-        """Whether there is no connection to etcd, and the certificates for a new one have expired."""
-        return self.etcd not in self.connections and self.machine.has_expired
 
     def refill_later(self) -> None:
         """Try again soon to read from etcd."""

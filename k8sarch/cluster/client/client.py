@@ -1,5 +1,5 @@
-"""A client of the API server. All requests and watches of a component share one connection through the load
-balancer.
+"""A client of the API server. All requests and watches of a component share one connection: to the server
+that its kubeconfig names, which is usually the load balancer.
 
 The component passes every message to `takes` first. For each call, `then(reply, argument)` is called exactly
 once, even if the connection is lost. A call without a connection waits for one until it times out. Health
@@ -18,7 +18,7 @@ from typing import Any, Protocol
 
 from ..api.document import Document
 from ..apiserver.audit import note_unanswered
-from ..apiserver.certificates import is_valid, untrusted
+from ..apiserver.authentication import ANONYMOUS
 from ..apiserver.messages import (
     ConnectionOpened,
     NoBackend,
@@ -36,12 +36,14 @@ from ..apiserver.messages import (
 from ..apiserver.server import APIServer
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
-from ..kernel.impairments import SILENCING
+from ..kernel.impairments import SILENCING, SKEWS
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
-from .facts import ConnectionLost
+from ..kernel.tls import Certificate, Endpoint
+from .dialing import BALANCER as BALANCER
+from .dialing import connection_refused, distrust, log_failure, resolve
+from .facts import ConnectionFailed, ConnectionLost
 
-BALANCER = "load-balancer/balancer"
 CALL_TIMEOUT = seconds(10)
 READ_IDLE_TIMEOUT = seconds(30)
 PING_TIMEOUT = seconds(15)
@@ -121,7 +123,11 @@ class Client(Part):
     __slots__ = (
         "component",
         "user",
-        "is_trusting",
+        "endpoint",
+        "origin",
+        "certificate",
+        "via",
+        "failed",
         "agent",
         "users",
         "balancer",
@@ -142,10 +148,17 @@ class Client(Part):
     def __init__(self, component: Component, user: str, balancer: str = BALANCER) -> None:
         self.component = component
         self.user = user
-        self.is_trusting = False  # whether it accepts the expired certificate of a server
+        invocation = component.machine.invocations.get(component.name)
+        self.endpoint: Endpoint | None = invocation.endpoint if invocation else None
+        self.origin = component.machine  # whose clock and localhost count
+        self.certificate: Certificate | None = None
+        if self.endpoint is not None:
+            self.sign_in(self.endpoint)
+        self.failed: Causes = ()  # the ConnectionFailed since the last connection
         self.agent = ""  # the part of the program that sends requests now
         self.users: dict[str, str] = {}  # agent → its user, for parts that have an identity of their own
-        self.balancer = balancer
+        self.balancer = balancer  # or the API server that it dials directly
+        self.via: str | None = balancer  # None for a direct connection
         self.server: str | None = None  # the address of the connected API server
         self.given_up = ""  # the address of the previous one
         self.is_stopped = True
@@ -163,9 +176,14 @@ class Client(Part):
 
     # The connection
 
+    def sign_in(self, endpoint: Endpoint) -> None:
+        """Send the next requests with the certificate of a kubeconfig."""
+        self.certificate = endpoint.certificate
+        if endpoint.certificate or not endpoint.token:
+            self.user = endpoint.certificate.common_name if endpoint.certificate else ANONYMOUS
+
     def start(self) -> None:
-        """Read the certificate, and open a connection."""
-        self.component.expires = self.component.machine.certificates
+        """Open a connection."""
         self.is_stopped = False
         self.dial(None)
 
@@ -185,6 +203,14 @@ class Client(Part):
         if self.server is not None or self.is_stopped:
             return
         component = self.component
+        if self.endpoint is not None:
+            address, error = resolve(self.origin, self.endpoint)
+            if error:
+                component.arm(
+                    "client: dial", ms(1), self.dial_failed, error, then="Then its connection fails."
+                )
+                return
+            self.balancer, self.via = address, address if address == BALANCER else None
         component.arm(
             "client: dial",
             self.dial_patience,
@@ -197,6 +223,17 @@ class Client(Part):
         """The load balancer did not answer."""
         self.dial_patience = min(self.dial_patience * 2, DIAL_PATIENCE_MAX)
         self.dial(None)
+
+    def dial_failed(self, error: str) -> None:
+        """Report the error of a component's connection, and try again later."""
+        component, machine = self.component, self.component.machine
+        if self.endpoint is not None and component.name in machine.invocations:
+            log_failure(component, self.endpoint, error)
+            if not self.failed:
+                edited = machine.last_file_change(self.endpoint.path)
+                because = machine.impaired_by(*SKEWS) or ((edited,) if edited else self.path_failure())
+                self.failed = (component.record(ConnectionFailed(component.address, error), because),)
+        self.redial(error)
 
     def redial(self, why: str) -> None:
         """No server is available now: fail the waiting calls, and try again after a delay."""
@@ -216,18 +253,17 @@ class Client(Part):
         component.disarm("client: dial")
         if self.server is not None or self.is_stopped:
             return
-        host = component.world.machines.get(server.partition("/")[0])
-        if host is not None and not is_valid(host.certificates, component.clock) and not self.is_trusting:
+        if error := distrust(self.origin, self.endpoint, server):
             self.given_up = server
-            self.redial(untrusted(host.certificates, component.clock))
+            self.dial_failed(error)
             return
-        self.server, self.redial_delay = server, REDIAL_FIRST
+        self.server, self.redial_delay, self.failed = server, REDIAL_FIRST, ()
         self.dial_patience = DIAL_PATIENCE_FIRST
         self.pinged, self.heard = None, component.world.now
-        component.open_connection(server, via=self.balancer)
+        component.open_connection(server, via=self.via)
         component.arm("client: health", READ_IDLE_TIMEOUT, self.check_health, then=THEN_PING)
         for call in list(self.calls.values()):
-            component.send(server, call.request, call.because, self.balancer)
+            component.send(server, call.request, call.because, self.via)
         for informer in list(self.informers):
             informer.connected()
 
@@ -270,7 +306,7 @@ class Client(Part):
         elif now - self.heard >= READ_IDLE_TIMEOUT:
             self.pinged = now
             self.last_id += 1
-            component.send(self.server, Ping(self.last_id), (), self.balancer)
+            component.send(self.server, Ping(self.last_id), (), self.via)
             component.arm(
                 "client: health",
                 PING_TIMEOUT,
@@ -294,7 +330,7 @@ class Client(Part):
                 if informer is not None:
                     informer.take(message.events)
                 elif sender == self.server:
-                    self.component.send(sender, StopWatch(message.watch_id), (), self.balancer)
+                    self.component.send(sender, StopWatch(message.watch_id), (), self.via)
             case Response():
                 self.heard = self.component.world.now
                 self.answered(message)
@@ -325,14 +361,16 @@ class Client(Part):
 
     def refused(self, message: ConnectionRefused) -> bool:
         """The load balancer or the server refused a connection."""
-        if message.to == self.balancer:
-            if self.server is None:
+        if message.to == self.balancer != self.server:
+            if self.server is None and self.via is None and self.endpoint is not None:
+                self.dial_failed(connection_refused(self.endpoint))
+            elif self.server is None:
                 self.redial("the load balancer refuses connections")
             return True
         if message.to == self.server:
             self.disconnected("it refuses connections", redial_at_once=False)
             return True
-        return isinstance(message.message, (Request, Ping, StopWatch))
+        return isinstance(message.message, (Request, Ping, StopWatch, OpenConnection))
 
     def answered(self, response: Response) -> None:
         """Handle the response to a call or to the start of a watch."""
@@ -361,7 +399,7 @@ class Client(Part):
         """Send a request again, unless its call has ended."""
         call = self.calls.get(number)
         if call is not None and self.server is not None:
-            self.component.send(self.server, call.request, call.because, self.balancer)
+            self.component.send(self.server, call.request, call.because, self.via)
 
     # Calls
 
@@ -524,7 +562,17 @@ class Client(Part):
         self.last_id = number = self.last_id + 1
         user = self.users.get(self.agent, self.user)
         request = Request(
-            number, verb, resource, namespace, name, subresource, body, options or {}, user, self.agent
+            number,
+            verb,
+            resource,
+            namespace,
+            name,
+            subresource,
+            body,
+            options or {},
+            user,
+            self.agent,
+            self.certificate,
         )
         deadline = world.now + timeout
         self.calls[number] = Call(request, deadline, then or self.ignore_reply, argument, because)
@@ -532,7 +580,7 @@ class Client(Part):
             self.has_deadline_timer = True
             component.arm("client: calls", timeout, self.expire, then=THEN_EXPIRE)
         if self.server is not None:
-            component.send(self.server, request, because, self.balancer)
+            component.send(self.server, request, because, self.via)
 
     def send(
         self, request: Request, then: OnReply, argument: object, because: Causes | None, timeout: Duration
@@ -573,7 +621,7 @@ class Client(Part):
         down = [name for name in self.path_names() if world.is_down(name)]
         machines = [world.machines[name] for name in self.path_names() if name in world.machines]
         impaired = [change for machine in machines for change in machine.impaired_by(*SILENCING)]
-        return self.component.changed_since(0, *down, *expired) or tuple(impaired[:1])
+        return self.failed or self.component.changed_since(0, *down, *expired) or tuple(impaired[:1])
 
     def path_change(self, since: int) -> Causes:
         """The last change of state, after the change `since`, of anything that our requests can pass."""
@@ -619,14 +667,24 @@ class Client(Part):
         self.watches[number] = informer
         user = self.users.get(self.agent, self.user)
         request = Request(
-            number, verb, informer.resource, informer.namespace, name, subresource, None, options, user
+            number,
+            verb,
+            informer.resource,
+            informer.namespace,
+            name,
+            subresource,
+            None,
+            options,
+            user,
+            "",
+            self.certificate,
         )
         assert self.server is not None, "informers watch only while there is a connection"
-        self.component.send(self.server, request, (), self.balancer)
+        self.component.send(self.server, request, (), self.via)
 
     def close_watch(self, informer: Watcher) -> None:
         """End the watch of `informer`."""
         for number in [number for number, watcher in self.watches.items() if watcher is informer]:
             del self.watches[number]
             if self.server is not None:
-                self.component.send(self.server, StopWatch(number), (), self.balancer)
+                self.component.send(self.server, StopWatch(number), (), self.via)

@@ -59,3 +59,14 @@ class ConnectionLost(Fact):
 
     def describe(self) -> str:
         return f"{self.client} lost its connection to {self.server}: {self.why}"
+
+
+@dataclass(frozen=True, slots=True)
+class ConnectionFailed(Fact):
+    """A client cannot use the server that its kubeconfig names."""
+
+    client: str
+    why: str
+
+    def describe(self) -> str:
+        return f"{self.client} cannot connect to an API server: {self.why}"

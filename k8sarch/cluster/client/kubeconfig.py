@@ -37,6 +37,11 @@ class Kubeconfig(NamedTuple):
     users: Entries = {}
     current: str = ""
 
+    @property
+    def namespace(self) -> str:
+        """The namespace of the current context."""
+        return self.contexts.get(self.current, {}).get("namespace") or "default"
+
     def entries(self, section: str) -> Entries:
         return (self.clusters, self.contexts, self.users)[SECTIONS.index(section)]
 

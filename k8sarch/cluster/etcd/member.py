@@ -26,6 +26,7 @@ from ..kernel.impairments import DISK_FULL
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from ..kernel.structs import struct
+from ..kernel.tls import handshake_error
 from . import data_directory, mvcc, raft
 from .data_directory import DATABASE, LOG_FILE
 from .facts import (
@@ -248,7 +249,8 @@ class EtcdMember(Component):
         refused = []
         for peer in peers:
             other = self.world.machines[machine_of(peer)]
-            succeeds = not (self.machine.has_expired or other.has_expired)
+            own = self.machine.tls(self.name, "peer")
+            succeeds = not handshake_error(own, other.tls(self.name, "peer") or own, self.now, self.now)
             self.world.links.handshake(self.machine.name, other.name, succeeds)
             if not succeeds:
                 refused.append(peer)

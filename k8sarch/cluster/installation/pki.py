@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from ..api.document import Document
 from ..api.x509 import authority, derive_key, issue, key_text, public_key_text
+from ..apiserver.certificates import ADMINS
 from ..client.kubeconfig import Kubeconfig, encode
 from ..cni.address_plan import node_address
 from ..kernel.clock import Duration, Instant, days
@@ -23,7 +24,6 @@ from .configuration import KUBERNETES, PKI, ClusterConfiguration, dump_yaml
 Read = Callable[[str], str | None]  # path → content, such as `Files.content`
 
 VALID_FOR = days(365)
-ADMINS = "kubeadm:cluster-admins"
 ADMIN_CONF, KUBELET_CONF = f"{KUBERNETES}/admin.conf", f"{KUBERNETES}/kubelet.conf"
 HOME_CONFIG = "/root/.kube/config"
 KUBELET_PEM = "/var/lib/kubelet/pki/kubelet-client-current.pem"
@@ -168,3 +168,8 @@ def prepared_files(
         if name != "super-admin.conf" or node == members[0]:
             files |= kubeconfig_files(name, shared.get, config, node, made)
     return shared | files | {HOME_CONFIG: files[ADMIN_CONF]}
+
+
+def admin_kubeconfig(config: ClusterConfiguration, members: tuple[str, ...], made: Instant) -> str:
+    """Return admin.conf of the first machine in a prepared cluster."""
+    return prepared_files(config, members[0], members, made)[ADMIN_CONF]

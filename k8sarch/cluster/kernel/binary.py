@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
+from .clock import Instant
 from .files import Files
 from .tls import Endpoint, TLSFiles
 
@@ -51,6 +52,11 @@ class Invocation:
     endpoint: Endpoint | None = None  # from its kubeconfig
     # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd
     tls: dict[str, TLSFiles] = field(default_factory=dict)
+
+    def expiries(self) -> list[Instant]:
+        """Return when the certificates expire that the process presents."""
+        holders: list[Endpoint | TLSFiles | None] = [self.endpoint, *self.tls.values()]
+        return [each.certificate.end for each in holders if each and each.certificate]
 
 
 class Binary(NamedTuple):

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from .clock import FOREVER, Duration, Instant
+from .clock import Duration, Instant
 from .disk import File
 from .event_queue import Callback
 from .journal import Causes, Fact, merge
@@ -94,7 +94,6 @@ class Component:
         "armed",
         "connections",
         "rng",
-        "expires",
     )
 
     parts: tuple[str, ...] = ()  # parts that can be switched off, by name
@@ -112,7 +111,6 @@ class Component:
         # peer address → the process that forwards the connection, if any
         self.connections: dict[str, str | None] = {}
         self.rng = Rng(self.world.seed, f"{self.address}#{machine.run_number(name)}")
-        self.expires: Instant = FOREVER  # when the certificate expires with which it connects to API servers
 
     def start(self) -> None:
         """Called when the process has just started, with empty memory."""

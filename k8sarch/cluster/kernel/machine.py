@@ -5,11 +5,12 @@ This is the hardware. The API object that describes it is a Node.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from sys import intern
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from .binary import KILLED, Binary, Invocation, StartError
-from .clock import FOREVER, Duration, Instant
+from .clock import Duration, Instant
 from .component import FROZEN, RUNNING, Component, ConnectionClosed
 from .cost import TooExpensive, budget
 from .disk import Disk
@@ -18,7 +19,6 @@ from .facts import (
     CableCut,
     CableJoined,
     CertificatesExpired,
-    CertificatesRenewed,
     FileChanged,
     LinkRestored,
     LinkSlowed,
@@ -36,6 +36,7 @@ from .files import Files, Space, Volume, is_within
 from .impairments import PACKET_LOSS, SILENCING, SKEWS
 from .journal import merge
 from .rng import Rng
+from .tls import TLSError, TLSFiles
 
 if TYPE_CHECKING:
     from .world import World
@@ -46,6 +47,7 @@ BEGINNING = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
 CONFIGURATION = ("/etc", "/usr", "/var/lib/kubelet", "/var/lib/etcd")  # changes of these files are facts
 FILE_CHANGES_MAX = 100
+EXPIRIES_MAX = 20
 MESSAGE_MAX = 400
 
 
@@ -65,7 +67,7 @@ class Machine:
         "clock_skew",
         "impairments",
         "disk",
-        "certificates",
+        "expiries",
         "programs",
         "components",
         "off",
@@ -89,7 +91,7 @@ class Machine:
         self.clock_skew: Duration = 0
         self.impairments: dict[str, int] = {}  # see impairments.py → the change with which it began
         self.disk = Disk()
-        self.certificates: Instant = FOREVER  # when those in its files expire; see `certify`
+        self.expiries: dict[Instant, int] = {}  # of certificates in use → the change that recorded it, or 0
         self.programs: dict[str, tuple[type[Component], dict[str, Any]]] = {}
         self.components: dict[str, Component] = {}
         self.off: dict[str, bool] = {}  # programs that do not start with the machine
@@ -185,6 +187,7 @@ class Machine:
             self.record_failure(process, str(error))
             raise
         self.invocations[process] = invocation
+        self.watch_expiry(invocation)
         component, started = self.spawn(process, settings), ProcessStarted(self.name, process)
         if self.runs[process] == 1 and world.now < world.prepared_until:  # explains nothing that follows
             world.newest_state_change = world.journal.enter(world.now, world.because, started)
@@ -276,24 +279,36 @@ class Machine:
         for function, argument, because in backlog:
             self.world.enter(0, component, function, argument, because)
 
-    def certify(self, expires: Instant) -> None:
-        """Give the machine new certificates. Those of a kubelet never expire, because it renews them by
-        itself."""
-        self.certificates = expires
-        if self.power:
-            self.world.state_changed(self.name, CertificatesRenewed(self.name))
-        self.world.enter(expires - self.world.now, self.world, self.check_certificates, None, ())
+    def tls(self, process: str, role: str) -> TLSFiles | None:
+        """Return the certificates with which a running binary acts in a role; see `Invocation`."""
+        invocation = self.invocations.get(process)
+        return invocation.tls.get(role) if invocation else None
 
     @property
     def has_expired(self) -> bool:
-        """Whether the certificates of the machine have expired. Then nobody can open a connection to its
-        programs."""
-        return self.certificates <= self.world.now
+        """Whether a server on the machine presents a certificate that has expired."""
+        in_use = (files for each in self.invocations.values() for files in each.tls.values())
+        return any(files.certificate.end <= self.world.now for files in in_use)
 
-    def check_certificates(self, _: None) -> None:
-        """Record that the certificates have expired, unless they were renewed."""
-        if self.has_expired:
+    def watch_expiry(self, invocation: Invocation) -> None:
+        """Arrange for a fact when the certificates of a process expire."""
+        for end in invocation.expiries():
+            if end > self.world.now and end not in self.expiries and len(self.expiries) < EXPIRIES_MAX:
+                self.expiries[end] = 0
+                self.world.enter(end - self.world.now, self.world, self.record_expiry, end, ())
+
+    def record_expiry(self, end: Instant) -> None:
+        if any(end in each.expiries() for each in self.invocations.values()):
             self.world.state_changed(self.name, CertificatesExpired(self.name))
+            self.expiries[end] = self.world.newest_state_change
+
+    def reload_certificates(self) -> None:
+        """Let the servers read their certificates again. They ignore files that they cannot use."""
+        for invocation in self.invocations.values():
+            for files in invocation.tls.values():
+                with suppress(TLSError, TooExpensive), budget(START_COST_MAX):
+                    files.load()
+            self.watch_expiry(invocation)
 
     def cut_cable(self) -> None:
         """Disconnect the machine from the network. Its processes keep running."""
@@ -360,6 +375,7 @@ class Machine:
         """Record the changes of configuration files, and notify the processes."""
         world, because = self.world, self.world.because
         paths, self.changed_files = self.changed_files, {}
+        self.reload_certificates()
         for count, path in enumerate(paths):
             world.because = because
             if path.startswith(CONFIGURATION) and count < FILE_CHANGES_MAX:

@@ -8,9 +8,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ..apiserver.messages import Options, Request
-from ..client.client import Client, OnReply, Reply, Watcher
+from ..client.client import Client, OnReply, Reply, Watcher, failure
 from ..kernel.clock import Duration
 from ..kernel.journal import Causes
+from ..kernel.tls import Endpoint
 from .request_log import LOGS_REQUESTS, LoggedRequest
 
 if TYPE_CHECKING:
@@ -25,10 +26,12 @@ class CommandClient(Client):
     `identity`: the options that say who acts. `timeout`: that of `--request-timeout`, or 0.
     """
 
-    def __init__(self, verb: Verb, identity: Options, timeout: Duration) -> None:
+    def __init__(self, verb: Verb, endpoint: Endpoint, identity: Options, timeout: Duration) -> None:
         self.verb = verb
         self.client = verb.kubectl.client
-        self.user = self.client.user
+        self.target = endpoint
+        self.error = ""  # why its server cannot be used
+        self.user = endpoint.certificate.common_name if endpoint.certificate else ""
         self.identity = identity
         self.timeout = timeout
 
@@ -51,7 +54,11 @@ class CommandClient(Client):
         options, logged = {**writing, **(options or {}), **self.identity}, None
         if self.verb.verbosity >= LOGS_REQUESTS:
             request = Request(0, verb, resource, namespace, name, subresource, body, options)
-            logged = LoggedRequest(request, self.verb.kubectl.now)
+            logged = LoggedRequest(request, self.verb.kubectl.now, self.target.url)
+        if self.error:
+            self.verb.kubectl.after(0, self.fail_call, (then or self.ignore_reply, argument, logged))
+            return
+        self.client.sign_in(self.target)
         self.client.call(
             verb,
             resource,
@@ -66,6 +73,9 @@ class CommandClient(Client):
             min(self.timeout or timeout, timeout),
         )
 
+    def fail_call(self, asked: tuple[OnReply, object, LoggedRequest | None]) -> None:
+        self.replied(failure(503, "ServiceUnavailable", self.error, self.verb.because), asked)
+
     def replied(self, reply: Reply, asked: tuple[OnReply, object, LoggedRequest | None]) -> None:
         """Print the warnings, and pass the reply on."""
         then, argument, logged = asked
@@ -78,6 +88,7 @@ class CommandClient(Client):
 
     def open_watch(self, informer: Watcher, options: Options | None, *rest: Any, **named: Any) -> None:
         """Start a watch."""
+        self.client.sign_in(self.target)
         self.client.open_watch(informer, {**(options or {}), **self.identity}, *rest, **named)
 
     def close_watch(self, informer: Watcher) -> None:
@@ -96,7 +107,7 @@ class CommandClient(Client):
     @property
     def server(self) -> str | None:  # type: ignore[override]
         """The address of the connected API server."""
-        return self.client.server
+        return None if self.error else self.client.server
 
 
 class HungUp(Client):

@@ -1,60 +1,136 @@
-"""The kubeconfig of the workstation: its contexts and users. There is one cluster.
+"""The kubeconfig of a command: the file of `--kubeconfig`, those in $KUBECONFIG, or ~/.kube/config.
 
-Source: `k8s.io/client-go/tools/clientcmd/client_config.go`, `validation.go`.
+Source: `k8s.io/client-go/tools/clientcmd/loader.go`, `client_config.go`, `config.go`.
 """
 
-from typing import NamedTuple
+import posixpath
+from collections.abc import Iterator
+from contextlib import contextmanager
 
+from ..api.document import Document
 from ..apiserver.messages import Options
+from ..client.kubeconfig import (
+    FILE_FIELDS,
+    INSECURE,
+    SECTIONS,
+    Kubeconfig,
+    endpoint_of,
+    parse_kubeconfig,
+    read_kubeconfig,
+)
+from ..installation.configuration import dump_yaml
+from ..kernel.cost import charge
+from ..kernel.files import FileFault, Files
+from ..kernel.tls import Endpoint, TLSError
+from ..runtime.shell.task import Task
 from .parser import Arguments, UsageError
 
-CLUSTER, ADMIN = "kubernetes", "kubernetes-admin"
+DEFAULT = Endpoint("localhost", 8080, scheme="http")
+FILES_MAX = 8
 
 
-class Context(NamedTuple):
-    cluster: str = ""
-    user: str = ""
-    namespace: str = ""
+@contextmanager
+def reporting_errors() -> Iterator[None]:
+    try:
+        yield
+    except TLSError as error:
+        raise UsageError(f"error: {str(error).removeprefix('invalid configuration: ')}") from None
 
 
-class Kubeconfig:
-    """`users`: name → its token; None for the certificate of the administrator."""
+class ConfigFiles:
+    """The files that kubectl reads in a shell. Of two entries with one name, the first counts.
 
-    def __init__(self, namespace: str) -> None:
-        self.current = f"{ADMIN}@{CLUSTER}"
-        self.contexts = {self.current: Context(CLUSTER, ADMIN, "" if namespace == "default" else namespace)}
-        self.users: dict[str, str | None] = {ADMIN: None}
+    Raises UsageError. `may_create`: whether the file of `--kubeconfig` can be missing.
+    """
 
-    @property
-    def namespace(self) -> str:
-        """The namespace of the current context."""
-        return self.contexts.get(self.current, Context()).namespace or "default"
+    def __init__(self, files: Files, task: Task, explicit: str = "", may_create: bool = False) -> None:
+        self.files, self.folder = files, task.folder
+        listed = task.variables.get("KUBECONFIG", "") if "KUBECONFIG" in task.exported else ""
+        names = [explicit] if explicit else list(filter(None, listed.split(":", FILES_MAX)))
+        paths = [self.absolute(name) for name in names or [f"{task.variables.get('HOME', '')}/.kube/config"]]
+        with reporting_errors():
+            found = {path: read_kubeconfig(files, path) for path in paths if files.exists(path)}
+        if explicit and not found and not may_create:
+            raise UsageError(f"error: stat {explicit}: no such file or directory")
+        self.contents = found or {paths[-1]: Kubeconfig()}
+        self.path = next(iter(self.contents))  # gets new entries
+        self.merged = Kubeconfig(current=next((each.current for each in found.values() if each.current), ""))
+        for config in found.values():
+            for section in SECTIONS:
+                entries = config.entries(section) | self.merged.entries(section)
+                self.merged = self.merged.with_entries(section, entries)
 
-    def context_for(self, arguments: Arguments) -> Context:
-        """Return the context of a command. Raises UsageError."""
-        name = arguments.flags.get("context") or self.current
-        if name not in self.contexts:
-            raise UsageError(f'error: context "{name}" does not exist')
-        context = self.contexts[name]
-        if context.cluster != CLUSTER:
-            raise UsageError(
-                "The connection to the server localhost:8080 was refused - "
-                "did you specify the right host or port?"
-            )
-        # In `create rolebinding` and `set subject`, --user names a subject.
-        user = None if arguments.path.endswith(("binding", "subject")) else arguments.flags.get("user")
-        if user and user not in self.users:
-            raise UsageError(f'error: auth info "{user}" does not exist')
-        return context._replace(user=user or context.user)
+    def absolute(self, name: str) -> str:
+        return posixpath.normpath(posixpath.join(self.folder, name))
 
-    def identity(self, context: Context, arguments: Arguments) -> Options:
-        """Return the options that tell the API server who acts. Raises UsageError."""
-        token = arguments.flags.get("token") or self.users.get(context.user, "")
-        if token == "":
+    def path_of(self, section: str, name: str) -> str:
+        """Return the file that has an entry, or would get it."""
+        return next(
+            (path for path, each in self.contents.items() if name in each.entries(section)), self.path
+        )
+
+    def context_for(self, arguments: Arguments) -> Document:
+        """Return the context of a command, with what its flags override. Raises UsageError."""
+        flags, config = arguments.flags, self.merged
+        name = flags.get("context") or config.current
+        if name and name not in config.contexts:
+            if flags.get("context"):
+                raise UsageError(f'error: context "{name}" does not exist')
+            raise UsageError(f"Error in configuration: context was not found for specified context: {name}")
+        context = dict(config.contexts.get(name, {}))
+        for section, what in (("cluster", "cluster"), ("user", "auth info")):
+            # In `create rolebinding` and `set subject`, --user names a subject.
+            if flags.get(section) and not (
+                section == "user" and arguments.path.endswith(("binding", "subject"))
+            ):
+                if flags[section] not in config.entries(section):
+                    raise UsageError(f'error: {what} "{flags[section]}" does not exist')
+                context[section] = flags[section]
+        return context
+
+    def endpoint(self, context: Document, arguments: Arguments) -> Endpoint:
+        """Return the server and the credentials of a command. Raises UsageError."""
+        flags = arguments.flags
+        given: Document = {name: flags[name] for name in ("server", "token") if flags.get(name)}
+        given |= {name: self.absolute(flags[name]) for name in FILE_FIELDS if flags.get(name)}
+        if arguments.has(INSECURE):
+            given[INSECURE] = True
+        if not (self.merged.clusters.get(context.get("cluster", ""), {}) | given).get("server"):
+            return DEFAULT
+        path = self.path_of("user", context.get("user", ""))
+        with reporting_errors():
+            endpoint = endpoint_of(self.files, path, self.merged, context, given)
+        if endpoint.scheme == "https" and not endpoint.certificate and not endpoint.token:
             raise UsageError("Please enter Username: error: EOF")
-        options = {"token": token} if token else {}
-        if arguments.flags.get("as"):
-            options["impersonateUser"] = arguments.flags["as"]
-        if arguments.values("as-group"):
-            options["impersonateGroups"] = ",".join(arguments.values("as-group"))
-        return options
+        return endpoint
+
+    def set_entry(self, section: str, name: str, fields: Document | None) -> None:
+        """Write an entry, or delete it. Raises UsageError."""
+        path = self.path_of(section, name)
+        entries = {**self.contents[path].entries(section), name: fields}
+        kept = {key: value for key, value in entries.items() if value is not None}
+        self.write(path, self.contents[path].with_entries(section, kept))
+
+    def set_current(self, name: str) -> None:
+        self.write(self.path, self.contents[self.path]._replace(current=name))
+
+    def write(self, path: str, config: Kubeconfig) -> None:
+        charge(sum(20 * (3 + len(each)) for section in SECTIONS for each in config.entries(section).values()))
+        try:
+            text = dump_yaml(config.document())
+            with reporting_errors():
+                self.contents[path] = parse_kubeconfig(text)
+            self.files.make_directory(posixpath.dirname(path), with_parents=True)
+            self.files.write(path, text)
+        except (FileFault, UnicodeError) as error:
+            raise UsageError(f"error: open {path}: {str(error).lower()}") from None
+
+
+def identity(endpoint: Endpoint, arguments: Arguments) -> Options:
+    """Return the options that tell the API server who acts."""
+    options = {"token": endpoint.token} if endpoint.token else {}
+    if arguments.flags.get("as"):
+        options["impersonateUser"] = arguments.flags["as"]
+    if arguments.values("as-group"):
+        options["impersonateGroups"] = ",".join(arguments.values("as-group"))
+    return options

@@ -13,13 +13,18 @@ from hashlib import blake2b
 from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import rank
 from ..client.client import Client
+from ..client.dialing import distrust, resolve
+from ..client.kubeconfig import Kubeconfig
+from ..installation.pki import HOME_CONFIG
 from ..kernel.clock import seconds
 from ..kernel.component import Component
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.facts import INTERRUPTED, TerminalPrinted, TerminalWrote
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
-from .kubeconfig import Kubeconfig
+from ..kernel.tls import Endpoint
+from .command_client import CommandClient
+from .kubeconfig import ConfigFiles
 from .output import joined
 from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
@@ -75,18 +80,26 @@ def reads(line: str) -> bool:
 
 
 class Kubectl(Component):
-    """kubectl on the workstation. `namespace`: the default namespace of its context."""
+    """kubectl on the workstation. `kubeconfig`: the first content of ~/.kube/config."""
 
-    def __init__(
-        self, machine: Machine, name: str, namespace: str = "default", user: str = "kubernetes-admin"
-    ) -> None:
+    def __init__(self, machine: Machine, name: str, kubeconfig: str = "") -> None:
         super().__init__(machine, name)
-        self.config = Kubeconfig(namespace)
-        self.client = Client(self, user=user)
+        self.client = Client(self, user="kubernetes-admin")
         self.running: list[Verb] = []
         self.scripts: list[Script] = []
         self.shell = Shell()
         self.begun = 0  # the number of commands so far
+        if kubeconfig:
+            self.shell.files.make_directory(HOME_CONFIG.rpartition("/")[0], with_parents=True)
+            self.shell.files.write(HOME_CONFIG, kubeconfig)
+
+    @property
+    def config(self) -> Kubeconfig:
+        """The kubeconfig of the workstation's shell. It is empty if it cannot be read."""
+        try:
+            return ConfigFiles(self.shell.files, self.shell.task).merged
+        except UsageError:
+            return Kubeconfig()
 
     def receive(self, message: object, sender: str) -> None:
         assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
@@ -116,7 +129,8 @@ class Kubectl(Component):
             raise UsageError(NO_PROCESS)
         defined = kinds_defined_in(self.world)  # a name without a version means the first of these
         DISCOVERED.set(tuple(sorted(defined, key=lambda kind: rank(kind.api_version))))
-        verb = (Raw if arguments.flags.get("raw") else VERBS[arguments.verb])(self, arguments)
+        is_raw = arguments.flags.get("raw") and arguments.verb != "config"
+        verb = (Raw if is_raw else VERBS[arguments.verb])(self, arguments)
         self.begun += 1
         verb.run, verb.number = run, self.begun
         with budget(EVENT_COST_MAX):
@@ -127,9 +141,8 @@ class Kubectl(Component):
                 raise UsageError(TOO_LARGE) from None
             for text in arguments.notices:
                 verb.notice(text)
-            if not self.running:
-                self.client.is_trusting = arguments.has("insecure-skip-tls-verify")
-                self.client.start()
+            if isinstance(own := getattr(verb, "client", None), CommandClient):
+                own.error = self.connect(run.host.machine if run else self.machine, own.target)
             self.running.append(verb)
             self.after(DIAL_TIMEOUT, self.dial_timed_out, verb.number, ())
             try:
@@ -137,6 +150,16 @@ class Kubectl(Component):
             except TooExpensive:
                 verb.hang_up()
                 verb.fail(TOO_LARGE)
+
+    def connect(self, origin: Machine, endpoint: Endpoint) -> str:
+        """Open the shared connection, unless it is open. Returns why a command cannot use it, or ""."""
+        client = self.client
+        if error := resolve(origin, endpoint)[1]:
+            return error
+        if client.is_stopped:
+            client.origin, client.endpoint = origin, endpoint
+            client.start()
+        return distrust(origin, endpoint._replace(host=""), client.server) if client.server else ""
 
     def dial_timed_out(self, number: int) -> None:
         """Fail all waiting requests if a command has no connection after the dial time-out."""

@@ -51,6 +51,7 @@ BOOLEANS = {
 }
 EVERYWHERE = (
     *("namespace", "as", "as-group", "token", "context", "user", "insecure-skip-tls-verify"),
+    *("kubeconfig", "cluster", "server", "certificate-authority", "client-certificate", "client-key"),
     *("request-timeout", "warnings-as-errors", "v", "help"),
 )
 # Verbs that this terminal does not support, and why

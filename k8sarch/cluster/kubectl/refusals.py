@@ -4,17 +4,18 @@ Source: `k8s.io/kubectl/pkg/cmd/util/helpers.go` (checkErr, StandardErrorMessage
 """
 
 from ..api.document import Document
-from ..apiserver.certificates import UNTRUSTED
+from ..client import dialing
 from ..client.client import Reply
+from ..kernel.tls import UNTRUSTED
 
 SERVER = "load-balancer:6443"
 NO_ANSWER_TO_DIAL = "nobody answered"
-REFUSED = f"The connection to the server {SERVER} was refused - did you specify the right host or port?"
+REFUSED = "The connection to the server {} was refused - did you specify the right host or port?"
 UNABLE = "Unable to connect to the server: "
 CONNECTION_LOST = "http2: client connection lost"
 TROUBLES = {  # error of the client's connection → what kubectl prints
     NO_ANSWER_TO_DIAL: f"{UNABLE}dial tcp {SERVER}: i/o timeout",
-    "the load balancer refuses connections": REFUSED,
+    "the load balancer refuses connections": REFUSED.format(SERVER),
     "it did not answer a ping for 15 s": f"{UNABLE}{CONNECTION_LOST}",
 }
 NOT_ANSWERED = f"{UNABLE}net/http: request canceled (Client.Timeout exceeded while awaiting headers)"
@@ -33,11 +34,21 @@ def refusal(reply: Reply, context: str = "") -> str:
     if reply.message.startswith(UNTRUSTED):
         return f"{UNABLE}{reply.message}"
     if not is_from_server(reply):
-        return TROUBLES.get(reply.message, CLOSED)
+        return connection_error(reply.message)
     if reply.reason == "Unauthorized":
         return f"error: You must be logged in to the server ({context}{reply.message})"
     reason = f" ({reply.reason})" if reply.reason else ""
     return f"Error from server{reason}: {context}{reply.message}"
+
+
+def connection_error(error: str) -> str:
+    if error == dialing.PLAIN_HTTP:
+        return f"Error from server (BadRequest): {error}"
+    if not error.startswith(dialing.DIAL):
+        return TROUBLES.get(error, CLOSED)
+    if error.endswith(dialing.REFUSED):
+        return REFUSED.format(error.removesuffix(dialing.REFUSED).split()[-1])
+    return f"{UNABLE}{error}"
 
 
 def sole_refusal(reply: Reply, context: str = "") -> str:

@@ -16,7 +16,7 @@ from ..client.client import Reply
 from ..kernel.clock import Instant, ms
 from ..kernel.world import World
 from .printers import go_json
-from .refusals import SERVER, is_from_server
+from .refusals import is_from_server
 
 LOGS_REQUESTS, LOGS_BODIES = 6, 8  # levels of -v
 BODY_MAX = 1024  # characters
@@ -28,6 +28,7 @@ QUERY = ("container", "dryRun", "fieldManager", "fieldSelector", "fieldValidatio
 class LoggedRequest(NamedTuple):
     request: Request
     sent: Instant
+    server: str
 
     def text(self, reply: Reply, world: World, level: int) -> str:
         """Return the lines for the request and its reply."""
@@ -38,7 +39,7 @@ class LoggedRequest(NamedTuple):
         took = (world.now - self.sent) // ms(1)
         line = (
             f'{head} round_trippers.go:632] "Response" verb="{METHODS.get(request.verb, "GET")}" '
-            f'url="{url_of(request, world)}" status="{status}" milliseconds={took}'
+            f'url="{self.server}{path_of(request, world)}" status="{status}" milliseconds={took}'
         )
         if level < LOGS_BODIES:
             return line
@@ -54,7 +55,7 @@ def body_text(what: str, body: Any) -> str:
     return f'helper.go:113] "{what} Body" body={go_json(text[:BODY_MAX] + cut)}'
 
 
-def url_of(request: Request, world: World) -> str:
+def path_of(request: Request, world: World) -> str:
     plural, _, group = request.resource.partition(".")
     kinds = (*RESOURCES, *kinds_defined_in(world))
     version = next(
@@ -64,4 +65,4 @@ def url_of(request: Request, world: World) -> str:
     name = None if request.verb == "create" and not request.subresource else request.name
     parts = ("api" if version == "v1" else "apis", version, scope, plural, name, request.subresource)
     query = urlencode({key: request.options[key] for key in QUERY if request.options.get(key)})
-    return f"https://{SERVER}/{'/'.join(filter(None, parts))}{'?' * bool(query)}{query}"
+    return f"/{'/'.join(filter(None, parts))}{'?' * bool(query)}{query}"

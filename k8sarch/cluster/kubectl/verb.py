@@ -27,6 +27,7 @@ from ..kernel.clock import Duration, minutes, seconds
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.journal import Causes, merge
 from .command_client import CommandClient, HungUp
+from .kubeconfig import ConfigFiles, identity
 from .local_port import LocalRequest
 from .output import OUTPUT_FLAGS, Notice, OutputFormat, joined
 from .parser import Arguments, UsageError, duration_of, kind_of, targets
@@ -94,14 +95,14 @@ class Verb:
 
     def prepare(self) -> None:
         """Read the flags that many verbs have. Raises UsageError."""
-        flags, config = self.arguments.flags, self.kubectl.config
+        flags, config = self.arguments.flags, self.config_files()
         context = config.context_for(self.arguments)
-        self.namespace = flags.get("namespace") or context.namespace or "default"
+        self.namespace = flags.get("namespace") or context.get("namespace") or "default"
         self.verbosity = self.arguments.number("v") or 0
         self.request_timeout = request_timeout(flags.get("request-timeout", "0"))
-        self.client: Client = CommandClient(
-            self, config.identity(context, self.arguments), self.request_timeout
-        )
+        self.endpoint = config.endpoint(context, self.arguments)
+        options = identity(self.endpoint, self.arguments)
+        self.client: Client = CommandClient(self, self.endpoint, options, self.request_timeout)
         self.format = OutputFormat(self.arguments, self.formats)
         self.dry_run = flags.get("dry-run", "none")
         if self.dry_run not in DRY_RUNS:
@@ -114,6 +115,12 @@ class Verb:
             )
         if self.arguments.has("record"):
             self.notice("Flag --record has been deprecated, --record will be removed in the future")
+
+    def config_files(self, may_create: bool = False) -> ConfigFiles:
+        """Read the kubeconfig of the shell in which the command runs. Raises UsageError."""
+        run, shell = self.run, self.kubectl.shell
+        files, task = (run.tasks.files, run.task) if run else (shell.files, shell.task)
+        return ConfigFiles(files, task, self.arguments.flags.get("kubeconfig", ""), may_create)
 
     # Defined by each verb
 

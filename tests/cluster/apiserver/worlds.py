@@ -5,6 +5,8 @@ from k8sarch.cluster.apiserver.first_objects import POLICY
 from k8sarch.cluster.apiserver.messages import Request, Response, WatchEvents
 from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.etcd.member import EtcdMember
+from k8sarch.cluster.installation.configuration import ClusterConfiguration
+from k8sarch.cluster.installation.pki import admin_kubeconfig
 from k8sarch.cluster.kernel.clock import ms, seconds
 from k8sarch.cluster.kernel.component import Component
 from k8sarch.cluster.kernel.world import World
@@ -47,7 +49,9 @@ class Context:
             "balancer": (LoadBalancer, {"backends": tuple(f"{each}/api-server" for each in names)})
         }
         workstation = world.add_machine("workstation", "outside", "a")
-        workstation.programs = {"asker": (Asker, {}), "kubectl": (Kubectl, {"namespace": "shop"})}
+        config = admin_kubeconfig(ClusterConfiguration(), ("cp-1",), 0)
+        config = config.replace("- context:\n", "- context:\n    namespace: shop\n")
+        workstation.programs = {"asker": (Asker, {}), "kubectl": (Kubectl, {"kubeconfig": config})}
         for machine in world.machines.values():
             machine.power_on()
         world.because = ()

@@ -16,6 +16,7 @@ from .kernel_settings import nothing_to_do, sysctl
 from .kubeadm import kubeadm
 from .kubectl import run_kubectl
 from .network import ip, sockets
+from .openssl import openssl
 from .processes import free, kill, pgrep, ps, reboot, uptime
 from .ssh import scp, ssh
 from .sudo import su, sudo
@@ -26,6 +27,7 @@ EVERYWHERE: dict[str, Program] = {
     **dict.fromkeys(("less", "more"), cat),
     **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
     "ipmitool": ipmitool,
+    "openssl": openssl,
     "scp": scp,
     "ssh": ssh,
     "sudo": sudo,

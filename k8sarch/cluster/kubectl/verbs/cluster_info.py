@@ -11,7 +11,6 @@ from ...apiserver.discovery import VERSION, discovered
 from ...client.client import Reply
 from ..parser import DISCOVERED, UsageError, lacking
 from ..printers import aligned
-from ..refusals import SERVER
 from ..verb import REQUEST_TIMEOUT, Verb
 
 KUSTOMIZE = "v5.8.1"
@@ -53,7 +52,7 @@ class ClusterInfo(Verb):
     def text(self) -> str:
         """What to print."""
         return (
-            f"Kubernetes control plane is running at https://{SERVER}\n\n"
+            f"Kubernetes control plane is running at {self.endpoint.url}\n\n"
             "To further debug and diagnose cluster problems, use 'kubectl cluster-info dump'."
         )
 

@@ -43,6 +43,7 @@ UNDRAWN = frozenset(
         "CacheFilled",
         "CertificatesExpired",
         "CertificatesRenewed",
+        "ConnectionFailed",
         "LogWriteFailed",
         "ClusterRacked",
         "ConnectionLost",

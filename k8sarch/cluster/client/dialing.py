@@ -1,0 +1,66 @@
+"""Finds the process behind the server in a kubeconfig, and checks its certificate.
+
+Source: Go `net/dial.go`; client-go `tools/cache/reflector.go`.
+Simplified: a port at which no API server listens refuses a client of the API, even if another program listens
+there. Errors name the server as the kubeconfig does, not by its address.
+"""
+
+import json
+
+from ..api.times import klog_line
+from ..cni.address_plan import node_address
+from ..kernel.component import Component
+from ..kernel.machine import Machine
+from ..kernel.tls import UNTRUSTED, Endpoint, is_address, verify
+
+BALANCER = "load-balancer/balancer"
+PORT = 6443
+DIAL = "dial tcp"
+REFUSED = ": connect: connection refused"
+PLAIN_HTTP = "the server rejected our request for an unknown reason"
+
+
+def connection_refused(endpoint: Endpoint) -> str:
+    return f"{DIAL} {endpoint.server}{REFUSED}"
+
+
+def resolve(origin: Machine, endpoint: Endpoint) -> tuple[str, str]:
+    """Return the address of the load balancer or of an API server, and an error. One of them is empty."""
+    host, machines = endpoint.host, origin.world.machines
+    machine = origin if host in ("localhost", "127.0.0.1") else machines.get(host)
+    machine = machine or next((each for name, each in machines.items() if node_address(name) == host), None)
+    if machine is None and is_address(host):
+        return "", f"{DIAL} {endpoint.server}: connect: no route to host"
+    if machine is None:
+        return "", f"{DIAL}: lookup {host} on 127.0.0.53:53: no such host"
+    process = "balancer" if "balancer" in machine.programs else "api-server"
+    running = machine.invocations.get(process)
+    if process not in machine.programs or endpoint.port not in (running.ports if running else (PORT,)):
+        return "", connection_refused(endpoint)
+    return (f"{machine.name}/{process}", "") if endpoint.scheme == "https" else ("", PLAIN_HTTP)
+
+
+def distrust(origin: Machine, endpoint: Endpoint | None, server: str) -> str:
+    """Return why a client refuses the certificate of an API server, or "". A client without a kubeconfig
+    checks only the dates."""
+    world = origin.world
+    machine = world.machines.get(server.partition("/")[0])
+    served = machine.tls("api-server", "server") if machine else None
+    if served is None:
+        return ""
+    authorities, host = (endpoint.authorities, endpoint.host) if endpoint else ((served.certificate,), "")
+    if authorities is None:
+        return ""
+    error = verify(served.certificate, authorities, world.now + origin.clock_skew, host)
+    return error and f"{UNTRUSTED}{error}"
+
+
+def log_failure(component: Component, endpoint: Endpoint, error: str) -> None:
+    """Log that a component cannot reach its API server."""
+    failed = (
+        f'failed to list *v1.Node: Get "{endpoint.url}/api/v1/nodes?limit=500&resourceVersion=0": {error}'
+    )
+    text = f'"Failed to watch" err={json.dumps(failed)} logger="UnhandledError" type="*v1.Node"'
+    component.machine.write_log(
+        component.name, klog_line("E", component.clock, "reflector.go:205", f"{text}\n")
+    )

@@ -12,7 +12,9 @@ from sys import maxsize
 from typing import Any
 
 from .api.custom_kinds import CustomResource
+from .api.document import Document
 from .apiserver.definitions import kinds_defined_in
+from .apiserver.discovery import served_version
 from .apiserver.first_objects import first_objects
 from .apiserver.quota import WRITTEN_MAX, Quota
 from .apiserver.server import APIServer
@@ -254,6 +256,10 @@ class Cluster:
         if component is None:
             raise CommandError(f"The workstation has no process {process}.")
         return component
+
+    def served_version(self) -> Document:
+        """The document at /version."""
+        return served_version(self.world)
 
     def custom_kinds(self) -> tuple[type[CustomResource], ...]:
         """The custom kinds of the cluster."""

@@ -33,7 +33,7 @@ def addon_objects(config: ClusterConfiguration) -> list[Document]:
         *addons.coredns(config),
         *addons.kube_proxy(config),
         *addons.network_plugin(),
-        *kubeadm_objects.kubeadm_config(kubeadm_objects.configuration_document(config)),
+        *kubeadm_objects.kubeadm_config(config),
         *kubeadm_objects.kubelet_config(kubelet_files()[KUBELET_CONFIG] or ""),
         *kubeadm_objects.cluster_info(config.endpoint, CERTIFICATE),
         *kubeadm_objects.bootstrap_rights(),

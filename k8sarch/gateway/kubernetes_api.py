@@ -219,6 +219,8 @@ class Gateway:
                 document = discovered(path, "", aggregated, self.cluster.custom_kinds())
             except NoSuchPath:
                 document = None
+            if path.strip("/") == "version":
+                document = self.cluster.served_version()
             if document is not None:
                 await respond(send, 200, document, kind=AGGREGATED if aggregated else JSON)
                 return

@@ -20,7 +20,7 @@ from ..kernel.world import World
 from . import routes
 from .authentication import ANONYMOUS, User
 from .authorization import authorize, demand
-from .discovery import discovered
+from .discovery import discovered, served_version
 from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
 from .flow_control.levels import Ticket
 from .flow_control.reports import REPORTS, report
@@ -80,6 +80,8 @@ class DirectRead:
                 if request.resource:
                     return 200, indented(objects_for(server, request, user, query))
                 demand(user, Asked("get", "", "", path=path), server.writes.objects)
+                if path == "/version":
+                    return 200, indented(served_version(server.world, server.address))
                 if path in REPORTS:
                     return 200, report(server.flow_control, path)
             return 200, "ok" if path in HEALTH else indented(discovered(path))

@@ -12,6 +12,7 @@ from ..api.errors import NoSuchPath
 from ..api.resource import Resource
 from ..api.resources import SERVED
 from ..api.schema import RELEASE
+from ..kernel.world import World
 from .metrics import METRICS
 from .routes import PARTS
 
@@ -41,6 +42,19 @@ PART_KINDS = {
 
 
 Kinds = tuple[type[Resource], ...]
+
+
+def version_info(version: str) -> Document:
+    """The document at /version, for a program with this version."""
+    return {**VERSION, "minor": "".join(version.split(".")[1:2]), "gitVersion": version}
+
+
+def served_version(world: World, server: str | None = None) -> Document:
+    """The version of the API server at an address, or else of the first one that runs."""
+    for name, machine in world.machines.items():
+        if server in (None, f"{name}/api-server") and "api-server" in machine.invocations:
+            return version_info(machine.invocations["api-server"].version)
+    return VERSION
 
 
 def discovered(

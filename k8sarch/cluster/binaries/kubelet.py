@@ -161,7 +161,9 @@ def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
     memory, *disk = thresholds(start, fields)
     status_period = period("nodeStatusUpdateFrequency", DEFAULTS.status_period)
     report_period = status_period if fields.get("nodeStatusUpdateFrequency") else DEFAULTS.report_period
+    kubeconfig = posixpath.normpath(posixpath.join("/", start.flags.get("kubeconfig", "")))
     return KubeletSettings(
+        missing_kubeconfig="" if start.invocation.files.is_file(kubeconfig) else kubeconfig,
         static_pod_path=fields.get("staticPodPath", ""),
         runtime_endpoint=fields.get("containerRuntimeEndpoint") or DEFAULTS.runtime_endpoint,
         is_standalone=not start.flags.get("kubeconfig"),

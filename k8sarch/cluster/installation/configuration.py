@@ -26,6 +26,7 @@ class ClusterConfiguration(NamedTuple):
     pod_subnet: str = "10.244.0.0/16"
     service_subnet: str = "10.96.0.0/12"
     extra_args: tuple[tuple[str, str, str], ...] = ()
+    extra_names: tuple[str, ...] = ()  # in the certificate of the API server
 
     def image(self, program: str) -> str:
         return f"registry.k8s.io/{OTHER_IMAGES.get(program, f'{program}:{self.version}')}"

@@ -41,14 +41,13 @@ def readable(document: Document, role: str, *readers: str, namespace: str = SYST
     return [merged(each, {"metadata": {"namespace": namespace}}) for each in found]
 
 
-def configuration_document(config: ClusterConfiguration, has_endpoint: bool = True) -> Document:
-    """`has_endpoint`: False if the endpoint is only the address of the first machine."""
+def configuration_document(config: ClusterConfiguration) -> Document:
     pods = {"podSubnet": config.pod_subnet} if config.pod_subnet else {}
     document: Document = {
         "apiVersion": API_VERSION,
         "kind": "ClusterConfiguration",
         **{name: {} for name in ("apiServer", "controllerManager", "dns", "proxy", "scheduler")},
-        **({"controlPlaneEndpoint": config.endpoint} if has_endpoint else {}),
+        **({"controlPlaneEndpoint": config.endpoint} if config.endpoint else {}),
         "caCertificateValidityPeriod": "87600h0m0s",
         "certificateValidityPeriod": "8760h0m0s",
         "certificatesDir": PKI,
@@ -59,6 +58,8 @@ def configuration_document(config: ClusterConfiguration, has_endpoint: bool = Tr
         "kubernetesVersion": config.version,
         "networking": {"dnsDomain": "cluster.local", **pods, "serviceSubnet": config.service_subnet},
     }
+    if config.extra_names:
+        document["apiServer"]["certSANs"] = list(config.extra_names)
     for program, name, value in config.extra_args:
         section = document
         for key in SECTIONS[program]:
@@ -67,7 +68,8 @@ def configuration_document(config: ClusterConfiguration, has_endpoint: bool = Tr
     return document
 
 
-def kubeadm_config(document: Document) -> list[Document]:
+def kubeadm_config(config: ClusterConfiguration) -> list[Document]:
+    document = configuration_document(config)
     stored = system_object("ConfigMap", "kubeadm-config", data={"ClusterConfiguration": dump_yaml(document)})
     return readable(stored, "kubeadm:nodes-kubeadm-config", TOKEN_GROUP, NODES)
 

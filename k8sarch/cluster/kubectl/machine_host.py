@@ -13,6 +13,7 @@ from ..apiserver.direct_reads import DirectRead
 from ..apiserver.server import APIServer
 from ..cni.address_plan import node_address
 from ..cni.connections import REFUSED, TIMED_OUT
+from ..installation.downloads import download
 from ..kernel.component import FROZEN
 from ..kernel.cost import charge
 from ..kernel.machine import Machine
@@ -62,6 +63,8 @@ class MachineHost(Host):
         """Send an HTTP request to a component, a Service, a pod or the internet."""
         charge(REQUEST_COST + len(request.content) // 10)
         world, host, port = self.machine.world, request.host, request.port
+        if text := download(f"https://{request.host}{request.path}"):
+            return HttpResponse(200, text)
         if PUBLIC.search(host[:253]):
             return HttpResponse(200, f"<!DOCTYPE html>\n<title>{host}</title>\n", address=OUTSIDE)
         is_local = host in LOCALHOSTS

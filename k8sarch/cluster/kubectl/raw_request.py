@@ -9,7 +9,7 @@ import orjson
 from ..api.errors import BadRequest, NoSuchPath, StatusError
 from ..apiserver import routes
 from ..apiserver.definitions import kinds_defined_in
-from ..apiserver.discovery import discovered
+from ..apiserver.discovery import VERSION, discovered, served_version
 from ..apiserver.flow_control.reports import REPORTS
 from ..apiserver.health import HEALTH, health_text
 from ..apiserver.proxied import PROXY_PATH
@@ -75,7 +75,10 @@ class RawRequest:
         """Pass on the answer."""
         body = reply.body
         if self.known is not None and reply.ok:
-            body = self.known
+            kubectl = self.verb.kubectl
+            body = (
+                served_version(kubectl.world, kubectl.client.server) if self.known is VERSION else self.known
+            )
             if isinstance(body, dict) and body.get("kind") == "Status":
                 reply = Reply(False, body["code"], body, body["reason"], reply.because)
         elif "text" in reply.body and "kind" not in reply.body:

@@ -16,6 +16,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, cast
 
 from ..cni.connections import REFUSED
+from ..installation.downloads import download
 from ..kernel.clock import Instant, minutes
 from ..kernel.cost import (
     TooExpensive,
@@ -113,6 +114,8 @@ class Workstation(Host):
     def fetch(self, request: HttpRequest) -> HttpResponse | Later:
         """Send an HTTP request to a local port or to a node port."""
         charge(REQUEST_COST + len(request.content) // 10)
+        if text := download(f"https://{request.host}{request.path}"):
+            return HttpResponse(200, text)
         if request.host in LOCALHOSTS:
             return self.ask_local_port(request) or HttpResponse(error=REFUSED, address=LOCALHOST)
         return self.ask_pod(self.kubectl, request)

@@ -50,6 +50,7 @@ from .settings import DEFAULTS, KubeletSettings
 from .sources import Sources, is_sample
 from .static_pods import StaticPods
 from .status_writer import StatusWriter
+from .tls_bootstrap import TLSBootstrap
 from .volumes import Volumes
 
 RUNTIME_CHECK_PERIOD = seconds(5)
@@ -101,7 +102,9 @@ class Kubelet(Component):
 
     def start(self) -> None:
         self.heartbeat.because = self.world.because
-        if not self.settings.is_standalone:
+        if self.settings.missing_kubeconfig and self.client.endpoint:
+            TLSBootstrap(self, self.client.endpoint, self.settings.missing_kubeconfig).start()
+        elif not self.settings.is_standalone:
             self.client.start()
             self.heartbeat.start()
         self.check_runtime(None)

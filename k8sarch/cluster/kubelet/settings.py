@@ -17,6 +17,7 @@ class KubeletSettings(NamedTuple):
     static_pod_path: str = ""
     runtime_endpoint: str = f"unix://{SOCKET}"
     is_standalone: bool = False
+    missing_kubeconfig: str = ""  # the file that the TLS bootstrap has to write
     registers_node: bool = True
     labels: tuple[tuple[str, str], ...] = ()
     taints: tuple[Document, ...] = ()

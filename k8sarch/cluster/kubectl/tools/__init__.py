@@ -6,6 +6,7 @@ waits for an event returns `Pause(None, memory)`, and is called again after `hos
 
 from ...runtime.shell.call import Program
 from ...runtime.shell.commands.text import cat
+from ..kubeadm import kubeadm
 from .apt import apt, apt_mark, gpg
 from .common import no_editor
 from .crictl import crictl
@@ -13,8 +14,8 @@ from .ipmitool import ipmitool
 from .iptables import iptables, iptables_save
 from .journalctl import journalctl
 from .kernel_settings import nothing_to_do, sysctl
-from .kubeadm import kubeadm
 from .kubectl import run_kubectl
+from .kubelet import kubelet
 from .network import ip, sockets
 from .openssl import openssl
 from .processes import free, kill, pgrep, ps, reboot, uptime
@@ -54,7 +55,8 @@ ON_MACHINES: dict[str, Program] = {
     "su": su,
     "uptime": uptime,
     "kubeadm": kubeadm,
+    "kubelet": kubelet,
     "systemctl": systemctl,
 }
 # A machine has these only while their files are in /usr/bin.
-PACKAGED: tuple[str, ...] = ()
+PACKAGED: tuple[str, ...] = ("kubeadm", "kubectl", "kubelet")

@@ -2,8 +2,8 @@
 
 Source: sysctl(8); kubernetes.io, "Container Runtimes".
 
-Simplified: a machine has no swap and needs no kernel modules. Kernel parameters outlast a reboot, and only the
-preflight checks of kubeadm read them.
+Simplified: a machine has no swap and needs no kernel modules. Kernel parameters outlast a reboot, and only
+the preflight checks of kubeadm read them.
 """
 
 import re

@@ -7,8 +7,10 @@ Source: `k8s.io/kubectl/pkg/cmd/version/version.go`, `clusterinfo/clusterinfo.go
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document
 from ...api.resources import Namespace
-from ...apiserver.discovery import VERSION, discovered
+from ...apiserver.discovery import discovered, served_version, version_info
 from ...client.client import Reply
+from ...installation.packages import installed
+from ...installation.versions import NEWEST
 from ..parser import DISCOVERED, UsageError, lacking
 from ..printers import aligned
 from ..verb import REQUEST_TIMEOUT, Verb
@@ -72,13 +74,15 @@ class Version(ClusterInfo):
             super().begin()
 
     def text(self) -> str:
-        server = {} if self.arguments.has("client") else {"serverVersion": VERSION}
+        client = self.kubectl.client
+        files = self.run.tasks.files if self.run else self.kubectl.machine.files
+        own = version_info(str(installed(files, "kubectl") or NEWEST))
+        served = served_version(self.kubectl.world, client.server)
+        server = {} if self.arguments.has("client") else {"serverVersion": served}
         if self.format.shows_objects:
-            return self.format.formatted(
-                [{"clientVersion": VERSION, "kustomizeVersion": KUSTOMIZE, **server}]
-            )
-        lines = f"Client Version: {VERSION['gitVersion']}\nKustomize Version: {KUSTOMIZE}"
-        return f"{lines}\nServer Version: {VERSION['gitVersion']}" if server else lines
+            return self.format.formatted([{"clientVersion": own, "kustomizeVersion": KUSTOMIZE, **server}])
+        lines = f"Client Version: {own['gitVersion']}\nKustomize Version: {KUSTOMIZE}"
+        return f"{lines}\nServer Version: {served['gitVersion']}" if server else lines
 
 
 class ApiVersions(ClusterInfo):

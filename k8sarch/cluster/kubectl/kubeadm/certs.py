@@ -4,20 +4,22 @@ Source: kubernetes `cmd/kubeadm/app/cmd/certs.go`, `kubeconfig.go`, `phases/cert
 Simplified: `kubeadm certs` and `kubeadm kubeconfig user` ignore `--config` and `--cert-dir`.
 """
 
+from collections.abc import Iterator
 from contextlib import suppress
 
-from ..client.dialing import resolve
-from ..client.kubeconfig import load_endpoint, read_kubeconfig
-from ..installation.configuration import KUBERNETES, PKI, dump_yaml
-from ..installation.pki import ADMIN_CONF, Profile, embed, kubeconfig_text, pair_files, sign
-from ..kernel.clock import Duration, Instant, days, minutes, parse_duration, seconds
-from ..kernel.facts import CertificatesRenewed
-from ..kernel.files import FileFault, Files
-from ..kernel.machine import Machine
-from ..kernel.tls import Certificate, TLSError, moment, parse_certificates, read_file
-from ..runtime.shell.call import Call
-from .host import host_of
-from .printers import aligned
+from ...client.dialing import resolve
+from ...client.kubeconfig import load_endpoint, read_kubeconfig
+from ...installation.configuration import KUBERNETES, PKI, dump_yaml
+from ...installation.pki import ADMIN_CONF, Profile, embed, kubeconfig_text, pair_files, sign
+from ...kernel.clock import Duration, Instant, days, minutes, parse_duration, seconds
+from ...kernel.facts import CertificatesRenewed
+from ...kernel.files import FileFault, Files
+from ...kernel.machine import Machine
+from ...kernel.tls import Certificate, TLSError, moment, parse_certificates, read_file
+from ...runtime.shell.call import Call
+from ..host import host_of
+from ..printers import aligned
+from .run import fail
 
 VALUE_FLAGS = ("config", "cert-dir", "kubeconfig", "client-name", "org", "token", "validity-period", "v")
 CERTIFICATES = {  # name → authority, what kubeadm calls it
@@ -51,12 +53,6 @@ def read_flags(call: Call) -> tuple[dict[str, str], list[str]]:
     return call.options("v", {f"--{name}": name for name in VALUE_FLAGS}, repeated=("org",))
 
 
-def fail(call: Call, error: object) -> int:
-    hint = "To see the stack trace of this error execute with --v=5 or higher"
-    call.tasks.write(call.task, 2, f"error: {error}\n{hint}\n")
-    return 1
-
-
 def clock_of(machine: Machine) -> Instant:
     return machine.world.now + machine.clock_skew
 
@@ -70,7 +66,8 @@ def certs(call: Call) -> int:
                 call.print(preface(machine, "check-expiration") + expirations(machine))
             case ["renew", name] if name in ("all", *CERTIFICATES):
                 call.print(preface(machine, "renew"))
-                renew(call, machine, list(CERTIFICATES) if name == "all" else [name])
+                for line in renew(machine, list(CERTIFICATES) if name == "all" else [name]):
+                    call.print(f"{line}\n")
                 call.print(f"\n{DONE}\n" if name == "all" else "")
             case ["renew"]:
                 rows = [[f"  {name}", f"Renew the {text}"] for name, (_, text) in CERTIFICATES.items()]
@@ -123,20 +120,20 @@ def is_external(files: Files, authority: str) -> bool:
     return not files.exists(f"{PKI}/{base_name(authority)}.key")
 
 
-def renew(call: Call, machine: Machine, names: list[str]) -> None:
-    """Replace certificates by new ones that say the same. Raises TLSError, FileFault."""
-    files, now, is_renewed = call.files, clock_of(machine), False
+def renew(machine: Machine, names: list[str]) -> Iterator[str]:
+    """Renew certificates, and yield a line for each. Raises TLSError, FileFault."""
+    files, now, is_renewed = machine.files, clock_of(machine), False
     for name in names:
         (authority, long_name), old = CERTIFICATES[name], read_certificate(files, name)
         if old is None:
-            call.print(f"MISSING! {long_name}\n")
+            yield f"MISSING! {long_name}"
             continue
         if is_external(files, authority):
-            call.print(f"Detected external {base_name(authority)}, {long_name} can't be renewed\n")
+            yield (f"Detected external {base_name(authority)}, {long_name} can't be renewed")
             continue
         profile = Profile(old.common_name, old.organizations, base_name(authority), old.usages, old.names)
         write_pair(files, name, *sign(files.content, profile, f"{machine.name} {name}", now))
-        call.print(f"{long_name} renewed\n")
+        yield f"{long_name} renewed"
         is_renewed = True
     with suppress(TLSError):
         present = filter(None, (read_certificate(files, name) for name in CERTIFICATES))

@@ -36,7 +36,6 @@ from .kernel.world import World
 from .kubectl.kubectl import Kubectl
 from .kubelet.kubelet import Kubelet
 from .outside.api_client import ApiClient
-from .outside.etcdctl import Etcdctl
 from .outside.image_registry import ImageRegistry
 from .outside.installer import Installer
 from .outside.load_balancer import LoadBalancer
@@ -139,7 +138,6 @@ class Cluster:
             "kubectl": (Kubectl, {"kubeconfig": "" if spec.is_bare else admin}),
             "api-client": (ApiClient, {}),
             "installer": (Installer, {"app": spec.app, "objects": spec.objects}),
-            "etcdctl": (Etcdctl, {}),
         }
         machines.append(workstation)
         if spec.app == "shop" and spec.rate:

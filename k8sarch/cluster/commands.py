@@ -119,23 +119,6 @@ class Kubectl(Command):
 
 
 @dataclass(frozen=True, slots=True)
-class Etcdctl(Command):
-    """An etcdctl or etcdutl command typed on the workstation. Its output is recorded as TerminalPrinted."""
-
-    typed: str
-    verb: ClassVar[str] = "etcdctl"
-
-    def line(self) -> str:
-        return self.typed
-
-    def describe(self) -> str:
-        return f"You typed: {self.typed[:80]}"
-
-    def execute(self, cluster: Cluster) -> None:
-        cluster.workstation_process("etcdctl").execute(self.typed)
-
-
-@dataclass(frozen=True, slots=True)
 class Script(Command):
     """One or more lines for the shell of the workstation. The output is recorded as for Kubectl.
 
@@ -323,9 +306,7 @@ def command_from(line: str) -> Command:
             return EndFault(_fault(name, settings))
         case ["kubectl", *_]:
             return Kubectl(line.strip())
-        case ["etcdctl" | "etcdutl", *_]:
-            return Etcdctl(line.strip())
-        case ["ssh" | "scp" | "ipmitool", *_]:
+        case ["etcdctl" | "etcdutl" | "ssh" | "scp" | "ipmitool", *_]:
             return Script(line.strip())
         case ["shell", *_]:
             return _script(line.strip().removeprefix("shell"))
@@ -349,14 +330,9 @@ def command_from(line: str) -> Command:
     )
 
 
-def command_typed(text: str) -> Kubectl | Etcdctl | Script:
+def command_typed(text: str) -> Kubectl | Script:
     """Return the command for what was typed into the terminal, where `kubectl` can be left out."""
     text = text.strip()
-    plain = (
-        text.removeprefix("sudo ").removeprefix("ETCDCTL_API=3 ").replace("\\\n", " ")
-    )  # as guides write it
-    if plain.startswith(("etcdctl ", "etcdutl ")) and "\n" not in plain:
-        return Etcdctl(plain)
     if begins_program(text):
         return Script(text)
     text = text if text.split()[0] == "kubectl" else f"kubectl {text}"

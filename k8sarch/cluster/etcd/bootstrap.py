@@ -22,7 +22,6 @@ from .plan import Save
 from .urls import parse_url, process_at
 
 DEFAULT_PEER_URL = "http://localhost:2380"
-INVALID_DATABASE = "failed to open database: {}: invalid database"
 
 
 class InitialCluster(NamedTuple):
@@ -99,7 +98,7 @@ def open_directory(
         identity = joined(machine, members) if state == "existing" else founded(machine, members, content)
         records, source = [identity], "an empty data directory"
     elif not records:
-        raise MembershipError(INVALID_DATABASE.format(path))
+        raise MembershipError(f"failed to open database {path}: {data_directory.why_unreadable(label or '')}")
     elif wal:
         *flags, number = wal[:10_000].split("\n")
         if len(flags) != len(InitialCluster._fields) or not number.isdecimal() or len(number) > 15:

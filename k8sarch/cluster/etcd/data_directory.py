@@ -38,6 +38,16 @@ def label_of(machine: str, number: int, kind: str = "database") -> str:
     return f"bbolt {kind} {machine} {number:08}\n"
 
 
+def is_snapshot(label: str) -> bool:
+    return label.startswith("bbolt snapshot ")
+
+
+def why_unreadable(label: str) -> str:
+    if LABEL.fullmatch(label):
+        return f"[simulated] A cluster keeps only its last {COPIES_MAX} snapshots and copies of the database."
+    return "invalid database"
+
+
 def prepared_directory(machine: str, path: str) -> dict[str, str]:
     """Return the files with which a member of a prepared cluster starts."""
     return {f"{path}/{DATABASE}": label_of(machine, 0), f"{path}/{WAL}": ""}
@@ -67,21 +77,23 @@ def copies(world: World) -> Iterator[tuple[int, str, Machine]]:
 
 
 def keep_copy(machine: Machine, label: str, records: list[Any]) -> None:
-    """Keep records under a label. To make room, drop the oldest, and first those without a known file."""
+    """Keep records under a label. To make room, drop the oldest, and first the deleted directories."""
     world = machine.world
-    kept = sorted(copies(world), key=lambda each: (count_files(world, each[1]) > 0, each[0]))
+    kept = sorted(
+        copies(world), key=lambda each: (is_snapshot(each[1]) or count_files(world, each[1]) > 0, each[0])
+    )
     for _, name, owner in kept[: 1 - COPIES_MAX]:
         del owner.disk.files[name], world.milestones[name]
     machine.disk.file(label).replace(records)
     world.milestones[label] = next_number(world)
 
 
-def save(machine: Machine, store: Store) -> str:
+def save(machine: Machine, store: Store, name: str) -> str:
     """Keep a snapshot of the keys, without their history. Returns the content of its file."""
     copy, label = Store(), label_of(machine.name, next_number(machine.world), "snapshot")
     copy.thaw(store.frozen())
     copy.skip_to(copy.revision)
-    keep_copy(machine, label, [Snapshot(1, 1, copy.frozen())])
+    keep_copy(machine, label, [Snapshot(1, 1, copy.frozen()), name])
     return label
 
 

@@ -419,7 +419,8 @@ class EtcdMember(Component):
             case MemberChange():
                 self.change_members(message, sender)
             case SaveSnapshot():
-                self.send(sender, SnapshotReply(message.id, data_directory.save(self.machine, self.store)))
+                label = data_directory.save(self.machine, self.store, message.name)
+                self.send(sender, SnapshotReply(message.id, label))
             case Defragment():
                 self.defragment(message, sender)
             case Watch():
@@ -444,6 +445,7 @@ class EtcdMember(Component):
                     self.store.alarms,
                     self.identity.cluster_id,
                     self.members,
+                    self.listener.version if self.listener else "",
                 )
                 self.send(sender, reply)
             case ConnectionClosed(client) | ConnectionRefused(client):

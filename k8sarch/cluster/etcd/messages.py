@@ -346,9 +346,10 @@ class MembersReply:
 
 @struct
 class SaveSnapshot:
-    """Ask a member for a copy of its database. That needs no majority."""
+    """Ask a member for a copy of its database. That needs no majority. `name`: only for display."""
 
     id: int
+    name: str
 
 
 @struct
@@ -451,6 +452,7 @@ class StatusReply:
     alarms: tuple[str, ...]  # the members that have no space
     cluster_id: int
     members: tuple[Member, ...]
+    version: str
 
 
 @struct

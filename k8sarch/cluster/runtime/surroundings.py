@@ -9,7 +9,6 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from functools import partial
-from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from ..api.resources.service import API_PORT, api_server_address
@@ -34,13 +33,16 @@ from ..cni.traces import Trace
 from ..kernel.clock import FOREVER, Duration, Instant, ms
 from ..kernel.cost import Cost, charge
 from ..kernel.files import Files
+from ..kernel.machine import Machine
 from .container_config import ContainerConfig, User
 from .coredns import USUAL, find_dns_server
+from .etcd_tools import ETCD_TOOLS
 from .facts import NameLookedUp
 from .image import Image
 from .log import Log
 from .shell.call import Later, Program
 from .shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
+from .shell.task import Task
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
@@ -64,7 +66,7 @@ PROGRAMS = {  # program of an image → other commands in such an image
     "postgres": "psql pg_isready",
     "mongod": "mongo mongosh",
     "cassandra": "nodetool cqlsh ready-probe.sh",
-    "etcd": "etcdctl",
+    "etcd": "etcdctl etcdutl",
     "start-zookeeper": "zookeeper-ready",
     "rabbitmq-server": "rabbitmqctl rabbitmq-diagnostics",
     "apache2-foreground": "php",
@@ -110,12 +112,25 @@ class Surroundings:
     """The container and its network, as its commands see them."""
 
     __slots__ = ("containers", "sandbox", "process")
-    own_programs: Mapping[str, Program] = MappingProxyType({})  # those that no other machine has
 
     def __init__(self, containers: Containers, sandbox: Sandbox, process: Process) -> None:
         self.containers = containers
         self.sandbox = sandbox
         self.process = process
+
+    @property
+    def own_programs(self) -> Mapping[str, Program]:
+        """Those that other containers do not have."""
+        return ETCD_TOOLS if self.image.program == "etcd" and self.process.config.has_host_network else {}
+
+    @property
+    def machine(self) -> Machine:
+        return self.containers.machine
+
+    def wake(self, task: Task) -> None:
+        """Call the paused command of a task again."""
+        task.wakes = 0
+        self.containers.programs.plan(self.sandbox, self.process, self.containers.now)
 
     # The container
 

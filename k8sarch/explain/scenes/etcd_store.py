@@ -5,9 +5,9 @@ from itertools import islice
 
 from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
 from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.etcd.data_directory import copies, is_snapshot
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.cluster.kernel.component import FROZEN
-from k8sarch.cluster.outside.etcdctl import Etcdctl
 from k8sarch.cluster.scheduler.scheduler import Scheduler
 from k8sarch.explain.scenes.etcd_log import ROUTINE, object_of, verb_of
 from k8sarch.explain.scenes.rows import Row
@@ -48,22 +48,21 @@ def revision_rows(cluster: Cluster, store: Store, count: int) -> dict[str, Row]:
 
 
 def snapshot_rows(cluster: Cluster, store: Store) -> dict[str, Row]:
-    """Return the newest file of `etcdctl snapshot save`: {name, objects, restoring, deleted, created}. The
+    """Return the newest file of `etcdctl snapshot save`: {name, objects, deleted, created}. The
     last two say which objects etcd has lost and gained since."""
-    etcdctl: Etcdctl
-    for etcdctl in ClusterView(cluster).processes("etcdctl"):
-        for name, file in reversed(etcdctl.machine.disk.files.items()):
-            if file.synced:
-                saved = file.synced[0].keys()
-                row = {
-                    "name": name[:60],
-                    "objects": len(objects_among(saved)),
-                    "restoring": bool(etcdctl.stopped),
-                    "deleted": summary(saved - store.live.keys()),
-                    "created": summary(store.live.keys() - saved),
-                }
-                return {"newest": row}
-    return {}
+    snapshots = [each for each in copies(cluster.world) if is_snapshot(each[1])]
+    if not snapshots:
+        return {}
+    _, label, machine = max(snapshots)
+    snapshot, name = machine.disk.files[label].synced
+    saved = snapshot.content[1].keys()
+    row = {
+        "name": name[:60],
+        "objects": len(objects_among(saved)),
+        "deleted": summary(saved - store.live.keys()),
+        "created": summary(store.live.keys() - saved),
+    }
+    return {"newest": row}
 
 
 def objects_among(keys: Iterable[str]) -> list[str]:

@@ -51,8 +51,6 @@ def is_read_only(line: str) -> bool:
         return changes_nothing(typed)
     words = line.removeprefix(f"{ByInstructor.verb} ").split()
     match words:
-        case ["etcdctl", "endpoint" | "get" | "snapshot", *_] | ["etcdctl", "alarm" | "member", "list", *_]:
-            return True
         case ["interrupt" | "say", *_] | ["api", _, "GET" | "HEAD" | "HANGUP", *_]:
             return True
     return False

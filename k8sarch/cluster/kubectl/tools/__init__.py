@@ -4,6 +4,7 @@
 waits for an event returns `Pause(None, memory)`, and is called again after `host_of(call).wake(call.task)`.
 """
 
+from ...runtime.etcd_tools import ETCD_TOOLS
 from ...runtime.shell.call import Program
 from ...runtime.shell.commands.text import cat
 from ..kubeadm import kubeadm
@@ -24,6 +25,7 @@ from .sudo import su, sudo
 from .systemctl import service, systemctl
 
 EVERYWHERE: dict[str, Program] = {
+    **ETCD_TOOLS,
     **dict.fromkeys(("kubectl", "k"), run_kubectl),
     **dict.fromkeys(("less", "more"), cat),
     **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),

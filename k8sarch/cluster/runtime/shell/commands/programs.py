@@ -149,7 +149,7 @@ PROGRAMS: dict[str, Program] = {
     **dict.fromkeys(
         ("mysqladmin", "pg_isready", "mongosh", "mongo", "rabbitmqctl",
          "etcdctl", "rabbitmq-diagnostics", "nodetool", "ready-probe.sh", "zookeeper-ready", "cqlsh",
-         "grpc_health_probe"),
+         "etcdutl", "grpc_health_probe"),
         ask_server,
     ),
     "redis-cli": redis_client,

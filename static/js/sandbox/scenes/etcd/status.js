@@ -21,13 +21,12 @@ const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
  * @param {Model} model
  * @param {boolean} hasServer Whether a client reaches an API server that reaches etcd.
  */
-export function verdictOf({ status, quorum, isJustElected, snapshot }, hasServer) {
+export function verdictOf({ status, quorum, isJustElected }, hasServer) {
   const refused = { tone: 'fail', icon: Ban, title: t('API servers cannot write') };
   if (status.connected.length < quorum) return { ...refused, why: t('etcd has no majority') };
   if (!status.leader)
     return { tone: 'wait', icon: Hourglass, title: t('Writes have to wait'), why: t('etcd has no leader') };
   if (status.alarm) return { ...refused, icon: Siren, why: t('Alarm NOSPACE: only read and delete') };
-  if (snapshot?.restoring) return { ...refused, why: t('They are stopped for the restore') };
   if (!hasServer) return { ...refused, why: t('etcd works, but none of them serves') };
   const why =
     isJustElected && status.gap
@@ -117,10 +116,10 @@ export function snapshotCard(canvas, { snapshot }, place) {
   const parts = differences.length
     ? differences
     : [{ title: t('Compared with etcd now'), what: [t('The same objects')] }];
-  const state = snapshot.restoring ? t('restoring') : t('{objects} objects', snapshot);
+  const state = t('{objects} objects', snapshot);
   const title = t('Snapshot {name}', snapshot);
   const height = 42 + parts.length * 40;
-  const options = { tone: snapshot.restoring ? 'wait' : 'you', className: 'outlined' };
+  const options = { tone: 'you', className: 'outlined' };
   card(canvas, 'etcd/snapshot', { ...place, height }, options, () =>
     [
       icon(FileArchive, PAD, 12, 16),

@@ -344,7 +344,7 @@ def typed_in(line: str) -> str:
     line = line.removeprefix(f"{ByInstructor.verb} ")
     if line.startswith(f"{Script.verb} "):
         return _script(line.removeprefix(Script.verb)).typed
-    return line if line.startswith(Kubectl.verb) else ""
+    return line if line.startswith((Kubectl.verb, "etcdctl ", "etcdutl ")) else ""
 
 
 def is_number(text: str) -> bool:

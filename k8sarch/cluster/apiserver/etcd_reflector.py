@@ -30,6 +30,7 @@ from .facts import CacheFilled, ObjectStored, RoutineStored
 from .flow_control.configuration import DEFAULTS as FLOW_KINDS
 from .messages import Request
 from .operation import Operation
+from .watch_cache import Cached
 
 if TYPE_CHECKING:
     from .server import APIServer
@@ -77,9 +78,10 @@ class EtcdReflector(Part):
                 objects.append(
                     (*place, self.guarded(storage.decoded(key_value)), (number,) if number else ())
                 )
-        if self.server.world.is_new_milestone("era", answer.revision // ERA):
-            objects = self.record_replacement(answer.revision, objects)
-        self.server.cache.fill(answer.revision, objects)
+        world = self.server.world
+        if "data replaced" in world.milestones and world.is_new_milestone("era", answer.revision // ERA):
+            self.record_replacement(answer.revision, objects)
+        self.fill_cache(answer.revision, objects)
         server = self.server
         because = server.changed_since(0, server.machine.name, server.address, server.etcd)
         objects_read = CacheFilled(self.server.address, len(objects), answer.revision)
@@ -89,38 +91,45 @@ class EtcdReflector(Part):
         # no gap in the journal.
         self.follow_from(min(self.server.world.milestones.get("revision", 0), answer.revision) + 1)
 
-    def record_replacement(self, revision: int, objects: Objects) -> Objects:
-        """etcd has other data than before: record the differences. Returns the objects with their causes."""
+    def fill_cache(self, revision: int, objects: Objects) -> None:
+        """Fill the cache. What a replacement of etcd's data has changed gets that as its cause."""
+        world, cache = self.server.world, self.server.cache
+        cache.fill(revision, objects)
+        for plural, key, document, causes in world.replaced:
+            found = cache.objects.get(plural, {}).get(key)
+            if found is None:
+                cache.removed(plural, key, revision, document, causes, world.now)
+            elif found.document == document:
+                cache.objects[plural][key] = Cached(found.document, causes)
+
+    def record_replacement(self, revision: int, objects: Objects) -> None:
+        """etcd has other data than before: record the differences."""
         world = self.server.world
-        if "data replaced" not in world.milestones or world.recorded_cache is None:
-            return objects
+        world.replaced = []
         because = (world.milestones["data replaced"],)
         before = {
             (plural, key): cached.document
-            for plural, kept in world.recorded_cache.objects.items()
+            for plural, kept in (world.recorded_cache or self.server.cache).objects.items()
             for key, cached in kept.items()
         }
 
-        def record(verb: str, plural: str, document: Document, what: str) -> Causes:
+        def record(verb: str, plural: str, key: str, document: Document, what: str) -> None:
             metadata = document["metadata"]
             names = metadata.get("namespace"), metadata["name"], metadata.get("uid", "")
             fact = RoutineStored if plural in ("events", "leases") else ObjectStored
             stored = fact(verb, plural, *names, revision, document, "etcd", what, (), ())
-            return (self.server.record(stored, because),)
+            world.replaced.append((plural, key, document, (self.server.record(stored, because),)))
 
         uids = {(plural, key): document["metadata"].get("uid") for plural, key, document, _ in objects}
         for place, document in list(before.items()):
             if uids.get(place, "") != document["metadata"].get("uid"):
-                record("deleted", place[0], before.pop(place), "not in its new data")
-        found = []
-        for plural, key, document, causes in objects:
+                record("deleted", *place, before.pop(place), "not in the new data of etcd")
+        for plural, key, document, _ in objects:
             old = before.get((plural, key))
             if old != document:
-                causes = record("updated" if old else "created", plural, document, "as in its new data")
-            found.append((plural, key, document, causes))
+                record("updated" if old else "created", plural, key, document, "from the new data of etcd")
         world.is_new_milestone("revision", revision)
         world.recorded_cache = self.server.cache
-        return found
 
     def follow_from(self, revision: int) -> None:
         """Watch all keys in etcd from a revision on."""

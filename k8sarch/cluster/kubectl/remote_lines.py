@@ -20,6 +20,7 @@ READS = (
 )
 READING = re.compile(rf"({READS}|\[|for|done|fi)( |$)")
 REMOTE = re.compile(r"\b(ssh|scp)\s")
+CHANGES_ETCD = re.compile(r"\s(compact(ion)?|defrag|disarm|member (add|promote|remove))\b")
 SSH = re.compile(r"ssh (?:-[nqtT] )*[^-\s]\S* (?:-M?S \w+ )?(.+)", re.DOTALL)
 IN_SESSION = re.compile(r"ssh (\S+) -S \w+ (.+)", re.DOTALL)
 PREFIXES = re.compile(r"((sudo|watch( -n ?\d+)?|if|then|else|do|while|until|!|\w+=\S*)( |$))*")
@@ -29,7 +30,9 @@ EXAMINED_MAX = 1_000  # characters
 
 
 def leaves_machines_unchanged(line: str, kubectl_reads: Callable[[str], bool]) -> bool:
-    """Whether everything that a line runs with ssh only reads."""
+    """Whether everything that a line runs with ssh or etcdctl only reads."""
+    if "etcdctl" in line and CHANGES_ETCD.search(line):
+        return False
     if not REMOTE.search(line):
         return True
     try:

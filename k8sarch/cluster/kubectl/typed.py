@@ -33,6 +33,8 @@ PROGRAMS = host.PROGRAMS | {
     "watch",
     "curl",
     "wget",
+    "etcdctl",
+    "etcdutl",
     "kubeadm",
     "ssh",
     "scp",

@@ -8,11 +8,14 @@ kubectl create configmap colour --from-literal=is=blue
 run 1s
     configmap/colour created
 
+shell "rev=$(kubectl get configmap colour -o jsonpath={.metadata.resourceVersion})"
+run 1s
+
 kubectl patch configmap colour -p '{"data":{"is":"red"}}'
 run 1s
     configmap/colour patched
 
-etcdctl get /registry/configmaps/default/colour
+etcdctl get /registry/configmaps/default/colour | grep '"is"'
 run 1s
     /registry/configmaps/default/colour
     {
@@ -55,7 +58,7 @@ run 1s
     }
 must *"is": "red"*
 
-etcdctl get /registry/configmaps/default/colour --rev=20
+etcdctl get /registry/configmaps/default/colour --rev=$rev | grep '"is"'
 run 1s
     /registry/configmaps/default/colour
     {

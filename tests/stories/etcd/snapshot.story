@@ -1,6 +1,6 @@
 # rule: Restoring a snapshot of etcd brings back what was deleted since, and removes what was created since. The kubelets then start and stop containers accordingly.
 # source: etcd.io/docs, disaster recovery; kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd (restoring an etcd cluster)
-# shows: ProcessStopped ProcessStarted ContainerStarted ContainerStopped
+# shows: DataReplaced
 
 cluster control_planes=3 workers=2 zones=1 seed=75 app=none
 run 10s
@@ -20,19 +20,18 @@ kubectl delete pod old
 run 10s
     Container old of pod default/old on worker-1 ended with code 0: its pod was deleted
 
-etcdutl snapshot restore backup.db
-    api-server on cp-1 stopped
-    api-server on cp-2 stopped
-    api-server on cp-3 stopped
+shell "for m in cp-1 cp-2 cp-3; do scp backup.db $m:; ssh $m etcdutl snapshot restore backup.db --data-dir=restored --name=$m --initial-advertise-peer-urls=https://$m:2380 --initial-cluster=cp-1=https://cp-1:2380,cp-2=https://cp-2:2380,cp-3=https://cp-3:2380; done"
+run 1s
+must *restored snapshot*
 
-run 15s
-    api-server started on cp-1
-    api-server started on cp-2
-    api-server started on cp-3
-    Container new of pod default/new on worker-2 ended with code 0: its pod was deleted
-    The runtime of worker-1 started container old of pod default/old again (restart 1)
-must restored snapshot backup.db* within 4s
-must The API server stored pod default/old: created*
+shell "for m in cp-1 cp-2 cp-3; do ssh $m 'mv /etc/kubernetes/manifests/*.yaml .'; done"
+run 5s
+
+shell "for m in cp-1 cp-2 cp-3; do ssh $m 'mv /var/lib/etcd old; mv restored /var/lib/etcd; mv *.yaml /etc/kubernetes/manifests'; done"
+run 30s
+must etcd on cp-3 starts from a restored snapshot
+must etcd on * leads term 2 with 2 of 3 votes
+must The API server stored pod default/old: from the new data of etcd*
 must The runtime of * started container old of pod default/old again *
 must Container new of pod default/new * ended with code 0*
 

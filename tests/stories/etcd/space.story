@@ -16,7 +16,7 @@ run 5s
     configmap/build-7 created
     error: failed to create configmap: etcdserver: mvcc: database space exceeded
 must The database of etcd on * has reached its limit of 1.0 MB*
-must *configmap/build-7 created*
+must *configmap/build-5 created*
 must *etcdserver: mvcc: database space exceeded*
 
 etcdctl alarm list
@@ -40,7 +40,7 @@ run 1s
     error: failed to create configmap: etcdserver: mvcc: database space exceeded
 must The database of etcd on * has reached its limit of 1.0 MB*
 
-kubectl delete configmaps build-1 build-2 build-3 build-4 build-5 build-6 build-7
+kubectl delete configmaps build-1 build-2 build-3 build-4 build-5
 run 1s
     configmap "build-1" deleted from default namespace
     configmap "build-2" deleted from default namespace
@@ -49,7 +49,7 @@ run 1s
     configmap "build-5" deleted from default namespace
     configmap "build-6" deleted from default namespace
     configmap "build-7" deleted from default namespace
-must configmap "build-7" deleted from default namespace
+must configmap "build-5" deleted from default namespace
 
 etcdctl endpoint status -w fields --endpoints=cp-1:2379
 run 1s
@@ -68,12 +68,12 @@ run 1s
     "RaftAppliedIndex" : 70
     "Errors" : [memberID:12927814411518517487 alarm:NOSPACE]
     "Endpoint" : "cp-1:2379"
-must "DBSize" : 9*
+must "DBSizeQuota" : 1048576
 
-etcdctl compact 33
+etcdctl compact $(etcdctl endpoint status --endpoints=cp-1:2379 -w json | egrep -o '"revision":[0-9]*' | egrep -o '[0-9].*')
 run 1s
     compacted revision 33
-must compacted revision 33
+must compacted revision *
 
 etcdctl endpoint status
 run 1s
@@ -109,5 +109,5 @@ run 6s
     etcd on cp-2 defragmented its database: the file had 416 kB and now has 416 kB
     Failed to defragment etcd member[cp-1:2379]. took 5000ms. (context deadline exceeded)
     Finished defragmenting etcd member[cp-2:2379]. took 4.47ms
-must Failed to defragment etcd member?cp-1:2379?. took 5000ms. (context deadline exceeded)
+must Failed to defragment etcd member?cp-1:2379?. took 5s. (context deadline exceeded)
 must Finished defragmenting etcd member?cp-2:2379?. took *

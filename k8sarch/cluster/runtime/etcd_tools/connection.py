@@ -12,7 +12,7 @@ once.
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any, Protocol, cast
 
 from ...etcd.facts import machine_of
@@ -33,7 +33,7 @@ from ...kernel.tls import (
     read_file,
     verify,
 )
-from ..shell.call import Call
+from ..shell.call import Call, Later
 from ..shell.task import Task
 from .command_line import CommandLine, ToolError, log
 
@@ -81,13 +81,15 @@ class Exchange:
         return self.reply.why if isinstance(self.reply, Refused) else ""
 
 
-@dataclass(slots=True)
-class Session:
+class Session(Later):
     """The memory of a command. `rounds`: the requests that it has sent together."""
 
-    host: Place
-    task: Task
-    rounds: list[list[Exchange]] = field(default_factory=list)
+    __slots__ = ("host", "rounds")
+
+    def __init__(self, call: Call) -> None:
+        super().__init__()
+        self.value, self.task, self.host = self, call.task, cast(Place, call.host)
+        self.rounds: list[list[Exchange]] = []
 
 
 class EtcdClient(Component):
@@ -107,7 +109,7 @@ class EtcdClient(Component):
         if getattr(message, "id", 0) in self.waiting:
             session, exchange = self.waiting[message.id]
             exchange.reply, exchange.took = message, self.now - exchange.sent
-            if session.task.command is not None and session.task.command.memory is session:
+            if session.task and session.task.command and session.task.command.memory is session:
                 session.host.wake(session.task)
             self.forget(message.id)
 
@@ -125,7 +127,7 @@ class Connection:
 
     def __init__(self, call: Call, line: CommandLine, output: list[tuple[int, str]]) -> None:
         self.call, self.line, self.output = call, line, output
-        self.session: Session = call.memory or Session(cast(Place, call.host), call.task)
+        self.session: Session = call.memory or Session(call)
         self.machine = machine_running(call)
         self.world = self.machine.world
         self.is_workstation = self.machine.role == "outside"

@@ -10,6 +10,7 @@ run 1s
 
 shell "rev=$(kubectl get configmap colour -o jsonpath={.metadata.resourceVersion})"
 run 1s
+    rev=$(kubectl printed nothing
 
 kubectl patch configmap colour -p '{"data":{"is":"red"}}'
 run 1s
@@ -17,77 +18,10 @@ run 1s
 
 etcdctl get /registry/configmaps/default/colour | grep '"is"'
 run 1s
-    /registry/configmaps/default/colour
-    {
-      "apiVersion": "v1",
-      "kind": "ConfigMap",
-      "metadata": {
-        "name": "colour",
-        "namespace": "default",
-        "uid": "d1f2d95d-5c3d-4b05-8ef7-a75dbd987f75",
-        "creationTimestamp": "2026-01-01T00:00:10Z",
-        "managedFields": [
-          {
-            "manager": "kubectl-create",
-            "operation": "Update",
-            "apiVersion": "v1",
-            "time": "2026-01-01T00:00:10Z",
-            "fieldsType": "FieldsV1",
-            "fieldsV1": {
-              "f:data": {}
-            }
-          },
-          {
-            "manager": "kubectl-patch",
-            "operation": "Update",
-            "apiVersion": "v1",
-            "time": "2026-01-01T00:00:11Z",
-            "fieldsType": "FieldsV1",
-            "fieldsV1": {
-              "f:data": {
-                "f:is": {}
-              }
-            }
-          }
-        ],
-        "resourceVersion": "22"
-      },
-      "data": {
         "is": "red"
-      }
-    }
 must *"is": "red"*
 
 etcdctl get /registry/configmaps/default/colour --rev=$rev | grep '"is"'
 run 1s
-    /registry/configmaps/default/colour
-    {
-      "apiVersion": "v1",
-      "kind": "ConfigMap",
-      "metadata": {
-        "name": "colour",
-        "namespace": "default",
-        "uid": "d1f2d95d-5c3d-4b05-8ef7-a75dbd987f75",
-        "creationTimestamp": "2026-01-01T00:00:10Z",
-        "managedFields": [
-          {
-            "manager": "kubectl-create",
-            "operation": "Update",
-            "apiVersion": "v1",
-            "time": "2026-01-01T00:00:10Z",
-            "fieldsType": "FieldsV1",
-            "fieldsV1": {
-              "f:data": {
-                "f:is": {},
-                ".": {}
-              }
-            }
-          }
-        ],
-        "resourceVersion": "19"
-      },
-      "data": {
         "is": "blue"
-      }
-    }
 must *"is": "blue"*

@@ -14,11 +14,13 @@ must Error: etcdserver: unhealthy cluster
 
 etcdctl member remove $(etcdctl member list | grep cp-3 | cut -d, -f1)
 run 1s
+    etcd on cp-3 was removed from the members: a majority is now 2 of 2
 must etcd on cp-3 was removed from the members: a majority is now 2 of 2
 
 ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml .
 etcdctl member add cp-3 --learner --peer-urls=https://192.168.1.3:2380
 run 1s
+    etcd on cp-3 was added as a learner, which has no vote: a majority is now 2 of 2
 must etcd on cp-3 was added as a learner*2 of 2
 
 etcdctl member promote $(etcdctl member list | grep unstarted | cut -d, -f1)
@@ -27,6 +29,7 @@ must *can only promote a learner member which is in sync with leader
 
 ssh cp-3 'sed s/--snapshot-count=10000/--initial-cluster-state=existing/ etcd.yaml > /etc/kubernetes/manifests/etcd.yaml'
 run 5s
+    etcd on cp-3 starts from an empty data directory
 must etcd on cp-3 follows *
 
 fault isolate machine=cp-2
@@ -39,6 +42,7 @@ heal isolate machine=cp-2
 run 5s
 etcdctl member promote $(etcdctl member list | grep cp-3 | cut -d, -f1)
 run 1s
+    etcd on cp-3 was promoted to a voting member: a majority is now 2 of 3
 must etcd on cp-3 was promoted to a voting member: a majority is now 2 of 3
 
 fault power_off machine=cp-2

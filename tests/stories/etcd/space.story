@@ -6,14 +6,16 @@ cluster control_planes=3 workers=1 zones=1 seed=31 app=none etcd_quota=1
 run 10s
 shell "seq 1 17500 > log; for n in 1 2 3 4 5 6 7 8; do kubectl create configmap build-$n --from-file=log; done"
 run 5s
+    The database of etcd on cp-2 has reached its limit of 1.0 MB: etcd raised the alarm NOSPACE, and now allows only reading and deleting
     The database of etcd on cp-3 has reached its limit of 1.0 MB: etcd raised the alarm NOSPACE, and now allows only reading and deleting
+    The database of etcd on cp-1 has reached its limit of 1.0 MB: etcd raised the alarm NOSPACE, and now allows only reading and deleting
     configmap/build-1 created
     configmap/build-2 created
     configmap/build-3 created
     configmap/build-4 created
     configmap/build-5 created
-    configmap/build-6 created
-    configmap/build-7 created
+    error: failed to create configmap: etcdserver: mvcc: database space exceeded
+    error: failed to create configmap: etcdserver: mvcc: database space exceeded
     error: failed to create configmap: etcdserver: mvcc: database space exceeded
 must The database of etcd on * has reached its limit of 1.0 MB*
 must *configmap/build-5 created*
@@ -21,7 +23,9 @@ must *etcdserver: mvcc: database space exceeded*
 
 etcdctl alarm list
 run 1s
-    memberID:7422889535126411594 alarm:NOSPACE
+    memberID:151889780371862804 alarm:NOSPACE
+    memberID:243697014730480257 alarm:NOSPACE
+    memberID:7652545722061417708 alarm:NOSPACE
 must memberID:* alarm:NOSPACE
 
 kubectl create configmap small --from-literal=a=b
@@ -32,11 +36,13 @@ must error: failed to create configmap: etcdserver: mvcc: database space exceede
 etcdctl alarm disarm
 run 1s
     The alarm NOSPACE was disarmed: etcd accepts writes again
-    memberID:7422889535126411594 alarm:NOSPACE
+    memberID:151889780371862804 alarm:NOSPACE
+    memberID:243697014730480257 alarm:NOSPACE
+    memberID:7652545722061417708 alarm:NOSPACE
 
 shell "kubectl create configmap build-8 --from-file=log"
 run 1s
-    The database of etcd on cp-2 has reached its limit of 1.0 MB: etcd raised the alarm NOSPACE, and now allows only reading and deleting
+    The database of etcd on cp-3 has reached its limit of 1.0 MB: etcd raised the alarm NOSPACE, and now allows only reading and deleting
     error: failed to create configmap: etcdserver: mvcc: database space exceeded
 must The database of etcd on * has reached its limit of 1.0 MB*
 
@@ -47,55 +53,53 @@ run 1s
     configmap "build-3" deleted from default namespace
     configmap "build-4" deleted from default namespace
     configmap "build-5" deleted from default namespace
-    configmap "build-6" deleted from default namespace
-    configmap "build-7" deleted from default namespace
 must configmap "build-5" deleted from default namespace
 
 etcdctl endpoint status -w fields --endpoints=cp-1:2379
 run 1s
-    "ClusterID" : 8440463749777793867
-    "MemberID" : 704158093431067160
-    "Revision" : 34
+    "ClusterID" : 9730972677539772985
+    "MemberID" : 7652545722061417708
+    "Revision" : 64
     "RaftTerm" : 1
-    "Version" : "3.7.0"
-    "StorageVersion" : "3.7.0"
-    "DBSize" : 984345
-    "DBSizeInUse" : 984345
+    "Version" : "3.6.5"
+    "StorageVersion" : "3.6.0"
+    "DBSize" : 999216
+    "DBSizeInUse" : 999216
     "DBSizeQuota" : 1048576
-    "Leader" : 12927814411518517487
+    "Leader" : 151889780371862804
     "IsLearner" : false
-    "RaftIndex" : 70
-    "RaftAppliedIndex" : 70
-    "Errors" : [memberID:12927814411518517487 alarm:NOSPACE]
+    "RaftIndex" : 135
+    "RaftAppliedIndex" : 135
+    "Errors" : [memberID:243697014730480257 alarm:NOSPACE]
     "Endpoint" : "cp-1:2379"
 must "DBSizeQuota" : 1048576
 
 etcdctl compact $(etcdctl endpoint status --endpoints=cp-1:2379 -w json | egrep -o '"revision":[0-9]*' | egrep -o '[0-9].*')
 run 1s
-    compacted revision 33
+    compacted revision 64
 must compacted revision *
 
 etcdctl endpoint status
 run 1s
-    cp-1:2379, 9c5ac0e20acd218, 3.7.0, 3.7.0, 984 kB, 299 kB, 70%, 1.0 MB, false, false, 1, 81, 81, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-2:2379, b368d2b678bca0ef, 3.7.0, 3.7.0, 984 kB, 299 kB, 70%, 1.0 MB, true, false, 1, 81, 81, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-3:2379, 670366b43c2c994a, 3.7.0, 3.7.0, 984 kB, 299 kB, 70%, 1.0 MB, false, false, 1, 81, 81, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-1:2379, 6a334dca0ee7ecec, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 176, 176, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-2:2379, 21b9ef35413b514, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, true, false, 1, 176, 176, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-3:2379, 361c924cbd55a81, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 176, 176, memberID:243697014730480257 alarm:NOSPACE, , false
 
 etcdctl defrag
 run 1s
-    etcd on cp-1 defragmented its database: the file had 984 kB and now has 299 kB
-    etcd on cp-2 defragmented its database: the file had 984 kB and now has 299 kB
-    etcd on cp-3 defragmented its database: the file had 984 kB and now has 299 kB
-    Finished defragmenting etcd member[cp-1:2379]. took 3.355ms
-    Finished defragmenting etcd member[cp-2:2379]. took 3.355ms
-    Finished defragmenting etcd member[cp-3:2379]. took 3.355ms
+    etcd on cp-1 defragmented its database: the file had 999 kB and now has 360 kB
+    etcd on cp-2 defragmented its database: the file had 999 kB and now has 360 kB
+    etcd on cp-3 defragmented its database: the file had 999 kB and now has 360 kB
+    Finished defragmenting etcd member[cp-1:2379]. took 3.933ms
+    Finished defragmenting etcd member[cp-2:2379]. took 3.933ms
+    Finished defragmenting etcd member[cp-3:2379]. took 3.933ms
 must Finished defragmenting etcd member?cp-1:2379?. took *
 must Finished defragmenting etcd member?cp-3:2379?. took *
 
 etcdctl alarm disarm
 run 1s
     The alarm NOSPACE was disarmed: etcd accepts writes again
-    memberID:12927814411518517487 alarm:NOSPACE
+    memberID:243697014730480257 alarm:NOSPACE
 
 shell "kubectl create configmap build-8 --from-file=log"
 run 1s
@@ -106,8 +110,9 @@ fault isolate machine=cp-1
 run 1s
 etcdctl defrag --endpoints=cp-1:2379,cp-2:2379
 run 6s
-    etcd on cp-2 defragmented its database: the file had 416 kB and now has 416 kB
-    Failed to defragment etcd member[cp-1:2379]. took 5000ms. (context deadline exceeded)
-    Finished defragmenting etcd member[cp-2:2379]. took 4.47ms
+    etcd on cp-2 defragmented its database: the file had 482 kB and now has 482 kB
+    {"level":"warn","ts":"2026-01-01T00:00:32.005097Z","msg":"retrying of unary invoker failed","target":"cp-1:2379","error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \"transport: Error while dialing: dial tcp cp-1:2379: connect: no route to host\""}
+    Failed to defragment etcd member[cp-1:2379]. took 5s. (context deadline exceeded)
+    Finished defragmenting etcd member[cp-2:2379]. took 5.097ms
 must Failed to defragment etcd member?cp-1:2379?. took 5s. (context deadline exceeded)
 must Finished defragmenting etcd member?cp-2:2379?. took *

@@ -24,7 +24,8 @@ if TYPE_CHECKING:
 DIAL_TIMEOUT = seconds(20)
 KEEPALIVE_PERIOD = seconds(30)
 LOG_PERIOD = seconds(10)
-FATAL = "Error creating leases: error creating storage factory: context deadline exceeded"
+NO_STORAGE = "Error creating leases: error creating storage factory: "
+FATAL = f"{NO_STORAGE}context deadline exceeded"
 
 
 class EtcdEndpoint(NamedTuple):

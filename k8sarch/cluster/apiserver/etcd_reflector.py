@@ -236,6 +236,7 @@ class EtcdReflector(Part):
         metadata = document["metadata"]
         asked, round_ = self.server.world.rounds.pop(revision, ((), ()))
         *request, user = asked or ("",)
+        handler = self.server.world.process_as(request[1], type(self.server)) if request else None
         writer = storage.writer_of(event.key_value.value or {}) if event is not None else ""
         number = self.server.record(
             fact(
@@ -250,6 +251,7 @@ class EtcdReflector(Part):
                 what,
                 tuple(request),
                 round_,
+                (handler or self.server).settings.plugins_off,
             ),
             because,
         )

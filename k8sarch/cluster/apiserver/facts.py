@@ -29,6 +29,7 @@ class ObjectStored(Fact):
     what: str
     request: tuple[str, str, str, str, int, str] | tuple[()]
     round: tuple[int, int, str, tuple[str, ...]] | tuple[()]
+    plugins_off: tuple[str, ...] = ()  # the admission plugins that the server did not run
 
     def describe(self) -> str:
         named = f"{self.document['kind'].lower()} {self.namespace + '/' if self.namespace else ''}{self.name}"

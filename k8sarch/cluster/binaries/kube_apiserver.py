@@ -3,27 +3,29 @@
 Source: cmd/kube-apiserver/app/options, pkg/kubeapiserver/options, apiserver pkg/server/options.
 
 Simplified: of the admission plugins that are off by default, only NodeRestriction can be enabled. The
-authorization modes ABAC and Webhook allow nothing.
+authorization modes ABAC and Webhook allow nothing. An API server does not start without its certificates.
 """
 
 import ipaddress
 from collections.abc import Iterator
 from typing import Any
 
-from ..apiserver.etcd_client import EtcdEndpoint
+from ..apiserver.etcd_client import NO_STORAGE, EtcdEndpoint
 from ..apiserver.settings import TOLERATION_SECONDS, AccessSettings
 from ..cni.address_plan import node_address
 from ..installation import manifests
 from ..installation.configuration import ClusterConfiguration
-from ..kernel.binary import Invocation
+from ..kernel.binary import Invocation, StartError
 from ..kernel.machine import Machine
 from .credentials import load_authorities, load_key, load_key_pair, use_tls
 from .flags import Flags
 from .known_flags import ADMISSION_PLUGINS, API_SERVER, PLUGINS_WITHOUT_EFFECT
 from .request_limits import request_limits
-from .startup import PORT_MAX, Startup, check, quoted
+from .startup import FATAL_EXIT, PORT_MAX, Startup, check, quoted
 
 ENDPOINTS_MAX = 10
+SERVING_FILES = ("tls-cert-file", "tls-private-key-file", "client-ca-file")
+ETCD_FILES = ("etcd-certfile", "etcd-keyfile", "etcd-cafile")
 MODES = ("AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node")
 MODE_FILES = {"ABAC": ("policy", "policy-file"), "Webhook": ("config", "webhook-config-file")}
 FILES = {  # flag → the error if its file is missing
@@ -92,11 +94,7 @@ def load_files(start: Startup) -> None:
     load_key(
         files, given["service-account-signing-key-file"], "failed to parse service-account-issuer-key-file: "
     )
-    for role, names in (
-        ("server", ("tls-cert-file", "tls-private-key-file", "client-ca-file")),
-        ("etcd", ("etcd-certfile", "etcd-keyfile", "etcd-cafile")),
-    ):
-        use_tls(invocation, role, *(flags.get(name, "") for name in names))
+    use_tls(invocation, "server", *(flags.get(name, "") for name in SERVING_FILES))
     if path := given.get("requestheader-client-ca-file"):
         load_authorities(files, path)
     if path := given.get("service-account-key-file"):
@@ -108,6 +106,10 @@ def load_files(start: Startup) -> None:
         if given.get(certificate) and given.get(key):
             load_key_pair(files, given[certificate], given[key])
     start.require_files(FILES)
+    try:
+        use_tls(invocation, "etcd", *(flags.get(name, "") for name in ETCD_FILES))
+    except StartError as error:
+        raise StartError(start.line("F", "instance.go:232", f"{NO_STORAGE}{error}"), FATAL_EXIT) from None
 
 
 def access_settings(start: Startup) -> AccessSettings:

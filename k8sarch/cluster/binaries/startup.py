@@ -26,6 +26,11 @@ from .flags import FlagError, Flags
 PERIOD_MIN, PERIOD_MAX = seconds(1), days(365)
 WARNINGS_MAX = 20
 ERROR_MAX = 1_000
+FATAL_EXIT = 255  # after klog.Fatal, whose line is already formatted
+DELEGATED = {  # flag → how its error begins
+    "authentication-kubeconfig": "failed to get delegated authentication kubeconfig: " * 2,
+    "authorization-kubeconfig": "failed to get delegated authorization kubeconfig: ",
+}
 PORT_MAX = 65_535
 
 
@@ -56,7 +61,7 @@ class Startup:
     def __exit__(self, type_: object, error: BaseException | None, traceback: object) -> None:
         if isinstance(error, FlagError):
             raise StartError(f"Error: {error}"[:ERROR_MAX]) from None
-        if isinstance(error, StartError):
+        if isinstance(error, StartError) and error.exit_code != FATAL_EXIT:
             message = f'"command failed" err={quoted(str(error)[:ERROR_MAX])}'
             raise StartError(self.line("E", "run.go:72", message), error.exit_code) from None
         if error is None:
@@ -121,9 +126,9 @@ def configure_candidate(start: Startup, default_port: int) -> ElectionSettings:
         rule = "must be between 0 and 65535, inclusive. 0 for turning off secure port"
         raise StartError(f"--secure-port {port} {rule}")
     invocation.ports = (port,) if port else ()
-    for purpose in ("authentication", "authorization"):
-        if port and (path := flags.get(f"{purpose}-kubeconfig")):
-            use_kubeconfig(invocation, path, f"failed to get delegated {purpose} kubeconfig: ")
+    for name, prefix in DELEGATED.items():
+        if port and (path := flags.get(name)):
+            use_kubeconfig(invocation, path, prefix)
     if not (path := flags.get("kubeconfig")):
         raise StartError(
             "invalid configuration: no configuration has been provided, "

@@ -140,7 +140,8 @@ def request(change: Change) -> list[Table]:
     plural, _, part = resource.partition("/")
     asked_as = verb if verb in ("create", "delete") else "update"
     mutating, validating = (
-        plugin_names(phase, asked_as, plural, part or None) for phase in ("admit", "validate")
+        [name for name in plugin_names(phase, asked_as, plural, part or None) if name not in fact.plugins_off]
+        for phase in ("admit", "validate")
     )
     is_new = verb == "create" and not part
     stored = "removed" if fact.verb == "deleted" else "stored"

@@ -40,7 +40,7 @@ def test_power_does_not_start_what_is_switched_off(cluster):
         cluster.run(cluster.now + seconds(2))
 
     assert running(cluster, "kubelet") == []
-    assert "worker-2" in running(cluster, "kube-proxy")
+    assert "worker-2" in running(cluster, "runtime")
 
 
 def test_a_controller_stays_off_with_the_next_leader_too(cluster):

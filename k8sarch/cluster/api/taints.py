@@ -9,6 +9,8 @@ from typing import NamedTuple
 from ..kernel.cost import charge
 from .document import Document
 
+TOLERATED_MAX = 2**31  # seconds; the instant of an eviction must fit in 64 bits
+
 
 class Taint(NamedTuple):
     """A taint of a node. `effect` is NoSchedule, PreferNoSchedule or NoExecute."""
@@ -62,5 +64,5 @@ def tolerated_for(tolerations: Sequence[Document], taints: Sequence[Document]) -
             return 0
         wait = tolerations[first].get("tolerationSeconds")
         if wait is not None and (shortest is None or wait < shortest):
-            shortest = max(wait, 0)
+            shortest = min(max(wait, 0), TOLERATED_MAX)
     return shortest

@@ -29,11 +29,14 @@ class NotYaml(ValueError):
     """The text cannot be read as YAML. The message is that of Kubernetes, with the line."""
 
 
-def documents_in_yaml(text: str) -> list[Any]:
-    """Return the documents as plain data, which JSON can hold. Raises NotYaml, TooExpensive."""
+def documents_in_yaml(text: str, is_strict: bool = True) -> list[Any]:
+    """Return the documents as plain data, which JSON can hold. Raises NotYaml, TooExpensive.
+
+    Unless `is_strict`, a key may be repeated, and its last value counts.
+    """
     charge_bytes(len(text))
     try:
-        return built_from(yaml.parse(text, Loader=yaml.CSafeLoader))
+        return built_from(yaml.parse(text, Loader=yaml.CSafeLoader), is_strict)
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = f"line {mark.line + 1}: " if mark is not None else ""
@@ -42,7 +45,7 @@ def documents_in_yaml(text: str) -> list[Any]:
         raise NotYaml(str(error).splitlines()[0]) from error
 
 
-def built_from(events: Iterable[yaml.Event]) -> list[Any]:
+def built_from(events: Iterable[yaml.Event], is_strict: bool = True) -> list[Any]:
     """Return the documents that these events describe. Raises YAMLError and ValueError.
 
     This limits the depth: PyYAML's C loader crashes the process on deep nesting.
@@ -64,7 +67,7 @@ def built_from(events: Iterable[yaml.Event]) -> list[Any]:
         if isinstance(parent, dict) and keys[-1] is None:
             if not isinstance(event, yaml.ScalarEvent):
                 raise wrong("a key must be text", event)
-            if event.value in parent:
+            if is_strict and event.value in parent:
                 raise wrong(f'key "{event.value}" already set in map', event)
             keys[-1] = event.value
             continue

@@ -21,7 +21,7 @@ CACHED_MAX = 4_000  # characters
 def parse_config(text: str) -> Any:
     """Return the first document. The caller pays for the length of the text. Raises NotYaml."""
     with unmetered():
-        return next(iter(documents_in_yaml(text)), None)
+        return next(iter(documents_in_yaml(text, is_strict=False)), None)
 
 
 cached_config = lru_cache(maxsize=16)(parse_config)

@@ -55,8 +55,9 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
 def parse_toml(text: str) -> dict[str, Any]:
     if text == CONTAINERD_DEFAULTS:
         return USUAL
-    # The time for a dotted key grows with the square of its length.
-    charge(2 * len(text) + sum(line.count(".") ** 2 for line in text.split("\n")))
+    # Each part of a key is looked up through all the tables above it.
+    depth = max(line.count(".") for line in text.split("\n"))
+    charge(2 * len(text) + depth * (text.count(".") + text.count("=")))
     if text.count("[") + text.count("{") > BRACKETS_MAX:
         raise TooExpensive
     try:

@@ -119,6 +119,13 @@ def test_grace_period_and_toleration_decide_when_a_pod_is_evicted(admin):
     assert "Terminating" in admin.run("kubectl get pod web")
 
 
+def test_the_longest_toleration_keeps_a_pod(admin):
+    admin.add_flags(API, f"--default-unreachable-toleration-seconds={2**63 - 1}")
+    admin.run("kubectl run web --image=nginx", 25)
+    assert "unreachable:NoExecute" in admin.run("fault power_off machine=worker-1", 70)
+    assert "Running" in admin.run("kubectl get pod web")
+
+
 def test_an_eviction_rate_of_zero_adds_no_taint(admin):
     admin.add_flags(MANAGER, "--node-eviction-rate=0", "--leader-elect=false")
     history = admin.run("fault power_off machine=worker-1", 70)

@@ -68,6 +68,7 @@ from .kernel.facts import (
     CableCut,
     CableJoined,
     CommandGiven,
+    FileChanged,
     LinkRestored,
     LinkSlowed,
     MachineAdded,
@@ -76,6 +77,7 @@ from .kernel.facts import (
     MachineRemoved,
     MachineRepaired,
     MachineWentDown,
+    ProcessFailed,
     ProcessFrozen,
     ProcessStarted,
     ProcessStopped,
@@ -89,7 +91,14 @@ from .kubectl.kubectl import changes_nothing
 from .kubectl.parser import in_short
 from .kubectl.remote_lines import READS
 from .kubectl.typed import needs_shell
-from .kubelet.facts import ContainerBackedOff, DiskRanShort, MemoryRanShort
+from .kubelet.facts import (
+    ContainerBackedOff,
+    DiskRanShort,
+    ManifestRejected,
+    MemoryRanShort,
+    PodAccepted,
+    PodKilled,
+)
 from .outside.facts import (
     ApiAnswered,
     ApiStreamed,
@@ -148,6 +157,7 @@ __all__ = [
     "EvictionCancelled",
     "EvictionScheduled",
     "Fact",
+    "FileChanged",
     "Forbidden",
     "HangUp",
     "ImagePullFailed",
@@ -168,6 +178,7 @@ __all__ = [
     "MachineRemoved",
     "MachineRepaired",
     "MachineWentDown",
+    "ManifestRejected",
     "MemoryRanShort",
     "NameLookedUp",
     "NoSuchPath",
@@ -176,7 +187,10 @@ __all__ = [
     "ObjectStored",
     "OtherVersion",
     "PackedSnapshot",
+    "PodAccepted",
+    "PodKilled",
     "PodUnschedulable",
+    "ProcessFailed",
     "ProcessFrozen",
     "ProcessStarted",
     "ProcessStopped",

@@ -74,6 +74,11 @@ class ClusterSpec:
         return self.start == "machines"
 
     @property
+    def shown_system_pods(self) -> str:
+        """`system_pods`, except that whoever installs a cluster sees all of them."""
+        return "all" if self.is_bare else self.system_pods
+
+    @property
     def arrival(self) -> Instant:
         """When the learner arrives."""
         return seconds(self.warm_up)

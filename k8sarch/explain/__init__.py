@@ -2,8 +2,9 @@
 
 from . import components, records
 from .causes import OF_MAX, Records, because, caused, records_of
+from .causes.stops import without_header
 from .knowledge import UNTIL, is_known
-from .scope import NODE_PROGRAMS, STATIC_PODS, Scope, component_of
+from .scope import NODE_PROGRAMS, STATIC_PODS, Scope, component_of, component_with_manifest
 from .timers import Timer, TimerWatcher, timers_of
 from .view import ClusterView
 
@@ -20,9 +21,11 @@ __all__ = [
     "because",
     "caused",
     "component_of",
+    "component_with_manifest",
     "components",
     "is_known",
     "records",
     "records_of",
     "timers_of",
+    "without_header",
 ]

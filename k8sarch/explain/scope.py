@@ -54,8 +54,8 @@ class Scope(NamedTuple):
             return self.omits_object(fact.service) or self.omits_node(fact.node)
         if name in ("ConnectionLost", "Relisted", "BackendSilent"):
             return self.omits_process(fact.client)
-        if name == "ProcessStarted":
-            return self.omits_process(f"{fact.machine}/{fact.process}")
+        if name in ("PodAccepted", "PodKilled") and component_of(fact.pod):
+            return False  # they tell why a component does not run
         if name in ("ManifestRejected", "ImagePullFailed"):
             return False
         if pod := getattr(fact, "pod", ""):
@@ -69,3 +69,10 @@ def component_of(pod: str) -> str:
         if pod.startswith(prefix):
             return f"{CONTROL_PLANE}{pod.removeprefix(prefix)}/{program}"
     return ""
+
+
+def component_with_manifest(machine: str, path: str) -> str:
+    """Return the address of the component whose manifest usually has the name of this file, or ""."""
+    return next(
+        (f"{machine}/{each}" for each, name in STATIC_PODS.items() if path.endswith(f"/{name}.yaml")), ""
+    )

@@ -89,7 +89,7 @@ def timers_of(cluster: Cluster) -> list[Timer]:
         for component in machine.components.values()
         for name, armed in component.armed.items()
     ]
-    scope = Scope(cluster.spec.system_pods)
+    scope = Scope(cluster.spec.shown_system_pods)
     return [*within(scope, found), *node_leases(cluster), *leader_leases(cluster)]
 
 
@@ -115,7 +115,7 @@ class TimerWatcher:
         self.components: list[Component] = []
         self.armed: list[dict[str, ArmedTimer]] = []  # of each component
         self.counted = TURNS
-        self.scope = Scope(cluster.spec.system_pods)
+        self.scope = Scope(cluster.spec.shown_system_pods)
         self.omitted: list[bool] = []  # of each component
 
     def collect(self) -> tuple[list[Timer], int]:

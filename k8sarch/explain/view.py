@@ -3,8 +3,9 @@
 from typing import Any
 
 from k8sarch.cluster.api.conditions import condition_status
-from k8sarch.cluster.api.document import Document, key_of
+from k8sarch.cluster.api.document import Document, get, key_of
 from k8sarch.cluster.api.resources.lease import holder_address
+from k8sarch.cluster.api.times import instant_of
 from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
@@ -24,7 +25,7 @@ def app_label(pod: dict[str, Any]) -> str:
 class ClusterView:
     def __init__(self, cluster: Cluster, *, system: bool = False) -> None:
         """`system`: the learner has asked for the system pods."""
-        self.scope = Scope("all" if system else cluster.spec.system_pods)
+        self.scope = Scope("all" if system else cluster.spec.shown_system_pods)
         self.cluster = cluster
         self.world = cluster.world
 
@@ -74,6 +75,18 @@ class ClusterView:
         """Return the stored objects of a kind that are within the scope."""
         omits = self.scope.omits_node if resource == "nodes" else self.scope.omits_object
         return [each for each in self.objects(resource) if not omits(key_of(each))]
+
+    def omitted(self, resource: str) -> list[Document]:
+        """Return the other stored objects of that kind."""
+        omits = self.scope.omits_node if resource == "nodes" else self.scope.omits_object
+        return [each for each in self.objects(resource) if omits(key_of(each))]
+
+    def last_heartbeat(self, node: str) -> int | None:
+        """Return the instant of the last renewal that the Lease of a node states."""
+        leases = (
+            each for each in self.objects("leases", "kube-node-lease") if each["metadata"]["name"] == node
+        )
+        return instant_of(get(next(leases, {}), "spec.renewTime"))
 
     def holder(self, lease: str) -> str | None:
         """Return the machine whose process holds that lease in kube-system, or None."""

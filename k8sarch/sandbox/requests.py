@@ -159,10 +159,11 @@ class ComponentView:
 
 @dataclass(frozen=True, slots=True)
 class ShowScene:
-    """Send the rows of a scene from now on. An empty name unsubscribes."""
+    """Send the rows of a scene from now on. An empty name unsubscribes. `system`: with the system pods."""
 
     name: str
     focus: str = ""
+    system: bool = False
 
 
 @dataclass(frozen=True, slots=True)

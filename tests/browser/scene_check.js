@@ -4,6 +4,7 @@ import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.
 import { measureLetters } from '../../static/js/sandbox/stage/letter_widths.js';
 import { render } from '../../static/js/sandbox/stage/svg.js';
 import { setLetterWidths } from '../../static/js/sandbox/stage/tag.js';
+import { withSystemRows } from '../../static/js/sandbox/state/projection.js';
 
 const DESKTOP = 900; // px of width from which nothing may need scrolling
 const SLACK = 1.5; // px
@@ -45,7 +46,14 @@ globalThis.sceneProblems = async (sample, width, height) => {
   await Promise.all(['1em Inter', '1em "JetBrains Mono"'].map((font) => document.fonts.load(font)));
   setLetterWidths(measureLetters(document.body));
   const { draw } = await SCENES[sample.scene].load();
-  const drawing = draw({ ...sample, width, height, viewer: { mayAct: true, named: sample.named } });
+  const projection = withSystemRows(sample.projection, sample.tables);
+  const drawing = draw({
+    ...sample,
+    projection,
+    width,
+    height,
+    viewer: { mayAct: true, named: sample.named },
+  });
   const picture = document.querySelector('svg');
   picture.setAttribute('width', width);
   picture.setAttribute('height', drawing.height);

@@ -119,3 +119,25 @@ test('the machines are drawn before the first projection arrives', () => {
 
   assert.ok(drawingOf(projection).places['machines/worker-4']);
 });
+
+const withScheduler = (fields) => {
+  const { components } = HEALTHY.tables;
+  const scheduler = { ...components['cp-1/scheduler'], running: false, word: 'stopped', ...fields };
+  return withTables(resized(1, 2), { components: { ...components, 'cp-1/scheduler': scheduler } });
+};
+
+for (const [fields, expected] of [
+  [{}, /crashed/],
+  [{ word: '' }, /not installed/],
+  [{ why: 'gone' }, /stopped: its file is gone/],
+  [{ why: 'failed', error: 'unknown flag: --leader' }, /crash loop.*unknown flag: --leader/],
+])
+  test(`a static pod that does not run says ${expected.source}`, () =>
+    assert.match(wordsOf(drawingOf(withScheduler(fields), { viewer: { showsSystem: true } })), expected));
+
+for (const options of [{}, { focus: 'control-plane' }, { viewer: { showsSystem: true } }])
+  test(`a pod on a control plane node is drawn with ${JSON.stringify(options)}`, () => {
+    const projection = withTables(HEALTHY, { pods: { 'default/mine': { ...POD, node: 'cp-2' } } });
+
+    assert.ok(drawingOf(projection, options).places['pods/default/mine']);
+  });

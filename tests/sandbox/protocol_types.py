@@ -42,6 +42,8 @@ class ComponentRow(TypedDict):
     word: str
     change: int
     left_out: NotRequired[bool]
+    why: NotRequired[Literal["", "stopped", "starting", "failed", "gone", "invalid", "image"]]
+    error: NotRequired[str]
 
 
 class NodeRow(TypedDict):
@@ -511,7 +513,7 @@ _REQUEST_KEYS: dict[str, dict[str, Any]] = {
     "drop_branch": {"branch": str},
     "why": {"of": str, "unasked": NotRequired[bool]},
     "caused": {"of": str},
-    "scene": {"name": str, "focus": str},
+    "scene": {"name": str, "focus": str, "system": NotRequired[bool]},
     "component_view": {
         "level": Literal["map", "messages", "bytes"],
         "of": str,
@@ -525,6 +527,7 @@ _REQUEST_KEYS: dict[str, dict[str, Any]] = {
     "moment": {
         "of": str | None,
         "scene": NotRequired[str],
+        "system": NotRequired[bool],
         "focus": NotRequired[str],
         "picture": NotRequired[str | None],
     },

@@ -7,13 +7,14 @@ from typing import Any
 from courses import catalogue
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import parse_duration
-from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.frames import projection_of
+from k8sarch.sandbox.engine.scene_feed import tables_of
 from k8sarch.sandbox.projection.turning_points import COMMAND
+from k8sarch.sandbox.requests import ShowScene
 from k8sarch.sandbox.web.trial import Trial
 
 
-def sample(trial: Trial, scene: str, focus: str = "") -> dict[str, Any]:
+def sample(trial: Trial, scene: str, focus: str = "", *, system: bool = False) -> dict[str, Any]:
     """Return the input of a scene for the present instant of a trial, without its size."""
     sandbox = trial.sandbox
     message = projection_of(sandbox)
@@ -22,7 +23,7 @@ def sample(trial: Trial, scene: str, focus: str = "") -> dict[str, Any]:
         "focus": focus,
         "now": message["at"],
         "projection": {key: message[key] for key in ("tables", "at", "number")},
-        "tables": SCENES[scene](sandbox.cluster, focus, hides=sandbox.hides),
+        "tables": tables_of(sandbox, ShowScene(scene, focus, system)),
     }
     return copy.deepcopy(found)
 

@@ -167,6 +167,7 @@ class ProcessStarted(Fact):
 class ProcessStopped(Fact):
     machine: str
     process: str
+    exit_code: int = 0
 
     def describe(self) -> str:
         return f"{self.process} on {self.machine} stopped"

@@ -236,7 +236,7 @@ class Machine:
             return
         address = component.address
         component.die()
-        self.world.state_changed(address, ProcessStopped(self.name, process))
+        self.world.state_changed(address, ProcessStopped(self.name, process, exit_code))
         for peer, via in component.connections.items():
             self.world.post(address, peer, ConnectionClosed(address), self.world.because, via)
         self.world.close_connections_through(address)

@@ -19,6 +19,8 @@ DECISIONS = ("PlanMade", "PodScheduledTo")
 MACHINE_FACTS = (
     "Machine",
     "Process",
+    "File",
+    "Manifest",
     "Cable",
     "Link",
     "Container",

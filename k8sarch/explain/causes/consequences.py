@@ -11,6 +11,7 @@ from typing import Any
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change
 
+from ..scope import Scope
 from .chain import DECISIONS, brief, plan_of
 from .context import records_of
 from .records import Records, is_stored, name_of
@@ -59,7 +60,7 @@ def caused(cluster: Cluster, of: str, records: Records | None = None) -> dict[st
         "message": f"{counted(total, 'change')} so far." if total else "Nothing so far.",
         "total": total,
         "counts": counts_of(below),
-        "tree": tree_of(records, root, sizes, [NODES_MAX], 0),
+        "tree": tree_of(records, Scope(cluster.spec.shown_system_pods), root, sizes, [NODES_MAX], 0),
         "missing": None,
     }
 
@@ -123,12 +124,16 @@ def counts_of(below: list[Change]) -> list[list[Any]]:
 
 
 def tree_of(
-    records: Records, change: Change, sizes: dict[int, int], room: list[int], depth: int
+    records: Records, scope: Scope, change: Change, sizes: dict[int, int], room: list[int], depth: int
 ) -> dict[str, Any]:
     """Return a node with its consequences, as far as there is room. Many leaves of one kind become a group;
     routine ones always do."""
     node = {**brief(records, change), "children": [], "groups": [], "more": 0}
     children = shown_children(records, change)
+    if depth and not scope.omits(change.fact):  # side effects on system pods are only counted
+        shown = [each for each in children if sizes[each.number] or not scope.omits(each.fact)]
+        node["more"] = len(children) - len(shown)
+        children = sorted(shown, key=lambda each: scope.omits(each.fact))
     leaves: dict[str, list[Change]] = {}
     for child in children:
         if not sizes[child.number]:
@@ -144,7 +149,7 @@ def tree_of(
             node["more"] += 1 + sizes[child.number]
         else:
             room[0] -= 1
-            node["children"].append(tree_of(records, child, sizes, room, depth + 1))
+            node["children"].append(tree_of(records, scope, child, sizes, room, depth + 1))
     return node
 
 

@@ -15,6 +15,7 @@ from .context import Answer, Context
 from .evidence import refusals, table
 from .records import name_of
 from .sentences import endpoints_of
+from .stops import why_stopped
 from .waiting import absent, because_of_absence, waits
 from .words import capital, counted, listed, program, seconds_of
 
@@ -72,7 +73,9 @@ def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
     answer.number = because_of_absence(context, answer.absent) or answer.number
     running = [each for each in context.view.processes("scheduler") if context.is_running(each.address)]
     if not running:
-        answer.message = "No scheduler runs, so nobody looks for a node."
+        last = max(answer.absent, key=lambda each: each["number"], default=None)
+        reason = why_stopped(context, last["process"]) if last else ""
+        answer.message = f"No scheduler runs, so nobody looks for a node. {reason}".strip()
     else:
         names, runs = listed([program(each.address) for each in running]), "runs and does"
         answer.message = (
@@ -202,6 +205,8 @@ def by_node(context: Context, service: str, pod: str) -> dict[str, Any]:
     ip = Pod(document).ip if document is not None else ""
     rows = []
     for dataplane in context.view.processes("dataplane"):
+        if context.view.scope.omits_node(dataplane.machine.name):
+            continue
         rule = dataplane.rules.get(service)
         so = (
             "no rule"

@@ -11,12 +11,14 @@ from k8sarch.cluster.client.leader_election import Candidate
 from k8sarch.cluster.etcd.facts import LeaderElected
 from k8sarch.cluster.kernel.journal import Change
 
+from ..scope import component_of
 from .context import Answer, Context, UnknownReference
 from .evidence import table
 from .fields import MISSING, parts_of, shown, value_at
 from .missing import missing_endpoint, unschedulable
 from .records import name_of
 from .requests import request_answer
+from .stops import last_obstacle, why_stopped
 from .waiting import LEASES, absent, because_of_absence, first_wait, waits
 from .words import capital, program, seconds_of
 
@@ -58,6 +60,9 @@ def significant_version(context: Context, resource: str, key: str) -> Change | N
 
 def pod(context: Context, key: str) -> Answer:
     """Explain why a pod is here, waits, or is gone."""
+    address = "" if context.records.hides else component_of(key)
+    if address.partition("/")[0] in context.world.machines and context.world.process(address) is None:
+        return component(context, address)
     document = context.object("pods", key)
     change = significant_version(context, "pods", key)
     if document is None:
@@ -159,7 +164,7 @@ def node(context: Context, name: str) -> Answer:
         answer.absent = lost
         answer.number = because_of_absence(context, lost) or answer.number
     elif lost:
-        answer.absent = lost
+        answer.absent, answer.message = lost, why_stopped(context, lost[0]["process"])
     return answer
 
 
@@ -194,7 +199,8 @@ def component(context: Context, address: str) -> Answer:
         f"Why is {title} in this state?", max(state, context.change(last)) or changes.get(name, 0)
     )
     if not running:
-        answer.title, answer.number = f"Why does {title} not run?", state or answer.number
+        answer.title, answer.number = f"Why does {title} not run?", last_obstacle(context, address)
+        answer.message = why_stopped(context, address)
     answer.absent = absent(context, (process,), (name,))
     answer.waits = [each for each in waits(context) if each["owner"] == address]
     return answer

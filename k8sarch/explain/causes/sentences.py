@@ -15,6 +15,7 @@ from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.proxy.facts import RulesSynced
 from k8sarch.cluster.scheduler.facts import PodScheduledTo
 
+from ..scope import CONTROL_PLANE
 from .records import Records, is_stored, key_of, name_of
 from .words import (
     author_of,
@@ -295,8 +296,8 @@ def best_by(fact: PodScheduledTo) -> str:
 
 
 def siblings(records: Records, change: Change) -> list[Change]:
-    """Return the same new rule on all nodes that have it because of the same change, in the order of their
-    numbers."""
+    """Return the same new rule on all nodes of that role that have it because of the same change, in the
+    order of their numbers."""
     fact: RulesSynced = change.fact
     reason = change.because[:1]
     return [
@@ -305,6 +306,7 @@ def siblings(records: Records, change: Change) -> list[Change]:
         if other.because[:1] == reason
         and other.fact.service == fact.service
         and other.fact.endpoints == fact.endpoints
+        and other.fact.node.startswith(CONTROL_PLANE) == fact.node.startswith(CONTROL_PLANE)
     ]
 
 

@@ -9,6 +9,7 @@ from k8sarch.cluster.kernel.component import FROZEN
 
 from ..timers import ROUTINE, WAIT, Timer, timers_of
 from .context import Context
+from .stops import last_obstacle
 from .words import capital, program, seconds_of, sentence_of
 
 WAITS_MAX = 40
@@ -80,12 +81,14 @@ def absent(
         if machines and machine.name not in machines:
             continue
         for name in machine.programs:
-            if name in ("dataplane", "containers") or (programs and name not in programs):
+            if name in ("dataplane", "containers", "systemd") or (programs and name not in programs):
+                continue
+            is_omitted = not programs and context.view.scope.omits_process(f"{machine.name}/{name}")
+            if is_omitted and context.world.is_down(machine.name):
                 continue
             so = state_of(context, machine.name, name)
             if so:
-                changes = context.world.state_changes
-                number = max(changes.get(machine.name, 0), changes.get(f"{machine.name}/{name}", 0))
+                number = last_obstacle(context, f"{machine.name}/{name}")
                 change = context.records.find(number)
                 found.append(
                     {

@@ -60,6 +60,7 @@ PROGRAMS = {
     "runtime": "the container runtime",
     "etcd": "etcd",
     "kube-proxy": "kube-proxy",
+    "network-plugin": "the network plugin",
     "balancer": "the load balancer",
     "installer": "whoever opened the shop",
     "api-client": "a client outside",
@@ -74,7 +75,9 @@ def seconds_of(instant: int) -> str:
 
 def capital(text: str) -> str:
     """Capitalize the first letter, except for names that are written in lower case."""
-    return text if text.startswith(("kube-proxy", "etcd", "kubectl")) else text[:1].upper() + text[1:]
+    return (
+        text if text.startswith(("kube-proxy", "etcd", "kubectl", "systemd")) else text[:1].upper() + text[1:]
+    )
 
 
 def listed(words: Sequence[str], most: int = 4) -> str:

@@ -24,5 +24,7 @@ SCENES: dict[str, Callable[..., Tables]] = {
     "network": network.tables,
     "etcd": etcd.tables,
 }
+# These also take `system`: the learner has asked for the system pods.
+LISTING_SCENES = ("objects", "scheduler")
 
-__all__ = ["SCENES", "Tables"]
+__all__ = ["LISTING_SCENES", "SCENES", "Tables"]

@@ -1,6 +1,7 @@
 """The rows of the Scheduler scene. CPU is in thousandths of a core, memory in bytes.
 
-- `nodes`, by name: {cpu, memory, taints, labels}, with what is allocatable.
+- `nodes`, by name: {cpu, memory, taints, labels}, with what is allocatable, less the requests of the system
+  pods that are not shown.
 - `requests`, by "namespace/name" of each pod that has not finished: {cpu, memory}.
 - `decisions`, for a few pods that wait or were placed last: {at, node, unschedulable, nominated}. Without
   `hides`, also the pod's `rules`, the taints that it `tolerates`, and the scheduler's `refusals` and
@@ -31,10 +32,14 @@ TEXT_MAX = 100
 AMOUNT_MAX = 2**52  # a quantity can be too large for JSON
 
 
-def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    view = ClusterView(cluster)
+def tables(cluster: Cluster, focus: str, *, hides: bool, system: bool = False) -> Tables:
+    view = ClusterView(cluster, system=system)
     pods = {key_of(pod): pod for pod in view.shown("pods")[:PODS_MAX] if not is_finished(pod)}
-    used = {pod["spec"].get("nodeName") for pod in pods.values()}
+    used = {
+        pod["spec"].get("nodeName")
+        for pod in pods.values()
+        if system or pod["metadata"]["namespace"] != "kube-system"
+    }
     nodes = []
     for document in view.objects("nodes"):
         name = document["metadata"]["name"]
@@ -47,13 +52,14 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     decided = last_decisions(cluster.world.journal, matching)
     waiting = [key for key, pod in matching.items() if not pod["spec"].get("nodeName")]
     placed = [key for key in decided if pods[key]["spec"].get("nodeName")]
+    unseen = [pod["spec"] for pod in view.omitted("pods")[:PODS_MAX] if not is_finished(pod)]
     decisions = {}
     for key in (*waiting[:DECISIONS_MAX], *placed[:DECISIONS_MAX]):
         decisions[key] = outcome(pods[key], decided.get(key))
         if not hides:
             decisions[key] |= reasons(pods[key], decided.get(key), nodes)
     return {
-        "nodes": {node.name: node_row(node) for node in nodes},
+        "nodes": {node.name: node_row(node, unseen) for node in nodes},
         "requests": {
             key: {name: min(pod_request(pod["spec"], name, 0), AMOUNT_MAX) for name in ("cpu", "memory")}
             for key, pod in pods.items()
@@ -62,12 +68,14 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     }
 
 
-def node_row(node: NodeInfo) -> Row:
+def node_row(node: NodeInfo, unseen: list[Document]) -> Row:
     """The labels that Kubernetes gives every node are left out."""
+    here = [spec for spec in unseen if spec.get("nodeName") == node.name]
+    cpu, memory = (sum(pod_request(spec, name, 0) for spec in here) for name in ("cpu", "memory"))
     own = [f"{key}={value}" for key, value in node.labels.items() if "kubernetes.io/" not in key]
     return {
-        "cpu": min(node.cpu, AMOUNT_MAX),
-        "memory": min(node.memory, AMOUNT_MAX),
+        "cpu": min(max(node.cpu - cpu, 0), AMOUNT_MAX),
+        "memory": min(max(node.memory - memory, 0), AMOUNT_MAX),
         "taints": [taint_text(taint) for taint in node.taints[:LISTED_MAX]],
         "labels": [label[:TEXT_MAX] for label in own[:LISTED_MAX]],
     }

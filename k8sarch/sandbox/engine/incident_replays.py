@@ -72,7 +72,7 @@ async def _once(kind: str, play: Play, result_of: Callable[[Evidence], Any]) -> 
 
 async def _collect(play: Play) -> Evidence:
     """Replay a tape, and return what checks look at. Raises CannotPlay."""
-    evidence = Evidence({}, play.tape.spec.arrival, scope=Scope(play.tape.spec.system_pods))
+    evidence = Evidence({}, play.tape.spec.arrival, scope=Scope(play.tape.spec.shown_system_pods))
     play.see = evidence.take
     await play.run()
     evidence.look(play.running_cluster, play.projection)

@@ -171,7 +171,7 @@ async def _collect_scenes(host: Host, sandbox: Sandbox, shown: ShowScene, of: st
     """Return the rows of each scene. The focus of those that are not shown is the selected thing."""
     scenes, pauses = {}, SliceTimer(host, sandbox)
     for name in SCENES:
-        request = shown if name == shown.name else ShowScene(name, of)
+        request = shown if name == shown.name else ShowScene(name, of, shown.system)
         with suppress(RequestError):  # the scene then draws what the projection has
             scenes[name] = host.worker.explain(sandbox, tables_of, sandbox, request, charged_from=LONG_SLICE)
         await pauses.pause_if_over()

@@ -4,15 +4,21 @@ from typing import Any
 
 import orjson
 
-from k8sarch.explain.scenes import SCENES, Tables
+from k8sarch.explain.scenes import LISTING_SCENES, SCENES, Tables
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.projection.system import system_tables
 from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
 
 
 def tables_of(sandbox: Sandbox, request: ShowScene) -> Tables:
     """Return the rows of a scene as they are sent to a page. They share nothing with the running cluster."""
-    tables = SCENES[request.name](sandbox.cluster, request.focus, hides=sandbox.hides)
+    options = {"system": request.system} if request.name in LISTING_SCENES else {}
+    tables = SCENES[request.name](sandbox.cluster, request.focus, hides=sandbox.hides, **options)
+    scope, subject = sandbox.shown.scope, tables["subject"]["node"] if request.name == "node" else None
+    is_needed = subject and (scope.omits_node(subject["machine"]) or scope.omits_object(subject["pod"]))
+    if request.system or is_needed or scope.system_pods == "all":
+        tables |= system_tables(sandbox.cluster, sandbox.shown)
     copied: Tables = orjson.loads(encoded(tables))
     return copied
 

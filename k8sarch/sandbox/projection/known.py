@@ -9,11 +9,12 @@ from k8sarch.sandbox.projection.projection import Projection
 def projection_for(cluster: Cluster) -> Projection:
     """Return the projection of a new cluster."""
     spec = cluster.spec
-    projection = Projection(spec.system_pods)
+    projection = Projection(spec.shown_system_pods)
     if spec.hidden:
-        projection.known = KnownProjection(spec.system_pods)
+        projection.turning_points.hides = True
+        projection.known = KnownProjection(spec.shown_system_pods)
     for each in (projection, projection.known):
-        if each is not None and spec.system_pods:
+        if each is not None and spec.shown_system_pods:
             add_first_objects(each, ClusterView(cluster))
     return projection
 

@@ -36,16 +36,21 @@ from k8sarch.cluster import (
     EvictionCancelled,
     EvictionScheduled,
     Fact,
+    FileChanged,
     ImagePullFailed,
     LeaderElected,
     LeaderLost,
     LeadershipAcquired,
     LeadershipLost,
+    ManifestRejected,
     MemoryRanShort,
     NameLookedUp,
     NodeSilent,
     ObjectStored,
     PodUnschedulable,
+    ProcessFailed,
+    ProcessStarted,
+    ProcessStopped,
     RequestAnswered,
     RequestFailed,
     RequestRefused,
@@ -56,6 +61,7 @@ from k8sarch.cluster import (
     seconds,
     typed_in,
 )
+from k8sarch.explain import STATIC_PODS, without_header
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
@@ -67,6 +73,7 @@ KEPT = 100  # rows of one cluster; a command has about ten
 POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
 OF = "{of}"  # in a focus or in names, it stands for the subject of the event
 AT_ONCE = seconds(1)  # a command that fails later, for example after a time-out, is part of the story
+SPOKEN = {"api-server": "The API server", "etcd": "etcd", "runtime": "containerd", "kube-proxy": "kube-proxy"}
 
 
 class Named(NamedTuple):
@@ -208,6 +215,8 @@ class TurningPoints:
         self.command = 0  # the number of the last command, until it has stored an object
         self.is_refused = False  # an API server has refused a request of that command
         self.before: dict[str, Any] = {}  # what was known before that command
+        self.hides = False  # what happens to files and programs must not be told
+        self.broken: dict[str, str] = {}  # component → the error or the stop that was last told of it
         self.failed: set[int] = set()  # the numbers of commands that failed at once and changed nothing
 
     def take(self, change: Change) -> None:
@@ -419,6 +428,47 @@ class TurningPoints:
             return Found("disk_attached", f"machines/{node}", f"A disk is attached to {node}.", node)
         return None
 
+    # Files and programs
+
+    def _of_process(self, event: str, machine: str, process: str, words: str) -> Found | None:
+        key = f"{machine}/{process}"
+        if self.hides or key not in self.tables["components"]:
+            return None
+        # A compact control plane does not draw its kubelets.
+        is_drawn = process in STATIC_PODS or self.tables["machines"][machine]["role"] == "worker"
+        message = f"{SPOKEN.get(process, f'The {process}')} on {machine} {words}."
+        return Found(event, f"components/{key}" if is_drawn else f"machines/{machine}", message, key)
+
+    def _process_stopped(self, fact: ProcessStopped) -> Found | None:
+        key = f"{fact.machine}/{fact.process}"
+        why = self.tables["components"].get(key, {}).get("why")
+        if not why or why == "failed":
+            return None
+        self.broken[key] = why
+        words = {"gone": "stops: its manifest is gone", "stopped": "is stopped"}.get(why)
+        return self._of_process("process_stopped", fact.machine, fact.process, words) if words else None
+
+    def _process_failed(self, fact: ProcessFailed) -> Found | None:
+        key, error = f"{fact.machine}/{fact.process}", without_header(fact.message)
+        if self.broken.get(key) == error:
+            return None
+        self.broken[key] = error
+        return self._of_process("process_failed", fact.machine, fact.process, "exits with an error")
+
+    def _process_started(self, fact: ProcessStarted) -> Found | None:
+        if self.broken.pop(f"{fact.machine}/{fact.process}", None) is None:
+            return None
+        return self._of_process("process_started", fact.machine, fact.process, "starts")
+
+    def _manifest_rejected(self, fact: ManifestRejected) -> Found | None:
+        message = f"The kubelet on {fact.node} rejects {fact.path.rpartition('/')[2]}: it is invalid."
+        return None if self.hides else Found("manifest_rejected", f"machines/{fact.node}", message, fact.node)
+
+    def _file_changed(self, fact: FileChanged) -> Found | None:
+        return (
+            None if self.hides else Found("file_changed", f"machines/{fact.machine}", f"{fact.describe()}.")
+        )
+
     # Leaders
 
     def _leader_lost(self, fact: LeaderLost) -> Found:
@@ -516,6 +566,11 @@ FINDERS: dict[str, Finder] = {
     "NodeSilent": TurningPoints._node_silent,
     "EvictionScheduled": TurningPoints._eviction_scheduled,
     "EvictionCancelled": TurningPoints._eviction_cancelled,
+    "FileChanged": TurningPoints._file_changed,
+    "ManifestRejected": TurningPoints._manifest_rejected,
+    "ProcessFailed": TurningPoints._process_failed,
+    "ProcessStarted": TurningPoints._process_started,
+    "ProcessStopped": TurningPoints._process_stopped,
     "LeaderLost": TurningPoints._leader_lost,
     "LeaderElected": TurningPoints._leader_elected,
     "AlarmRaised": TurningPoints._alarm_raised,
@@ -543,12 +598,16 @@ USUAL = frozenset(
         "image_pull_failed",
         "leader_elected",
         "lease_taken",
+        "manifest_rejected",
         "memory_short",
         "node_ready",
         "node_tainted",
         "node_unknown",
         "pod_evicted",
         "pod_unschedulable",
+        "process_failed",
+        "process_started",
+        "process_stopped",
         "request_failed",
         "shop_complete",
     }
@@ -575,6 +634,7 @@ EVENTS = USUAL | {
     "disk_attached",
     "disk_detached",
     "entry_left",
+    "file_changed",
     "job_finished",
     "leader_lost",
     "lease_lost",

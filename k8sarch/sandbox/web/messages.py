@@ -134,7 +134,8 @@ REQUESTS: dict[str, tuple[Request, ...]] = {
         Request(
             {"do": "scene", "name": "node", "focus": "pods/shop/web-*"},
             "Asks for the rows of a scene, now and whenever they change. `focus` is a reference that may "
-            "contain `*`, or empty. It replaces the earlier scene of this socket; an empty `name` ends that.",
+            "contain `*`, or empty. It replaces the earlier scene of this socket; an empty `name` ends that. "
+            'With `"system": true`, tables such as `system_pods` add the rows that the projection omits.',
         ),
         Request(
             {"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"},

@@ -266,13 +266,14 @@ def _scene(content: dict[str, Any]) -> ShowScene:
     name, focus = content.get("name"), content.get("focus", "")
     if name not in ("", *SCENES):
         raise RequestError(_("The scenes are {names}.").format(names=", ".join(SCENES)))
-    return ShowScene(name, "" if focus == "" else _word(content, "focus", most=OF_MAX))
+    focus = "" if focus == "" else _word(content, "focus", most=OF_MAX)
+    return ShowScene(name, focus, content.get("system") is True)
 
 
 def _keep_moment(content: dict[str, Any]) -> KeepMoment:
     """Raises RequestError. The link works without a picture, so an invalid one is only left out."""
     of = None if content.get("of") is None else _word(content, "of", most=300)
-    scene = _scene({"name": content.get("scene") or "cluster", "focus": content.get("focus", "")})
+    scene = _scene({**content, "name": content.get("scene") or "cluster"})
     return KeepMoment(of, scene, content["picture"] if is_preview(content.get("picture")) else "")
 
 

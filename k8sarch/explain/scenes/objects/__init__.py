@@ -31,8 +31,8 @@ PODS_MAX = 400
 READERS_MAX = 24  # pods whose variables and files are compared with their ConfigMaps and Secrets
 
 
-def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    view = ClusterView(cluster)
+def tables(cluster: Cluster, focus: str, *, hides: bool, system: bool = False) -> Tables:
+    view = ClusterView(cluster, system=system)
     store = view.store()
     if store is None:
         return {}

@@ -302,6 +302,8 @@ def app_of(metadata: Document) -> str:
     WordPress and its MySQL have the same."""
     labels = metadata.get("labels", {})
     owner = next((each["name"] for each in metadata.get("ownerReferences", []) if each.get("controller")), "")
+    if "kubernetes.io/config.mirror" in metadata.get("annotations", {}):  # its owner is its node
+        return metadata["name"].removesuffix(f"-{owner}")
     owner = owner.removesuffix(f"-{labels.get('pod-template-hash')}")
     return SCHEDULED.sub("", owner) or metadata["name"]
 

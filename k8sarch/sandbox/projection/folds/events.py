@@ -67,7 +67,6 @@ FOLDS: dict[str, Fold] = {
             "PodsPreempted",
             "PodRejected",
             "ContainerBackedOff",
-            "ImagePullFailed",
             "RequestRefused",
             "BindingFailed",
             "PlanRefused",

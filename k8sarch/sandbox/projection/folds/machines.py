@@ -1,4 +1,4 @@
-"""Machines, their cables and their processes."""
+"""Machines and their cables."""
 
 from __future__ import annotations
 
@@ -16,29 +16,17 @@ from k8sarch.cluster import (
     MachineRemoved,
     MachineRepaired,
     MachineWentDown,
-    ProcessFrozen,
-    ProcessStarted,
-    ProcessStopped,
-    ProcessThawed,
     Switched,
 )
 from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS
 from k8sarch.sandbox.projection.folds.availability import update_writable
+from k8sarch.sandbox.projection.folds.processes import add_component
 from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
 PROGRAMS = {"control-plane": (*STATIC_PODS, *NODE_PROGRAMS), "worker": NODE_PROGRAMS}
-STARTING_WORDS = {
-    "scheduler": "stands by",
-    "controller-manager": "stands by",
-    "kubelet": "starting",
-    "runtime": "running",
-    "kube-proxy": "in step",
-    "api-server": "serving",
-    "etcd": "starting",
-}
 
 
 def _machine_added(projection: Projection, change: Change, fact: MachineAdded) -> None:
@@ -54,20 +42,8 @@ def _machine_added(projection: Projection, change: Change, fact: MachineAdded) -
         change=change.number,
     )
     for program in PROGRAMS.get(fact.role, ()):
-        if projection.scope.omits_process(f"{fact.machine}/{program}"):
-            continue
-        projection.set(
-            "components",
-            f"{fact.machine}/{program}",
-            machine=fact.machine,
-            program=program,
-            running=False,
-            frozen=False,
-            leads=False,
-            term=None,
-            word="",
-            change=change.number,
-        )
+        if not projection.scope.omits_process(f"{fact.machine}/{program}"):
+            add_component(projection, fact.machine, program)
 
 
 def _machine_removed(projection: Projection, change: Change, fact: MachineRemoved) -> None:
@@ -90,7 +66,7 @@ def _machine_went_down(projection: Projection, change: Change, fact: MachineWent
                 running=False,
                 frozen=False,
                 leads=False,
-                word="stopped",
+                word=row["word"] and "stopped",
                 change=change.number,
             )
     for key, pod in projection.tables["pods"].items():
@@ -105,6 +81,8 @@ def _machine_came_up(projection: Projection, change: Change, fact: MachineCameUp
     for key, row in projection.tables["components"].items():
         if row["machine"] == fact.machine and row["program"] in fact.without:
             projection.set("components", key, word="off", change=change.number)
+        elif row["machine"] == fact.machine and row["word"] == "stopped" and not row.get("why"):
+            projection.set("components", key, why="stopped")  # it has not crashed
     if change.at:
         projection.add_event(change, "event", f"machines/{fact.machine}")
     update_writable(projection, change)
@@ -132,35 +110,6 @@ def _impairment_changed(
     projection.add_event(change, "event", f"machines/{fact.machine}", warning=begins)
 
 
-def _process_changed(
-    projection: Projection,
-    change: Change,
-    fact: ProcessStarted | ProcessStopped | ProcessFrozen | ProcessThawed,
-) -> None:
-    key, what = f"{fact.machine}/{fact.process}", type(fact).__name__
-    row = projection.tables["components"].get(key)
-    is_first = what == "ProcessStarted" and row is not None and not row["word"]
-    if row is not None:
-        running = what != "ProcessStopped"
-        projection.set(
-            "components", key, running=running, frozen=what == "ProcessFrozen", change=change.number
-        )
-        program = projection.tables["components"][key]["program"]
-        if not running:
-            is_off = program in projection.tables["switches"]
-            projection.set("components", key, leads=False, word="off" if is_off else "stopped")
-        elif what == "ProcessFrozen":
-            projection.set("components", key, word="frozen")
-        elif what == "ProcessThawed" and projection.tables["components"][key]["leads"] and program != "etcd":
-            projection.set("components", key, word="leads")  # if its lease has expired, it will notice soon
-        else:
-            projection.set("components", key, word=STARTING_WORDS.get(program, ""))
-    if not is_first:
-        is_warning = what in ("ProcessStopped", "ProcessFrozen")
-        projection.add_event(change, "event", f"components/{key}", warning=is_warning)
-    update_writable(projection, change)
-
-
 def _switched(projection: Projection, change: Change, fact: Switched) -> None:
     """A program or one of its controllers was switched off or on."""
     key = f"{fact.process}/{fact.part}" if fact.part else fact.process
@@ -182,8 +131,4 @@ FOLDS: dict[str, Fold] = {
     "MachineImpaired": _impairment_changed,
     "MachineRepaired": _impairment_changed,
     "Switched": _switched,
-    "ProcessStarted": _process_changed,
-    "ProcessStopped": _process_changed,
-    "ProcessFrozen": _process_changed,
-    "ProcessThawed": _process_changed,
 }

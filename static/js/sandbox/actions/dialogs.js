@@ -16,7 +16,14 @@ export const dialogActions = {
     const { previewOf } = await import('../panels/preview_picture.js');
     const picture = await previewOf(page.part('picture'));
     const { name: scene, focus } = page.scene;
-    send(page, { do: 'moment', of: page.selection.reference, scene, focus, picture });
+    send(page, {
+      do: 'moment',
+      of: page.selection.reference,
+      scene,
+      focus,
+      system: page.scene.system,
+      picture,
+    });
   },
   print: () => window.print(),
   keys: async () => (await import('../panels/keys.js')).toggle(),

@@ -12,6 +12,11 @@ import { goTo } from './playback.js';
 /** @type {Actions} */
 export const sceneActions = {
   scene: (page, name, ...focus) => showScene(page, name, focus.join(':')),
+  /** Show or hide the system pods. */
+  system(page) {
+    page.scene.system = !page.scene.system;
+    if (page.hasProjection) page.send(page.scene.request);
+  },
   /** Show the start of an incident, now that nothing is hidden. */
   cause(page, name, focus) {
     goTo(page, page.incidentAt ?? 0);

@@ -22,6 +22,8 @@ export interface ComponentRow {
   word: string;
   change: number;
   left_out?: boolean;
+  why?: '' | 'stopped' | 'starting' | 'failed' | 'gone' | 'invalid' | 'image';
+  error?: string;
 }
 
 export interface NodeRow {
@@ -531,12 +533,12 @@ export type Request =
   | { do: 'drop_branch'; branch: string }
   | { do: 'why'; of: string; unasked?: boolean }
   | { do: 'caused'; of: string }
-  | { do: 'scene'; name: string; focus: string }
+  | { do: 'scene'; name: string; focus: string; system?: boolean }
   | { do: 'component_view'; level: 'map' | 'messages' | 'bytes'; of: string; between?: string[]; kinds?: string[] }
   | { do: 'read'; what: string; of: string; before?: number }
   | { do: 'complete'; line: string }
   | { do: 'fields'; text: string }
   | { do: 'check'; text: string }
-  | { do: 'moment'; of: string | null; scene?: string; focus?: string; picture?: string | null }
+  | { do: 'moment'; of: string | null; scene?: string; system?: boolean; focus?: string; picture?: string | null }
   | { do: 'predict'; number?: number; choice?: string; shape?: string }
   | { do: 'looked'; of: string };

@@ -128,6 +128,7 @@ function receiveProjection(page, message) {
   // A learner who went back to before their first action is invited again.
   if (page.variant === 'lesson') page.hasActed = false;
   page.incidentAt = message.spec?.hidden ? Number(message.spec.warm_up) * 1e6 : null;
+  page.scene.isSystemFixed = message.spec?.system_pods === 'all' || message.spec?.start === 'machines';
   page.faults = message.faults ?? page.faults;
   page.branches.current = message.branch ?? page.branches.current;
   terminal.readOnlyVerbs = message.reading ?? terminal.readOnlyVerbs;

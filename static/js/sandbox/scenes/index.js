@@ -32,6 +32,7 @@ import { t } from '../i18n.js';
  * @property {{machine: string, act: string, words: string, short: string, lang: string | null} | null}
  *   [invitation] The suggested first action.
  * @property {boolean} [mayAct] Whether machines have a power button.
+ * @property {boolean} [showsSystem] Whether the system pods are asked for.
  * @property {boolean} [isMoving] Whether the clock runs and the user allows motion.
  */
 

@@ -4,7 +4,7 @@ import { SCENES } from '../scenes/index.js';
 import { around } from '../scenes/kit/boxes.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { matchesReference } from '../scenes/kit/references.js';
-import { rowOf } from '../state/projection.js';
+import { rowOf, withSystemRows } from '../state/projection.js';
 import { pointNow } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
 import { isQuiet } from './motion.js';
@@ -45,9 +45,13 @@ function sceneCode(page, name) {
  * @param {{width: number, height: number}} size The size of the area for the picture and its caption.
  */
 export function drawStage(page, now, { width, height }) {
-  const { part, playback, selection, projection } = page;
+  const { part, playback, selection } = page;
   const { name, focus, tables } = page.scene;
+  const projection = withSystemRows(page.projection, tables);
   render(part('scenes'), tabs(name));
+  part('system').ariaPressed = String(page.scene.system);
+  part('system').hidden =
+    page.isStill || page.scene.isSystemFixed || page.variant === 'home' || name === 'etcd';
   const scene = sceneCode(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
@@ -132,6 +136,7 @@ const viewerOf = (page, named) => ({
   picks: page.selection.picks,
   invitation: invitationOf(page),
   mayAct: page.mayChange && page.hasProjection,
+  showsSystem: page.scene.system || page.scene.isSystemFixed,
   isMoving: !page.playback.playhead.paused && !isQuiet(),
 });
 

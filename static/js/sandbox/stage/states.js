@@ -16,6 +16,34 @@ const IMPAIRMENTS = {
   clock_behind: t('clock behind'),
 };
 
+/** Why a component does not run (projection/folds/processes.py), longest wording first. */
+const REASONS = {
+  stopped: [t('stopped')],
+  starting: [t('starting')],
+  gone: [t('stopped: its file is gone'), t('its file is gone'), t('no file')],
+  invalid: [t('stopped: its file is invalid'), t('invalid file'), t('invalid')],
+  image: [t('cannot pull its image'), t('no image')],
+  failed: [t('crash loop'), t('fails')],
+};
+
+/** The wordings for a component that does not run on a machine with power, and whether that is a failure. */
+export function absenceOf(projection, row) {
+  if (row.word === 'off') return { words: [t('off')], tone: 'fail' };
+  if (row.why === 'failed')
+    return { words: [t('crash loop: {error}', row), ...REASONS.failed], tone: 'fail' };
+  if (row.why) return { words: REASONS[row.why], tone: row.why === 'starting' ? 'wait' : 'fail' };
+  if (row.word) return { words: [t('crashed')], tone: 'fail' };
+  const isExpected = row.program === 'kube-proxy' && rowOf(projection, 'nodes', row.machine);
+  return { words: [isExpected ? t('not started') : t('not installed')], tone: 'plain' };
+}
+
+/** The programs that a control plane machine has lost, and that its compact drawing has no tiles for. */
+const lostPrograms = (projection, name) =>
+  Object.entries({ kubelet: t('no kubelet'), runtime: t('no containerd') }).flatMap(([program, words]) => {
+    const row = rowOf(projection, 'components', `${name}/${program}`);
+    return row && ['stopped', 'frozen'].includes(row.word) ? [words] : [];
+  });
+
 /** The real state of a machine. Unknown until the first projection arrives. */
 export function machineState(projection, name, row) {
   if (!projection.number) return { word: '', lost: false, faults: [] };
@@ -24,6 +52,7 @@ export function machineState(projection, name, row) {
   const faults = [
     ...(row.slow ? [t('slow')] : []),
     ...(row.impairments ?? []).map((each) => IMPAIRMENTS[each]),
+    ...(row.role === 'control-plane' ? lostPrograms(projection, name) : []),
   ];
   const word = !row.power
     ? t('no power')
@@ -32,7 +61,7 @@ export function machineState(projection, name, row) {
       : faults.length
         ? faults.join(', ')
         : !node
-          ? row.role === 'worker'
+          ? row.role === 'worker' || rowOf(projection, 'components', `${name}/api-server`)?.word === ''
             ? t('no Node yet')
             : t('runs')
           : node.ready === 'True'
@@ -49,9 +78,7 @@ export function componentState(projection, now, row) {
   const on = row.running && machine.power;
   let word = !on
     ? machine.power
-      ? row.word === 'off'
-        ? t('off')
-        : t('crashed')
+      ? absenceOf(projection, row).words[0]
       : t('stopped')
     : row.frozen
       ? t('frozen')

@@ -57,6 +57,21 @@ export function applyFrame(projection, frame) {
   return { tables, at: frame.at, number: frame.number };
 }
 
+/**
+ * A projection with the system pods and their like, which arrive with the rows of a scene.
+ *
+ * @param {Projection} projection
+ * @param {UntypedTables | null} scene
+ * @returns {Projection}
+ */
+export function withSystemRows(projection, scene) {
+  if (!scene?.system_pods) return projection;
+  const tables = /** @type {UntypedTables} */ ({ ...projection.tables });
+  for (const name of ['pods', 'nodes', 'components', 'workloads', 'services'])
+    tables[name] = { ...scene[`system_${name}`], ...tables[name] };
+  return { ...projection, tables };
+}
+
 const collator = new Intl.Collator('en', { numeric: true });
 
 /**

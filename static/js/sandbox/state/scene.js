@@ -7,6 +7,10 @@ export class Scene {
   name = 'cluster';
   /** What the scene is about: a reference that may contain *, or "". */
   focus = '';
+  /** Whether the user has asked for the system pods. */
+  system = false;
+  /** Whether the cluster always shows them. */
+  isSystemFixed = false;
   /**
    * The rows by table and key. Null until they have arrived. A table is replaced, never modified.
    *
@@ -25,7 +29,7 @@ export class Scene {
    * @returns {Request}
    */
   get request() {
-    return { do: 'scene', name: this.name, focus: this.focus };
+    return { do: 'scene', name: this.name, focus: this.focus, ...(this.system && { system: true }) };
   }
 
   /**

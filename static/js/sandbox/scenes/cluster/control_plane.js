@@ -3,10 +3,12 @@ import { Maximize2, Power } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { bottomOf, centreOf, clamp, curve, pointAlong, port, rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, clamp, curve, grid, pointAlong, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
 import { component, machine, machinesOf } from '../kit/machines.js';
+import { podGrid } from '../kit/pods.js';
 import { arrow, card, chip } from '../kit/shapes.js';
+import { otherPodsOn } from './static_pods.js';
 import { isLatest, kubectl } from './steps.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -16,7 +18,7 @@ import { isLatest, kubectl } from './steps.js';
 /**
  * @typedef {object} Plane
  * @property {number} bottom
- * @property {Box} entrance The box that the workers connect to.
+ * @property {Box | null} entrance The box that the workers connect to, if their connections are drawn.
  * @property {number} gap The default space below it, in px.
  */
 
@@ -42,12 +44,15 @@ export function drawControlPlane(canvas, steps) {
   const tall = isPhone ? 34 : isLow ? 44 : 54;
   const between = isLow ? 32 : clamp(input.height - 610, 40, 64);
   const pad = isPhone ? 8 : 18;
-  const box = { ...area, height: 44 + 2 * tall + between + (isLow ? 12 : 18) };
+  const hosts = names.filter((name) => otherPodsOn(input.projection, name).length);
+  const top = hosts.length ? 78 : 44;
+  const box = { ...area, height: top + 2 * tall + between + (isLow ? 12 : 18) };
   if (names.length === 1) machine(canvas, names[0], box, { note: t('control plane') });
   else drawHeader(canvas, names, box);
+  drawPods(canvas, hosts, { x: box.x + pad, y: box.y + 42, width: box.width - 2 * pad });
 
   const width = Math.min((box.width - 2 * pad - (isPhone ? 12 : 40)) / 3, 236);
-  const at = (x, row) => ({ x, y: box.y + 44 + row * (tall + between), width, height: tall });
+  const at = (x, row) => ({ x, y: box.y + top + row * (tall + between), width, height: tall });
   const middle = box.x + (box.width - width) / 2;
   const boxes = {
     'controller-manager': at(box.x + pad, 0),
@@ -116,6 +121,22 @@ export function drawControlPlane(canvas, steps) {
   const toApi = [from, [api.x, from[1]]];
   connect('kubectl', 'workstation/kubectl', toApi, [api.x - 10, from[1] + 19], 'end', api.x - from[0] - 14);
   return { bottom: bottomOf(box), entrance: api, gap: 84 };
+}
+
+/** A row with the pods that run on the control plane, each after the name of its node. */
+function drawPods(canvas, hosts, room) {
+  const { projection } = canvas.input;
+  const cells = grid(room, hosts.length, { height: 26, gap: 12 });
+  if (cells[0]?.width < 130) {
+    const pods = hosts.flatMap((name) => otherPodsOn(projection, name));
+    podGrid(canvas, 'control-plane', pods, { ...room, height: 26 });
+    return;
+  }
+  cells.forEach((cell, index) => {
+    const name = hosts[index];
+    canvas.label(`pods-on/${name}`, [cell.x, cell.y + 13], name, { size: 12, color: 'soft' });
+    podGrid(canvas, name, otherPodsOn(projection, name), { ...cell, x: cell.x + 34, width: cell.width - 34 });
+  });
 }
 
 /** The card, with a button for each of its machines. */

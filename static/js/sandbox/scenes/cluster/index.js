@@ -10,6 +10,7 @@ import { arrow, heading } from '../kit/shapes.js';
 import { drawApiServer } from './api_server.js';
 import { drawControlPlane, hasApiServer } from './control_plane.js';
 import { drawReplicas, showsReplicas } from './replicas.js';
+import { drawStaticPods } from './static_pods.js';
 import { drawVisitors, heightOfVisitors } from './visitors.js';
 import { drawWorkers, isSilent } from './workers.js';
 
@@ -26,21 +27,29 @@ export function draw(input) {
   const { area, isPhone } = canvas;
   const steps = input.tables?.steps ?? {};
   const hasReplicas = showsReplicas(input);
-  const plane = hasReplicas ? drawReplicas(canvas, steps) : drawControlPlane(canvas, steps);
+  const hasSystem = input.viewer.showsSystem || input.tables?.system_pods;
+  const plane = hasSystem
+    ? drawStaticPods(canvas)
+    : (hasReplicas ? drawReplicas : drawControlPlane)(canvas, steps);
   const waiting = podsOn(input.projection, '');
   // The caption is usually placed between the control plane and the workers.
   const usual = isPhone ? 26 : clamp(input.height - 560, 30, plane.gap);
   const top = plane.bottom + Math.max(usual, waiting.length ? POD_HEIGHT + 38 : 0);
   const height = bottomOf(area) - top - heightOfVisitors(canvas);
   const workers = drawWorkers(canvas, { ...area, y: top, height }, steps);
-  connectWorkers(
-    canvas,
-    plane.entrance,
-    workers,
-    steps.kubelet && { ...steps.kubelet, ...(hasReplicas && { number: 0 }) },
-  );
+  if (plane.entrance)
+    connectWorkers(
+      canvas,
+      plane.entrance,
+      workers,
+      steps.kubelet && { ...steps.kubelet, ...(hasReplicas && { number: 0 }) },
+    );
   if (waiting.length) {
-    const width = Math.min(waiting.length * (POD_WIDTH + 6) - 6, plane.entrance.x - 20, area.width / 2);
+    const width = Math.min(
+      waiting.length * (POD_WIDTH + 6) - 6,
+      (plane.entrance?.x ?? Infinity) - 20,
+      area.width / 2,
+    );
     heading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));
     const box = { x: area.x, y: plane.bottom + 30, width: Math.max(width, POD_WIDTH), height: POD_HEIGHT };
     podGrid(canvas, 'waiting', waiting, box);

@@ -1,11 +1,14 @@
 /** The control plane with each of its machines, the load balancer in front of them, and who holds each Lease. */
 import { KeyRound, Minimize2, Scale } from 'lucide';
 import { t } from '../../i18n.js';
+import { machineState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, columnsFor, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
 import { component, MACHINE_HEADER, machine, machinesOf } from '../kit/machines.js';
+import { podGrid } from '../kit/pods.js';
 import { arrow, chip, tile } from '../kit/shapes.js';
+import { heightOfPods, otherPodsOn } from './static_pods.js';
 import { isLatest, kubectl } from './steps.js';
 
 /** @import { Input } from '../index.js' */
@@ -32,8 +35,8 @@ export function showsReplicas({ projection, focus, viewer }) {
 }
 
 function differ(projection, names) {
-  const machines = names.map((name) => rowOf(projection, 'machines', name));
-  if (machines.some((row) => !row.power || !row.cable || row.slow || row.impairments?.length)) return true;
+  const machines = names.map((name) => machineState(projection, name, rowOf(projection, 'machines', name)));
+  if (machines.some(({ lost, faults }) => lost || faults.length)) return true;
   const states = rowsOf(projection, 'components')
     .filter(([, row]) => PROGRAMS.includes(row.program))
     .map(([, row]) => `${row.program} ${row.running} ${row.frozen}`);
@@ -52,7 +55,8 @@ export function drawReplicas(canvas, steps) {
   const gap = isPhone ? 6 : 24;
   const columns = columnsFor(area.width, names.length, 104, gap);
   const pitch = isPhone || input.height < 620 ? 30 : 36;
-  const boxes = grid(area, names.length, { columns, gap, height: MACHINE_HEADER + 4 * pitch + 6 });
+  const pods = heightOfPods(projection, names, (area.width + gap) / columns - gap - 21);
+  const boxes = grid(area, names.length, { columns, gap, height: MACHINE_HEADER + 4 * pitch + 6 + pods });
   const zones = new Set(names.map((name) => rowOf(projection, 'machines', name).zone));
   const top = bottomOf(boxes.at(-1)) + (pitch > 30 ? 44 : 30);
   const width = isPhone ? 150 : 200;
@@ -69,6 +73,11 @@ export function drawReplicas(canvas, steps) {
       const address = `${name}/${program}`;
       tiles[address] = { ...inner, y: room.y + row * pitch, height: pitch - 5 };
       drawReplica(canvas, address, tiles[address], steps);
+    });
+    podGrid(canvas, name, otherPodsOn(projection, name), {
+      ...inner,
+      y: room.y + 4 * pitch,
+      height: pods - 6,
     });
     const server = rowOf(projection, 'components', `${name}/api-server`);
     const row = rowOf(projection, 'machines', name);

@@ -1,7 +1,7 @@
 /** Machines and the components that run on them. */
 import { CircleOff, Crown, Power, Server, Snowflake, Unplug, ZapOff } from 'lucide';
 import { t } from '../../i18n.js';
-import { componentState, machineState } from '../../stage/states.js';
+import { absenceOf, componentState, machineState } from '../../stage/states.js';
 import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { rightOf } from './boxes.js';
@@ -30,6 +30,18 @@ export const machinesOf = (projection, role) =>
     .sort(byName);
 
 /**
+ * The workers, and after them the machines of the control plane that have pods.
+ *
+ * @param {Projection} projection
+ */
+export const hostsOf = (projection) => [
+  ...machinesOf(projection, 'worker'),
+  ...machinesOf(projection, 'control-plane').filter((name) =>
+    rowsOf(projection, 'pods').some(([, row]) => row.node === name),
+  ),
+];
+
+/**
  * A machine: a card with its name, its state and its power button. Without power it is dark, and so is its
  * content. Returns the box for its content.
  *
@@ -48,7 +60,7 @@ export function machine(canvas, name, box, options = {}) {
   const left = hasIcon ? 36 : MACHINE_PADDING;
   const right = box.width - (viewer.mayAct ? 34 : MACHINE_PADDING);
   const nameStyle = { size: hasIcon ? 15 : 13, bold: true, width: right - left };
-  const state = isWell ? (options.note ?? (row.role === 'worker' ? word : '')) : word;
+  const state = isWell ? (options.note ?? (word === t('runs') ? '' : word)) : word;
   /** @type {TextStyle} */
   const stateStyle = {
     size: 12,
@@ -110,13 +122,14 @@ export function component(canvas, address, box, options = {}) {
   const hasPower = rowOf(projection, 'machines', host)?.power ?? true;
   const isBroken = !on || Boolean(row?.frozen);
   const { name, icon: ownIcon } = COMPONENTS[program];
-  const detail = isBroken ? word : (options.detail ?? '');
+  const absence = !on && hasPower ? absenceOf(projection, row) : null;
+  const detail = isBroken ? (absence?.words ?? word) : (options.detail ?? '');
   const leads = on && row?.leads && !options.aliases;
   tile(canvas, options.key ?? `components/${address}`, box, {
     title: program === 'controller-manager' ? [name, t('controllers')] : name,
     ...options,
     icon: !on ? CircleOff : row?.frozen ? Snowflake : ownIcon,
-    tone: !isBroken ? program : !hasPower ? 'plain' : on ? 'wait' : 'fail',
+    tone: !isBroken ? program : !hasPower ? 'plain' : (absence?.tone ?? 'wait'),
     detail,
     detailColor: isBroken ? 'tone' : options.detailColor,
     reference: `components/${address}`,

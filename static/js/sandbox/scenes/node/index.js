@@ -1,4 +1,4 @@
-/** The Node scene: one worker, with its programs and one of its pods in detail. */
+/** The Node scene: one node, with its programs and one of its pods in detail. */
 import { Cpu } from 'lucide';
 import { t } from '../../i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';

@@ -1,7 +1,7 @@
 /** The machine and pod that the Node scene shows. The rows are described in k8sarch/explain/scenes/node/. */
 import { componentState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { machinesOf } from '../kit/machines.js';
+import { hostsOf, machinesOf } from '../kit/machines.js';
 import { matchesReference } from '../kit/references.js';
 
 /** @typedef {ReturnType<typeof subjectOf>} Subject */
@@ -15,7 +15,7 @@ const byPlace = (one, other) => one.place - other.place;
  */
 export function subjectOf({ projection, tables, focus, now }) {
   const head = tables?.subject?.node;
-  const workers = machinesOf(projection, 'worker');
+  const workers = hostsOf(projection);
   const named = rowsOf(projection, 'pods').find(([key]) => matchesReference(focus, `pods/${key}`));
   /** @type {string} */
   const machine =

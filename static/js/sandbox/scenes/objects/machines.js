@@ -1,9 +1,9 @@
-/** The workers: the pods that run on each, its disks, and why it accepts no new pods. */
+/** The nodes: the pods that run on each, its disks, and why it accepts no new pods. */
 import { Ban, HardDrive } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { columnsFor, grid } from '../kit/boxes.js';
-import { MACHINE_HEADER, MACHINE_PADDING, machine, machinesOf } from '../kit/machines.js';
+import { hostsOf, MACHINE_HEADER, MACHINE_PADDING, machine } from '../kit/machines.js';
 import { longestName, pod, podGrid, podsOn } from '../kit/pods.js';
 import { CHIP_HEIGHT, chip } from '../kit/shapes.js';
 
@@ -28,14 +28,11 @@ function chipsOf(projection, name, claims) {
 /** Lay out the machines. `own` are the pods that the scene is about, or null for all. */
 export function measureMachines(canvas, own, claims) {
   const { projection } = canvas.input;
-  const most = Math.max(
-    0,
-    ...machinesOf(projection, 'worker').map((name) => podsOn(projection, name).length),
-  );
+  const most = Math.max(0, ...hostsOf(projection).map((name) => podsOn(projection, name).length));
   const isLong = longestName(rowsOf(projection, 'pods')) > 56;
   const allHeight = most > (isLong ? 2 : 4) ? 3 * ROW : 68;
   const byKey = new Map(own?.map((each) => [each.key, each]));
-  const hosts = machinesOf(projection, 'worker').map((name) => {
+  const hosts = hostsOf(projection).map((name) => {
     const all = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));
     const mine = all.filter(([key]) => !own || byKey.has(key));
     const readers = mine.map(([key]) => byKey.get(key)).filter((each) => each?.reads.length);

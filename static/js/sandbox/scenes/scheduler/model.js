@@ -23,7 +23,8 @@ export function modelOf(input) {
   /** @type {(key: string) => Record<Resource, number>} */
   const requestsOf = (key) => tables?.requests?.[key] ?? NOTHING;
   const isInFocus = (key) => matchesReference(focus, `pods/${key}`);
-  const nodes = machinesOf(projection, 'worker')
+  const planes = machinesOf(projection, 'control-plane').filter((name) => tables?.nodes?.[name]);
+  const nodes = [...machinesOf(projection, 'worker'), ...planes]
     .map((name) => {
       const pods = podsOn(projection, name);
       const row = tables?.nodes?.[name];

@@ -1,0 +1,166 @@
+"""The processes of machines, and the files that decide whether they run.
+
+A component that does not run has a `why`, unless it has crashed, is switched off, or has never started:
+
+    stopped   it was asked to end            gone      its manifest was moved or deleted
+    starting  it is about to start           invalid   its manifest is not a valid pod
+    failed    it exits with an `error`       image     its image cannot be pulled
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8sarch.cluster import (
+    Change,
+    FileChanged,
+    ImagePullFailed,
+    ManifestRejected,
+    PodAccepted,
+    PodKilled,
+    ProcessFailed,
+    ProcessFrozen,
+    ProcessStarted,
+    ProcessStopped,
+    ProcessThawed,
+)
+from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS, component_of, component_with_manifest, without_header
+from k8sarch.sandbox.projection.folds.availability import update_writable
+from k8sarch.sandbox.projection.rows import Fold, Row, shortened
+
+if TYPE_CHECKING:
+    from k8sarch.sandbox.projection.projection import Projection
+
+STARTING_WORDS = {
+    "scheduler": "stands by",
+    "controller-manager": "stands by",
+    "kubelet": "starting",
+    "runtime": "running",
+    "kube-proxy": "in step",
+    "api-server": "serving",
+    "etcd": "starting",
+}
+
+
+def add_component(projection: Projection, machine: str, program: str, *, running: bool = False) -> None:
+    projection.set(
+        "components",
+        f"{machine}/{program}",
+        machine=machine,
+        program=program,
+        running=running,
+        frozen=False,
+        leads=False,
+        term=None,
+        word="",
+        change=projection.number,
+    )
+
+
+def _row_in_trouble(projection: Projection, machine: str, program: str) -> Row | None:
+    """Return the row of a component. A kubelet of the control plane gets one only when it has trouble."""
+    rows, key = projection.tables["components"], f"{machine}/{program}"
+    if key not in rows and program in NODE_PROGRAMS:
+        add_component(projection, machine, program)
+    return rows.get(key)
+
+
+def _set_why(projection: Projection, key: str, why: str, error: str = "") -> bool:
+    """Say why a component does not run. Returns whether that is news."""
+    row = projection.tables["components"].get(key)
+    if row is None or (row.get("why", ""), row.get("error", "")) == (why, shortened(error)):
+        return False
+    projection.set("components", key, why=why, error=error, change=projection.number)
+    return True
+
+
+def _process_started(projection: Projection, change: Change, fact: ProcessStarted | ProcessThawed) -> None:
+    key = f"{fact.machine}/{fact.process}"
+    row = projection.tables["components"].get(key)
+    if row["word"] if row else not projection.scope.omits_process(key):  # a first start is no event
+        projection.add_event(change, "event", f"components/{key}")
+    if row is not None:
+        # If the lease of a thawed leader has expired, it will notice soon.
+        word = "leads" if row["leads"] and fact.process != "etcd" else STARTING_WORDS[fact.process]
+        projection.set("components", key, running=True, frozen=False, word=word, change=change.number)
+        _set_why(projection, key, "")
+        update_writable(projection, change)
+
+
+def _process_stopped(projection: Projection, change: Change, fact: ProcessStopped) -> None:
+    key = f"{fact.machine}/{fact.process}"
+    if row := _row_in_trouble(projection, fact.machine, fact.process):
+        word = "off" if fact.process in projection.tables["switches"] else "stopped"
+        fields = {"running": False, "frozen": False, "leads": False}
+        projection.set("components", key, **fields, word=word, change=change.number)
+        if not (fact.exit_code or word == "off" or row.get("why")):
+            _set_why(projection, key, "stopped")
+    projection.add_event(change, "event", f"components/{key}", warning=True)
+    update_writable(projection, change)
+
+
+def _process_frozen(projection: Projection, change: Change, fact: ProcessFrozen) -> None:
+    key = f"{fact.machine}/{fact.process}"
+    if _row_in_trouble(projection, fact.machine, fact.process):
+        projection.set("components", key, running=True, frozen=True, word="frozen", change=change.number)
+    projection.add_event(change, "event", f"components/{key}", warning=True)
+    update_writable(projection, change)
+
+
+def _process_failed(projection: Projection, change: Change, fact: ProcessFailed) -> None:
+    """A crash loop repeats its error, which is listed only once."""
+    key = f"{fact.machine}/{fact.process}"
+    row = _row_in_trouble(projection, fact.machine, fact.process)
+    if row is None or _set_why(projection, key, "failed", without_header(fact.message)):
+        projection.add_event(change, "event", f"components/{key}", warning=True)
+
+
+def _file_changed(projection: Projection, change: Change, fact: FileChanged) -> None:
+    if change.at:
+        projection.add_event(change, "event", f"machines/{fact.machine}")
+    key = component_with_manifest(fact.machine, fact.path)
+    if not fact.exists and projection.tables["components"].get(key, {}).get("why") == "invalid":
+        _set_why(projection, key, "gone")  # it has no pod that the kubelet could stop
+
+
+def _manifest_rejected(projection: Projection, change: Change, fact: ManifestRejected) -> None:
+    key = component_with_manifest(fact.node, fact.path)
+    _set_why(projection, key, "invalid", fact.error.removeprefix(f"{fact.path}: "))
+    projection.add_event(change, "event", f"machines/{fact.node}", warning=True)
+
+
+def _pod_accepted(projection: Projection, change: Change, fact: PodAccepted) -> None:
+    key = component_of(fact.pod)
+    row = projection.tables["components"].get(key)
+    if row and not row["running"] and change.at:
+        _set_why(projection, key, "starting")
+
+
+def _pod_killed(projection: Projection, change: Change, fact: PodKilled) -> None:
+    key = component_of(fact.pod)
+    if fact.why == "its manifest is gone":
+        _set_why(projection, key, "gone")
+    elif projection.tables["components"].get(key, {}).get("why") != "invalid":
+        _set_why(projection, key, "starting")
+
+
+def _image_pull_failed(projection: Projection, change: Change, fact: ImagePullFailed) -> None:
+    for program, name in STATIC_PODS.items():
+        key = f"{fact.node}/{program}"
+        if name in fact.image and projection.tables["components"].get(key, {}).get("why") == "starting":
+            _set_why(projection, key, "image", fact.image)
+    projection.add_event(change, "event", f"nodes/{fact.node}", warning=True)
+
+
+FOLDS: dict[str, Fold] = {
+    "FileChanged": _file_changed,
+    "ImagePullFailed": _image_pull_failed,
+    "ManifestRejected": _manifest_rejected,
+    "PodAccepted": _pod_accepted,
+    "PodKilled": _pod_killed,
+    "ProcessFailed": _process_failed,
+    "ProcessFrozen": _process_frozen,
+    "ProcessStarted": _process_started,
+    "ProcessStopped": _process_stopped,
+    "ProcessThawed": _process_started,
+}

@@ -1,0 +1,33 @@
+"""The switch for the system pods, and a component whose manifest is moved."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.test_axe import axe_violations
+from tests.browser.test_sandbox import open_new
+
+pytestmark = pytest.mark.browser
+
+
+def test_moved_manifest_is_drawn_explained_and_rewound(site, page, take_pictures):
+    stage = open_new(page, site, control_plane=1)
+    scheduler = stage.thing("components/cp-1/scheduler")
+    dns = stage.root.locator("[data-see^='pods/kube-system/coredns-']")
+    expect(dns).to_have_count(0)
+
+    page.get_by_role("button", name="System pods").click()
+    expect(dns).to_have_count(2)
+    expect(scheduler).to_contain_text("kube-scheduler.yaml")
+
+    stage.stand_at(stage.pause() + 2)
+    before = stage.now() - 1
+    stage.play()
+    stage.type("ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp")
+    expect(scheduler).to_contain_text("stopped: its file is gone")
+    scheduler.click()
+    expect(stage.root).to_contain_text("The scheduler on cp-1 stopped because you moved its manifest.")
+    assert not axe_violations(page)
+    take_pictures(page, "system-pods")
+
+    stage.send(do="go", at=round(before * 1e6))
+    expect(scheduler).to_contain_text("kube-scheduler.yaml")

@@ -210,10 +210,12 @@ def is_sample(container: Document) -> bool:
 
 
 def sources_of(worker: PodWorker) -> dict[Source, bool]:
-    """Return the sources that a pod needs, as the keys of a dict."""
-    if worker.is_static:
-        return {}
-    pod = worker.pod
+    """Return the sources that a pod needs. A static pod needs none."""
+    return {} if worker.is_static else sources_in(worker.pod)
+
+
+def sources_in(pod: Document) -> dict[Source, bool]:
+    """Return the sources that a pod refers to, as the keys of a dict."""
     namespace, spec = pod["metadata"]["namespace"], pod["spec"]
     found: dict[Source, bool] = {}
 

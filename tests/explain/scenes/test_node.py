@@ -126,7 +126,7 @@ def test_any_focus_opens_a_worker():
         "*",
         "pods/",
         "pods/[",
-        "machines/cp-1",
+        "machines/registry",
         "components/x/y",
         "workloads",
         "change/3",

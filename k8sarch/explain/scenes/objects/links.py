@@ -4,7 +4,7 @@ from itertools import islice
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.selectors import document_selects, has_labels
-from k8sarch.cluster.kubelet.sources import CONFIG_MAPS, SECRETS, sources_of
+from k8sarch.cluster.kubelet.sources import CONFIG_MAPS, SECRETS, sources_in
 from k8sarch.explain.scenes.rows import Row
 
 from .documents import ITEMS_MAX, PLURALS, Stored, owner_of, reference_of, short
@@ -21,7 +21,7 @@ def used_by(pod: Document) -> list[str]:
         if volume.get("persistentVolumeClaim")
     ]
     sources = [
-        (each.resource, each.name) for each in sources_of(pod) if each.resource in (CONFIG_MAPS, SECRETS)
+        (each.resource, each.name) for each in sources_in(pod) if each.resource in (CONFIG_MAPS, SECRETS)
     ]
     return [
         reference_of(resource, f"{pod['metadata']['namespace']}/{short(name, 253)}")

@@ -141,6 +141,7 @@ class Runcluster(Remote):
         self.spawn("runcluster", sys.executable, MANAGE, "runcluster", "--kubeconfig", self.kubeconfig)
         self.wait_for("runcluster", lambda: "Ready" in (self.folder / "runcluster.log").read_text())
         super().start()
+        self.remove_kubeadm_objects()
 
     def set_power(self, node: str, is_on: bool) -> None:
         self.call("POST", "/k8sarch/faults", power_command(node, is_on))
@@ -230,17 +231,7 @@ class ControlPlane(Remote):
             "volumeBindingMode": "WaitForFirstConsumer",
         }
         self.call("POST", path_of("storageclasses"), storage)
-        labels = {"k8s-app": "kube-dns"}
-        resources = {"requests": {"cpu": "100m", "memory": "70Mi"}, "limits": {"memory": "170Mi"}}
-        pod = {
-            "containers": [{"name": "coredns", "image": "coredns", "resources": resources}],
-            "priorityClassName": "system-cluster-critical",
-        }
-        template = {"metadata": {"labels": labels}, "spec": pod}
-        spec = {"replicas": 2, "selector": {"matchLabels": labels}, "template": template}
-        self.call(
-            "POST", path_of("deployments", "kube-system"), {"metadata": {"name": "coredns"}, "spec": spec}
-        )
+        self.add_dns_pods()
         self.wait_for(
             "coredns", lambda: self.items("deployments", "kube-system")[0]["status"].get("readyReplicas") == 2
         )

@@ -1,5 +1,6 @@
 """What a scenario is played on, and the simulated cluster that runs in this process, in cluster time."""
 
+import re
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from functools import cache
@@ -25,6 +26,7 @@ from tests.differential.resources import path_of
 
 Handler = Callable[[str, Document], None]  # takes ADDED, MODIFIED or DELETED, and the object
 KUBECTL_TIMEOUT = 150  # seconds
+OF_KUBEADM = re.compile(r"kubeadm.*|kubelet-config|cluster-info|kube-proxy|kindnet|(system:)?coredns")
 NO_END = ("kubectl did not end", 1)
 
 
@@ -57,6 +59,40 @@ class Target(ABC):
     def items(self, resource: str, namespace: str = "") -> list[Document]:
         return self.call("GET", path_of(resource, namespace))[1].get("items") or []
 
+    def remove_kubeadm_objects(self) -> None:
+        """Make a simulated cluster like the recorded one, which was not installed by kubeadm: its control
+        plane runs outside of any node, and it has no add-ons. The static pods go on running."""
+        self.kubectl("delete nodes -l node-role.kubernetes.io/control-plane")
+        self.kubectl("delete daemonsets,deployments --all -n kube-system")
+        self.kubectl("delete pods --all -n kube-system --force")
+        for resource in (
+            "configmaps",
+            "serviceaccounts",
+            "roles",
+            "rolebindings",
+            "clusterroles",
+            "clusterrolebindings",
+        ):
+            for metadata in (each["metadata"] for each in self.items(resource)):
+                if OF_KUBEADM.fullmatch(metadata["name"]):
+                    self.call(
+                        "DELETE", f"{path_of(resource, metadata.get('namespace', ''))}/{metadata['name']}"
+                    )
+        self.add_dns_pods()
+        self.sleep(10)
+
+    def add_dns_pods(self) -> None:
+        """Create the two pods that stood for CoreDNS in the recorded cluster."""
+        labels = {"k8s-app": "kube-dns"}
+        resources = {"requests": {"cpu": "100m", "memory": "70Mi"}, "limits": {"memory": "170Mi"}}
+        container = {"name": "coredns", "image": "coredns/coredns", "resources": resources}
+        pod = {"priorityClassName": "system-cluster-critical", "containers": [container]}
+        template = {"metadata": {"labels": labels}, "spec": pod}
+        spec = {"replicas": 2, "selector": {"matchLabels": labels}, "template": template}
+        self.call(
+            "POST", path_of("deployments", "kube-system"), {"metadata": {"name": "coredns"}, "spec": spec}
+        )
+
 
 def input_flags(arguments: str) -> list[str]:
     """The flags with which kubectl reads manifests. Without validation, it need not download the schemas."""
@@ -70,7 +106,7 @@ def power_command(node: str, is_on: bool) -> str:
 
 @cache
 def _fresh_cluster(seed: int) -> bytes:
-    """A checkpoint of the cluster that `runcluster` starts."""
+    """A checkpoint of the cluster that `runcluster` starts, without what the recorded one lacks."""
     spec = spec_from(
         {
             "control_planes": 3,
@@ -81,16 +117,16 @@ def _fresh_cluster(seed: int) -> bytes:
         }
     )
     cluster = Cluster(spec, keeps_history=False)
-    cluster.run(seconds(20))
-    cluster.take_changes()
+    cluster.run(seconds(10))
+    InProcess(cluster=cluster).remove_kubeadm_objects()
     return cluster.checkpoint()
 
 
 class InProcess(Target):
     """A fresh simulated cluster, with the kubectl of the page."""
 
-    def __init__(self, seed: int = 1) -> None:
-        self.cluster = Cluster.from_checkpoint(_fresh_cluster(seed))
+    def __init__(self, seed: int = 1, cluster: Cluster | None = None) -> None:
+        self.cluster = cluster or Cluster.from_checkpoint(_fresh_cluster(seed))
         self._calls = 0
         self._answer: ApiAnswered | TerminalPrinted | None = None
         self._watches: dict[int, Handler] = {}

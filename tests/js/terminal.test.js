@@ -8,7 +8,7 @@ import {
   unprinted,
   withoutEscapes,
 } from '../../static/js/sandbox/terminal/output.js';
-import { hereDocument } from '../../static/js/sandbox/terminal/syntax.js';
+import { hereDocument, isUnfinished } from '../../static/js/sandbox/terminal/syntax.js';
 
 const typed = (...keys) => {
   const line = new LineEditor(['get pods', 'get nodes', 'top pods']);
@@ -52,4 +52,9 @@ test('output can set colours, but cannot move the cursor or make the terminal an
 
 test('a saved text cannot end its here-document', () => {
   assert.equal(hereDocument('EOF\nls'), "<<'EOF_'\nEOF\nls\nEOF_");
+});
+
+test('a command can follow a here-document', () => {
+  assert.equal(isUnfinished('cat <<EOF\na\nEOF\nls'), false);
+  assert.equal(isUnfinished('cat <<EOF\na\nEOF\ncat <<END\nb'), true);
 });

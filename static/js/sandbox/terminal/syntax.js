@@ -70,10 +70,14 @@ export function commandsIn(text) {
  * Whether a shell would wait for more.
  *
  * @param {string} text
+ * @returns {boolean}
  */
 export function isUnfinished(text) {
   const word = text.match(/<<-?\s*["']?(\w+)/)?.[1];
-  if (word) return !new RegExp(`\\n\\s*${word}\\s*$`).test(text);
+  if (word) {
+    const end = new RegExp(`\\n\\s*${word}[ \\t\\r]*(\\n|$)`).exec(text);
+    return !end || isUnfinished(text.slice(end.index + end[0].length));
+  }
   const bare = text.replace(/\\[^\n]|'[^']*'|"(?:\\.|[^"\\])*"/g, '_');
   return (
     /['"]/.test(bare) ||

@@ -171,7 +171,8 @@ def impairments(rng: Rng, spec: ClusterSpec, storm: int) -> list[tuple[int, str]
     for name in SENTENCES:
         machine = rng.pick((*spec.control_plane_names(), *spec.worker_names()))
         begins = seconds(20) + rng.below(storm)
-        ends = min(begins + rng.below(PATIENT_MOST), storm - IMPAIRMENTS_END)
+        # The back-off of an etcd that crashed can last as long again as the fault.
+        ends = begins + min(rng.below(PATIENT_MOST), (storm - IMPAIRMENTS_END - begins) // 2)
         if begins < ends:
             lines += [(begins, f"fault {name} machine={machine}"), (ends, f"heal {name} machine={machine}")]
     return sorted(lines)

@@ -13,8 +13,8 @@ through an annotation of its Service, so changes reach it only while kube-proxy 
 import json
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from hashlib import blake2b
-from typing import NamedTuple
 
 from ..api.document import Document, get, key_of
 from ..api.gateway_definitions import CLASSES, GATEWAYS, GROUP, ROUTES, SPECS
@@ -41,7 +41,8 @@ PLAIN_NAME = re.compile("[a-z][-a-z0-9]{0,40}")
 PARTS = ("services", "deployments")
 
 
-class Affected(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class Affected:
     """The keys that a change of `resource` can affect."""
 
     resource: str

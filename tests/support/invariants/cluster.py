@@ -228,7 +228,7 @@ def addresses_are_unique(known: Known, change: Change) -> Violations:
         return
     if fact.resource == "pods" and is_active(fact.document):
         address = get(fact.document, "status.podIP")
-        if address:
+        if address and not get(fact.document, "spec.hostNetwork"):
             for key, other in known.objects["pods"].items():
                 if key != key_of(fact) and is_active(other) and get(other, "status.podIP") == address:
                     yield f"pods {key} and {key_of(fact)} both have the address {address}"

@@ -59,7 +59,12 @@ ACTIVITIES = (
     Activity(
         "nodes",
         gettext_noop("Breaking and repairing machines"),
-        "binaries/|faults/|kernel/|node_lifecycle|node_status|eviction|ipmitool|kubeadm|ssh|systemd|systemctl",
+        "binaries/|faults/|kernel/|node_lifecycle|node_status|eviction|ipmitool|ssh|systemd|systemctl",
+    ),
+    Activity(
+        "installation",
+        gettext_noop("Installing and upgrading a cluster"),
+        "kubeadm|tools/(apt|kernel_settings)|installation/(downloads|versions)|tls_bootstrap",
     ),
     Activity("control-plane", gettext_noop("Studying etcd and watches"), "etcd|client/|watch"),
 )

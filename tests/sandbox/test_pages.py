@@ -9,10 +9,22 @@ from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.limits import SANDBOXES_A_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
+from k8sarch.sandbox.web.forms import NewSandboxForm
 from k8sarch.sandbox.web.rights import DRIVE, right_to
 
 pytestmark = pytest.mark.django_db(transaction=True)
 FORM = {"name": "Mine", "control_planes": "3", "workers": "4", "zones": "2", "shop": "on", "seed": "5"}
+
+
+@pytest.mark.parametrize(
+    ("choice", "expected"),
+    [("machines", {"start": "machines", "app": "none"}), ("v1.36.2", {"version": "v1.36.2", "app": "shop"})],
+)
+def test_form_offers_bare_machines_and_older_versions(choice, expected):
+    form = NewSandboxForm(FORM | {"version": choice})
+
+    assert form.is_valid()
+    assert expected.items() <= form.spec().plain().items()
 
 
 def test_form_creates_a_sandbox_with_the_given_spec():

@@ -39,7 +39,7 @@ ADVICE = {
         "To see whether the kubelets work: kubectl get nodes, or ssh worker-1 systemctl status kubelet",
     ),
     **dict.fromkeys(
-        ("crictl", "iptables-save", "journalctl", "ss"),
+        ("apt", "apt-get", "crictl", "iptables-save", "journalctl", "ss"),
         "It is on the machines of the cluster. To enter one: ssh worker-1",
     ),
     "dmesg": "To see what happened: kubectl events --all-namespaces",

@@ -90,7 +90,7 @@ class Service:
         except StartError as error:
             self.exited(error.exit_code)
 
-    def stop(self) -> None:
+    def stop(self, _: None = None) -> None:
         """Stop the program, and do not restart it."""
         self.systemd.disarm(f"{self.name}: restart")
         state = self.state

@@ -4,7 +4,6 @@ from collections.abc import Callable
 from itertools import count
 from typing import Any
 
-from ...apiserver.messages import Request
 from ...client.client import CALL_TIMEOUT, Client
 from ...kernel.clock import seconds
 from ...kernel.component import Component
@@ -29,7 +28,7 @@ class Exchange(Component):
         self.peer = ""
         self.client = Client(self, "")
 
-    def ask(self, peer: Endpoint | str, message: Request | Any) -> None:
+    def ask(self, peer: Endpoint | str, message: Any) -> None:
         if isinstance(peer, str):
             self.peer = peer
             self.send(peer, message)

@@ -9,8 +9,10 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from ...installation.manifests import ETCD_DATA
+from ...installation.node_files import CRI_SOCKET
 from ...installation.packages import FORWARDING, installed
 from ...installation.versions import parse_version
+from ...runtime.runtime import cri_error
 from ...systemd.units import WANTS
 from .run import KubeadmError, Run, Steps
 from .settings import IMAGES, pull_image
@@ -48,8 +50,7 @@ def in_use(run: Run, paths: Iterable[str], ports: Iterable[int] = ()) -> Problem
 
 
 def node_problems(run: Run) -> Problems:
-    if "runtime" not in run.machine.components:
-        why = "dial unix /var/run/containerd/containerd.sock: connect: no such file or directory"
+    if why := cri_error(run.machine, CRI_SOCKET):
         yield "CRI", f"container runtime is not running: {why}"
     if not run.files.exists(f"{WANTS}/kubelet.service"):
         yield (

@@ -63,8 +63,7 @@ def empty(run: Run, folder: str) -> None:
 
 def clean_up(run: Run) -> Steps:
     yield "[reset] Stopping the kubelet service"
-    if service := steps.kubelet_service(run):
-        service.stop()
+    steps.stop_kubelet(run)
     yield '[reset] Unmounting mounted directories in "/var/lib/kubelet"'
     yield from (
         partial(remove_pod, uid=uid) for uid in run.machine.component("containers", Containers).sandboxes

@@ -15,7 +15,9 @@ from ...installation.configuration import CONTROL_PLANE_LABELS, CONTROL_PLANE_TA
 from ...installation.node_files import KUBELET_CONFIG, KUBELET_FLAGS, kubelet_files
 from ...kernel.clock import minutes
 from ...kernel.component import RUNNING
-from ...systemd.systemd import Service, Systemd
+from ...kernel.cost import charge
+from ...kernel.machine import START_COST_MAX
+from ...systemd.systemd import Systemd
 from .run import KubeadmError, NotYet, Phases, Run, Steps
 
 HEALTH = {  # program → port and path
@@ -72,10 +74,15 @@ def write_manifest(run: Run, program: str) -> Steps:
     run.write({manifest_path(program): manifest_text(run, program)})
 
 
-def kubelet_service(run: Run) -> Service | None:
+def stop_kubelet(run: Run, restarts: bool = False) -> None:
+    """systemd acts after this step, whose budget could interrupt it."""
     systemd = run.machine.component("systemd", Systemd)
     systemd.reload()
-    return systemd.load("kubelet.service")
+    if service := systemd.load("kubelet.service"):
+        charge(START_COST_MAX // 4)
+        systemd.after(0, service.stop)
+        if restarts:
+            systemd.after(0, service.start)
 
 
 def kubelet_text(run: Run) -> str:
@@ -88,13 +95,7 @@ def start_kubelet(run: Run) -> Steps:
     flags = f'KUBELET_KUBEADM_ARGS="{run.flags.get("kubelet-args", "")}"\n'
     run.write({KUBELET_FLAGS: flags, KUBELET_CONFIG: kubelet_text(run)})
     yield "[kubelet-start] Starting the kubelet"
-    yield restart_kubelet
-
-
-def restart_kubelet(run: Run) -> None:
-    if service := kubelet_service(run):
-        service.stop()
-        service.start()
+    yield partial(stop_kubelet, restarts=True)
 
 
 def is_listening(run: Run, port: int) -> bool:

@@ -27,7 +27,7 @@ from .systemctl import service, systemctl
 EVERYWHERE: dict[str, Program] = {
     **ETCD_TOOLS,
     **dict.fromkeys(("kubectl", "k"), run_kubectl),
-    **dict.fromkeys(("less", "more"), cat),
+    **dict.fromkeys(("less", "more", "pager"), cat),
     **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
     "ipmitool": ipmitool,
     "openssl": openssl,

@@ -165,7 +165,7 @@ def change(call: Call, wanted: dict[str, Version | None], options: dict[str, str
         if version is None:
             call.print(f"Removing {name} ({label(before[name])}) ...\n")
             if service := systemd.load(f"{name}.service"):
-                service.stop()
+                systemd.after(0, service.stop)
             for path in filter(files.is_file, tree):
                 files.remove(path)
             continue

@@ -1,19 +1,20 @@
 """openssl: makes and reads keys, certificate requests and certificates.
 
 Source: the manual pages of OpenSSL 3.0.
-Simplified: openssl has only genrsa, genpkey, req, x509 and verify. Every new key is an Ed25519 key, also that
-of `genrsa`, and is not secret. `req` needs `-subj`. There are no configuration files and no passphrases, and
-the only extension that you can add is subjectAltName.
+Simplified: openssl has only genrsa, genpkey, req, x509, verify, dgst, and rsa for public keys. Every new key
+is an Ed25519 key, also that of `genrsa`, and is not secret. `req` needs `-subj`. There are no configuration
+files and no passphrases, and the only extension that you can add is subjectAltName.
 """
 
 from collections.abc import Callable
+from hashlib import sha256
 from ipaddress import ip_address
 from typing import Any
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from cryptography.hazmat.primitives.serialization import Encoding
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_public_key
 
 from ...api.x509 import SIGNATURE_COST, builder, derive_key, key_text, public_key_text
 from ...kernel.clock import days, seconds
@@ -32,6 +33,8 @@ OPTIONS = {  # those with "=" have a value
     "x509": "in= out= CA= CAkey= signkey= days= ext= checkend= copy_extensions= req CAcreateserial sha256 "
     "noout text subject issuer dates startdate enddate serial fingerprint pubkey",
     "verify": "CAfile=",
+    "rsa": "in= out= outform= pubin",
+    "dgst": "sha256 hex",
     "version": "",
 }
 ATTRIBUTES = {"CN": "3", "C": "6", "L": "7", "ST": "8", "O": "10", "OU": "11"}  # below 2.5.4
@@ -201,6 +204,18 @@ class Command:
             self.call.tasks.write(self.call.task, 2, f"{text}error {name or 'stdin'}: verification failed\n")
         return status
 
+    def convert_key(self) -> None:
+        """Pipes and files hold text, so each byte of DER becomes one character."""
+        key = self.load(self.options.get("in"), "public key", lambda text: load_pem_public_key(text.encode()))
+        encoding = Encoding.DER if self.options.get("outform", "").lower() == "der" else Encoding.PEM
+        content = key.public_bytes(encoding, PublicFormat.SubjectPublicKeyInfo)
+        self.write(self.options.get("out"), content.decode("latin-1"))
+
+    def digest(self) -> None:
+        for name, text in self.call.inputs(self.operands):
+            found = sha256(text.encode("latin-1" if "\0" in text else "utf-8", "replace")).hexdigest()
+            self.call.print(f"SHA2-256({'stdin' if name == '-' else name})= {found}\n")
+
     def version(self) -> None:
         self.call.print("OpenSSL 3.0.13 30 Jan 2024 (Library: OpenSSL 3.0.13 30 Jan 2024)\n")
 
@@ -211,6 +226,8 @@ COMMANDS: dict[str, Callable[[Command], int | None]] = {
     "req": Command.request,
     "x509": Command.certificate,
     "verify": Command.verify_files,
+    "rsa": Command.convert_key,
+    "dgst": Command.digest,
     "version": Command.version,
 }
 

@@ -8,7 +8,6 @@ run 60s
     The certificates on cp-1 expired
     The certificates on cp-2 expired
     The certificates on cp-3 expired
-    The certificates on workstation expired
 must not etcd on * no longer leads *
 
 ssh cp-1 killall etcd
@@ -30,7 +29,7 @@ ssh cp-2 kubeadm certs renew all | tail -1
     cp-2 got new certificates
 
 run 20s
-    etcd on cp-2 leads term 2 with 2 of 3 votes
+    etcd on cp-1 leads term 2 with 2 of 3 votes
     The load balancer uses the API server on cp-2 again
     The load balancer uses the API server on cp-1 again
 must etcd on * leads term * with 2 of 3 votes

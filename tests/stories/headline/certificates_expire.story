@@ -4,14 +4,23 @@
 
 cluster control_planes=3 workers=2 zones=1 seed=76 app=none certificates=20
 run 40s
-    cp-3/scheduler now leads: it holds the lease kube-scheduler
     cp-2/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/scheduler now leads: it holds the lease kube-scheduler
+    network-plugin started on worker-2
+    kube-proxy started on worker-2
+    network-plugin started on cp-3
+    kube-proxy started on cp-3
+    network-plugin started on worker-1
+    kube-proxy started on worker-1
+    network-plugin started on cp-2
+    kube-proxy started on cp-2
+    network-plugin started on cp-1
+    kube-proxy started on cp-1
     The certificates on cp-1 expired
     The certificates on cp-2 expired
     The certificates on cp-3 expired
-    The certificates on workstation expired
-    cp-3/scheduler no longer leads kube-scheduler: it could not renew the lease for 10 s
     cp-2/controller-manager no longer leads kube-controller-manager: it could not renew the lease for 10 s
+    cp-1/scheduler no longer leads kube-scheduler: it could not renew the lease for 10 s
 must cp-*/scheduler no longer leads kube-scheduler: it could not renew the lease for 10 s within 31s
 must cp-*/controller-manager no longer leads kube-controller-manager: it could not renew the lease for 10 s within 31s
 
@@ -33,13 +42,15 @@ run 1s
 must admin.conf * Jan 01, 2026 00:00 UTC   <invalid>       ca                      no*
 
 ssh cp-1 grep -c x509 /var/log/containers/kube-apiserver*.log
-    18
+    1
 
 run 1s
 must not 0
 
 shell "for host in cp-1 cp-2 cp-3; do ssh $host kubeadm certs renew all | grep serving; done"
     cp-1 got new certificates
+
+run 20s
     cp-2 got new certificates
     cp-3 got new certificates
     certificate for serving the Kubernetes API renewed
@@ -48,31 +59,30 @@ shell "for host in cp-1 cp-2 cp-3; do ssh $host kubeadm certs renew all | grep s
     certificate for serving etcd renewed
     certificate for serving the Kubernetes API renewed
     certificate for serving etcd renewed
-
-run 20s
 must cp-3 got new certificates
 must not * now leads: *
 
 scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config
-    workstation got new certificates
-    admin.conf                                    100% 5654     5.5MB/s   00:00
+    admin.conf                                    100% 1893     5.5MB/s   00:00
 
 kubectl get nodes
 run 1s
-    NAME       STATUS   ROLES    AGE   VERSION
-    worker-1   Ready    <none>   64s   v1.37.0
-    worker-2   Ready    <none>   64s   v1.37.0
+    NAME       STATUS   ROLES           AGE   VERSION
+    cp-1       Ready    control-plane   64s   v1.37.0
+    cp-2       Ready    control-plane   64s   v1.37.0
+    cp-3       Ready    control-plane   64s   v1.37.0
+    worker-1   Ready    <none>          64s   v1.37.0
+    worker-2   Ready    <none>          64s   v1.37.0
 must NAME * STATUS *
 
 ssh cp-1 killall kube-scheduler kube-controller-manager
+run 30s
     scheduler on cp-1 stopped
     controller-manager on cp-1 stopped
     ssh printed nothing
-
-run 30s
     scheduler started on cp-1
     controller-manager started on cp-1
-    cp-1/scheduler now leads: it holds the lease kube-scheduler
     cp-1/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/scheduler now leads: it holds the lease kube-scheduler
 must cp-1/scheduler now leads: it holds the lease kube-scheduler
 must cp-1/controller-manager now leads: it holds the lease kube-controller-manager

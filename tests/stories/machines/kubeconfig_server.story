@@ -1,0 +1,38 @@
+# rule: A component connects to the server that its kubeconfig named when it started. The address of a control plane machine needs no load balancer.
+# source: kubernetes.io, "Organizing Cluster Access Using kubeconfig Files"; client-go/tools/clientcmd
+# shows: ConnectionFailed NodeSilent NodeHeardAgain
+
+cluster control_planes=1 workers=1 zones=1 seed=7 app=none
+run 10s
+shell "ssh worker-1 kubectl get nodes"
+run 1s
+must The connection to the server localhost:8080 was refused*
+
+shell "ssh worker-1 'sed -i s/load-balancer:6443/192.168.1.1:6553/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'"
+run 60s
+must Node worker-1 *Ready=Unknown*
+why node/worker-1
+must why *kubelet.conf*
+
+shell "ssh worker-1 journalctl -u kubelet -n 5"
+run 1s
+must *dial tcp 192.168.1.1:6553: connect: connection refused*
+
+shell "ssh cp-1 'sed -i s/:6443/:6444/ /etc/kubernetes/scheduler.conf /etc/kubernetes/controller-manager.conf; killall kube-scheduler kube-controller-manager'"
+run 15s
+must cp-1/scheduler cannot connect *refused
+must cp-1/controller-manager cannot connect *refused
+
+shell "kubectl logs -n kube-system kube-scheduler-cp-1"
+run 1s
+must *:6444: connect: connection refused*
+
+fault power_off machine=load-balancer
+run 1s
+
+shell "ssh worker-1 'sed -i s/:6553/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'"
+run 15s
+
+shell "kubectl config set-cluster kubernetes --server=https://cp-1:6443; kubectl get nodes"
+run 1s
+must worker-1   Ready *

@@ -49,7 +49,7 @@ ACTIVITIES = (
     Activity(
         "access",
         gettext_noop("Granting and limiting access"),
-        "auth|rbac|roles|token|certificate|service_account|quota|pod_security",
+        "auth|rbac|roles|token|certificate|kubeconfig|openssl|pki|service_account|quota|pod_security",
     ),
     Activity(
         "extensions",

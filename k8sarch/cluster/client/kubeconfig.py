@@ -1,7 +1,8 @@
 """Kubeconfig files: which API server a client uses, and with which credentials.
 
 Source: client-go `tools/clientcmd/loader.go`, `client_config.go`, `validation.go`.
-Simplified: a kubeconfig has no credential plugins, proxies or extensions.
+Simplified: a kubeconfig has no credential plugins, proxies or extensions. The token in the kubeconfig of a
+component is not checked.
 """
 
 import posixpath

@@ -12,7 +12,7 @@ from .parser import start_of_documents
 from .verbs import VERBS
 
 QUOTED = re.compile(r"""\\.|'[^']*'|"(?:\\.|[^"\\$`])*\"""", re.DOTALL)
-SHELL = re.compile(r"[|&;<>`\n]|\$[\w({?]|(?<=\s)#")  # outside quotes, only a shell understands these
+SHELL = re.compile(r"[|&;<>`\n]|\$[\w({?]|(?<=\s)(#|~/)")  # outside quotes, only a shell understands these
 FILE = re.compile(
     r"\s(-R?[fk]|--(filename|kustomize|from-file|from-env-file|patch-file|cert|key)[ =]|kustomize\b)|file="
 )
@@ -39,6 +39,7 @@ PROGRAMS = host.PROGRAMS | {
     "ssh",
     "scp",
     "ipmitool",
+    "openssl",
     "sudo",
 }
 WORDS = ("for", "while", "until", "if", "case", "function", "!", "{", "")  # how a script can also begin

@@ -29,6 +29,7 @@ READING = (
     "export",
     "ipmitool",
     "ls",
+    "openssl",
     "pwd",
     "rm",
     "sleep",

@@ -97,18 +97,41 @@ def test_watch_redraws_while_another_tab_changes_the_cluster(site: Server, page:
     expect(stage.screen).to_contain_text("^C")
 
 
-def test_shells_of_a_container_and_of_a_machine_last_until_exit(site: Server, page: Page):
+def test_shell_of_a_container_lasts_until_exit(site: Server, page: Page):
     stage = open_new(page, site)
     for line, shown in (
         ("kubectl exec -it deploy/web -n shop -- sh", "/ #"),
         ("cd /etc", "/etc #"),
         ("ls | grep hosts", "grep hostshosts"),
         ("exit", "# exitworkstation$"),
-        ("ssh worker-1", "root@worker-1:"),
-        ("systemctl status kubelet", "running"),
     ):
         stage.type(line)
         expect(stage.screen).to_contain_text(re.compile(r"\s*".join(map(re.escape, shown))))
+
+
+def test_a_session_on_a_machine_edits_its_files(site: Server, page: Page, take_pictures):
+    stage, keys = open_new(page, site), page.keyboard
+
+    def enter(line: str, shown: str) -> None:
+        stage.paste(line)
+        keys.press("Enter")
+        expect(stage.screen).to_contain_text(re.compile(r"\s*".join(map(re.escape, shown))))
+
+    enter("ssh worker-1", "root@worker-1:~#")
+    enter("sudo -i\nexit\nUNIT=kubelet && cd /etc", "root@worker-1:/etc#")
+    keys.type("sudo vi default/ku")
+    keys.press("Tab")
+    expect(stage.screen).to_contain_text("default/kubelet")
+    keys.press("Enter")
+    expect(stage.editor).to_be_focused()
+    keys.type("A--max-pods=50")
+    keys.press("Escape")
+    take_pictures(page, "ssh-editor", at_own_size=True)
+    keys.type(":wq\n")
+    expect(stage.prompt).to_be_focused()
+    enter("systemctl restart $UNIT; systemctl status $UNIT -n 0", "--max-pods=50")
+    take_pictures(page, "ssh", at_own_size=True)
+    enter("reboot", "Broken pipeworkstation$")
 
 
 def test_vi_and_kubectl_edit_open_the_editor_and_return(site: Server, page: Page, take_pictures):

@@ -70,6 +70,8 @@ def system_files(machine: str) -> Tree:
     return {
         **dict.fromkeys(EMPTY_FOLDERS),
         "/etc/hostname": f"{machine}\n",
+        "/etc/hosts": f"127.0.0.1 localhost\n127.0.1.1 {machine}\n",
+        "/etc/os-release": 'PRETTY_NAME="Simulated Linux"\nID=simulated\nID_LIKE=debian\n',
         "/etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n",
         "/usr/bin/containerd": executable("containerd", "v2.1.0"),
         CONTAINERD_CONFIG: CONTAINERD_DEFAULTS,

@@ -294,6 +294,8 @@ class Containers(Component):
         if self.sandboxes.get(sandbox.uid) is sandbox:
             self.stopped = [*self.stopped, sandbox][-STOPPED_MAX:]
             change = self.remove_sandbox(sandbox.uid)
+            for process in sandbox.processes.values():
+                process.files = None
             self.send(f"{self.machine.name}/runtime", SandboxGone(sandbox.uid, was_asked=False), (change,))
 
     def kill(self, sandbox: Sandbox, process: Process, why: str) -> None:

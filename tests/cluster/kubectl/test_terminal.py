@@ -75,7 +75,7 @@ def test_a_script_prints_what_it_would_print_in_bash(cluster, typed, printed, ex
     [
         ("docker ps", "kubectl get pods"),
         ("sudo podman container logs web", "kubectl logs POD"),
-        ("ssh worker-1 crictl ps", "kubectl get pods"),
+        ("crictl ps", "ssh worker-1"),
         ("helm install web ./chart", "Connect kubectl"),
         ("systemctl status kubelet", "ssh worker-1 systemctl status kubelet"),
         ("kubectl get ns -o json | jq .items", "-o jsonpath="),

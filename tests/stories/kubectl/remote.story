@@ -20,14 +20,9 @@ must 3
 must *connect to host worker-2 port 22: No route to host
 must *connect to host worker-3 port 22: No route to host
 
-ssh admin@worker-1 systemctl status containerd
-    ● containerd.service - containerd container runtime
-         Active: active (running)
+ssh admin@worker-1 systemctl status containerd | grep -o "Active.*)"
+    Active: active (running)
 must *Active: active (running)
-
-ssh worker-1 systemctl start kubelet
-    Failed to start kubelet.service: Interactive authentication required.
-must *Interactive authentication required.
 
 ssh worker-9 uptime
     ssh: Could not resolve hostname worker-9: Name or service not known

@@ -11,6 +11,7 @@ from ..kubeadm import kubeadm
 from .apt import apt, apt_mark, gpg
 from .common import no_editor
 from .crictl import crictl
+from .diff import diff
 from .ipmitool import ipmitool
 from .iptables import iptables, iptables_save
 from .journalctl import journalctl
@@ -29,6 +30,7 @@ EVERYWHERE: dict[str, Program] = {
     **dict.fromkeys(("kubectl", "k"), run_kubectl),
     **dict.fromkeys(("less", "more", "pager"), cat),
     **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
+    "diff": diff,
     "ipmitool": ipmitool,
     "openssl": openssl,
     "scp": scp,

@@ -85,7 +85,7 @@ class Request(NamedTuple):
                     self.call, [line[(len(line) - len(line.lstrip())) // 2 :] for line in lines]
                 )
             case "yaml":
-                return print_lines(self.call, [yaml_text(value)])
+                return print_lines(self.call, [yaml_text(value).rstrip()])
             case "go-template":
                 try:
                     nodes = go_template.parsed(self.options.get("template", ""))

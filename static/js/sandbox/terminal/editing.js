@@ -25,7 +25,9 @@ export async function editFile(session, line, program, file) {
     isManifest: /\.ya?ml['"]?$/.test(file) && !/^apiVersion: \S*(config|kubeadm)\.k8s\.io/m.test(output),
     keys: program.startsWith('vi') ? 'vim' : program === 'nano' ? 'nano' : undefined,
     async save(text) {
-      const error = await session.query(`cat > ${file} ${hereDocument(text)}`, { movesClock: session.isOnMachine });
+      const error = await session.query(`cat > ${file} ${hereDocument(text)}`, {
+        movesClock: session.isOnMachine,
+      });
       return { isSaved: !error, message: error || t('Saved.') };
     },
   });

@@ -156,7 +156,8 @@ export class Session {
    * @returns {Promise<string[]>}
    */
   async complete(before, after) {
-    if (this.#remote && !(this.isOnMachine && KUBECTL.test(before))) return this.#completePath(lastWord(before));
+    if (this.#remote && !(this.isOnMachine && KUBECTL.test(before)))
+      return this.#completePath(lastWord(before));
     const line = before.replace(KUBECTL, (program) => program + (after.match(NAMESPACE)?.[0] ?? ''));
     const answer = await ask(this.page, { do: 'complete', line }, 'completions');
     return answer?.line === line ? answer.words : [];
@@ -251,10 +252,15 @@ export class Session {
     const entry = runCommand(this.page, this.#wrapped(line), { tab: this.tab, prompt: this.prompt, shown });
     if (IN_BACKGROUND.test(line)) return;
     const output = await this.#outputOf(entry);
-    if (remote && remote === this.#remote && entry.directory !== undefined) this.#follow(remote, entry.directory);
+    if (remote && remote === this.#remote && entry.directory !== undefined)
+      this.#follow(remote, entry.directory);
     const started = /\b(run|debug)\b/.test(line) && output.match(ENTERS)?.[1].match(EXEC);
     if (started && line.match(INTERACTIVE))
-      await this.#changeFolder(containerOf(started, remote, /\s--rm\b/.test(line)), '', this.echo(started[0]));
+      await this.#changeFolder(
+        containerOf(started, remote, /\s--rm\b/.test(line)),
+        '',
+        this.echo(started[0]),
+      );
   }
 
   /**

@@ -1,0 +1,147 @@
+"""ssh sessions, and the tools of a machine."""
+
+import pickle
+import shlex
+from fnmatch import fnmatchcase
+
+import pytest
+
+from k8sarch.cluster import (
+    Cluster,
+    ClusterSpec,
+    Interrupt,
+    TerminalPrinted,
+    changes_nothing,
+    command_from,
+    command_typed,
+    seconds,
+)
+
+STATIC_POD = """cat <<EOF >/etc/kubernetes/manifests/web.yaml
+apiVersion: v1
+kind: Pod
+metadata: {name: web, labels: {role: front}}
+spec: {containers: [{name: web, image: nginx}]}
+EOF"""
+WEB, POD = "$(crictl ps -q --name web)", "$(crictl pods -q --name web)"
+DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
+
+
+def in_session(line: str, name: str = "1") -> str:
+    return f"ssh worker-1 -S {name} {shlex.quote(line)}"
+
+
+def wait(cluster: Cluster) -> TerminalPrinted:
+    for _ in range(90):
+        cluster.run(cluster.now + seconds(1))
+        for change in cluster.take_changes():
+            if isinstance(change.fact, TerminalPrinted):
+                return change.fact
+    raise AssertionError("the line did not end")
+
+
+def run(cluster: Cluster, typed: str) -> TerminalPrinted:
+    cluster.execute(command_typed(typed))
+    return wait(cluster)
+
+
+@pytest.fixture(scope="module")
+def prepared() -> bytes:
+    cluster = Cluster(ClusterSpec(control_planes=1, workers=1, zones=1, app="none"))
+    run(cluster, in_session(f"{STATIC_POD}\nsleep 20"))
+    return pickle.dumps(cluster)
+
+
+@pytest.fixture
+def cluster(prepared) -> Cluster:
+    return pickle.loads(prepared)
+
+
+@pytest.mark.parametrize(
+    ("line", "pattern"),
+    [
+        ('sudo A=1 printenv A; echo "-$A-"; sudo su -c whoami', "1\n--\nroot"),
+        ("echo hostname | ssh cp-1 > name; cat name", "cp-1"),
+        ("scp -r cp-1:/etc/kubernetes/manifests /tmp; ls /tmp/manifests", "etcd.yaml*"),
+        ("seq 3 > a; sed s/2/x/ a | diff a -", "2c2\n< 2\n---\n> x"),
+        ("crictl pods -q --label role=front | wc -l", "1"),
+        (f"crictl exec -i -t {WEB} hostname", "web-worker-1"),
+        (f"crictl logs --tail=1 {WEB}; tail -n1 /var/log/pods/*/web/0.log", "start*Z stdout F start*"),
+        (f"crictl stop {WEB}; sleep 20; crictl ps -a --name web", "*Running * web * 1 *Exited * web * 0 *"),
+        (f"crictl rm {WEB}", "*is running, please stop it first"),
+        (f"crictl stopp {POD}; sleep 20; crictl pods --name web; crictl ps", "* Ready *NotReady* web *"),
+        ("crictl pull busybox; crictl images busybox", "Image is up to date*library/busybox*"),
+        ("systemctl stop containerd; crictl ps; pgrep -l nginx", "FATA*no such file or directory* nginx"),
+        ("pkill -9 kubelet; systemctl is-active kubelet; sleep 11; ps -C kubelet", "activating*kubelet"),
+        ("curl localhost:10248/healthz; systemctl stop kubelet; ss -tlp | grep -c kubelet", "ok0"),
+        ("curl -k https://cp-1:6443/livez; curl cp-1:10259/healthz", "okcurl: (7)*"),
+        (
+            f"sed -i s,/usr/bin,/opt, {DROP_IN}; systemctl restart kubelet; systemctl is-active kubelet;"
+            "systemctl daemon-reload; systemctl restart kubelet; journalctl -xeu kubelet --since '5s ago'",
+            "Warning: *changed on disk*\nactive\n*status=203/EXEC*",
+        ),
+        # The name of this chain is the same in every real cluster.
+        ("iptables-save | grep 'dns cluster IP'", "-A KUBE-SERVICES *-j KUBE-SVC-TCOU7JCQXEZGVUNU*"),
+    ],
+)
+def test_tool(cluster, line, pattern):
+    text = run(cluster, in_session(line)).text
+
+    assert fnmatchcase(text, pattern), text
+
+
+def test_each_session_keeps_its_variables_and_directory(cluster):
+    assert run(cluster, in_session("A=1; true && cd /etc")).directory == "/etc"
+    assert run(cluster, in_session("echo $A $(pwd)", "2")).text == "/root"
+    assert run(cluster, in_session("echo $A $(pwd)")).text == "1 /etc"
+    assert run(cluster, "ssh worker-1 -MS 1 pwd").text == "/root"
+
+
+def test_a_command_ends_with_its_machine(cluster):
+    cluster.execute(command_typed(in_session("sleep 1; touch /tmp/late")))
+    cluster.execute(command_from("fault power_off machine=worker-1"))
+    cluster.execute(command_from("heal power_off machine=worker-1"))
+
+    assert wait(cluster).directory == ""
+    assert run(cluster, in_session("ls /tmp")).text == ""
+
+
+def test_a_disabled_service_does_not_start_after_a_reboot(cluster):
+    line = "ssh worker-1 'systemctl disable kubelet; reboot'; sleep 30"
+    assert run(cluster, line).text.endswith("Broken pipe")
+    assert run(cluster, "ssh worker-1 systemctl is-active containerd kubelet").text == "active\ninactive"
+
+
+def test_the_journal_is_followed_until_ctrl_c(cluster):
+    line = in_session("journalctl -fu kubelet -n 0")
+    cluster.execute(command_typed(line))
+    cluster = pickle.loads(pickle.dumps(cluster))
+    run(cluster, "ssh worker-1 systemctl restart kubelet; sleep 5")
+    cluster.execute(Interrupt(line))
+
+    printed = wait(cluster)
+    assert (printed.text.count("systemd[1]: Started"), printed.directory) == (1, "/root")
+
+
+def test_a_stopped_kube_proxy_leaves_its_rules_as_they_are(cluster):
+    rules = "sleep 3; ssh worker-1 iptables-save | grep -c 'default/web ->'"
+    expose = "kubectl expose pod web-worker-1 --name web --port 80 >/dev/null"
+
+    assert run(cluster, f"ssh worker-1 pkill -STOP kube-proxy; {expose}; {rules}").text == "0"
+    assert run(cluster, f"ssh worker-1 pkill -CONT kube-proxy; {rules}").text == "1"
+
+
+@pytest.mark.parametrize(
+    ("line", "reads"),
+    [
+        ("sudo journalctl -u kubelet 2>&1 | grep error", True),
+        ("if [ -e a ]; then cat a; fi && echo EOF", True),
+        ("kubectl get pods", True),
+        ("kubectl delete pod a", False),
+        ("cat a > b", False),
+        ("ls; sed -i s/a/b/ c", False),
+        ('echo "$(reboot)"', False),
+    ],
+)
+def test_a_line_of_a_session_reads_if_all_its_commands_do(line, reads):
+    assert changes_nothing(in_session(line)) == reads

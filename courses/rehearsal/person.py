@@ -19,6 +19,7 @@ from courses.catalogue.lesson import Lesson, Quiz
 from courses.rehearsal.browser import Browser, Page, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import SocketClosed, Stage
+from k8sarch.cluster import typed_in
 
 OFFER = re.compile(r'class="class-bar-offer is-(\w+)"\s+action="(/class/offers/\d+/)"')
 CHOICE = re.compile(r'type="radio" name="choice"')
@@ -165,8 +166,8 @@ class Person:
             settings = dict(word.split("=", 1) for word in words[2:])
             verb = "inject" if words[0] == "fault" else "heal"
             await self.stage.send({"do": verb, "fault": words[1], **settings})
-        elif words[0] in ("kubectl", "etcdctl", "etcdutl"):
-            await self.stage.send({"do": "kubectl", "line": " ".join(words)})
+        elif typed := typed_in(" ".join(words)):
+            await self.stage.send({"do": "kubectl", "line": typed})
         elif words[:2] == ["machine", "remove"]:
             await self.stage.send({"do": "remove_worker", "machine": words[2]})
 

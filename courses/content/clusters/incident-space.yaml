@@ -1,5 +1,5 @@
 # Incident 8.7: a build pipeline leaves its reports in the cluster, until the database of etcd is full. Then it
-# tries again every 15 s. The limit is 2 MiB instead of 2 GiB, so that 13 reports are enough.
+# tries again every 15 s. The limit is 2 MiB instead of 2 GiB, so that about ten reports are enough.
 control_planes: 3
 workers: 4
 zones: 2

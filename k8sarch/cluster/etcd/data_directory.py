@@ -130,7 +130,7 @@ def log_in(records: list[Any]) -> RaftLog:
     for record in records:
         if isinstance(record, Snapshot | LogBegin):
             log, commit = RaftLog(record.index, record.term), max(commit, record.index)
-        elif isinstance(record, StoreEntries):
+        elif isinstance(record, StoreEntries) and record.entries:
             commit = max(commit, record.commit)
             log.put(record.entries)
     log.commit = min(commit, log.last_index)

@@ -261,22 +261,15 @@ class EtcdMember(Component):
     def recover(self) -> None:
         """Load term, vote, snapshot and log from the disk, and apply the entries that are known to be
         committed."""
-        state, commit = self.state, 0
-        for record in self.log_file.records():
+        state, records = self.state, self.log_file.records()
+        state.log = data_directory.log_in(records)
+        for record in records:
             match record:
                 case Snapshot():
                     state.snapshot = record
-                    state.log = raft.RaftLog(record.index, record.term)
                     self.load(record)
-                    commit = record.index
                 case Save():
                     state.term, state.vote = record.term, record.voted_for
-                case LogBegin():
-                    state.log = raft.RaftLog(record.index, record.term)
-                case Store():
-                    commit = max(commit, record.commit)
-                    state.log.put(record.entries)
-        state.log.commit = min(commit, state.log.last_index)
         self.apply(state.log.commit)
 
     def load(self, snapshot: Snapshot) -> None:

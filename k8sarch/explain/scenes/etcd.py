@@ -154,7 +154,8 @@ def add_logs(rows: dict[str, Row], logs: dict[str, RaftLog], replicated_to: list
         held = [
             (log if index > log.offset else newest).entry(index)
             for index in indexes
-            if min(log.offset, newest.offset) < index <= log.last_index
+            if log.offset < index <= log.last_index
+            or newest.offset < index <= min(log.offset, newest.last_index)
         ]
         keyed = {f"{entry.index}/{entry.term}": entry for entry in held}
         entries |= keyed

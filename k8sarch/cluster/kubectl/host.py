@@ -106,7 +106,19 @@ class Host:
         reply = HttpResponse(error=reached.error, took=ms(1))
         if not reached.error:
             programs = world.machines[machine_of(reached.ip)].component("containers", Containers).programs
-            reply = programs.respond(reached.ip, reached.port, self.ip, request.path, request.named or host)
+            reply = programs.respond(
+                reached.ip,
+                reached.port,
+                self.ip,
+                request.path,
+                request.named or host,
+                "",
+                request.method,
+                request.headers,
+            )
+            delay = world.links.request_delay(sender.machine.name, trace.node)
+            delay += world.links.request_delay(trace.node, machine_of(reached.ip))
+            reply = reply._replace(took=reply.took + delay)
             trace = reply.onward or with_reply(trace, reply)
         if sender is self.kubectl:
             world.traces.typed = trace

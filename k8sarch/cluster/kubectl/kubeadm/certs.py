@@ -78,7 +78,7 @@ def certs(call: Call) -> int:
             case _:
                 return fail(call, "[simulated] Use `certs check-expiration` or `certs renew`.")
     except (TLSError, FileFault) as error:
-        return fail(call, error)
+        return fail(call, str(error))
     return 0
 
 
@@ -98,7 +98,7 @@ def kubeconfig_user(call: Call) -> int:
         credentials = {"token": flags["token"]} if flags.get("token") else embed(*pair)
         call.print(kubeconfig_text(files.content, load_endpoint(files, ADMIN_CONF).url, name, credentials))
     except (TLSError, UnicodeError) as error:
-        return fail(call, error)
+        return fail(call, str(error))
     return 0
 
 

@@ -63,10 +63,11 @@ class ConfigFile:
                 return to_duration(self.decoded(path, value, "string"))
             except ValueError as error:
                 raise StartError(f"{self.prefix}{error}") from None
-        wanted = list if type_.startswith("[]") else GO_TYPES.get(type_, dict)
+        wanted: Any = list if type_.startswith("[]") else GO_TYPES.get(type_, dict)
         if value is None:
             return wanted()
-        if type(value) is not wanted or (type_ == "int32" and abs(value) >= 1 << 31):
+        has_type = type(value) is wanted
+        if not has_type or (type_ == "int32" and abs(value) >= 1 << 31):
             raise StartError(
                 f"{self.prefix}json: cannot unmarshal {JSON_TYPES[type(value)]} into Go struct field "
                 f"{self.kind}.{path} of type {type_}"

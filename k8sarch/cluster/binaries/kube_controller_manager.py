@@ -12,7 +12,7 @@ from ..controllers.manager import ControllerManager
 from ..controllers.node_lifecycle import DEFAULTS, LifecycleSettings
 from ..installation import manifests
 from ..installation.configuration import ClusterConfiguration
-from ..installation.controller_names import NAMES, canonical_name, flag_name
+from ..installation.controller_names import NAMES, OFF_BY_DEFAULT, canonical_name, flag_name
 from ..kernel.binary import Invocation
 from ..kernel.clock import Duration, seconds
 from ..kernel.machine import Machine
@@ -59,6 +59,7 @@ def controllers_off(start: Startup) -> tuple[str, ...]:
     for name in missing:
         if not is_on[name]:
             start.warn(f"Disabling {name} has no effect in this simulation.")
+    is_on = dict.fromkeys(OFF_BY_DEFAULT, False) | is_on
     return tuple(own for name, own in SIMULATED.items() if not is_on.get(name, others or name not in NAMES))
 
 

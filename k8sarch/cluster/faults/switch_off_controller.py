@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import ClassVar
 
-from ..installation.controller_names import canonical_name, flag_name
+from ..installation.controller_names import OFF_BY_DEFAULT, canonical_name, flag_name
 from ..kernel.files import FileFault
 from ..kernel.machine import Machine
 from ..kernel.world import World
@@ -68,7 +68,7 @@ def switched(manifest: str, controller: str, is_on: bool) -> str:
 
     def edit(flag: re.Match[str]) -> str:
         names = [each for each in flag[1].split(",") if canonical_name(each.removeprefix("-")) != name]
-        if not is_on or "*" not in names:
+        if not is_on or "*" not in names or name in OFF_BY_DEFAULT:
             names.append(name if is_on else f"-{name}")
         return f"--controllers={','.join(filter(None, names))}"
 

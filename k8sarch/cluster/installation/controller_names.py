@@ -30,6 +30,7 @@ root-ca-cert-publisher:root-ca-certificate-publisher route:node-route service:se
 serviceaccount-token statefulset tokencleaner:token-cleaner ttl ttl-after-finished
 """
 NAMES = tuple(f"{name}-controller" for name in NAME_LIST.split())
+OFF_BY_DEFAULT = ("bootstrap-signer-controller", "selinux-warning-controller", "token-cleaner-controller")
 ALIASES = {each.partition(":")[0]: f"{each.rpartition(':')[2]}-controller" for each in ALIAS_LIST.split()}
 
 

@@ -55,7 +55,10 @@ def prepare_machine(
     """Fill the disk of a new machine. `members`: the machines of the control plane. `made`: when their
     certificates were made."""
     machine.install(
-        machine_files(machine.name, config, members) | prepared_files(config, machine.name, members, made)
+        {
+            **machine_files(machine.name, config, members),
+            **prepared_files(config, machine.name, members, made),
+        }
     )
     programs = ("pause", "kube-proxy", *(CONTROL_PLANE_IMAGES if machine.name in members else ()))
     images = (*map(config.image, programs), addons.NETWORK_PLUGIN_IMAGE)

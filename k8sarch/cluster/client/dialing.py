@@ -8,7 +8,7 @@ there. Errors name the server as the kubeconfig does, not by its address.
 import json
 
 from ..api.times import klog_line
-from ..cni.address_plan import node_address
+from ..kernel.addresses import node_address
 from ..kernel.component import Component
 from ..kernel.machine import Machine
 from ..kernel.tls import UNTRUSTED, Endpoint, is_address, verify

@@ -27,7 +27,7 @@ KEY_USAGES = {
     "crl_sign": "CRL Sign",
 }
 PURPOSES = {SERVER_AUTH: "TLS Web Server Authentication", CLIENT_AUTH: "TLS Web Client Authentication"}
-NAME_LABELS = {x509.DNSName: "DNS", x509.IPAddress: "IP Address", x509.RFC822Name: "email"}
+NAME_LABELS: dict[type, str] = {x509.DNSName: "DNS", x509.IPAddress: "IP Address", x509.RFC822Name: "email"}
 
 Signed = x509.Certificate | x509.CertificateSigningRequest
 

@@ -14,26 +14,26 @@ must Snapshot saved at /var/lib/etcd/snapshot.db
 
 kubectl create configmap copied
 run 1s
-ssh cp-1 cp -r /var/lib/etcd copy
+ssh cp-1 cp -r /var/lib/etcd /var/copy
 run 1s
 kubectl create configmap late
-ssh cp-1 etcdutl --data-dir /var/lib/etcd snapshot restore copy/snapshot.db
+ssh cp-1 etcdutl --data-dir /var/lib/etcd snapshot restore /var/copy/snapshot.db
 run 1s
 must Error: data-dir "/var/lib/etcd" not empty or could not be read
 
-ssh cp-1 etcdutl --data-dir /var/lib/new snapshot restore copy/snapshot.db
+ssh cp-1 etcdutl --data-dir /var/lib/new snapshot restore /var/copy/snapshot.db
 ssh cp-1 "sed -i 's,path: /var/lib/etcd,path: /var/lib/new,' /etc/kubernetes/manifests/etcd.yaml"
 run 10s
     etcd on cp-1 starts from a restored snapshot
 must The API server removed configmap default/copied*
 
-ssh cp-1 "sed -i 's,path: /var/lib/new,path: /root/copy,' /etc/kubernetes/manifests/etcd.yaml"
+ssh cp-1 "sed -i 's,path: /var/lib/new,path: /var/copy,' /etc/kubernetes/manifests/etcd.yaml"
 run 10s
     etcd on cp-1 starts from an earlier data directory
 must The API server stored configmap default/copied*
 must not The API server stored configmap default/late*
 
-ssh cp-1 rm -rf copy/member
+ssh cp-1 rm -rf /var/copy/member
 run 50s
     etcd on cp-1 starts from an empty data directory
 must *failed to purge snap db file*

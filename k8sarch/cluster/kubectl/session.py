@@ -34,7 +34,8 @@ class Session:
     def __init__(self, call: Call, machine: Machine, code: Compiled, name: str) -> None:
         self.call, self.script, self.machine, self.name = call, host_of(call).script, machine, name
         logins = self.script.shell.logins
-        self.login = logins.pop(name, None) or Login(login_shell(machine.name), machine.runs["systemd"])
+        known = logins.pop(name, None)
+        self.login: Login = known or Login(login_shell(machine.name), machine.runs["systemd"])
         if name:
             logins[name], self.script.directory = self.login, self.login.shell.folder
             if len(logins) > LOGINS_MAX:

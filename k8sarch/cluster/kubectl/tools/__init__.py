@@ -9,7 +9,7 @@ from ...runtime.shell.call import Program
 from ...runtime.shell.commands.text import cat
 from ..kubeadm import kubeadm
 from .apt import apt, apt_mark, gpg
-from .common import no_editor
+from .calls import no_editor
 from .crictl import crictl
 from .diff import diff
 from .ipmitool import ipmitool

@@ -24,7 +24,7 @@ from ...runtime.runtime import Runtime
 from ...runtime.shell.call import Call, Outcome, Pause, count_of
 from ..host import host_of
 from . import crictl_views as views
-from .common import ACTION_COST, act, complain, follow, print_lines
+from .calls import ACTION_COST, act, complain, follow, print_lines
 from .containers import Container, containers_on, sandboxes_on
 from .crictl_views import Fatal, Request, by_id, config_digest
 from .journalctl import parse_time

@@ -18,7 +18,7 @@ from ...runtime.runtime import Runtime
 from ...runtime.shell.call import Call, count_of
 from .. import go_template
 from ..printers import aligned, json_text, yaml_text
-from .common import contains, largest_unit, print_lines
+from .calls import contains, largest_unit, print_lines
 from .containers import Container, containers_on, pod_labels, sandboxes_on
 
 T = TypeVar("T", Container, Sandbox)

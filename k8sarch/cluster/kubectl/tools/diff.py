@@ -8,7 +8,7 @@ from difflib import SequenceMatcher, unified_diff
 
 from ...kernel.cost import charge
 from ...runtime.shell.call import Call
-from .common import print_lines
+from .calls import print_lines
 
 LETTERS = {"replace": "c", "delete": "d", "insert": "a"}
 

@@ -17,7 +17,7 @@ from ...kernel.clock import seconds
 from ...kernel.cost import charge
 from ...runtime.shell.call import Call
 from ..host import host_of
-from .common import print_lines
+from .calls import print_lines
 
 Table = dict[str, list[str]]  # chain → its rules
 BUILT_IN = {"filter": ("INPUT", "FORWARD", "OUTPUT"), "nat": ("PREROUTING", "INPUT", "OUTPUT", "POSTROUTING")}

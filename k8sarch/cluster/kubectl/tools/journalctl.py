@@ -15,7 +15,7 @@ from ...kernel.cost import charge
 from ...runtime.shell.call import Call, Outcome, count_of
 from ...systemd.systemd import Systemd
 from ..host import host_of
-from .common import UNITS, complain, follow, print_lines
+from .calls import UNITS, complain, follow, print_lines
 
 LONG = {"--unit": "u", "--lines": "n", "--since": "S", "--until": "U", "--output": "o"}
 FLAGS = """u n S U o a b e f l q r x --all --boot --catalog --follow --full --no-pager --pager-end --quiet

@@ -10,7 +10,7 @@ from ...cni.address_plan import NODE_PREFIX, node_address, pod_range
 from ...runtime.shell.call import Call
 from ..host import host_of
 from ..printers import aligned
-from .common import print_lines
+from .calls import print_lines
 from .containers import sandboxes_on
 from .processes import processes_of
 

@@ -22,7 +22,7 @@ from ...runtime.shell.commands.files import short_size
 from ...runtime.shell.signals import SIGNALS, signal_name
 from ...systemd.systemd import Service
 from ..host import host_of
-from .common import act, complain, contains, print_lines
+from .calls import act, complain, contains, print_lines
 from .containers import Container, containers_on
 from .journalctl import systemd_of
 

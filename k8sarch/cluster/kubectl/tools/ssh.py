@@ -22,7 +22,7 @@ from ...runtime.shell.parser import parse
 from ...runtime.shell.patterns import matches
 from ...runtime.shell.words import SyntaxFault
 from ..host import HOME, host_of
-from .common import complain
+from .calls import complain
 from .log_files import FilesWithLogs
 
 FAILED = 255

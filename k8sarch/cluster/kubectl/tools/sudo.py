@@ -6,7 +6,7 @@ Simplified: root is the only user of a machine, and sudo keeps the environment.
 import shlex
 
 from ...runtime.shell.call import Call, Outcome
-from .common import complain
+from .calls import complain
 
 
 def sudo(call: Call) -> Outcome:

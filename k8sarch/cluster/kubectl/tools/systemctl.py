@@ -13,7 +13,7 @@ from ...systemd.systemd import ACTIVE, FAILED, INACTIVE, RESTARTING, Service, Sy
 from ...systemd.units import FOLDERS, WANTS
 from ..host import host_of
 from ..printers import aligned
-from .common import act, complain, largest_unit, print_lines
+from .calls import act, complain, largest_unit, print_lines
 from .journalctl import journal_lines, systemd_of, unit_name
 
 NOT_RUNNING, NO_SUCH_UNIT, NOT_INSTALLED = 3, 4, 5  # exit codes

@@ -1,4 +1,4 @@
-"""What the tools of a machine share."""
+"""How the tools of a machine print, follow logs, and act on processes."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -9,7 +9,7 @@ from ...runtime.shell.call import Call, Later, Pause
 from ...runtime.shell.patterns import regular, search
 from ..host import host_of
 
-ACTION_COST = 3_000  # for the work that a restart causes elsewhere
+ACTION_COST = 10_000  # for the work that a restart causes elsewhere
 FOLLOW_PERIOD = seconds(1)
 UNITS = (("day", 86_400), ("hour", 3_600), ("minute", 60), ("second", 1))
 

@@ -30,9 +30,9 @@ run 1s
 must No resources found*
 
 ssh cp-1 killall kube-apiserver
+run 60s
     ssh printed nothing
 
-run 60s
 kubectl get pods
 run 1s
     NAME                   READY   STATUS    RESTARTS   AGE

@@ -59,7 +59,7 @@ ACTIVITIES = (
     Activity(
         "nodes",
         gettext_noop("Breaking and repairing machines"),
-        "binaries/|faults/|kernel/|node_lifecycle|node_status|eviction|machine_host|systemd|"
+        "binaries/|^logs|faults/|kernel/|node_lifecycle|node_status|eviction|machine_host|systemd|"
         "tools/(?!apt|kernel_settings|etcd|kubeadm)",
     ),
     Activity(

@@ -33,6 +33,7 @@ from .kernel.files import Volume
 from .kubelet.node_heartbeat import NodeHeartbeat
 from .kubelet.pod_actions import ContainerWorker, PodWorker
 from .kubelet.static_pods import StaticPods
+from .logs.entry import Entry as LogEntry
 from .runtime.container_config import ContainerConfig
 from .scheduler.snapshot import PodInfo
 from .systemd.units import UnitFile
@@ -51,6 +52,7 @@ UNCHANGING = (
     KnownService,
     ContainerConfig,
     UnitFile,
+    LogEntry,
 )
 # Attributes that hold a document, which is shared.
 DOCUMENTS: dict[type, tuple[str, ...]] = {

@@ -1,6 +1,7 @@
 """The command lines of the components: each module turns flags and files into the settings of one of them."""
 
 from ..kernel.binary import Binary
+from ..logs import log
 from . import (
     containerd,
     etcd,
@@ -13,12 +14,12 @@ from . import (
 )
 
 BINARIES = {  # by the name of the component
-    "runtime": Binary("containerd", containerd.configure),
-    "kubelet": Binary("kubelet", kubelet.configure),
-    "etcd": Binary("etcd", etcd.configure),
-    "api-server": Binary("kube-apiserver", kube_apiserver.configure),
-    "scheduler": Binary("kube-scheduler", kube_scheduler.configure),
-    "controller-manager": Binary("kube-controller-manager", kube_controller_manager.configure),
-    "kube-proxy": Binary("kube-proxy", kube_proxy.configure),
-    "network-plugin": Binary("kindnetd", kindnetd.configure),
+    "runtime": Binary("containerd", containerd.configure, log),
+    "kubelet": Binary("kubelet", kubelet.configure, log),
+    "etcd": Binary("etcd", etcd.configure, log),
+    "api-server": Binary("kube-apiserver", kube_apiserver.configure, log),
+    "scheduler": Binary("kube-scheduler", kube_scheduler.configure, log),
+    "controller-manager": Binary("kube-controller-manager", kube_controller_manager.configure, log),
+    "kube-proxy": Binary("kube-proxy", kube_proxy.configure, log),
+    "network-plugin": Binary("kindnetd", kindnetd.configure, log),
 }

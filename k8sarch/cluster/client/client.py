@@ -41,8 +41,8 @@ from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
 from ..kernel.tls import Certificate, Endpoint
 from .dialing import BALANCER as BALANCER
-from .dialing import connection_refused, distrust, log_failure, resolve
-from .facts import ConnectionFailed, ConnectionLost
+from .dialing import connection_refused, distrust, resolve
+from .facts import ConnectionFailed, ConnectionLost, RequestFailed
 
 CALL_TIMEOUT = seconds(10)
 READ_IDLE_TIMEOUT = seconds(30)
@@ -54,6 +54,8 @@ DIAL_PATIENCE_MAX = seconds(8)
 REDIAL_FIRST = ms(100)
 REDIAL_MAX = seconds(5)
 RETRIES_MAX = 10
+EXPECTED = (404, 409, 410)  # errors that are not logged
+TOO_LATE = "the API server did not answer in time"
 
 
 @struct
@@ -221,20 +223,17 @@ class Client(Part):
 
     def dial_again(self, _: None) -> None:
         """The load balancer did not answer."""
+        self.log_failure(None, "it does not answer")
         self.dial_patience = min(self.dial_patience * 2, DIAL_PATIENCE_MAX)
         self.dial(None)
 
     def dial_failed(self, error: str) -> None:
         """Report the error of a component's connection, and try again later."""
         component, machine = self.component, self.component.machine
-        if self.endpoint is not None and component.name in machine.invocations:
-            log_failure(component, self.endpoint, error)
-            if not self.failed:
-                edited = machine.last_file_change(self.endpoint.path)
-                because = machine.impaired_by(*SKEWS) or ((edited,) if edited else self.path_failure())
-                self.failed = (component.record(ConnectionFailed(component.address, error), because),)
-                if edited:  # whoever misses the component finds the file among the causes
-                    component.world.state_changes[component.address] = self.failed[0]
+        if self.endpoint is not None and component.name in machine.invocations and not self.failed:
+            edited = machine.last_file_change(self.endpoint.path)
+            because = machine.impaired_by(*SKEWS) or ((edited,) if edited else self.path_failure())
+            self.failed = (component.record(ConnectionFailed(component.address, error), because),)
         self.redial(error)
 
     def redial(self, why: str) -> None:
@@ -247,6 +246,7 @@ class Client(Part):
             then="Then it asks for a connection to an API server again.",
         )
         self.redial_delay = min(self.redial_delay * 2, REDIAL_MAX)
+        self.log_failure(None, why)
         self.fail_calls(why)
 
     def connected(self, server: str) -> None:
@@ -294,8 +294,20 @@ class Client(Part):
         trouble = self.path_failure() if calls else ()
         for call in calls.values():
             because = self.component.world.because = merge(trouble, call.because)
+            self.log_failure(call.request, why)
             note_unanswered(self.component.world, call.request, self.component.address, why)
             call.then(failure(503, "ServiceUnavailable", why, because), call.argument)
+
+    def log_failure(self, request: Request | None, why: str, is_answered: bool = False) -> None:
+        """Log the error of a request. None stands for the one that the first informer cannot send."""
+        component = self.component
+        if component.now < component.world.prepared_until:
+            return
+        if request is not None:
+            target = request.resource, request.namespace, request.name, request.subresource
+            component.note(RequestFailed(why, is_answered, request.verb, *target))
+        elif self.informers:
+            component.note(RequestFailed(why, is_answered, "list", self.informers[0].resource))
 
     def check_health(self, _: None) -> None:
         """Ping the connection if it was idle for too long, and close it if the last ping was not answered."""
@@ -381,6 +393,10 @@ class Client(Part):
         if informer is not None:
             if code >= 400:
                 del self.watches[response.id]
+                if code not in EXPECTED:
+                    self.component.note(
+                        RequestFailed(body.get("message", ""), True, "watch", informer.resource)
+                    )
                 informer.refused(body)
             return
         call = self.calls.pop(response.id, None)
@@ -392,6 +408,8 @@ class Client(Part):
             self.calls[response.id] = replace(call, retries=call.retries + 1)
             self.component.after(seconds(response.retry_after), self.retry, response.id)
         elif code >= 400:
+            if code not in EXPECTED:
+                self.log_failure(call.request, body.get("message", ""), is_answered=True)
             reply = Reply(False, code, body, body.get("reason", ""), because, {}, response.warnings)
             call.then(reply, call.argument)
         else:
@@ -649,7 +667,8 @@ class Client(Part):
             trouble = merge(server.overload.began, trouble)
         for call in late:
             because = component.world.because = merge(trouble, call.because)
-            call.then(failure(0, "Timeout", "the API server did not answer in time", because), call.argument)
+            self.log_failure(call.request, TOO_LATE)
+            call.then(failure(0, "Timeout", TOO_LATE, because), call.argument)
 
     # Watches, for informers
 

@@ -1,15 +1,11 @@
 """Finds the process behind the server in a kubeconfig, and checks its certificate.
 
-Source: Go `net/dial.go`; client-go `tools/cache/reflector.go`.
+Source: Go `net/dial.go`.
 Simplified: a port at which no API server listens refuses a client of the API, even if another program listens
 there. Errors name the server as the kubeconfig does, not by its address.
 """
 
-import json
-
-from ..api.times import klog_line
 from ..kernel.addresses import node_address
-from ..kernel.component import Component
 from ..kernel.machine import Machine
 from ..kernel.tls import UNTRUSTED, Endpoint, is_address, verify
 
@@ -53,14 +49,3 @@ def distrust(origin: Machine, endpoint: Endpoint | None, server: str) -> str:
         return ""
     error = verify(served.certificate, authorities, world.now + origin.clock_skew, host)
     return error and f"{UNTRUSTED}{error}"
-
-
-def log_failure(component: Component, endpoint: Endpoint, error: str) -> None:
-    """Log that a component cannot reach its API server."""
-    failed = (
-        f'failed to list *v1.Node: Get "{endpoint.url}/api/v1/nodes?limit=500&resourceVersion=0": {error}'
-    )
-    text = f'"Failed to watch" err={json.dumps(failed)} logger="UnhandledError" type="*v1.Node"'
-    component.machine.write_log(
-        component.name, klog_line("E", component.clock, "reflector.go:205", f"{text}\n")
-    )

@@ -15,6 +15,7 @@ from ..api.times import EPOCH, timestamp
 from ..kernel.clock import Instant, minutes
 from ..kernel.journal import Causes
 from .client import Client, Reply
+from .facts import WarningReported
 
 WALL_EPOCH = int(EPOCH.timestamp()) * 1_000_000_000
 BURST = 25
@@ -73,6 +74,10 @@ class EventRecorder:
         world = self.client.component.world
         if world.now < world.prepared_until and namespace == "kube-system" and about["kind"] != "Lease":
             return
+        if type_ == "Warning":
+            self.client.component.note(
+                WarningReported(f"{namespace}/{metadata['name']}", uid, reason, message)
+            )
         is_combined = self.is_one_of_many((uid, type_, reason), message)
         fingerprint = (uid, type_, reason, None if is_combined else message)
         series = self.recorded.get(fingerprint) or Series(self.new_name(metadata["name"]), now)

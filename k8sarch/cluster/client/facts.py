@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
-from ..kernel.journal import Fact
+from ..kernel.journal import Fact, Notice
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,3 +70,33 @@ class ConnectionFailed(Fact):
 
     def describe(self) -> str:
         return f"{self.client} cannot connect to an API server: {self.why}"
+
+
+@dataclass(frozen=True, slots=True)
+class CandidacyBegan(Notice):
+    """The process competes for a lease."""
+
+    lease: str
+
+
+@dataclass(frozen=True, slots=True)
+class RequestFailed(Notice):
+    """`why`: the message of the server if `is_answered`, or else what happened to the connection."""
+
+    why: str
+    is_answered: bool
+    verb: str
+    resource: str
+    namespace: str | None = None
+    name: str | None = None
+    subresource: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class WarningReported(Notice):
+    """An Event of the type Warning. `pod`: the key of its object, which is usually a pod."""
+
+    pod: str
+    uid: str
+    reason: str
+    message: str

@@ -30,7 +30,7 @@ from ..kernel.journal import merge
 from ..kernel.rng import Rng
 from ..kernel.world import World
 from .client import Client, Reply
-from .facts import LeadershipAcquired, LeadershipLost
+from .facts import CandidacyBegan, LeadershipAcquired, LeadershipLost
 
 LEASE_DURATION = seconds(15)
 RENEW_DEADLINE = seconds(10)
@@ -123,6 +123,7 @@ class LeaderElection(Part):
     def start(self) -> None:
         """Start to compete for the lease."""
         if self.settings.is_enabled:
+            self.client.component.note(CandidacyBegan(self.lease))
             self.attempt(None)
             return
         component, self.leads = self.client.component, True

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from ..kernel.clock import Duration
-from ..kernel.journal import Fact
+from ..kernel.journal import Fact, Notice
 
 
 def label(address: str) -> str:
@@ -278,3 +278,18 @@ class DataReplaced(Fact):
 
     def describe(self) -> str:
         return f"{label(self.member)} starts from {self.source}"
+
+
+@dataclass(frozen=True, slots=True)
+class PeerConnected(Notice):
+    """The member can reach another one."""
+
+    peer: str
+
+
+@dataclass(frozen=True, slots=True)
+class PeerLost(Notice):
+    """The member cannot reach another one."""
+
+    peer: str
+    error: str

@@ -40,6 +40,8 @@ from .facts import (
     LeaderFollowed,
     LogWriteFailed,
     MembershipChanged,
+    PeerConnected,
+    PeerLost,
     RequestTimedOut,
     machine_of,
 )
@@ -146,6 +148,8 @@ class EtcdMember(Component):
         "identity",
         "members",
         "peer_ids",
+        "peer_errors",
+        "peers_checked",
         "member_name",
         "directory",
         "source",
@@ -196,6 +200,8 @@ class EtcdMember(Component):
         self.identity: Identity = self.log_file.synced[0]
         self.members: Members = ()
         self.peer_ids: dict[str, int] = {}  # see `knows`
+        self.peer_errors: dict[str, str] = {}  # as last logged
+        self.peers_checked = 0  # the newest change of state at that time
         self.member_name = member_name or machine.name
         self.directory, self.source, self.listener = directory, source, listener
         self.state = raft.RaftState(self.address, ())
@@ -313,6 +319,25 @@ class EtcdMember(Component):
         learners = tuple(each.address for each in members if each.is_learner)
         if plan := raft.set_members(self.state, tuple(self.peer_ids), learners):
             self.carry_out(plan)
+
+    def log_peers(self) -> None:
+        """Log which other members have become reachable or unreachable."""
+        world = self.world
+        self.peers_checked = world.newest_state_change
+        for member in self.members:
+            peer, error = member.address, ""
+            if peer == self.address:
+                continue
+            dial = f"dial tcp {member.peer_url.partition('//')[2]}"
+            if world.is_down(peer.partition("/")[0]) or not world.reaches(self.address, peer, None):
+                error = f"{dial}: i/o timeout"
+            elif world.is_down(peer):
+                error = f"{dial}: {'i/o timeout' if world.process(peer) else 'connect: connection refused'}"
+            elif not self.knows(peer):
+                error = "cluster ID mismatch"
+            if error != self.peer_errors.get(peer) and not (error and world.now < world.prepared_until):
+                self.peer_errors[peer] = error
+                self.note(PeerLost(peer, error) if error else PeerConnected(peer))
 
     def knows(self, address: str) -> bool:
         """Whether a process is a member of our cluster. etcd sends the IDs of both with each connection."""
@@ -450,6 +475,8 @@ class EtcdMember(Component):
 
     def carry_out(self, plan: raft.Plan) -> None:
         """Execute a plan, or queue it while the disk is busy or another plan is being executed."""
+        if self.peers_checked != self.world.newest_state_change:
+            self.log_peers()
         if self.busy or self.syncing:
             self.queue.append((self.world.because, plan))
             return
@@ -768,9 +795,12 @@ class EtcdMember(Component):
         elif request.action == "disarm":
             store.alarms = ()
         kind = f"alarm of {self.identity.cluster_id}"
-        if store.alarms != before and self.world.is_new_milestone(kind, entry.index):
+        if store.alarms != before:
             fact = AlarmRaised(request.member, self.quota) if store.alarms else AlarmDisarmed(before)
-            self.world.milestones["last alarm"] = self.record(fact)
+            if self.world.is_new_milestone(kind, entry.index):
+                self.world.milestones["last alarm"] = self.record(fact)
+            else:
+                self.note(fact)
         if request.action == "raise":
             self.refuse_for_space(mine)
         elif mine is not None:

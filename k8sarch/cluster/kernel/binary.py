@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from .clock import Instant
 from .files import Files
+from .journal import Fact, Notice
 from .tls import Endpoint, TLSFiles
 
 if TYPE_CHECKING:
+    from .component import Component
     from .machine import Machine
 
 KILLED = 137  # the exit code after SIGKILL
@@ -25,11 +27,26 @@ class StartError(Exception):
         self.exit_code = exit_code
 
 
+class LogEntry(Protocol):
+    """Output that is formatted only when somebody reads it. `size`: about its number of bytes."""
+
+    size: int
+
+    def lines(self) -> tuple[str, ...]: ...
+
+
+def lines_of(output: str | LogEntry) -> tuple[str, ...]:
+    return (output,) if isinstance(output, str) else output.lines()
+
+
 class Supervisor(Protocol):
     """The parent of a process."""
 
     def write(self, text: str) -> None:
         """Take whole lines that the process has printed."""
+
+    def append(self, entry: LogEntry) -> None:
+        """Take an entry for the log of the process."""
 
     def exited(self, exit_code: int) -> None:
         """The process has ended."""
@@ -52,6 +69,7 @@ class Invocation:
     endpoint: Endpoint | None = None  # from its kubeconfig
     # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd
     tls: dict[str, TLSFiles] = field(default_factory=dict)
+    logged: dict[object, Instant] = field(default_factory=dict)  # recurring errors → when last logged
 
     def expiries(self) -> list[Instant]:
         """Return when the certificates expire that the process presents."""
@@ -61,10 +79,11 @@ class Invocation:
 
 class Binary(NamedTuple):
     """`name`: that of the executable file. `configure` reads flags and files, and returns the keyword
-    arguments of the component. It raises StartError or TooExpensive."""
+    arguments of the component. It raises StartError or TooExpensive. `log`: see logs/."""
 
     name: str
     configure: Callable[[Machine, Invocation], dict[str, Any]]
+    log: Callable[[Component, Fact | Notice], None] | None = None
 
 
 def executable(name: str, version: str) -> str:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from .clock import Duration, Instant
 from .disk import File
 from .event_queue import Callback
-from .journal import Causes, Fact, merge
+from .journal import Causes, Fact, Notice, merge
 from .rng import Rng
 
 if TYPE_CHECKING:
@@ -97,6 +97,7 @@ class Component:
     )
 
     parts: tuple[str, ...] = ()  # parts that can be switched off, by name
+    logs_as = ""  # the process in whose log its facts appear, if that is another one
 
     def __init__(self, machine: Machine, name: str) -> None:
         self.machine = machine
@@ -233,9 +234,14 @@ class Component:
         timer.method(timer.argument)
 
     def record(self, fact: Fact, because: Causes | None = None) -> int:
-        """Add `fact` to the journal and return the number of the change."""
+        """Add `fact` to the journal and the log, and return the number of the change."""
+        self.machine.log(self.logs_as or self.name, fact)
         world = self.world
         return world.journal.enter(world.now, world.because if because is None else because, fact)
+
+    def note(self, fact: Fact | Notice) -> None:
+        """Add `fact` only to the log of this process."""
+        self.machine.log(self.name, fact)
 
     def silence(self, seen: int, of: str) -> tuple[int, ...]:
         """The two causes of a decision that rests on hearing nothing from the machine `of`: the change

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from .impairments import SENTENCES
-from .journal import Fact
+from .journal import Fact, Notice
 
 INTERRUPTED = 130  # the exit code after Ctrl-C
 
@@ -242,3 +242,8 @@ class TerminalWrote(Fact):
 
     def describe(self) -> str:
         return f"{self.line.partition(' ')[0]} printed: {self.text.partition(chr(10))[0]}"
+
+
+@dataclass(frozen=True, slots=True)
+class TerminationRequested(Notice):
+    """The process got SIGTERM."""

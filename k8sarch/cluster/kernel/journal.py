@@ -54,6 +54,12 @@ class Fact:
         return type(self), tuple([getattr(self, name) for name in self.__match_args__])
 
 
+class Notice:
+    """Like a fact, but only for the log of a component: it has no number, and causes nothing."""
+
+    __slots__ = ()
+
+
 class Change(NamedTuple):
     """One recorded event with its causes."""
 

@@ -31,10 +31,11 @@ from .facts import (
     ProcessStarted,
     ProcessStopped,
     ProcessThawed,
+    TerminationRequested,
 )
 from .files import Files, Space, Volume, is_within
 from .impairments import PACKET_LOSS, SILENCING, SKEWS
-from .journal import merge
+from .journal import Fact, Notice, merge
 from .rng import Rng
 from .tls import TLSError, TLSFiles
 
@@ -194,6 +195,7 @@ class Machine:
             world.because = (BEGINNING,)
         else:
             world.state_changed(component.address, started)
+        self.log(process, started)
         component.start()
 
     def configure(self, process: str, invocation: Invocation) -> dict[str, Any]:
@@ -226,6 +228,7 @@ class Machine:
         """Ask the process to end (SIGTERM)."""
         component = self.components.get(process)
         if component is not None and component.alive == RUNNING:
+            self.log(process, TerminationRequested())
             component.terminate()
         self.exit(process, 0)
 
@@ -249,6 +252,11 @@ class Machine:
         named = [number for path, number in self.file_changes.items() if path in line][-1:]
         because = merge(tuple(named), world.because)
         world.because = (world.journal.enter(world.now, because, ProcessFailed(self.name, process, line)),)
+
+    def log(self, process: str, fact: Fact | Notice) -> None:
+        """Add the lines for a fact to the log of a running binary, if it has any."""
+        if process in self.invocations and process in self.components and (log := self.binaries[process].log):
+            log(self.components[process], fact)
 
     def write_log(self, process: str, text: str) -> None:
         """Pass whole lines that a running binary prints to its supervisor."""

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
-from ..kernel.journal import Fact
+from ..kernel.journal import Fact, Notice
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,3 +179,28 @@ class ManifestRejected(Fact):
         return (
             f"The kubelet on {self.node} cannot use {self.path}: {self.error.removeprefix(self.path + ': ')}"
         )
+
+
+@dataclass(frozen=True, slots=True)
+class RuntimeCheckFailed(Notice):
+    """The container runtime did not report its status."""
+
+    error: str
+
+
+@dataclass(frozen=True, slots=True)
+class NetworkMissed(Notice):
+    """The container runtime has no configuration for the pod network."""
+
+    status: str
+
+
+@dataclass(frozen=True, slots=True)
+class StartFailed(Notice):
+    """A container has to wait. `reason` and `message`: as in its status."""
+
+    pod: str
+    uid: str
+    container: str
+    reason: str
+    message: str

@@ -15,6 +15,7 @@ from ..apiserver.kubelet_messages import EndRequest, ForwardPort, Measure, ReadL
 from ..client.client import Client
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Informer
+from ..cni.configuration import NOT_READY
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes
@@ -38,7 +39,14 @@ from ..runtime.runtime import Runtime, cri_error
 from .adoption import Adoption
 from .disks import Disks
 from .eviction import Eviction
-from .facts import RuntimeAnswered, RuntimeFellSilent
+from .facts import (
+    ManifestRejected,
+    NetworkMissed,
+    RuntimeAnswered,
+    RuntimeCheckFailed,
+    RuntimeFellSilent,
+    StartFailed,
+)
 from .hooks import Hooks
 from .node_heartbeat import NodeHeartbeat
 from .pod_actions import ContainerWorker, PodWorker
@@ -158,12 +166,17 @@ class Kubelet(Component):
         if not is_sample(container.spec):
             self.events.record(worker.pod, type_, reason, message, container.because or worker.because)
 
+    def log_waiting(self, worker: PodWorker, container: ContainerWorker) -> None:
+        """Log why a container cannot be started."""
+        self.note(StartFailed(worker.key, worker.uid, container.name, container.reason, container.message))
+
     # Runtime health
 
     def check_runtime(self, _: None) -> None:
         """Ask the runtime for its status. No answer before the next check counts as a failure."""
         if not self.is_check_answered:
             self.runtime_silent(is_frozen=True)
+        self.log_problems()
         self.is_check_answered = False
         self.arm(
             "runtime check",
@@ -174,6 +187,16 @@ class Kubelet(Component):
         self.send(self.runtime, Status(), ())
         if self.runtime_answers:
             self.eviction.check()
+
+    def log_problems(self) -> None:
+        """Repeat the errors that persist, so that they are among the last lines of the log."""
+        if not self.is_check_answered:
+            error = cri_error(self.machine, self.settings.runtime_endpoint).partition('": ')[2]
+            self.note(RuntimeCheckFailed(error or "context deadline exceeded"))
+        elif not self.has_network:
+            self.note(NetworkMissed(NOT_READY.partition(": ")[2]))
+        for path, error in self.static_pods.errors.items():
+            self.note(ManifestRejected(self.machine.name, path, error))
 
     def runtime_ready(self, status: Ready) -> None:
         """Handle a status answer. If the runtime did not respond before, list its pods first."""

@@ -518,6 +518,7 @@ class PodWorkers:
         """Try again after 10 to 15 s to start a container that cannot be started now."""
         kubelet = self.kubelet
         container.reason, container.message = reason, message
+        kubelet.log_waiting(worker, container)
         container.retry_at = kubelet.now + RETRY_PERIOD + kubelet.rng.below(RETRY_PERIOD // 2)
         kubelet.status.write(worker)
         self.wait(worker, container, container.retry_at)

@@ -22,7 +22,7 @@ from ..runtime.messages import (
     SandboxGone,
     SandboxRunning,
 )
-from .facts import ContainerBackedOff
+from .facts import ContainerBackedOff, StartFailed
 from .pod_actions import (
     CREATING,
     MAIN,
@@ -111,6 +111,7 @@ class RuntimeEvents:
         container.because = because
         container.reason = "ErrImagePull"
         container.message = pull_error(message.image, message.why)
+        self.kubelet.log_waiting(worker, container)
         worker.status_causes = merge(because, worker.status_causes)
         self.kubelet.events.record(
             worker.pod,
@@ -142,6 +143,7 @@ class RuntimeEvents:
             container.reason = "ImagePullBackOff"
             event_message = f'Back-off pulling image "{container.spec["image"]}"'
             container.message = f"{event_message}: ErrImagePull: {container.message}"
+            self.kubelet.log_waiting(worker, container)
             self.kubelet.record_event(worker, container, "BackOff", event_message)
             self.kubelet.record_event(worker, container, "Failed", "Error: ImagePullBackOff", "Warning")
             worker.status_causes = merge(container.because, worker.status_causes)
@@ -189,6 +191,9 @@ class RuntimeEvents:
             container.id, container.started_at = message.id, message.finished_at
             container.attempt += 1
             self.kubelet.events.record(worker.pod, "Warning", "Failed", f"Error: {message.message}", because)
+            self.kubelet.note(
+                StartFailed(worker.key, worker.uid, container.name, "RunContainerError", message.message)
+            )
         if container.id == message.id and container.allows("exited"):
             container.apply("exited")
             container.last_words = message.message

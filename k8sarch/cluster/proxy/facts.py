@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from ..kernel.journal import Fact
+from ..kernel.journal import Fact, Notice
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,3 +33,8 @@ class RulesRemoved(Fact):
 
     def describe(self) -> str:
         return f"{self.node} no longer has rules for {self.service}"
+
+
+@dataclass(frozen=True, slots=True)
+class CachesSynced(Notice):
+    """kube-proxy has read all Services and EndpointSlices."""

@@ -20,7 +20,7 @@ from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.cost import meter
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
-from .facts import RulesRemoved, RulesSynced
+from .facts import CachesSynced, RulesRemoved, RulesSynced
 from .ingress_agent import IngressAgent
 from .rules import endpoints_of, has_rules, hinted_endpoints, policy_of, preferred_addresses, services_of
 
@@ -61,6 +61,7 @@ class KubeProxy(Component):
         """Called when an informer has its first complete list. After the second, rules of deleted Services
         are checked too."""
         if self.services.synced and self.slices.synced:
+            self.note(CachesSynced())
             for service in dataplane_of(self).services:
                 self.due_services.setdefault(service, ())
             self.plan_sync()

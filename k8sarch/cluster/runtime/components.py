@@ -10,7 +10,7 @@ from __future__ import annotations
 import posixpath
 from typing import TYPE_CHECKING
 
-from ..kernel.binary import Invocation, StartError
+from ..kernel.binary import Invocation, LogEntry, StartError
 from ..kernel.clock import ms
 from ..kernel.component import FROZEN
 from ..kernel.machine import Machine
@@ -83,6 +83,9 @@ class Shim:
 
     def write(self, text: str) -> None:
         self.process.log.write(self.containers.now, text)
+
+    def append(self, entry: LogEntry) -> None:
+        self.process.log.append(self.containers.now, entry)
 
     def exited(self, exit_code: int) -> None:
         self.process.shim = None

@@ -208,6 +208,8 @@ def container_id(uid: str, container: str, attempt: int) -> str:
 class Containers(Component):
     """The containers of a node, by pod uid and by address. `by_ip` lacks the pods with `hostNetwork`."""
 
+    logs_as = "runtime"
+
     def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
         self.sandboxes: dict[str, Sandbox] = {}

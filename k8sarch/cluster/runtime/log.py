@@ -7,6 +7,7 @@ kubelet rotates files of 10 MiB.
 from collections import deque
 from typing import NamedTuple
 
+from ..kernel.binary import LogEntry, lines_of
 from ..kernel.clock import Instant
 
 LOG_BYTES_MAX = 32_768
@@ -41,7 +42,7 @@ class Log:
 
     def __init__(self) -> None:
         self.instants: deque[Instant] = deque()
-        self.texts: deque[str] = deque()
+        self.texts: deque[str | LogEntry] = deque()
         self.size = 0
         self.rest = ""  # the current, unfinished line
         self.written = 0  # bytes since the container started
@@ -59,6 +60,13 @@ class Log:
             self.size += len(line) + 1
         self.shrink(LOG_BYTES_MAX)
 
+    def append(self, at: Instant, entry: LogEntry) -> None:
+        """Append the lines of a component."""
+        self.instants.append(at)
+        self.texts.append(entry)
+        self.size += entry.size
+        self.shrink(LOG_BYTES_MAX)
+
     @property
     def used(self) -> int:
         """The bytes that its files need on a real disk."""
@@ -68,7 +76,8 @@ class Log:
         """Drop the oldest lines beyond `size` bytes."""
         while self.size > size or len(self.texts) > LOG_LINES_MAX:
             self.instants.popleft()
-            self.size -= len(self.texts.popleft()) + 1
+            oldest = self.texts.popleft()
+            self.size -= len(oldest) + 1 if isinstance(oldest, str) else oldest.size
 
     def close(self, at: Instant) -> None:
         """Complete the last line, because the container has ended."""
@@ -77,4 +86,5 @@ class Log:
 
     def lines(self) -> tuple[LogLine, ...]:
         """Return the complete lines."""
-        return tuple(map(LogLine, self.instants, self.texts))
+        outputs = zip(self.instants, self.texts, strict=True)
+        return tuple([LogLine(at, text) for at, output in outputs for text in lines_of(output)])

@@ -8,9 +8,10 @@ least a second before a restart, and has no limit for the number of restarts.
 
 from __future__ import annotations
 
+from sys import intern
 from typing import NamedTuple
 
-from ..kernel.binary import KILLED, Invocation, StartError, identify_executable
+from ..kernel.binary import KILLED, Invocation, LogEntry, StartError, identify_executable, lines_of
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component
 from ..kernel.cost import TooExpensive, budget
@@ -32,7 +33,12 @@ class JournalLine(NamedTuple):
 
     at: Instant
     source: str
-    text: str
+    text: str | LogEntry
+
+    def lines(self) -> list[str]:
+        """Return its text. Outside a container, the header of klog has another process number than 1."""
+        pid = self.source.rpartition("[")[2][:-1]
+        return [line.replace("       1 ", f" {pid:>7} ", 1) for line in lines_of(self.text)]
 
 
 class Service:
@@ -144,11 +150,16 @@ class Service:
 
     def write(self, text: str) -> None:
         for line in text.splitlines()[-JOURNAL_MAX:]:
-            self.log(line, f"{self.name.removesuffix('.service')}[{self.pid}]")
+            self.append(line)
 
-    def log(self, text: str, source: str = "systemd[1]") -> None:
+    def append(self, entry: str | LogEntry) -> None:
+        self.log(entry, intern(f"{self.name.removesuffix('.service')}[{self.pid}]"))
+
+    def log(self, text: str | LogEntry, source: str = "systemd[1]") -> None:
         journal = self.journal
-        journal.append(JournalLine(self.systemd.now, source, text[:LINE_MAX]))
+        journal.append(
+            JournalLine(self.systemd.now, source, text[:LINE_MAX] if isinstance(text, str) else text)
+        )
         del journal[:-JOURNAL_MAX]
 
     def health_changed(self) -> None:

@@ -68,7 +68,8 @@ def journal_lines(
     """Return the lines of these units with their instants, the oldest first."""
     host, found = call.host, []
     for service in filter(None, map(systemd_of(call).load, dict.fromkeys(map(unit_name, units)))):
-        for at, source, text in (line for line in service.journal if line.at >= since):
+        recent = (each for each in service.journal if each.at >= since)
+        for at, source, text in ((each.at, each.source, text) for each in recent for text in each.lines()):
             charge(5 + len(text) // 100)
             found.append(
                 (at, text if is_bare else f"{host.date(at):%b %d %H:%M:%S} {host.hostname} {source}: {text}")

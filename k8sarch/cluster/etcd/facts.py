@@ -293,3 +293,8 @@ class PeerLost(Notice):
 
     peer: str
     error: str
+
+
+@dataclass(frozen=True, slots=True)
+class PeerProbeFailed(PeerLost):
+    """The member still cannot reach another one."""

@@ -34,6 +34,7 @@ from .facts import (
     AlarmRaised,
     DatabaseDefragmented,
     DataReplaced,
+    ElectionRepeated,
     ElectionStarted,
     HistoryCompacted,
     LeaderElected,
@@ -42,6 +43,7 @@ from .facts import (
     MembershipChanged,
     PeerConnected,
     PeerLost,
+    PeerProbeFailed,
     RequestTimedOut,
     machine_of,
 )
@@ -255,14 +257,19 @@ class EtcdMember(Component):
         refused = []
         for peer in peers:
             other = self.world.machines[machine_of(peer)]
-            own = self.machine.tls(self.name, "peer")
-            succeeds = not handshake_error(own, other.tls(self.name, "peer") or own, self.now, self.now)
-            self.world.links.handshake(self.machine.name, other.name, succeeds)
-            if not succeeds:
+            error = self.handshake_error(peer)
+            self.world.links.handshake(self.machine.name, other.name, not error)
+            if error:
+                self.note(PeerProbeFailed(peer, error))
                 refused.append(peer)
+        self.peers_checked = 0
         if refused:
             then = "Then it tries again to connect to the other members."
             self.arm("peers", CONNECT_RETRY, self.connect, tuple(refused), then=then)
+
+    def handshake_error(self, peer: str) -> str:
+        own, other = self.machine.tls(self.name, "peer"), self.world.machines[machine_of(peer)]
+        return handshake_error(own, other.tls(self.name, "peer") or own, self.now, self.now)
 
     def recover(self) -> None:
         """Load term, vote, snapshot and log from the disk, and apply the entries that are known to be
@@ -329,8 +336,10 @@ class EtcdMember(Component):
             if peer == self.address:
                 continue
             dial = f"dial tcp {member.peer_url.partition('//')[2]}"
-            if world.is_down(peer.partition("/")[0]) or not world.reaches(self.address, peer, None):
+            if world.is_down(machine_of(peer)):
                 error = f"{dial}: i/o timeout"
+            elif not world.reaches(self.address, peer, None):
+                error = self.handshake_error(peer) or f"{dial}: i/o timeout"
             elif world.is_down(peer):
                 error = f"{dial}: {'i/o timeout' if world.process(peer) else 'connect: connection refused'}"
             elif not self.knows(peer):
@@ -581,6 +590,9 @@ class EtcdMember(Component):
             # A heartbeat has no causes. We hear it now because we started or were reconnected.
             because = self.changed_since(0, self.machine.name, self.address)
         number = self.record(fact, because)
+        if isinstance(fact, ElectionRepeated):
+            for peer in filter(self.peer_errors.get, self.state.peers):
+                self.note(PeerProbeFailed(peer, self.peer_errors[peer]))
         if fact.routine:
             return
         self.last_role_change = number

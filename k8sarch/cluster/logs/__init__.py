@@ -11,9 +11,8 @@ effect. Wording and line numbers are the same in all versions. An error that per
 from dataclasses import replace
 from typing import Any
 
-from ..apiserver.facts import RequestRefused
 from ..client.facts import RequestFailed, WarningReported
-from ..etcd.facts import ElectionRepeated, RequestTimedOut
+from ..etcd.facts import ElectionRepeated, PeerProbeFailed, RequestTimedOut
 from ..etcd.member import EtcdMember
 from ..kernel.clock import seconds
 from ..kernel.component import Component
@@ -25,6 +24,7 @@ REPEATED = (
     RequestFailed,
     WarningReported,
     ElectionRepeated,
+    PeerProbeFailed,
     RequestTimedOut,
     ManifestRejected,
     NetworkMissed,

@@ -25,6 +25,10 @@ ETCD: Table = {
         'warn rafthttp/peer_status.go:66 "peer became inactive (message send to peer failed)",'
         '"peer-id":"{peer:id}","error":"failed to dial {peer:id} on stream Message ({error})"',
     ),
+    facts.PeerProbeFailed: (
+        'warn rafthttp/probing_status.go:68 "prober detected unhealthy status",'
+        '"round-tripper-name":"ROUND_TRIPPER_RAFT_MESSAGE","remote-peer-id":"{peer:id}","error":"{error}"',
+    ),
     facts.LeaderLost: ('info raft "raft.node: {self} lost leader {leader:id} at term {term}"',),
     facts.ElectionStarted: {True: PRE_VOTE, False: ('info raft "{self} became candidate at term {term}"',)},
     facts.ElectionRepeated: PRE_VOTE,

@@ -93,7 +93,7 @@ CONTAINERD: Table = {
     SandboxCreated: (
         'info "RunPodSandbox for &PodSandboxMetadata{{Name:{pod:name},Namespace:{pod:namespace},}}"',
     ),
-    ContainerStarted: (r'info "StartContainer for \"{container_id}\" returns successfully"',),
+    ContainerStarted: (r'info "StartContainer for \"{container_id}\""',),
     ImagePulled: (r'info "Pulled image \"{image}\", size \"{size}\" in {took:seconds}"',),
     ImagePullFailed: (r'error "PullImage \"{image}\" failed" error="{pull_error}"',),
     ImageRemoved: (r'info "RemoveImage \"{image}\" returns successfully"',),

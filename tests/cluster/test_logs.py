@@ -98,7 +98,7 @@ def test_a_log_can_be_followed_and_outlasts_its_container(cluster):
     ("action", "wait", "line", "expected"),
     [
         (
-            "kubectl delete clusterrolebinding system:kube-scheduler",
+            "kubectl delete clusterrolebinding system:kube-scheduler; ssh cp-1 pkill kube-scheduler",
             15,
             f"{LOGS} kube-scheduler-cp-1",
             "is forbidden",
@@ -112,7 +112,7 @@ def test_a_log_can_be_followed_and_outlasts_its_container(cluster):
         ("ssh worker-1 'rm /etc/cni/net.d/*'", 12, "ssh worker-1 journalctl", "cni plugin not initialized"),
         ("ssh worker-1 systemctl stop containerd", 12, "ssh worker-1 journalctl", "sanity check failed"),
         ("fault memory_pressure machine=worker-1", 20, "ssh worker-1 journalctl", 'resourceName="memory"'),
-        ("fault disk_full machine=cp-1", 5, "ssh cp-1 'cat /var/log/containers/etcd*'", "no space left"),
+        ("fault full_disk machine=cp-1", 5, "ssh cp-1 'cat /var/log/containers/etcd*'", "no space left"),
         (
             "fault power_off machine=cp-1",
             50,

@@ -234,6 +234,8 @@ class Client(Part):
             edited = machine.last_file_change(self.endpoint.path)
             because = machine.impaired_by(*SKEWS) or ((edited,) if edited else self.path_failure())
             self.failed = (component.record(ConnectionFailed(component.address, error), because),)
+            if edited:  # whoever misses the component finds the file among the causes
+                component.world.state_changes[component.address] = self.failed[0]
         self.redial(error)
 
     def redial(self, why: str) -> None:

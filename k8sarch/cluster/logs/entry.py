@@ -90,7 +90,7 @@ def fill(entry: Entry, name: str, how: str | None) -> str:
     if how == "raw":
         return str(value).replace("\n", " ")
     if how == "id":
-        return entry.member_id(value)
+        return entry.member_id(str(value))
     return escaped(FILTERS[how](value) if how else value)
 
 

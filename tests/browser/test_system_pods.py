@@ -20,7 +20,7 @@ def test_moved_manifest_is_drawn_explained_and_rewound(site, page, take_pictures
     expect(scheduler).to_contain_text("kube-scheduler.yaml")
 
     stage.stand_at(stage.pause() + 2)
-    before = stage.now() - 1
+    before = stage.now - 1
     stage.play()
     stage.type("ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp")
     expect(scheduler).to_contain_text("stopped: its file is gone")

@@ -68,14 +68,15 @@ def _tolerations(view: ClusterView) -> dict[str, Row]:
 
 
 def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
-    """Return the changes caused by the last command that injected a fault or stored an object."""
+    """Return the changes caused by the last command that changed an object or a machine."""
     later: list[Change] = []
     writers: set[int] = set()
     for change in islice(cluster.world.journal.backwards(), CHANGES_MAX):
         if change.at < cluster.spec.arrival:
             break
         name = type(change.fact).__name__
-        if name == "ObjectStored" and _client_of(change.fact).startswith("workstation/"):
+        is_write = name == "ObjectStored" and _client_of(change.fact).startswith("workstation/")
+        if is_write or (name in ("FileChanged", "ProcessStopped") and not hides):
             writers.update(change.because)
         is_command = name == "CommandGiven" and is_known(change)
         if is_command and (change.number in writers or change.fact.line.startswith(FAULTS)):

@@ -55,6 +55,12 @@ class Network:
             for service in services_of(each):
                 self.slices.setdefault(service, []).append(each)
         self.nodes = [name for name, machine in self.world.machines.items() if machine.role == "worker"]
+        used = {
+            pod["spec"].get("nodeName")
+            for pod in view.shown("pods")
+            if pod["metadata"]["namespace"] != "kube-system"
+        }
+        self.nodes += [name for name in self.world.machines if name in used and name not in self.nodes]
         users: list[Users] = view.processes("users")
         self.visited = users[0].service if users else ""
 

@@ -14,7 +14,7 @@ from k8sarch.sandbox.projection.rows import Tables
 RESOURCES = ("nodes", "pods", "deployments", "replicasets", "services", "endpointslices")
 TABLES = ("nodes", "pods", "workloads", "services", "components")
 OBJECTS_MAX = 100  # of one kind
-HUE = 8  # of all system pods
+HUE = 7  # of all system pods
 BORN = 2**50  # so they are drawn after all other pods
 
 

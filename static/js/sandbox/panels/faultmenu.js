@@ -39,6 +39,7 @@ function linesFor(projection, faults, name) {
   if (!machine) return [];
   const processes = rowsOf(projection, 'components')
     .filter(([, row]) => row.machine === name && !projection.tables.switches?.[row.program])
+    .filter(([, row]) => row.running || (row.word && !['gone', 'invalid', 'image'].includes(row.why))) // nothing could start these
     .sort(([, one], [, other]) => PROGRAMS.indexOf(one.program) - PROGRAMS.indexOf(other.program));
   return faults.filter(isOfAMachine).flatMap((fault) => {
     if (!/process|component|program/.test(String(fault.needs ?? ''))) {

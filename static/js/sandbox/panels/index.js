@@ -1,5 +1,5 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
-import { hasShop, rowByReference } from '../state/projection.js';
+import { hasNodes, hasShop, rowByReference } from '../state/projection.js';
 import { isQuiet } from '../stage/motion.js';
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
@@ -45,7 +45,11 @@ export function drawPanels(page, wall, now, sizes) {
   render(part('counter'), counter.trees(projection, now, variant === 'lesson'));
   page.root.classList.toggle('detailed', variant === 'lesson' && page.drawer.isOpen);
   const isNew =
-    variant === 'full' && page.mayChange && page.hasProjection && !page.root.classList.contains('acted');
+    variant === 'full' &&
+    page.mayChange &&
+    page.hasProjection &&
+    hasNodes(projection) &&
+    !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
   if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
   render(part('metrics'), metrics.trees(projection, page.samples, isPhone ? 'phone' : variant));

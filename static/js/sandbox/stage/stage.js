@@ -4,7 +4,7 @@ import { SCENES } from '../scenes/index.js';
 import { around } from '../scenes/kit/boxes.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { matchesReference } from '../scenes/kit/references.js';
-import { rowOf, withSystemRows } from '../state/projection.js';
+import { hasNodes, rowOf, withSystemRows } from '../state/projection.js';
 import { pointNow } from '../state/turning_points.js';
 import { placeCaption, showCaption } from './caption.js';
 import { isQuiet } from './motion.js';
@@ -178,7 +178,7 @@ function invitationOf(page) {
     ':',
   );
   // The home page has a button of its own, and in a lesson the prediction comes first.
-  const mustWait = variant === 'home' || (isLesson && root.dataset.step === '1');
+  const mustWait = !hasNodes(projection) || variant === 'home' || (isLesson && root.dataset.step === '1');
   if (acted || mustWait || !fault || !page.hasProjection || !page.mayChange) return null;
   const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
   const message = root.dataset.invitationMessage || t('Cut the power');

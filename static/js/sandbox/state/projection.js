@@ -127,6 +127,13 @@ export function rowByReference(projection, reference) {
 export const hasShop = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.desired);
 
 /**
+ * Whether the cluster has any Node. Empty machines have none.
+ *
+ * @param {Projection} projection
+ */
+export const hasNodes = (projection) => Object.keys(projection.tables.nodes ?? {}).length > 0;
+
+/**
  * The events, newest first.
  *
  * @param {Projection} projection

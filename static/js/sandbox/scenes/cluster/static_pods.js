@@ -63,8 +63,8 @@ export function drawStaticPods(canvas) {
   const names = machinesOf(projection, 'control-plane');
   const columns = columnsFor(area.width, names.length, 210, 10);
   const width = Math.floor((area.width + 10) / columns) - 10 - 2 * MACHINE_PADDING;
-  const across = width >= 330 ? 2 : 1;
-  const tall = width >= 500 ? 52 : 44;
+  const across = width >= 500 ? 2 : 1;
+  const tall = width >= 500 ? 52 : width >= 330 ? 28 : 44;
   const sizes = {
     across,
     tall,
@@ -84,7 +84,7 @@ export function drawStaticPods(canvas) {
     );
     y += height + 10;
   }
-  return { bottom: y - 10, entrance: null, gap: 64 };
+  return { bottom: y - 10, entrance: null, gap: names.length > 1 ? 30 : 64 };
 }
 
 /** The lines of the first error of a machine's programs. */
@@ -137,7 +137,7 @@ function drawNode(canvas, name, box, sizes, error) {
 function drawFolder(canvas, name, box, { across, tall }, hasPower) {
   const title = t('Static pods').toLocaleUpperCase();
   const left = 22 + widthOf(title, { size: 12, bold: true });
-  const className = classes('group', !hasPower && 'unpowered');
+  const className = classes('folder', !hasPower && 'unpowered');
   card(canvas, `manifests/${name}`, box, { layer: 'back', className }, () => [
     canvas.text(10, 15, title, { size: 12, bold: true, color: 'soft' }),
     canvas.text(left, 15, [FOLDER, 'manifests/', ''], {
@@ -147,11 +147,13 @@ function drawFolder(canvas, name, box, { across, tall }, hasPower) {
       width: box.width - left - 6,
     }),
   ]);
+  const isAlone = machinesOf(canvas.input.projection, 'control-plane').length === 1;
   const inner = { x: box.x + GAP, y: box.y + TITLE, width: box.width - 2 * GAP };
   grid(inner, PROGRAMS.length, { columns: across, height: tall, gap: GAP }).forEach((cell, index) => {
     const program = PROGRAMS[index];
     const file = `${MANIFESTS[program]}.yaml`;
     component(canvas, `${name}/${program}`, cell, {
+      ...(isAlone && { aliases: [] }), // no mark for the leader
       detail: [file, `…${file.slice(file.lastIndexOf('-'))}`],
     });
     canvas.places[`pods/kube-system/${MANIFESTS[program]}-${name}`] = cell;

@@ -49,7 +49,11 @@ export function drawWorkers(canvas, room, steps) {
     2 * GAP +
     10 +
     heightOfNotes(canvas, name) +
-    clamp(podsHeight(name), POD_HEIGHT, PODS_HEIGHT_MAX);
+    clamp(
+      podsHeight(name),
+      POD_HEIGHT,
+      canvas.input.viewer.showsSystem ? 2 * PODS_HEIGHT_MAX + GAP : PODS_HEIGHT_MAX,
+    );
   const usual = Math.min((inner.height - gap * (rows - 1)) / rows, HEIGHT_MAX);
   /** @type {Box[]} */
   const cells = [];

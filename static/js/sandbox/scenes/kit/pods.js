@@ -47,10 +47,11 @@ const LOOKS = {
  * The suffix that distinguishes a pod within its workload: "x7k2p" for "shop/web-5cc768c749-x7k2p".
  *
  * @param {string} key
- * @param {{app: string}} row
+ * @param {{app: string, node: string}} row
  */
-function suffixOf(key, { app }) {
+function suffixOf(key, { app, node }) {
   const name = key.slice(key.indexOf('/') + 1);
+  if (name === `${app}-${node}`) return node; // a static pod
   return name === app ? '' : name.slice(name.lastIndexOf('-') + 1);
 }
 

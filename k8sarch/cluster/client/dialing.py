@@ -11,6 +11,7 @@ from ..kernel.tls import UNTRUSTED, Endpoint, is_address, verify
 
 BALANCER = "load-balancer/balancer"
 PORT = 6443
+HOSTS_MAX = 2_000  # characters that are read of /etc/hosts
 DIAL = "dial tcp"
 REFUSED = ": connect: connection refused"
 PLAIN_HTTP = "the server rejected our request for an unknown reason"
@@ -20,9 +21,19 @@ def connection_refused(endpoint: Endpoint) -> str:
     return f"{DIAL} {endpoint.server}{REFUSED}"
 
 
+def look_up(origin: Machine, host: str) -> str:
+    """Return the address that /etc/hosts has for a name, or else the name."""
+    for line in (origin.files.content("/etc/hosts") or "")[:HOSTS_MAX].splitlines():
+        words = line.partition("#")[0].split()
+        if host in words[1:]:
+            return words[0]
+    return host
+
+
 def resolve(origin: Machine, endpoint: Endpoint) -> tuple[str, str]:
     """Return the address of the load balancer or of an API server, and an error. One of them is empty."""
     host, machines = endpoint.host, origin.world.machines
+    host = host if host in machines else look_up(origin, host)
     machine = origin if host in ("localhost", "127.0.0.1") else machines.get(host)
     machine = machine or next((each for name, each in machines.items() if node_address(name) == host), None)
     if machine is None and is_address(host):

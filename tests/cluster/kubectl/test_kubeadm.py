@@ -100,6 +100,15 @@ def test_reset_machine_gets_a_new_cluster_from_a_configuration_file():
     assert terminal.column("daemonsets -A", 1) == ["kube-proxy"]
 
 
+def test_endpoint_can_be_a_name_in_etc_hosts():
+    terminal, mapping = Terminal(start="machines"), "echo 192.168.1.1 cluster-endpoint >> /etc/hosts"
+    terminal.on("cp-1", INSTALL, mapping, "kubeadm init --control-plane-endpoint=cluster-endpoint")
+
+    terminal.on(
+        "worker-1", INSTALL, mapping, terminal.on("cp-1", "kubeadm token create --print-join-command")
+    )
+
+
 def test_cluster_is_upgraded_machine_by_machine():
     terminal = Terminal(3, version="v1.36.2")
     proxy = "kubectl get daemonset kube-proxy -n kube-system -o wide"

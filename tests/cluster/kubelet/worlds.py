@@ -41,7 +41,7 @@ class Small:
         guard_documents(self.world)
         workstation = self.world.machine("workstation")
         workstation.programs["admin"] = (Admin, {})
-        workstation.start("admin", quietly=True)
+        workstation.spawn("admin", {}).start()
         self.admin: Admin = self.world.process("workstation/admin")
         self.run(5)
         self.take()

@@ -20,7 +20,7 @@ from ..kernel.clock import seconds
 from ..kernel.component import Component
 from ..kernel.cost import charge
 from ..kernel.journal import Causes
-from .address_plan import DNS_SERVER, POD_PREFIX
+from .address_plan import DNS_SERVER, NODE_PREFIX, POD_PREFIX
 from .dataplane import dataplane_of
 from .services import HEADLESS, KnownService
 
@@ -170,7 +170,7 @@ def addresses_of(services: dict[str, KnownService], name: str) -> tuple[str, ...
     *host, service_name, namespace, kind = parts
     if kind == "pod" and not host:  # such as 10-244-1-2.shop.pod
         address = service_name.replace("-", ".")
-        return (address,) if address.startswith(POD_PREFIX) and is_address(address) else ()
+        return (address,) if address.startswith((POD_PREFIX, NODE_PREFIX)) and is_address(address) else ()
     if kind != "svc":
         return ()
     service = services.get(f"{namespace}/{service_name}")

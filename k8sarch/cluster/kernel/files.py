@@ -43,12 +43,13 @@ class Volume:
 
     `size`: of all contents. `given`: of those that come from an image. `more`: the bytes that large files
     have beyond their contents. `entries`: the bytes of the names that programs have added. `watcher` is
-    called with the path of each file that is changed or removed.
+    called with the path of each file that is changed or removed. `capacity`: the limit of `size`.
     """
 
-    __slots__ = ("contents", "size", "given", "more", "entries", "watcher")
+    __slots__ = ("contents", "size", "given", "more", "entries", "watcher", "capacity")
 
     def __init__(self) -> None:
+        self.capacity = VOLUME_BYTES_MAX
         self.contents: dict[str, str | None] = {}
         self.size = self.given = self.entries = 0
         self.more: dict[str, int] = {}
@@ -69,7 +70,8 @@ class Volume:
         more = len(content or "") - len(self.contents.get(path) or "")
         entry = 0 if path in self.contents else ENTRY_BYTES + len(path)
         if (
-            self.size + more > VOLUME_BYTES_MAX
+            self.size + more > self.capacity
+            or len(content or "") > VOLUME_BYTES_MAX
             or (entry and len(self.contents) >= VOLUME_FILES_MAX)
             or space.used + more + entry > SPACE_MAX
             or (more + entry > 0 and DISK_FULL in space.impairments)

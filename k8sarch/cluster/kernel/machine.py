@@ -33,7 +33,7 @@ from .facts import (
     ProcessThawed,
     TerminationRequested,
 )
-from .files import Files, Space, Volume, is_within
+from .files import SPACE_MAX, Files, Space, Volume, is_within
 from .impairments import PACKET_LOSS, SILENCING, SKEWS
 from .journal import Fact, Notice, merge
 from .rng import Rng
@@ -370,6 +370,7 @@ class Machine:
     def install(self, tree: dict[str, str | None]) -> None:
         """Put files on a new machine. `tree`: absolute path → content, or None for a directory."""
         root = self.root
+        root.capacity = SPACE_MAX  # it also holds all hostPath volumes
         root.contents.update((intern(path[1:]), text) for path, text in tree.items())
         root.size = root.given = sum(len(text or "") for text in root.contents.values())
 

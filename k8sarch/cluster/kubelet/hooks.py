@@ -79,7 +79,9 @@ class Hooks:
         port = port_number(container.spec, request.get("port", 0))
         if not port:
             return 0, False  # also a tcpSocket, which the API accepts only for compatibility
-        reply = containers.programs.respond(sandbox.ip, port, sandbox.gateway, request.get("path") or "/")
+        reply = containers.programs.respond(
+            sandbox.ip, port, sandbox.gateway, request.get("path") or "/", own=sandbox
+        )
         return reply.took, not reply.error or not process.image.is_known
 
     def ended(self, message: HookEnded) -> None:

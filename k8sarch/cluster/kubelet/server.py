@@ -222,7 +222,7 @@ class Server:
         headers = headers_in(request.request.partition("\r\n\r\n")[0].split("\r\n")[1:])
         host, method = dict(headers).get("host", ""), words[0] if words else "GET"
         reply = containers_of(self.kubelet).programs.respond(
-            sandbox.ip, request.port, LOCALHOST, path, host, "", method, headers
+            sandbox.ip, request.port, LOCALHOST, path, host, "", method, headers, sandbox
         )
         if reply.error:
             where = f"{LOCALHOST}:{request.port}"

@@ -85,7 +85,7 @@ class Volumes:
         found = self.persistent_volume(worker, volume) if is_claim else None
         source = (volume if found is None else found["spec"]).get("hostPath") or {}
         files = self.kubelet.machine.files
-        if source.get("type") and (error := check_host_path(files, source["path"], source["type"])):
+        if source and (error := check_host_path(files, source["path"], source.get("type") or "")):
             raise Unavailable(error)
 
     def persistent_volume(self, worker: PodWorker, volume: Document) -> Document | None:

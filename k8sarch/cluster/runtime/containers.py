@@ -9,7 +9,7 @@ exits if it is running.
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
 
-from ..cni.address_plan import address_after, node_address
+from ..cni.address_plan import NODE_PREFIX, address_after, node_address
 from ..cni.dataplane import dataplane_of
 from ..cni.names import cause_of_silent_dns
 from ..cni.packets import NOT_CHOSEN, Answer, Failure, Question, Stop
@@ -115,6 +115,11 @@ class Process:
     is_removed: bool = False  # with crictl
 
     @property
+    def has_unknown_ports(self) -> bool:
+        ports = self.ports or self.image.ports
+        return self.shim is None and (not ports or 0 in ports)
+
+    @property
     def is_steady(self) -> bool:
         """Whether its answer to a probe changes only when `ServingChanged` is sent."""
         return not self.is_program and self.config.args[:1] != ("liveness",)
@@ -164,6 +169,7 @@ class Sandbox:
     samples: dict[str, list[tuple[Instant, int]]] = field(default_factory=dict)
     created_at: Instant = 0
     labels: dict[str, str] | None = None
+    host_ports: tuple[int, ...] = ()  # those that it declares, if it has `hostNetwork`
     attempt: int = 0
     is_ready: bool = True
     is_removed: bool = False  # with crictl
@@ -183,7 +189,7 @@ class Sandbox:
     @property
     def gateway(self) -> str:
         """The address from which the requests of the kubelet come."""
-        return f"{self.ip.rpartition('.')[0]}.1"
+        return self.ip if self.ip.startswith(NODE_PREFIX) else f"{self.ip.rpartition('.')[0]}.1"
 
     def server(self) -> Process | None:
         """Return the process that answers at the pod's address, or None."""
@@ -253,15 +259,29 @@ class Containers(Component):
         record.replace([number])
         return ip
 
-    def sandbox_at(self, ip: str, port: int) -> Sandbox | None:
-        """Return the pod with an address. At that of the node, it is the pod that listens on `port`."""
+    def sandbox_of(self, ip: str, pod: str) -> Sandbox | None:
+        """Return the pod with an address. At that of the node, it is the pod with the key `pod`."""
+        return self.by_ip.get(ip) or next(
+            (each for each in self.sandboxes.values() if (each.ip, each.pod) == (ip, pod)), None
+        )
+
+    def sandbox_at(self, ip: str, port: int, own: Sandbox | None = None) -> Sandbox | None:
+        """Return the pod with an address. At that of the node, it is the pod that listens on `port`.
+
+        `own`: the pod for which the request is meant. A program whose ports are unknown seems to listen on
+        all, so it gets only the requests that no other pod expects.
+        """
         if ip in self.by_ip:
             return self.by_ip[ip]
-        for sandbox in self.sandboxes.values():
-            for process in sandbox.processes.values() if sandbox.ip == ip else ():
+        sharing = [each for each in self.sandboxes.values() if each.ip == ip]
+        guess = None
+        for sandbox in sorted(sharing, key=lambda each: each is not own):
+            for process in sandbox.processes.values():
                 if process.is_serving and self.programs.listens(sandbox, process, port):
-                    return sandbox
-        return None
+                    if sandbox is own or not process.has_unknown_ports:
+                        return sandbox
+                    guess = guess or sandbox
+        return own or next((each for each in sharing if port in each.host_ports), guess)
 
     def remove_sandbox(self, uid: str) -> int:
         """Kill the processes of a sandbox and release its address.
@@ -670,7 +690,7 @@ class Containers(Component):
     def handle_question(self, question: Question) -> None:
         """Process a request for a pod of this machine, or refuse it immediately."""
         ip = question.endpoint.ip
-        sandbox = self.by_ip.get(ip) or self.sandbox_at(ip, self.port_of(question))
+        sandbox = self.sandbox_of(ip, question.endpoint.pod) or self.sandbox_at(ip, self.port_of(question))
         if sandbox is None:
             change = self.released.get(ip)
             because = (change,) if change else self.silence(0, of=self.machine.name)
@@ -764,9 +784,7 @@ class Containers(Component):
     def forward_answer(self, answer: Answer) -> None:
         """Pass an answer through a pod of this machine on to the pod's own caller."""
         *ahead, stop = answer.way
-        sandbox = self.by_ip.get(stop.ip) or next(
-            (each for each in self.sandboxes.values() if (each.ip, each.pod) == (stop.ip, stop.pod)), None
-        )
+        sandbox = self.sandbox_of(stop.ip, stop.pod)
         path, failure, because = answer.path, answer.failure, self.world.because
         if sandbox is None or sandbox.pod != stop.pod:
             asker = ahead[-1].app

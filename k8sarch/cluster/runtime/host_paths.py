@@ -29,12 +29,11 @@ TYPES = {
 
 def check_host_path(files: Files, path: str, type_: str) -> str:
     """Return why a path cannot be mounted as a hostPath of this type, or "". Creates it if the type asks for
-    that."""
+    that. Without a type, a missing path becomes a directory."""
     path, wanted = posixpath.normpath(f"/{path.strip('/')}"), TYPES.get(type_)
     found = FILE if files.is_file(path) else DIRECTORY if files.is_directory(path) else ""
-    if wanted in (None, found):
-        return ""
-    if not found and type_.endswith("OrCreate"):
+    is_assumed = not path.startswith(SIMULATED) and any(is_within(path, folder) for folder in SYSTEM)
+    if not found and (type_.endswith("OrCreate") or not (wanted or is_assumed)):
         try:
             files.make_directory(posixpath.dirname(path) if wanted == FILE else path, with_parents=True)
             if wanted == FILE:
@@ -42,6 +41,6 @@ def check_host_path(files: Files, path: str, type_: str) -> str:
         except FileFault as error:
             return f"mkdir {path}: {str(error).lower()}"
         return ""
-    if not found and not path.startswith(SIMULATED) and any(is_within(path, folder) for folder in SYSTEM):
+    if wanted in (None, found) or (not found and is_assumed):
         return ""
     return f"hostPath type check failed: {path} is not a {wanted}"

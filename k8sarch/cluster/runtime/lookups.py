@@ -96,7 +96,7 @@ def ask(containers: Containers, sandbox: Sandbox, process: Process) -> Causes | 
 def answer(containers: Containers, ip: str, asker: int) -> Causes | None:
     """Count the queries to the DNS server with this address. Returns None, or why it does not run. `asker`:
     the change that started the program that asks."""
-    sandbox = containers.by_ip.get(ip)
+    sandbox = containers.sandbox_at(ip, 53)
     process = None if sandbox is None else sandbox.server()
     if sandbox is None or process is None:
         ended = (

@@ -50,7 +50,11 @@ def check(programs: Programs, sandbox: Sandbox, process: Process, probe: Probe) 
             f'timeout: failed to connect service "{address}" within {limit}s: context deadline exceeded',
         )
     request = f'Get "{probe.protocol}://{address}{probe.path}"'
-    reply = None if is_elsewhere else programs.respond(sandbox.ip, probe.port, sandbox.gateway, probe.path)
+    reply = (
+        None
+        if is_elsewhere
+        else programs.respond(sandbox.ip, probe.port, sandbox.gateway, probe.path, own=sandbox)
+    )
     if reply is None or reply.error:
         return False, f"{request}: {refused}"
     if probe.protocol == "https" and probe.port == PLAIN_PORT:

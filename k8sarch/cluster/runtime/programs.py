@@ -433,9 +433,10 @@ class Programs:
         content: str = "",
         method: str = "GET",
         headers: Headers = (),
+        own: Sandbox | None = None,
     ) -> HttpResponse:
-        """Answer a request to a pod of this machine."""
-        sandbox = self.containers.sandbox_at(ip, port)
+        """Answer a request to a pod of this machine. `own`: see `Containers.sandbox_at`."""
+        sandbox = self.containers.sandbox_at(ip, port, own)
         if sandbox is None:
             return HttpResponse(error=REFUSED if ip.startswith(NODE_PREFIX) else TIMED_OUT)
         host = host.partition(":")[0]
@@ -477,8 +478,7 @@ class Programs:
         arguments, the variable PORT and the configuration of nginx."""
         if process.shim is not None:
             return port in process.ports
-        ports = process.ports or process.image.ports
-        if not ports or port in ports or 0 in ports:
+        if process.has_unknown_ports or port in (process.ports or process.image.ports):
             return True
         config = process.config
         texts = [" ".join((*config.command, *config.args)), dict(config.env).get("PORT", "")]

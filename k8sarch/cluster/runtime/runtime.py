@@ -114,7 +114,9 @@ class Runtime(Component):
         message, sender = entry
         sandbox = containers_of(self).make_sandbox(message.uid, message.pod, message.has_host_network)
         sandbox.labels = message.labels
-        if not message.has_host_network:
+        if message.has_host_network:
+            sandbox.host_ports = tuple(port for _, port, _ in message.host_ports)
+        else:
             dataplane_of(self).map_ports(sandbox.ip, message.host_ports)
         self.send(sender, SandboxRunning(message.uid, sandbox.ip), (sandbox.change,))
 

@@ -333,7 +333,9 @@ class Surroundings:
             return HttpResponse(error=UNKNOWN_HOST, took=0 if has_dns else LOOKUP_TIMEOUT)
         address = addresses[0]
         if address.startswith("127."):
-            reply = self.containers.programs.respond(self.ip, port, self.ip, path, "", request.content)
+            reply = self.containers.programs.respond(
+                self.ip, port, self.ip, path, "", request.content, own=self.sandbox
+            )
             return reply._replace(address=address)
         if address in (OUTSIDE, API_SERVER):
             # policies apply after the address of a Service was replaced

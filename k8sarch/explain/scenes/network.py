@@ -11,7 +11,7 @@ from fnmatch import fnmatchcase
 
 from k8sarch.cluster.api.document import Document, key_of
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.cni.address_plan import DNS_SERVER, POD_PREFIX, machine_of, node_address
+from k8sarch.cluster.cni.address_plan import DNS_SERVER, NODE_PREFIX, POD_PREFIX, machine_of, node_address
 from k8sarch.cluster.cni.dataplane import Dataplane
 from k8sarch.cluster.cni.names import DNS_SERVICE, DOMAIN
 from k8sarch.cluster.cni.packets import Endpoint
@@ -114,7 +114,8 @@ class Network:
             return None
         for ip, pod in self.wanted(self.visited)[:1]:
             containers = self.world.process_as(f"{host_of(ip)}/containers", Containers)
-            process = containers.by_ip[ip].server() if containers and ip in containers.by_ip else None
+            sandbox = containers.sandbox_of(ip, pod) if containers else None
+            process = sandbox.server() if sandbox else None
             name, namespace = process.image.calls if process else "", pod.partition("/")[0]
             if process and f"{namespace}/{name}" in self.services:
                 client = Trace(client=pod, source=ip, name=name, node=host_of(ip))
@@ -177,7 +178,7 @@ class Network:
         if (trace.client or self.node_port(trace.service)) and self.is_denied(trace):
             return "policy"
         containers = self.world.process_as(f"{host_of(trace.ip)}/containers", Containers)
-        sandbox = containers.by_ip.get(trace.ip) if containers else None
+        sandbox = containers.sandbox_at(trace.ip, self.target_port(trace)) if containers else None
         return "no_pod" if sandbox is None else "" if sandbox.server() else "refused"
 
     def policies(self, trace: Trace) -> tuple[str, list[str]]:
@@ -269,4 +270,4 @@ class Network:
 
 
 def host_of(ip: str) -> str:
-    return machine_of(ip) if ip.startswith(POD_PREFIX) else ""
+    return machine_of(ip) if ip.startswith((POD_PREFIX, NODE_PREFIX)) else ""

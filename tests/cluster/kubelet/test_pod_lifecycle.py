@@ -94,6 +94,35 @@ def test_a_host_path_must_be_what_its_type_says():
     assert small.pod("early")["status"]["phase"] == "Succeeded"
 
 
+def test_a_host_path_without_a_type_becomes_a_directory():
+    small = Small()
+
+    assert mount(small, "first", "/data", "") == "Succeeded"
+    assert mount(small, "second", "/data", "Directory") == "Succeeded"
+
+
+def test_the_host_paths_of_a_node_hold_more_than_one_volume_does():
+    small = Small()
+    fill = "x=0123456789; for i in $(seq 12); do x=$x$x; done; for f in a b c d; do echo $x > /host/$f; done"
+
+    assert mount(small, "first", "/data/first", "DirectoryOrCreate", fill) == "Succeeded"
+    assert mount(small, "second", "/data/second", "DirectoryOrCreate", fill) == "Succeeded"
+
+
+def test_an_unknown_image_in_the_host_network_does_not_answer_for_other_pods():
+    small, spec = Small(), {"hostNetwork": True}
+    small.create("agent", "acme/agent:1", spec=spec)
+    small.run(10)
+    small.create("one", "nginx:1", spec=spec, readinessProbe={"httpGet": {"port": 81}})
+    small.create("exporter", "acme/exporter:1", spec=spec, ports=[{"containerPort": 9100}])
+    small.run(20)
+
+    assert not main_status(small)["ready"]
+    containers = small.world.process("worker-1/containers")
+    reached = [containers.sandbox_at("192.168.0.1", port).pod for port in (80, 9100, 7000)]
+    assert reached == ["default/one", "default/exporter", "default/agent"]
+
+
 @pytest.mark.parametrize(("code", "is_restarted"), [(42, True), (1, False)])
 def test_the_restart_rules_of_a_container_override_the_policy_of_its_pod(code, is_restarted):
     small = Small()

@@ -108,3 +108,10 @@ def test_request_to_an_ingress_controller_is_followed_to_its_backend():
     path = path_of(trial_of(*INGRESS, *curl("ingress/cart")))
 
     assert (path["ingress"], path["service"]) == ("ingress/cart", "shop/web")
+
+
+def test_a_pod_in_the_host_network_is_reached_at_its_node():
+    patch = """kubectl patch deploy web -n shop -p '{"spec":{"template":{"spec":{"hostNetwork":true}}}}'"""
+    path = path_of(trial_of("kubectl scale deploy web -n shop --replicas=1", patch, "run 60s"))
+
+    assert path["ip"].startswith("192.168.0.") and not path["fault"]

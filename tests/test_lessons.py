@@ -123,6 +123,19 @@ def test_first_leader_can_be_resumed_at_the_instant_when_the_pod_is_replaced():
     assert played(lesson, (freeze, wait, delete, resume, "run 20s"))["passed"]
 
 
+@pytest.mark.parametrize(("command", "passes"), [("systemctl start kubelet", True), ("reboot", False)])
+def test_crashed_kubelet_can_be_repaired_in_the_terminal(command, passes):
+    lesson = catalogue.current().numbered("6.2")
+    trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)
+    for line in lesson.task.answer:
+        if line.startswith("heal ") and trial.sandbox.cluster.accident.name == "kill_process":
+            assert trial.sandbox.cluster.accidents, "another accident must follow on this repair"
+            line = f"ssh worker-2 {command}"
+        trial.play([line])
+
+    assert trial.verdict["passed"] == passes
+
+
 def test_deleting_the_network_policy_is_named_and_must_be_taken_back():
     lesson = catalogue.current().numbered("8.1")
     delete = "kubectl delete netpol web-only-to-api -n shop"

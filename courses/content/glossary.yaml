@@ -7,7 +7,7 @@ terms:
   cgroup: A feature of the Linux kernel that limits how much CPU and memory a group of processes may use.
   cluster: A control plane, and the machines on which it runs pods.
   container: One or more processes that are started from an image and isolated from the other processes of their machine.
-  container runtime: The program on each worker that downloads images, and starts and stops containers for the kubelet.
+  container runtime: The program on each node that downloads images, and starts and stops containers for the kubelet.
   control plane: The programs that manage a cluster, and the machines on which they run.
   controller: A program that compares the desired state with the observed state, again and again, and acts on the difference.
   controller-manager: The program that runs most of the controllers of Kubernetes in one process.
@@ -26,7 +26,7 @@ terms:
   grace period: The time that the cluster waits before it acts, for instance before it kills a program that was asked to stop.
   image: The files from which a container is started, packed so that any machine can download them.
   informer: The part of a component that keeps a copy of certain objects in memory, by listing them once and then watching them.
-  kube-proxy: The program on each worker that writes the rules by which requests for a Service reach its pods.
+  kube-proxy: The program on each node that writes the rules by which requests for a Service reach its pods.
   kubectl: The command-line program that people use to talk to the API server.
   kubelet: The program on each node that runs the pods assigned to it, and reports their state.
   leader: Of several identical programs, the one that is currently allowed to act.

@@ -24,6 +24,7 @@ from .commands import ByColleague, ByInstructor, Command, CommandError, EndFault
 from .controllers.manager import ControllerManager
 from .etcd.member import QUOTA, EtcdMember
 from .faults import Fault
+from .faults.kill_process import KillProcess
 from .installation.configuration import ClusterConfiguration
 from .installation.pki import VALID_FOR, admin_kubeconfig
 from .kernel.clock import Instant, seconds
@@ -78,7 +79,8 @@ class Cluster:
             written=WRITTEN_MAX if keeps_history else maxsize
         )
         self.given = 0  # number of executed commands
-        self.past = tuple(map(past_command, spec.past))  # the commands to come, with their times
+        # The commands to come, with their times. None stands for a call of `plan_accident`.
+        self.past: tuple[tuple[Instant, Command | None], ...] = tuple(map(past_command, spec.past))
         self.accidents = accidents_of(spec)  # still to come
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
@@ -213,10 +215,17 @@ class Cluster:
         self.plan_accident(command)
         return number
 
-    def plan_accident(self, command: Command) -> None:
-        """Let the next accident of the spec follow on the first command, or on the repair of the last one."""
-        is_over = isinstance(command, EndFault) and command.fault == self.accident and not self.past
-        if self.accidents and (self.accident is None or is_over):
+    def plan_accident(self, command: Command | None) -> None:
+        """Let the next accident of the spec follow on the first command, or on the repair of the last one.
+        A crashed process can also be started in a terminal, so it is polled every second."""
+        if not self.accidents:
+            return
+        last, self.past = self.accident, tuple(each for each in self.past if each[1] is not None)
+        is_over = isinstance(command, EndFault) and command.fault == last and not self.past
+        if isinstance(last, KillProcess) and not is_over and not self.past:
+            is_over = self.world.process(f"{last.machine}/{last.process}") is not None
+            self.past = () if is_over else ((self.now + seconds(1), None),)
+        if last is None or is_over:
             self.accident, self.accidents = self.accidents[0], self.accidents[1:]
             self.past = (*self.past, (self.now + ACCIDENT_AFTER, ByColleague(StartFault(self.accident))))
 
@@ -239,6 +248,9 @@ class Cluster:
             left -= self.world.run(at, left)
             if left:
                 self.past = self.past[1:]
+                if command is None:
+                    self.plan_accident(None)
+                    continue
                 with suppress(CommandError):  # there is no such machine
                     command.check(self)
                     self.take(command)

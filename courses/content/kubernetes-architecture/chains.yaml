@@ -3,8 +3,8 @@
 - '0:00 You typed: kubectl delete pod web-5cc768c749-d5mbd -n shop.'
 - 0:00 The API server marked web-d5mbd for deletion.
 - 0:00 The ReplicaSet controller counted 4 of 5 pods and created web-mgbgr.
-- 0:00 The scheduler bound web-mgbgr to worker-3.
-- 0:00 The runtime of worker-3 started the container of web-mgbgr.
+- 0:00 The scheduler bound web-mgbgr to worker-2.
+- 0:00 The runtime of worker-2 started the container of web-mgbgr.
 '0.2':
 - '0:00 You typed: kubectl create deployment hello --image=shop/web --replicas=2.'
 - 0:00 The Deployment controller created a ReplicaSet for hello, which asks for 2 pods.
@@ -36,7 +36,7 @@
 - 0:10 The controller-manager could not renew its Lease for 10 s.
 - 0:10 The controller-manager gave up the Lease and stopped acting.
 - 0:35 You started the API server on cp-1 again.
-- 0:57 The controller-manager on cp-1 took the Lease.
+- 1:11 The controller-manager on cp-1 took the Lease.
 '1.2':
 - 0:00 You asked as deployer. The API server knew the account, and found no rule for it.
 - 0:01 A Role listed the right to change Deployments.
@@ -68,22 +68,22 @@
 - 0:01 etcd on cp-3 heard nothing from its leader cp-2 for 1.7 s.
 - 0:01 etcd on cp-3 asked the others whether they would vote for it in term 3.
 - 1:55 You restored the power of cp-1.
-- 1:55 etcd on cp-3 stood for election in term 3 and voted for itself.
-- 1:55 etcd on cp-3 had 2 of 3 votes and became the leader.
+- 1:56 etcd on cp-3 stood for election in term 3 and voted for itself.
+- 1:57 etcd on cp-3 had 2 of 3 votes and became the leader.
 '2.4':
-- '0:00 You typed: etcdutl snapshot restore backup.db.'
-- 0:00 The API servers were stopped, so that nobody would work with the outdated state.
-- 0:03 The API servers started again and read the objects of the snapshot.
-- 0:05 The kubelet of worker-2 saw the name of its node in web-kcprq and prepared the pod.
-- 0:05 The runtime of worker-2 started the container of web-kcprq.
+- '0:00 You typed: for m in cp-1 cp-2 cp-3; do ssh $m ''mv /var/lib/etcd old; mv restored /var/lib/etcd; mv *.yaml /etc/kubernetes/manifests''; done.'
+- 0:00 The members of etcd started from their restored data directories.
+- 0:00 The API servers started again and read the objects of the snapshot.
+- 0:04 The kubelet of worker-2 saw the name of its node in web-hx9mk and prepared the pod.
+- 0:04 The runtime of worker-2 started the container of web-hx9mk.
 '3.1':
 - 0:00 You crashed the scheduler on cp-1.
 - '0:03 You typed: kubectl scale deployment web --replicas=5 -n shop.'
 - 0:03 The ReplicaSet controller counted 3 of 5 pods and created web-z5mmf.
-- 0:32 No scheduler chose a node for web-z5mmf.
+- 0:33 No scheduler chose a node for web-z5mmf.
 - 0:33 You started the scheduler on cp-1 again.
-- 0:49 The scheduler bound web-z5mmf to worker-1.
-- 0:49 The runtime of worker-1 started the container of web-z5mmf.
+- 0:51 The scheduler bound web-z5mmf to worker-1.
+- 0:51 The runtime of worker-1 started the container of web-z5mmf.
 '3.2':
 - '0:00 You typed: kubectl scale deployment api --replicas=1 -n shop.'
 - 0:00 The Deployment controller scaled the ReplicaSet of api from 3 to 1.
@@ -105,10 +105,10 @@
 '4.1':
 - 0:00 You crashed the controller-manager on cp-1.
 - '0:03 You typed: kubectl delete pod web-5cc768c749-d5mbd -n shop.'
-- 0:05 The kubelet of worker-3 stopped web-d5mbd, and its address was gone.
-- 0:05 No EndpointSlice controller took web-d5mbd out of the list of addresses.
-- 0:05 kube-proxy on worker-3 saw no change in the list and kept its rule for web-d5mbd.
-- 0:05 A request followed the rules of worker-3 to web-d5mbd and failed.
+- 0:05 The kubelet of worker-2 stopped web-d5mbd, and its address was gone.
+- 0:07 No EndpointSlice controller took web-d5mbd out of the list of addresses.
+- 0:07 kube-proxy on worker-1 saw no change in the list and kept its rule for web-d5mbd.
+- 0:07 A request followed the rules of worker-1 to web-d5mbd and failed.
 '4.2':
 - 0:00 You applied Job report.
 - 0:00 The program ended with code 1.
@@ -132,14 +132,14 @@
 - 0:00 The API server removed the Deployment, which had no finalizer.
 - 0:00 The garbage collector found a ReplicaSet without its owner and deleted it.
 - 0:00 The API server marked ledger-52rrc for deletion.
-- 0:01 The kubelet of worker-2 stopped the server.
+- 0:01 The kubelet of worker-1 stopped the server.
 '5.1':
 - 0:00 You crashed the kubelet on worker-2.
 - 0:45 The node controller heard nothing from worker-2 for 50 s.
 - 0:45 The node controller marked worker-2 as Unknown.
-- 0:45 The node controller marked web-kcprq on worker-2 as not ready.
-- 0:45 The EndpointSlice controller listed 2 of 3 addresses of web as ready.
-- 0:45 kube-proxy on worker-1 wrote new rules, which lead to 2 web pods.
+- 0:45 The node controller marked api-4tgqz on worker-2 as not ready.
+- 0:45 The EndpointSlice controller listed 2 of 3 addresses of api as ready.
+- 0:45 kube-proxy on worker-1 wrote new rules, which lead to 2 api pods.
 '5.2':
 - 0:00 You crashed the container runtime on worker-2.
 - '0:02 You typed: kubectl scale deployment web --replicas=5 -n shop.'
@@ -177,11 +177,11 @@
 - '0:02 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
 - 0:02 The EndpointSlice controller no longer listed web-hx9mk as ready.
 - 0:02 kube-proxy on worker-1 did not read the new list and kept its rule for web-hx9mk.
-- 0:04 The kubelet of worker-1 stopped web-hx9mk, and its address was gone.
-- 0:07 A request followed the rules of worker-1 to web-hx9mk and failed.
+- 0:04 The kubelet of worker-2 stopped web-hx9mk, and its address was gone.
+- 0:05 A request followed the rules of worker-1 to web-hx9mk and failed.
 '5.8':
 - '0:00 You typed: kubectl scale deployment coredns --replicas=0 -n kube-system.'
-- 0:00 The API server marked kube-system/coredns-54f54986bf-96mxn for deletion.
+- 0:00 The API server marked kube-system/coredns-84556499d5-hsrkn for deletion.
 - 0:01 The rules of worker-1 no longer lead to any DNS server.
 - 0:39 A program of the shop looked up a name and got no answer, so its request failed.
 '6.1':
@@ -207,32 +207,32 @@
 '6.4':
 - 0:00 You created a budget that keeps one database pod available.
 - 0:17 The API server refused an eviction, because it would have left no database pod.
-- 0:27 You asked for a second database pod.
+- 0:26 You asked for a second database pod.
 - 0:32 The second pod became ready, so the budget could spare one.
 - 0:42 The API server allowed the eviction of the first pod.
 '7.1':
-- 0:00 You crashed the controller-manager on cp-3.
-- 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
-- 0:16 The controller-manager on cp-2 took the Lease.
+- 0:00 You crashed the controller-manager on cp-2.
+- 0:16 The controller-manager on cp-2 did not renew its Lease for 15 s.
+- 0:16 The controller-manager on cp-3 took the Lease.
 - '0:40 You typed: kubectl scale deployment web --replicas=4 -n shop.'
 - 0:40 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
 - 0:40 The scheduler bound web-wt5kb to worker-4.
 '7.2':
 - 0:00 You cut the power of cp-2.
 - 0:00 cp-2 went down without closing its connections.
-- '0:13 You typed: kubectl get nodes.'
-- 0:13 The load balancer sent the connection to cp-2, because the last health check had passed.
-- 0:18 The load balancer gave up after 5 s and tried another API server.
+- '0:07 You typed: kubectl get nodes.'
+- 0:07 The load balancer sent the connection to cp-2, because the last health check had passed.
+- 0:12 The load balancer gave up after 5 s and tried another API server.
 '7.3':
-- 0:00 You froze the controller-manager on cp-3.
-- 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
-- 0:16 The controller-manager on cp-1 took the Lease.
+- 0:00 You froze the controller-manager on cp-2.
+- 0:16 The controller-manager on cp-2 did not renew its Lease for 15 s.
+- 0:16 The controller-manager on cp-3 took the Lease.
 - '0:25 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
 - 0:25 The ReplicaSet controller counted 2 of 3 pods and created web-wt5kb.
-- 0:25 The scheduler bound web-wt5kb to worker-1.
+- 0:25 The scheduler bound web-wt5kb to worker-2.
 '7.4':
 - 0:00 You cut the power of cp-1.
-- 0:01 etcd on cp-2 heard nothing from its leader cp-1 for 1.7 s.
+- 0:01 etcd on cp-2 heard nothing from its leader cp-1 for 1.4 s.
 - 0:01 etcd on cp-2 asked the others whether they would vote for it in term 2.
 - 0:01 etcd on cp-2 stood for election in term 2 and voted for itself.
 - 0:01 etcd on cp-3 voted for cp-2.
@@ -278,12 +278,12 @@
 - 0:10 The controller-manager could not renew its Lease for 10 s and stopped.
 '8.7':
 - 0:00 A colleague let the build pipeline store a report of every build in the cluster.
-- 0:44 The database of etcd reached its limit, and etcd raised the alarm NOSPACE.
-- 0:44 From then on etcd refused every write, and the API server could store nothing.
+- 0:36 The database of etcd reached its limit, and etcd raised the alarm NOSPACE.
+- 0:36 From then on etcd refused every write, and the API server could store nothing.
 '8.8':
 - '0:00 A colleague typed: kubectl set resources deployment/coredns --limits=memory=80Mi -n kube-system.'
 - '0:09 A colleague typed: kubectl set env deployment/api LOOKS_UP=pay.example.com -n shop.'
 - 0:09 New containers of api started, and sent eight DNS queries for each order.
 - 0:23 A DNS server needed more memory than its limit, and the kernel killed it.
-- 0:23 No DNS server was left, so name lookups got no answer.
+- 0:24 No DNS server was left, so name lookups got no answer.
 - 0:29 The resolver of api waited for 5 s before it asked again. The visitor had to wait, too.

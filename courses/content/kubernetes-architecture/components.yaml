@@ -3,7 +3,7 @@
 api-server:
   title: API server
   program: kube-apiserver
-  runs: On every control-plane machine. All replicas serve at the same time, behind a load balancer.
+  runs: On every control-plane machine, as a static pod. All replicas serve at the same time, behind a load balancer.
   summary: Serves the Kubernetes API. Users and components read and change objects only through it.
   module: 1
   topics: Authentication, RBAC, quotas
@@ -87,7 +87,7 @@ etcd:
 scheduler:
   title: Scheduler
   program: kube-scheduler
-  runs: On every control-plane machine. The replica that holds the Lease works, and the others stand by.
+  runs: On every control-plane machine, as a static pod. The replica that holds the Lease works, and the others stand by.
   summary: Chooses a node for each pod that has none.
   module: 3
   topics: Requests, taints, topology spread
@@ -125,7 +125,7 @@ scheduler:
 controller-manager:
   title: Controller manager
   program: kube-controller-manager
-  runs: On every control-plane machine. The replica that holds the Lease works, and the others stand by.
+  runs: On every control-plane machine, as a static pod. The replica that holds the Lease works, and the others stand by.
   summary: Runs the built-in controllers. Each compares the desired state with the actual state, and acts on the difference.
   module: 4
   topics: Jobs, DaemonSets, StatefulSets

@@ -11,7 +11,7 @@ exams:
         topics:
           - topic: Troubleshoot clusters and nodes
             lessons: ["5.1", "5.2", "6.1", "8.5"]
-            left: Read the logs of a real machine with `journalctl` and `crictl`.
+            left: Read the logs of a machine with `journalctl` and `crictl`.
             reading:
               Troubleshooting Clusters: https://kubernetes.io/docs/tasks/debug/debug-cluster/
               Debugging Kubernetes nodes with crictl: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/

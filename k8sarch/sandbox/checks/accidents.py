@@ -56,7 +56,7 @@ def _line_of_last(evidence: Evidence, at: int) -> str:
 
 
 def accident_repaired(evidence: Evidence, since: int) -> PartState:
-    """The learner ended the last accident."""
+    """The learner ended the last accident, from the menu or by starting the crashed process."""
     repair = _line_of_last(evidence, since).replace("fault ", "heal ", 1)
     tried = [
         each
@@ -65,5 +65,12 @@ def accident_repaired(evidence: Evidence, since: int) -> PartState:
     ]
     for change in tried:
         if change.fact.line == repair:
+            return done(change.at, "It is repaired.")
+    for change in evidence.of("ProcessStarted", "MachineWentDown"):
+        if change.at < since or f"machine={change.fact.machine} " not in repair:
+            continue
+        if type(change.fact).__name__ == "MachineWentDown":  # a reboot is more than the repair
+            break
+        if repair.endswith(f" process={change.fact.process}"):
             return done(change.at, "It is repaired.")
     return working("That repair does not fit the cause.") if tried else todo("")

@@ -127,9 +127,10 @@ def repair(causes: Causes) -> Link | None:
 
 def _end_before(evidence: Evidence, began: Change) -> Change | None:
     """Return the change that had stopped the process or machine that started again."""
-    place = _place_of(began)
-    earlier = (each for each in reversed(evidence.of(*ENDED)) if each.number < began.number)
-    return next((each for each in earlier if _place_of(each) == place), None)
+    ends = [each for each in evidence.of(*ENDED) if _place_of(each) == _place_of(began)]
+    ends += matching(evidence.of("MachineWentDown"), {"machine": began.fact.machine})
+    earlier = (each for each in ends if each.number < began.number)
+    return max(earlier, key=lambda each: each.number, default=None)
 
 
 def _place_of(change: Change) -> tuple[str, str]:

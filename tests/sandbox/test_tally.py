@@ -50,13 +50,19 @@ class History:
         )
 
 
+def about(microseconds):
+    """Instants depend slightly on which API server a client uses."""
+    return pytest.approx(microseconds, abs=10_000)
+
+
 def test_startup_counts_no_downtime():
     history = History(until=seconds(40))
+    stood = about(8_075_000)
 
     assert history.run_row == {
-        "up": 7, "desired": 7, "stood": 8_074_580, "below": 0, "below_since": None, "anew": 0, "refused": 0,
+        "up": 7, "desired": 7, "stood": stood, "below": 0, "below_since": None, "anew": 0, "refused": 0,
     }  # fmt: skip
-    assert history.up == [[8_074_580, None, "ok", "7 of 7"]]
+    assert history.up == [[stood, None, "ok", "7 of 7"]]
 
 
 def test_power_cut_counts_until_the_last_replacement_is_ready():
@@ -65,7 +71,7 @@ def test_power_cut_counts_until_the_last_replacement_is_ready():
     api_ready = history.when("pod shop/api", ": ready", after=created)
     web_ready = history.when("pod shop/web", ": ready", after=created)
 
-    assert (created, api_ready, web_ready) == (410_338_510, 415_352_690, 415_353_990)
+    assert (created, api_ready, web_ready) == about((410_339_000, 415_352_000, 415_353_000))
     assert history.run_row["below"] == web_ready - seconds(60) and history.run_row["anew"] == 2
     assert history.up[1:] == [
         [seconds(60), api_ready, "waiting", "5 of 7"],
@@ -109,8 +115,8 @@ def test_scaling_and_deleting_count_until_new_pods_are_ready():
     scaled = history.when("scaled from 3 to 5")
     marked = history.when("shop/db", "marked for deletion")
 
-    assert (scaled, marked) == (60_008_670, 80_009_420)
-    assert history.run_row["below"] == (65_041_330 - scaled) + (85_027_460 - marked)
+    assert (scaled, marked) == about((60_009_000, 80_009_000))
+    assert history.run_row["below"] == about((65_041_000 - scaled) + (85_027_000 - marked))
     assert (history.run_row["anew"], history.run_row["desired"], history.run_row["up"]) == (3, 9, 9)
 
 

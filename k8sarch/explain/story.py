@@ -1,7 +1,8 @@
 """Reads and plays stories and scenarios: texts with commands for a cluster and their expected results.
 
 In a story, commands are not indented. Indented lines are their results, written by `pytest --rewrite`. Lines
-with `must` are written by hand from upstream's rule and never rewritten.
+with `must` are written by hand from upstream's rule and never rewritten. Facts about system pods are among the
+results only if the cluster has `system_pods` (see scope.py); `must` always checks them.
 
     # rule: A leader that is cut off keeps its title until it hears of a later term.
     # source: Raft paper, section 5.1
@@ -189,6 +190,7 @@ def play_story(story: Story, player: Player | None = None) -> tuple[list[list[st
     """Play a story. Returns the results of each line, and the `must` lines that failed."""
     player = player or player_of(story)
     player.hear()
+    omits = player.view.scope.omits
     seen: list[list[str]] = [[]]
     unmet: list[str] = []
     for line in story.lines[1:]:
@@ -208,7 +210,7 @@ def play_story(story: Story, player: Player | None = None) -> tuple[list[list[st
         except StoryError as error:
             raise StoryError(f"line {line.place}: {error}") from error
         shown = [change.fact for change in fresh if type(change.fact).__name__ in story.shows]
-        seen[-1] = [sentence for fact in shown for sentence in sentences(fact)]
+        seen[-1] = [sentence for fact in shown if not omits(fact) for sentence in sentences(fact)]
     return seen, unmet
 
 

@@ -29,7 +29,7 @@ from k8sarch.cluster.controllers import (
 from k8sarch.cluster.etcd import member, raft
 from k8sarch.cluster.etcd.plan import Apply, Save
 from k8sarch.cluster.kernel.clock import minutes, seconds
-from k8sarch.cluster.kubelet import pod_actions
+from k8sarch.cluster.kubelet import pod_actions, static_pods
 from k8sarch.cluster.proxy import kube_proxy, policy_agent
 from k8sarch.cluster.runtime import containers
 from k8sarch.cluster.scheduler import scheduler
@@ -235,6 +235,19 @@ def deleted_pod_kept_running(monkeypatch):
     monkeypatch.setattr(pod_actions, "plan_termination", lambda worker: [pod_actions.Finish()])
 
 
+def mirror_pod_deleted(monkeypatch):
+    """The kubelet deletes its mirror pods, and creates no new ones."""
+
+    def sync_mirror(self, key, because):
+        if key in self.kubelet.pod_informer.cache and key not in self.pending:
+            self.pending[key] = True
+            namespace, name = key.split("/")
+            options = {"gracePeriodSeconds": 0}
+            self.kubelet.client.delete("pods", name, namespace, options, then=self.answered, argument=key)
+
+    monkeypatch.setattr(static_pods.StaticPods, "sync_mirror", sync_mirror)
+
+
 def orphans_kept(monkeypatch):
     """The garbage collector finds every owner alive."""
     monkeypatch.setattr(garbage_collector, "owner_state", lambda reference, document, cache: "lives")
@@ -393,6 +406,7 @@ BUGS = (
     Bug("evicted_at_once", evicted_at_once, ("evictions_wait",), (1, 5)),
     Bug("silent_node_trusted", silent_node_trusted, ("dark_nodes_lose_their_traffic",), (1, 5)),
     Bug("deleted_pod_kept_running", deleted_pod_kept_running, ("removed_pods_have_stopped",), (1, 2)),
+    Bug("mirror_pod_deleted", mirror_pod_deleted, ("manifests_run_and_are_mirrored",), (1,)),
     Bug("orphans_kept", orphans_kept, ("owners_are_there", "what_is_asked_for_is_there"), (1, 3)),
     Bug("rules_not_removed", rules_not_removed, ("rules_follow_slices",), (1, 2)),
     Bug("address_given_twice", address_given_twice, ("addresses_are_unique",), (2,)),

@@ -26,11 +26,14 @@ from k8sarch.cluster.client.leader_election import LEASE_DURATION
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers.facts import PlanRefused
 from k8sarch.cluster.etcd.facts import LeaderElected, LeaderSteppedDown
-from k8sarch.cluster.etcd.messages import PUT, Get, Range, RangeReply, Refused, Txn, TxnReply
+from k8sarch.cluster.etcd.messages import PUT, Get, KeyValue, Range, RangeReply, Refused, Txn, TxnReply
+from k8sarch.cluster.installation.configuration import CONTROL_PLANE_TAINT, MANIFESTS
 from k8sarch.cluster.kernel.clock import Instant, seconds
 from k8sarch.cluster.kernel.component import RUNNING
 from k8sarch.cluster.kernel.facts import ClusterRacked, CommandGiven
 from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.machine import Machine
+from k8sarch.cluster.kubelet.static_pods import mirrored_uid, parse_manifest
 from k8sarch.cluster.proxy.rules import endpoints_of, has_rules, services_of
 from k8sarch.cluster.runtime.container_states import RUNNING as PROCESS_RUNS
 from k8sarch.cluster.scheduler.snapshot import requests_of
@@ -84,12 +87,6 @@ class Known:
         self.history: dict[str, dict[str, tuple[list[int], list]]] = defaultdict(dict)
         self.journalled: set[int] = set()
         self.informers_checked_at: Instant = 0
-        for stored in self.view.store().live.values():  # what every new cluster has
-            place = place_of(stored.key)
-            if place is not None:
-                self.objects[place[0]][place[1]] = stored.value
-                self.history[place[0]][place[1]] = ([1], [stored])
-                self.journalled.add(1)
         # Trouble
         self.reaches: list[int] = [0]  # number of a change → START, COMMAND
         self.is_commanded = False
@@ -100,11 +97,32 @@ class Known:
         # The wire
         self.asked: dict[tuple, tuple[Instant, bool]] = {}
         self.updates: dict[tuple, tuple[str, int]] = {}
+        _, settings = self.control_planes[0].programs["etcd"]
+        for stored in settings["content"]:
+            if place := place_of(stored.key):
+                self.add_first_object(*place, stored)
+
+    def add_first_object(self, plural: str, key: str, stored: KeyValue) -> None:
+        """Remember an object that a new cluster has, as if it had been created at the start."""
+        document = self.objects[plural][key] = stored.value
+        self.history[plural][key] = ([1], [stored])
+        self.journalled.add(1)
+        if uid := document["metadata"].get("uid"):
+            assert self.uids.setdefault(uid, (plural, key)) == (plural, key)
+        if plural == "pods":
+            self.node_of[uid] = document["spec"]["nodeName"]
+        elif plural == "nodes":
+            self.tainted_at[key] = {(each["key"], each["effect"]): 0 for each in document["spec"]["taints"]}
 
     @property
     def now(self) -> Instant:
         """The present."""
         return self.world.now
+
+    @property
+    def nodes(self) -> list[Machine]:
+        """The machines of the control plane and the workers."""
+        return [machine for machine in self.world.machines.values() if "kubelet" in machine.programs]
 
     def is_quiet(self, since: Instant) -> bool:
         """Whether the control plane has been without trouble from a while before `since` up to now."""
@@ -286,16 +304,12 @@ def room_for(known: Known, pod: dict, node: str) -> Violations:
 
 def respects_taints(known: Known, fact: ObjectStored, node: str) -> Violations:
     """No pod is bound to a node that has long been tainted NoSchedule against it (K7)."""
-    tolerations = fact.document["spec"].get("tolerations") or ()
     for taint, since in known.tainted_at.get(node, {}).items():
         if (
             taint[1] in ("NoSchedule", "NoExecute")
             and known.now - since > PATIENCE
-            and known.is_quiet(since)
-            and not any(
-                toleration.get("key") in (taint[0], None) and toleration.get("effect") in (taint[1], None, "")
-                for toleration in tolerations
-            )
+            and (since == 0 or known.is_quiet(since))  # no scheduler has seen a node without its first taint
+            and not workloads.tolerates(fact.document["spec"], *taint)
         ):
             yield (
                 f"pod {key_of(fact)} was bound to {node}, which has been tainted {taint[0]}:{taint[1]} "
@@ -660,11 +674,15 @@ def control_plane_is_well(known: Known) -> Violations:
 
 
 def nodes_are_ready(known: Known) -> Violations:
-    """Every node is ready and untainted (liveness)."""
+    """Every machine is a ready node. Only the control plane is tainted, as kubeadm left it (liveness)."""
+    for machine in known.nodes:
+        if machine.name not in known.objects["nodes"]:
+            yield f"machine {machine.name} has no node"
+    reserved = {machine.name: [CONTROL_PLANE_TAINT] for machine in known.control_planes}
     for name, node in known.objects["nodes"].items():
         ready = ready_of(node)
         taints = [f"{taint['key']}:{taint['effect']}" for taint in get(node, "spec.taints", ())]
-        if ready != "True" or taints:
+        if ready != "True" or list(get(node, "spec.taints", ())) != reserved.get(name, []):
             yield f"node {name} is Ready={ready}, tainted {', '.join(taints) or 'nothing'}"
         if name not in known.world.machines:
             yield f"node {name} has no machine"
@@ -714,9 +732,7 @@ def owners_are_there(known: Known) -> Violations:
 
 def nodes_run_what_the_api_says(known: Known) -> Violations:
     """The containers that run on a machine are those of its pods, no more and no less (desired == actual)."""
-    for machine in known.world.machines.values():
-        if machine.role != "worker" or "containers" not in machine.components:
-            continue
+    for machine in known.nodes:
         running = {
             f"{sandbox.pod} {process.container}"
             for sandbox in machine.components["containers"].sandboxes.values()
@@ -734,6 +750,34 @@ def nodes_run_what_the_api_says(known: Known) -> Violations:
             yield f"{machine.name} runs {each}, which the API does not know"
         for each in sorted(wanted - running):
             yield f"{machine.name} does not run {each}"
+
+
+def manifests_run_and_are_mirrored(known: Known) -> Violations:
+    """Every manifest has a running component and exactly one mirror pod, and every mirror pod has a
+    manifest."""
+    for machine in known.nodes:
+        mirrors = [
+            (key, uid)
+            for key, pod in known.objects["pods"].items()
+            if pod["spec"].get("nodeName") == machine.name and (uid := mirrored_uid(pod))
+        ]
+        wanted = []
+        for name in machine.files.names(MANIFESTS):
+            if name.startswith("."):
+                continue
+            path = f"{MANIFESTS}/{name}"
+            pod = parse_manifest(machine.files.content(path), path, machine.name)
+            metadata, process = (
+                pod["metadata"],
+                machine.process_of(pod["spec"]["containers"][0]["command"][0]),
+            )
+            wanted.append((f"{metadata['namespace']}/{metadata['name']}", metadata["uid"]))
+            if process not in machine.components or machine.components[process].alive != RUNNING:
+                yield f"{machine.name} has {path}, and its {process} does not run"
+            elif machine.invocations[process].supervisor.uid != metadata["uid"]:
+                yield f"the {process} of {machine.name} runs in another pod than that of {path}"
+        if sorted(mirrors) != sorted(wanted):
+            yield f"{machine.name} has the mirror pods {sorted(mirrors)}, and the manifests {sorted(wanted)}"
 
 
 def endpoints_are_the_ready_pods(known: Known) -> Violations:
@@ -763,9 +807,9 @@ def endpoints_are_the_ready_pods(known: Known) -> Violations:
 
 def rules_follow_slices(known: Known) -> Violations:
     """On every healthy node the rules of the kernel are what the slices say (K12)."""
-    for machine in known.world.machines.values():
-        if machine.role != "worker" or "kube-proxy" not in machine.components:
-            continue
+    for machine in known.nodes:
+        if "kube-proxy" not in machine.components:
+            yield f"{machine.name} runs no kube-proxy"
         rules = {name: rule.endpoints for name, rule in machine.components["dataplane"].rules.items()}
         wanted = {
             name: endpoints_of(slices_of(known, name))
@@ -869,6 +913,7 @@ AFTER_EVENT: tuple[Callable[[Known], Violations], ...] = (etcd_holds, wire_is_tr
 AT_REST: tuple[Callable[[Known], Violations], ...] = (
     control_plane_is_well,
     nodes_are_ready,
+    manifests_run_and_are_mirrored,
     what_is_asked_for_is_there,
     owners_are_there,
     nodes_run_what_the_api_says,

@@ -57,6 +57,23 @@ def before(known: "Known", fact: ObjectStored) -> dict | None:
     return known.objects[fact.resource].get(place_of(fact))
 
 
+def tolerates(spec: dict, key: str, effect: str) -> bool:
+    """Whether a pod with this spec tolerates a taint."""
+    return any(
+        each.get("key") in (key, None) and each.get("effect") in (effect, None, "")
+        for each in spec.get("tolerations") or ()
+    )
+
+
+def nodes_for(known: "Known", spec: dict) -> dict[str, dict]:
+    """The nodes whose taints a pod with this spec tolerates, by name."""
+    return {
+        name: node
+        for name, node in known.objects["nodes"].items()
+        if all(tolerates(spec, each["key"], each["effect"]) for each in get(node, "spec.taints", ()))
+    }
+
+
 # After each change
 
 
@@ -271,18 +288,18 @@ def is_held_back(known: "Known", document: dict) -> bool:
 def workloads_are_complete(known: "Known") -> Violations:
     """StatefulSets, DaemonSets and ReplicationControllers have all their pods, in the newest version, and
     Jobs have ended."""
-    workers = sum(machine.role == "worker" for machine in known.world.machines.values())
-    for plural, fields, wanted in (
-        ("statefulsets", ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas"), None),
-        ("replicationcontrollers", ("replicas", "readyReplicas", "availableReplicas"), None),
+    for plural, fields in (
+        ("statefulsets", ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas")),
+        ("replicationcontrollers", ("replicas", "readyReplicas", "availableReplicas")),
         (
             "daemonsets",
             ("desiredNumberScheduled", "numberReady", "numberAvailable", "updatedNumberScheduled"),
-            workers,
         ),
     ):
         for name, document in known.objects[plural].items():
-            count = document["spec"].get("replicas", 1) if wanted is None else wanted
+            count = document["spec"].get("replicas", 1)
+            if plural == "daemonsets":
+                count = len(nodes_for(known, document["spec"]["template"]["spec"]))
             status = document.get("status") or {}
             actual = [status.get(field, 0) for field in fields]
             if actual != [count] * len(fields) and not is_held_back(known, document):
@@ -308,7 +325,7 @@ def waiting_pods_have_no_room(known: "Known") -> Violations:
         if not waits(pod) or pod["spec"].get("affinity"):
             continue
         asked, priority = requests_of(pod["spec"]), pod["spec"].get("priority", 0)
-        for node, document in known.objects["nodes"].items():
+        for node, document in nodes_for(known, pod["spec"]).items():
             used = sum(
                 requests_of(other["spec"]).cpu
                 for other in known.objects["pods"].values()
@@ -399,8 +416,8 @@ def policies_are_known(known: "Known") -> Violations:
         name: policy["metadata"]["resourceVersion"]
         for name, policy in known.objects["networkpolicies"].items()
     }
-    for machine in known.world.machines.values():
-        if machine.role == "worker" and "dataplane" in machine.components:
+    for machine in known.nodes:
+        if "dataplane" in machine.components:
             policies = machine.components["dataplane"].policies
             there = {
                 name: policy["metadata"]["resourceVersion"]

@@ -27,6 +27,7 @@ from .faults import Fault
 from .faults.kill_process import KillProcess
 from .installation.configuration import ClusterConfiguration
 from .installation.pki import VALID_FOR, admin_kubeconfig
+from .installation.versions import VERSIONS
 from .kernel.clock import Instant, seconds
 from .kernel.component import Component
 from .kernel.event_queue import EventQueue
@@ -198,7 +199,14 @@ class Cluster:
         if self.spec.is_bare:
             prepare_bare_machine(machine)
             return
-        prepare_machine(machine, self.configuration, self.spec.control_plane_names(), self.installed)
+        configuration = self.configuration._replace(version=self.version_for_new_node())
+        prepare_machine(machine, configuration, self.spec.control_plane_names(), self.installed)
+
+    def version_for_new_node(self) -> str:
+        """Return the version of the oldest API server that runs, or else that of the spec."""
+        servers = (machine.invocations.get("api-server") for machine in self.world.machines.values())
+        running = [server.version for server in servers if server]
+        return next((each for each in map(str, VERSIONS) if each in running), self.spec.version)
 
     # Commands and time
 

@@ -25,7 +25,7 @@ from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
 from .flow_control.levels import Ticket
 from .flow_control.reports import REPORTS, report
 from .flow_control.work import CONTAINER
-from .health import HEALTH
+from .health import HEALTH, health_text
 from .limits import request_budget
 from .messages import Request
 from .rbac import Asked
@@ -84,7 +84,10 @@ class DirectRead:
                     return 200, indented(served_version(server.world, server.address))
                 if path in REPORTS:
                     return 200, report(server.flow_control, path)
-            return 200, "ok" if path in HEALTH else indented(discovered(path))
+            if path in HEALTH:
+                failed = "" if server.is_following else "etcd"
+                return 500 if failed else 200, health_text(path, query, failed)
+            return 200, indented(discovered(path))
         except StatusError as error:
             return error.code, indented(error.status())
 

@@ -7,10 +7,12 @@ HEALTH = ("/healthz", "/livez", "/readyz")
 CHECKS, READY_CHECKS = ("ping", "log", "etcd"), ("informer-sync", "shutdown")
 
 
-def health_text(path: str, query: str) -> str:
-    """Return the answer of a healthy server. With `?verbose`, it lists the checks."""
-    if "verbose" not in query:
+def health_text(path: str, query: str, failed: str = "") -> str:
+    """Return the answer of a server. It lists the checks with `?verbose`, or if the check `failed` fails."""
+    if "verbose" not in query and not failed:
         return "ok"
     checks = (*CHECKS, *(READY_CHECKS if path == "/readyz" else ()))
-    lines = "".join(f"[+]{check} ok\n" for check in checks)
-    return f"{lines}{path.removeprefix('/')} check passed\n"
+    lines = "".join(
+        f"[-]{check} failed: reason withheld\n" if check == failed else f"[+]{check} ok\n" for check in checks
+    )
+    return f"{lines}{path.removeprefix('/')} check {'failed' if failed else 'passed'}\n"

@@ -60,7 +60,10 @@ def controllers_off(start: Startup) -> tuple[str, ...]:
         if not is_on[name]:
             start.warn(f"Disabling {name} has no effect in this simulation.")
     is_on = dict.fromkeys(OFF_BY_DEFAULT, False) | is_on
-    return tuple(own for name, own in SIMULATED.items() if not is_on.get(name, others or name not in NAMES))
+    off = [name for name in SIMULATED if not is_on.get(name, others or name not in NAMES)]
+    for name in off:
+        start.log("I", "controllermanager.go:744", f'"Warning: controller is disabled" controller="{name}"')
+    return tuple(SIMULATED[name] for name in off)
 
 
 def lifecycle_settings(start: Startup) -> LifecycleSettings:

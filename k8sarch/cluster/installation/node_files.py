@@ -1,6 +1,8 @@
 """The files of the operating system and of the packages, and the configuration of the kubelet.
 
 Source: kubernetes.io, "Configuring each kubelet in your cluster using kubeadm".
+
+Simplified: nothing runs the plugins in /opt/cni/bin, so removing them has no effect.
 """
 
 import posixpath
@@ -28,6 +30,10 @@ disabled_plugins = []
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
   SystemdCgroup = true
 """
+CNI_PLUGINS = {
+    f"/opt/cni/bin/{name}": executable(name, "v1.7.1")
+    for name in ("host-local", "loopback", "portmap", "ptp")
+}
 EMPTY_FOLDERS = (
     "/home", "/media", "/mnt", "/opt", "/root", "/srv", "/tmp", "/var/tmp", "/var/lib", "/var/log",
     "/etc/ssl/certs", "/usr/share/ca-certificates", "/usr/local/bin",
@@ -74,6 +80,7 @@ def system_files(machine: str) -> Tree:
         "/etc/os-release": 'PRETTY_NAME="Simulated Linux"\nID=simulated\nID_LIKE=debian\n',
         "/etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n",
         "/usr/bin/containerd": executable("containerd", "v2.1.0"),
+        **CNI_PLUGINS,
         CONTAINERD_CONFIG: CONTAINERD_DEFAULTS,
         **service_files("containerd", "containerd container runtime", 5),
     }

@@ -65,6 +65,7 @@ class Invocation:
     version: str
     supervisor: Supervisor
     ports: tuple[int, ...] = field(default=())
+    bound: tuple[tuple[str, int], ...] = ()  # addresses with ports, if its flags choose them
     probe_status: int = 200  # what its health endpoints answer to a request without credentials
     endpoint: Endpoint | None = None  # from its kubeconfig
     # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd

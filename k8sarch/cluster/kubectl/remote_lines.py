@@ -12,7 +12,7 @@ from itertools import groupby
 READS = (
     r"(awk|base64|cat|cd|cut|date|df|diff|du|echo|e?grep|export|free|head|hostname|id|ip|iptables(-save)?"
     r"|journalctl|less|ls|more|netstat|pgrep|pidof|printenv|ps|pwd|sleep|sort|ss|stat|tail|test|tr|uname|uniq"
-    r"|uptime|wc|which|whoami|apt-cache|curl(?!.* -\w*[oOXd])|find(?!.* -(delete|exec))|sed(?!.* -+\w*i)"
+    r"|nc|uptime|wc|which|whoami|apt-cache|curl(?!.* -\w*[oOXd])|find(?!.* -(delete|exec))|sed(?!.* -+\w*i)"
     r"|openssl(?!.* -(key)?out )|systemctl (status|cat|is-\w+|list-[\w-]+)"
     r"|crictl (ps|pods|images|logs|inspectp?|info|version)"
     r"|kubelet|kubeadm (version|config (print|images list)|certs check-expiration|upgrade plan|token list)"

@@ -110,7 +110,7 @@ def request_error(entry: Entry) -> str:
         version,
         scope,
         failed.resource,
-        failed.name,
+        "" if failed.verb == "create" and not failed.subresource else failed.name,
         failed.subresource,
     )
     query = "?limit=500&resourceVersion=0" if failed.verb == "list" else ""

@@ -1,8 +1,8 @@
 """Containers whose program is a component of the cluster, such as the scheduler or kube-proxy.
 
 Simplified: the image of a component does its work only in a pod with `hostNetwork`, and that of a control
-plane component only on a control plane machine. Elsewhere it runs, and does nothing. The health endpoints of
-a component answer "ok" as long as its process runs, so an API server without etcd is not restarted.
+plane component only on a control plane machine. Elsewhere it runs, and does nothing. A component passes
+the probes of the kubelet as long as its process runs, so an API server without etcd is not restarted.
 """
 
 from __future__ import annotations

@@ -16,6 +16,7 @@ from k8sarch.cluster import (
     command_typed,
     seconds,
 )
+from k8sarch.cluster.installation.versions import NEWEST, VERSIONS
 
 STATIC_POD = """cat <<EOF >/etc/kubernetes/manifests/web.yaml
 apiVersion: v1
@@ -24,6 +25,7 @@ metadata: {name: web, labels: {role: front}}
 spec: {containers: [{name: web, image: nginx}]}
 EOF"""
 WEB, POD = "$(crictl ps -q --name web)", "$(crictl pods -q --name web)"
+MANIFESTS = "/etc/kubernetes/manifests"
 DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
 
 
@@ -80,6 +82,35 @@ def cluster(prepared) -> Cluster:
             "systemctl daemon-reload; systemctl restart kubelet; journalctl -xeu kubelet --since '5s ago'",
             "Warning: *changed on disk*\nactive\n*status=203/EXEC*",
         ),
+        ("curl -k https://load-balancer:6443/livez", "ok"),
+        ("curl -k 'https://10.96.0.1/readyz?verbose'", "*etcd ok*readyz check passed"),
+        ("echo 192.168.1.1 api >> /etc/hosts; curl -k https://api:6443/livez", "ok"),
+        ("nc -zv cp-1 22; nc -zv load-balancer 6553", "* open\n*refused"),
+        ("ssh cp-1 'ss -tln sport = :2380 | tail -n +2'", "LISTEN   0        4096     192.168.1.1:2380 *"),
+        ("ssh cp-1 'nc -zv 127.0.0.1 2380; nc -zv 127.0.0.1 2379'", "*refused\n* open"),
+        ("ssh cp-1 curl localhost:2381/health", '{"health":"true"*'),
+        (
+            f"ssh cp-1 mv {MANIFESTS}/etcd.yaml /tmp; sleep 60; curl -k https://cp-1:6443/readyz;"
+            "curl -k https://load-balancer:6443/readyz; nc -zv load-balancer 6443",
+            "*etcd failed: reason withheld*readyz check failed\ncurl: (52)* open",
+        ),
+        (
+            f"ssh cp-1 'sed -i s/tokencleaner/-replicaset/ {MANIFESTS}/kube-controller-manager.yaml;"
+            "sleep 30; crictl logs $(crictl ps -q --name controller)'",
+            '*controller is disabled" controller="replicaset-controller"*',
+        ),
+        (
+            "sed -i s/:6443/:1/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet; sleep 30;"
+            "journalctl -u kubelet | grep 'Unable to register'",
+            '*/api/v1/nodes\\":*',
+        ),
+        ("ls /opt/cni/bin", "host-local*ptp"),
+        ("crictl runp pod.json; systemctl show kubelet", "*is not simulated*is not simulated*"),
+        (
+            "iptables -t nat -nL KUBE-SERVICES",
+            "Chain KUBE-SERVICES (2 references)*KUBE-SVC-NPX46M4PTMTKRN6Y tcp * 10.96.0.1 * tcp dpt:443*",
+        ),
+        ("iptables -t nat -L | grep DNAT", "*default/kubernetes:https * tcp to:192.168.1.1:6443*"),
         # The name of this chain is the same in every real cluster.
         ("iptables-save | grep 'dns cluster IP'", "-A KUBE-SERVICES *-j KUBE-SVC-TCOU7JCQXEZGVUNU*"),
     ],
@@ -88,6 +119,14 @@ def test_tool(cluster, line, pattern):
     text = run(cluster, in_session(line)).text
 
     assert fnmatchcase(text, pattern), text
+
+
+def test_a_new_machine_gets_the_version_of_the_api_server(cluster):
+    version = VERSIONS[-2]
+    run(cluster, f"ssh cp-1 sed -i s/{NEWEST}/{version}/ {MANIFESTS}/kube-apiserver.yaml; sleep 60")
+    cluster.add_worker("worker-2", "a").power_on()
+
+    assert run(cluster, "ssh worker-2 kubelet --version").text == f"Kubernetes {version}"
 
 
 def test_each_session_keeps_its_variables_and_directory(cluster):

@@ -52,6 +52,10 @@ def crictl(call: Call) -> Outcome:
         commands = [f"   {name:10}{each.__doc__}" for name, (each, _) in COMMANDS.items()]
         return print_lines(call, ["NAME:", "   crictl - client for CRI", "", "COMMANDS:", *commands])
     verb = ALIASES.get(verb, verb)
+    if verb in NOT_SIMULATED:
+        return complain(
+            call, f"[simulated] `crictl {verb}` exists, but is not simulated. {NOT_SIMULATED[verb]}"
+        )
     if verb not in COMMANDS:
         return complain(call, f"No help topic for '{verb}'\n[simulated] `crictl help` lists the commands.", 3)
     function, with_value = COMMANDS[verb]
@@ -216,6 +220,17 @@ def pull(request: Request) -> Outcome:
     return print_lines(call, [f"Image is up to date for sha256:{config_digest(message.image)}"])
 
 
+NOT_SIMULATED = {  # with what to do instead
+    **dict.fromkeys(
+        ("create", "run", "runp", "start"),
+        "To run a pod without the API server, put its manifest in /etc/kubernetes/manifests.",
+    ),
+    **dict.fromkeys(("stats", "statsp"), "Use `kubectl top pods`."),
+    **dict.fromkeys(
+        ("attach", "config", "events", "imagefsinfo", "inspecti", "port-forward", "rmi", "update"),
+        "`crictl help` lists the commands that work.",
+    ),
+}
 ALIASES = {"image": "images", "img": "images"}
 COMMANDS: dict[str, tuple[Callable[[Request], Outcome], str]] = {  # with the options that have a value
     "exec": (execute, ""),

@@ -3,21 +3,25 @@
 Source: pkg/proxy/iptables/proxier.go (syncProxyRules, portProtoHash, servicePortEndpointChainName).
 
 Simplified: iptables-save shows the rules for cluster IPs and node ports, but not those for load balancers,
-external IPs and forwarding, nor those of the Service `kubernetes`. Rules cannot be changed by hand.
+external IPs and forwarding. Rules cannot be changed by hand. `iptables -L` always prints numbers, as with
+`-n`, and no counters.
 """
 
 from base64 import b32encode
 from hashlib import sha256
 
 from ...api.document import Document
+from ...api.resources.service import API_ADDRESS
 from ...cni.address_plan import POD_PREFIX, machine_of
 from ...cni.dataplane import Dataplane, Policy, Rule
+from ...cni.packets import Endpoint
 from ...cni.services import KnownService
 from ...kernel.clock import seconds
 from ...kernel.cost import charge
 from ...runtime.shell.call import Call
 from ..host import host_of
 from .calls import print_lines
+from .iptables_list import list_chains
 
 Table = dict[str, list[str]]  # chain → its rules
 BUILT_IN = {"filter": ("INPUT", "FORWARD", "OUTPUT"), "nat": ("PREROUTING", "INPUT", "OUTPUT", "POSTROUTING")}
@@ -40,13 +44,16 @@ def iptables_save(call: Call) -> int:
 
 
 def iptables(call: Call) -> int:
-    """iptables -S"""
+    """iptables -S and -L"""
     options, chains = call.options("t", {"--table": "t"})
-    if "S" not in options:
-        return call.print_error("[simulated] these work: iptables-save, iptables -t TABLE -S [CHAIN]", 2)
+    lists = "L" in options or "--list" in options
+    if "S" not in options and not lists:
+        return call.print_error("[simulated] these work: iptables-save, iptables -t TABLE -S|-L [CHAIN]", 2)
     table = tables_of(call).get(options.get("t", "filter"), {})
     if chains and chains[0] not in table:
         return call.print_error("No chain/target/match by that name.")
+    if lists:
+        return print_lines(call, list_chains(table, chains[:1] or list(table), "--line-numbers" in options))
     return print_lines(call, [f"-A {chain} {rule}" for chain in chains[:1] or table for rule in table[chain]])
 
 
@@ -81,8 +88,14 @@ def tables_of(call: Call) -> dict[str, Table]:
         "KUBE-SERVICES": [],
     }
     for key, service in dataplane.services.items():
-        for port in service.ports() if key in dataplane.rules else ():
-            ServicePort(tables, key, service, port, dataplane.rules[key]).add_rules(machine.name)
+        rule = dataplane.rules.get(key)
+        if service.cluster_ip == API_ADDRESS:  # the dataplane needs no rule for it
+            rule = Rule(
+                tuple(Endpoint(ip=ip, pod="") for each in service.endpoints() for ip in each["addresses"]), 0
+            )
+        if rule is not None:
+            for port in service.ports():
+                ServicePort(tables, key, service, port, rule).add_rules(machine.name)
     last = comment("kubernetes service nodeports; NOTE: this must be the last rule in this chain")
     tables["nat"]["KUBE-SERVICES"].append(f"{last} -m addrtype --dst-type LOCAL -j KUBE-NODEPORTS")
     return tables

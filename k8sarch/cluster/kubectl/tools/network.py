@@ -3,10 +3,14 @@
 Source: iproute2, ss(8), ip-address(8) and ip-route(8); kubernetes.io, "Ports and Protocols".
 
 Simplified: ss lists only listening TCP sockets, and ip changes nothing. The health ports of the components
-are always bound to 127.0.0.1.
+other than etcd are always bound to 127.0.0.1.
 """
 
+import re
+
 from ...cni.address_plan import NODE_PREFIX, node_address, pod_range
+from ...etcd.urls import ANY, LOOPBACK
+from ...kernel.binary import Invocation
 from ...runtime.shell.call import Call
 from ..host import host_of
 from ..printers import aligned
@@ -14,12 +18,24 @@ from .calls import print_lines
 from .containers import sandboxes_on
 from .processes import processes_of
 
-LOOPBACK_PORTS = (2381, 10248, 10249, 10257, 10259)
+LOOPBACK_PORTS = (10248, 10249, 10257, 10259)
+PORT_FILTER = re.compile(r"(?:\( )?(?:sport(?: ==?| eq)? :?|src :)(\d{1,5})(?: \))?", re.ASCII)
+SSH_PORT = 22
+
+
+def sockets_of(invocation: Invocation) -> list[tuple[str, int]]:
+    """Return the addresses and ports on which a component listens."""
+    return list(invocation.bound) or [
+        (LOOPBACK if port in LOOPBACK_PORTS else ANY, port) for port in invocation.ports
+    ]
 
 
 def sockets(call: Call) -> int:
     """ss and netstat"""
-    options, _ = call.options()
+    options, words = call.options()
+    wanted = PORT_FILTER.fullmatch(" ".join(words))
+    if words and not wanted:
+        return call.print_error("[simulated] the only filter is: sport = :PORT")
     is_ss, invocations = call.name == "ss", host_of(call).machine.invocations
     rows = [
         ["State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"]
@@ -30,13 +46,15 @@ def sockets(call: Call) -> int:
         "t" in options or "u" not in options
     )
     for each in processes_of(call) if shows else ():
-        ports: tuple[int, ...] = (22,) if each.pid == 1 else ()
+        bound = [(ANY, SSH_PORT)] if each.pid == 1 else []
         if each.component:
-            ports = invocations[each.component].ports
+            bound = sockets_of(invocations[each.component])
         elif each.container and (process := each.container.process).config.has_host_network:
-            ports = process.ports or process.image.ports if process.is_serving else ()
-        for port in filter(None, ports):
-            ends = f"{'127.0.0.1' if port in LOOPBACK_PORTS else '0.0.0.0'}:{port}", "0.0.0.0:*"
+            bound = [(ANY, port) for port in process.ports or process.image.ports if process.is_serving]
+        for address, port in bound:
+            if not port or (wanted and port != int(wanted[1])):
+                continue
+            ends = f"{address}:{port}", "0.0.0.0:*"
             rows.append(
                 ["LISTEN", "0", "4096", *ends, f'users:(("{each.name}",pid={each.pid},fd=3))']
                 if is_ss

@@ -27,6 +27,7 @@ JOBS: dict[str, tuple[Callable[[Service], None], ...]] = {
 }
 NOW = {"enable": "start", "disable": "stop"}
 QUESTIONS = ("status", "cat", "is-active", "is-failed", "is-enabled")
+NOT_SIMULATED = ("edit", "kill", "list-dependencies", "mask", "reload", "reset-failed", "show", "unmask")
 CHANGED = (
     "Warning: The unit file, source configuration file or drop-ins of {} changed on disk. "
     "Run 'systemctl daemon-reload' to reload units."
@@ -48,6 +49,10 @@ def systemctl(call: Call) -> Outcome:
         return list_units(call, systemd, verb, options)
     if verb not in (*JOBS, *NOW, *QUESTIONS):
         known = ", ".join((*JOBS, *NOW, *QUESTIONS, "daemon-reload", "list-units", "list-unit-files"))
+        if verb in NOT_SIMULATED:
+            return complain(
+                call, f"[simulated] `systemctl {verb}` is not simulated. These verbs work: {known}."
+            )
         return complain(call, f"Unknown command verb '{verb}'.\n[simulated] These verbs work: {known}.")
     if not names:
         return complain(call, "Too few arguments.")

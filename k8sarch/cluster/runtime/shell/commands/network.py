@@ -364,7 +364,7 @@ def netcat(call: Call) -> Outcome:
         return Pause(limit if reply.error == TIMED_OUT else ms(2), reply)
     if reply.error == UNKNOWN_HOST:
         return call.print_error(f"bad address '{host}'")
-    if reply.error:
+    if reply.error not in ("", EMPTY):
         server = f"{host} ({reply.address}:{number}): " if "v" in options else ""
         return call.print_error(server + reply.error)
     if "v" in options:

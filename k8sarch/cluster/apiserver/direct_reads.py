@@ -13,6 +13,7 @@ import orjson
 from ..api.document import Document
 from ..api.errors import MethodNotAllowed, NoSuchPath, NotFound, StatusError
 from ..api.sizes import charge_document
+from ..etcd.member import EtcdMember
 from ..kernel.clock import Duration
 from ..kernel.component import RUNNING
 from ..kernel.cost import Cost, charge_bytes, meter
@@ -85,11 +86,17 @@ class DirectRead:
                 if path in REPORTS:
                     return 200, report(server.flow_control, path)
             if path in HEALTH:
-                failed = "" if server.is_following else "etcd"
+                failed = "" if can_read_etcd(server) else "etcd"
                 return 500 if failed else 200, health_text(path, query, failed)
             return 200, indented(discovered(path))
         except StatusError as error:
             return error.code, indented(error.status())
+
+
+def can_read_etcd(server: APIServer) -> bool:
+    """Return whether the read of a health check would succeed."""
+    member = server.world.process_as(server.etcd, EtcdMember) if server.is_following else None
+    return member is not None and member.alive == RUNNING and bool(member.state.leader)
 
 
 def next_server(world: World, client: str) -> APIServer | None:

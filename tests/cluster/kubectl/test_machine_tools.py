@@ -129,6 +129,16 @@ def test_a_new_machine_gets_the_version_of_the_api_server(cluster):
     assert run(cluster, "ssh worker-2 kubelet --version").text == f"Kubernetes {version}"
 
 
+def test_health_checks_fail_without_a_quorum():
+    cluster = Cluster(ClusterSpec(control_planes=3, workers=1, app="none"))
+    cluster.run(seconds(10))
+    for name in ("cp-2", "cp-3"):
+        cluster.execute(command_from(f"fault power_off machine={name}"))
+    line = "ssh cp-1 'sleep 10; curl localhost:2381/health; curl -k https://localhost:6443/readyz'"
+
+    assert fnmatchcase(run(cluster, line).text, "*RAFT NO LEADER*etcd failed*")
+
+
 def test_each_session_keeps_its_variables_and_directory(cluster):
     assert run(cluster, in_session("A=1; true && cd /etc")).directory == "/etc"
     assert run(cluster, in_session("echo $A $(pwd)", "2")).text == "/root"

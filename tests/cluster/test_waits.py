@@ -66,7 +66,7 @@ def test_a_pod_that_did_not_wait_names_only_who_asked_for_it():
 
 def test_a_leader_that_could_not_renew_its_lease_leads_again_because_of_the_api_server():
     struck = "kill_process machine=cp-1 process=api-server"
-    player = played(f"fault {struck}; run 30s; heal {struck}; run 30s")
+    player = played(f"fault {struck}; run 30s; heal {struck}; run 45s")
 
     assert commands_behind(player, last(player, "LeadershipAcquired")) == [
         f"fault {struck}",

@@ -115,7 +115,10 @@ def test_the_evidence_is_the_scores_the_plan_the_round_and_the_stages():
     for row, total in zip(scores["rows"], totals, strict=True):
         assert sum(int(cell.split(" × ")[0]) * int(cell.split(" × ")[1]) for cell in row[1:-1]) == total
     assert totals == sorted(totals, reverse=True) and "TaintToleration" in scores["head"]
-    assert refusals["rows"] == [["worker-2", "TaintToleration", "node(s) had untolerated taint(s)"]]
+    assert refusals["rows"] == [
+        [name, "TaintToleration", "node(s) had untolerated taint(s)"]
+        for name in ("cp-1", "cp-2", "cp-3", "worker-2")
+    ]
     assert created["evidence"][0]["rows"] == [["pods", "3", "2"]]
     assert "Step 1: create pods" in created["evidence"][0]["notes"]
     assert {"request", "round"} <= set(kinds(created))
@@ -149,12 +152,13 @@ def test_a_pod_that_fits_nowhere_shows_each_node_with_the_plugin_and_its_reason(
     table = answer["tables"][0]
 
     assert answer["title"] == f"Why is {key} Pending?"
-    assert "No node can take it: 0/2 nodes are available" in answer["message"]
+    assert "No node can take it: 0/5 nodes are available" in answer["message"]
     assert [row[:2] for row in table["rows"]] == [
+        *([f"cp-{number}", "TaintToleration"] for number in (1, 2, 3)),
         ["worker-1", "NodeUnschedulable"],
         ["worker-2", "NodeUnschedulable"],
     ]
-    assert "one of these plugins: NodeUnschedulable" in answer["message"]
+    assert "one of these plugins: TaintToleration and NodeUnschedulable" in answer["message"]
     assert (
         answer["links"][-1]["message"]
         == "You typed: kubectl create deployment big --image=nginx --replicas=1"
@@ -428,7 +432,7 @@ def test_a_pod_that_has_ended_is_no_endpoint_and_does_not_wait_for_an_address():
 def test_a_slice_is_not_yet_what_every_node_knows():
     player = played("run 30s", "fault isolate machine=worker-2", "run 60s")
     for pod in player.view.objects("pods"):
-        if pod["spec"].get("nodeName") == "worker-2" and pod["metadata"]["labels"]["app"] == "web":
+        if pod["spec"].get("nodeName") == "worker-2" and pod["metadata"]["labels"].get("app") == "web":
             name = pod["metadata"]["name"]
     answer = because(player.cluster, f"missing/endpoint/shop/web/{name}")
 

@@ -92,7 +92,9 @@ def test_a_connection_arrives_at_a_pod_and_its_target_port(small):
 
 def test_a_connection_without_an_end_is_refused_or_times_out(small):
     assert open_connection(small, address_of(small, "none"), 80).error == REFUSED
-    assert open_connection(small, "192.168.0.2", 30999).error == REFUSED
+    assert open_connection(small, "192.168.0.2", 30999) == Connection("192.168.0.2", 30999)  # the node itself
+    programs = small.world.process("worker-1/containers").programs
+    assert programs.ask_pod("192.168.0.2", 30999, "10.244.1.2", "/").error == REFUSED
     assert open_connection(small, address_of(small, "web"), 81).error == TIMED_OUT
     assert open_connection(small, "192.0.2.1", 80).error == TIMED_OUT
 

@@ -58,7 +58,7 @@ def test_a_settled_node_probes_nothing_and_writes_nothing(small):
         change.fact.describe() for change in small.take() if "system:node" in getattr(change.fact, "by", "")
     ]
     assert all("lease" in sentence for sentence in written)
-    assert 5 <= len(written) <= 7
+    assert 5 <= sum("worker-1" in sentence for sentence in written) <= 7
 
 
 def test_an_ephemeral_container_joins_a_running_pod(small):
@@ -230,7 +230,8 @@ def test_a_restarted_kubelet_adopts_what_runs_and_says_nothing_new(small):
     assert not [
         change
         for change in changes
-        if type(change.fact).__name__ == "ObjectStored" and change.fact.resource == "pods"
+        if type(change.fact).__name__ == "ObjectStored"
+        and (change.fact.resource, change.fact.namespace) == ("pods", "default")
     ]
     assert state(small, "one") == ("Running", True, 0)
 
@@ -242,7 +243,8 @@ def test_a_restarted_kubelet_stops_what_the_api_forgot(small):
     small.machine().start("kubelet")
     small.run(5)
 
-    assert [seen.pod for seen in small.world.process("worker-1/containers").listing()] == ["default/one"]
+    pods = [seen.pod for seen in small.world.process("worker-1/containers").listing()]
+    assert [pod for pod in pods if not pod.startswith("kube-system/")] == ["default/one"]
 
 
 def test_after_a_power_cut_containers_are_started_again_and_counted(small):

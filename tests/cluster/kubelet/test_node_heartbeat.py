@@ -52,7 +52,7 @@ def test_the_first_status_after_a_start_is_early_or_late_so_that_nodes_spread():
             written.setdefault(change.fact.name, []).append(change.at)
     first = [instants[0] for instants in written.values()]
     later = [after - before for instants in written.values() for before, after in pairwise(instants)]
-    assert len(first) == 5 and all(minutes(2.5) <= at <= minutes(7.5) + seconds(16) for at in first)
+    assert len(first) == 6 and all(minutes(2.5) <= at <= minutes(7.5) + seconds(16) for at in first)
     assert max(first) - min(first) > minutes(1)
     assert later and all(minutes(5) <= interval <= minutes(5) + seconds(11) for interval in later)
 

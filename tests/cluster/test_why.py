@@ -153,7 +153,7 @@ def test_a_pod_that_fits_nowhere_shows_each_node_with_the_plugin_and_its_reason(
 
     assert answer["title"] == f"Why is {key} Pending?"
     assert "No node can take it: 0/5 nodes are available" in answer["message"]
-    assert [row[:2] for row in table["rows"]] == [
+    assert sorted(row[:2] for row in table["rows"]) == [
         *([f"cp-{number}", "TaintToleration"] for number in (1, 2, 3)),
         ["worker-1", "NodeUnschedulable"],
         ["worker-2", "NodeUnschedulable"],

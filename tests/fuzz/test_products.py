@@ -280,7 +280,7 @@ def test_a_restarted_kubelet_prepares_its_pods_in_several_events(target):
     target.command("heal kill_process machine=worker-1 process=kubelet")
     for _ in range(5):
         target.run(2)
-    (kubelet, _) = target.view.processes("kubelet")
+    kubelet = target.cluster.world.process("worker-1/kubelet")
     assert len(kubelet.pods.workers) > 100
     assert all(worker.are_volumes_ready for worker in kubelet.pods.workers.values())
     assert target.costliest.cost < 60_000
@@ -289,7 +289,7 @@ def test_a_restarted_kubelet_prepares_its_pods_in_several_events(target):
 def test_the_containers_of_a_node_share_equal_variables(target):
     create(target, "apps/v1", "ReplicaSet", {"replicas": 2, **workload(nodeName="worker-1")})
     target.run(10)
-    sandboxes = target.view.processes("containers")[0].sandboxes.values()
+    sandboxes = target.cluster.world.process("worker-1/containers").sandboxes.values()
     first, second = (each.processes["c"].config.env for each in sandboxes if "c" in each.processes)
     assert first
     assert all(one is other for one, other in zip(first, second, strict=True))

@@ -81,8 +81,8 @@ def test_the_write_is_because_of_the_line(cluster):
 def test_get_prints_a_table(cluster):
     header, *rows = typed(cluster, "kubectl get nodes").split("\n")
 
-    assert header == "NAME       STATUS   ROLES    AGE   VERSION"
-    assert [row.split()[:2] for row in rows] == [["worker-1", "Ready"], ["worker-2", "Ready"]]
+    assert header == "NAME       STATUS   ROLES           AGE   VERSION"
+    assert [row.split()[:2] for row in rows] == [[name, "Ready"] for name in ("cp-1", "worker-1", "worker-2")]
 
 
 def test_nodes_have_no_namespace_to_print(cluster):
@@ -203,14 +203,13 @@ def test_cordon_and_uncordon_say_what_was_so_already(cluster):
 
 
 def test_drain_evicts_all_and_waits_until_they_are_gone(cluster):
-    text = typed(cluster, "kubectl drain worker-2", seconds(60))
+    text = typed(cluster, "kubectl drain worker-2 --ignore-daemonsets", seconds(60))
 
     first, *_, last = text.split("\n")
     assert (first, last) == ("node/worker-2 cordoned", "node/worker-2 drained")
     assert text.count("evicting pod shop/") == text.count(" evicted") > 0
-    assert (
-        typed(cluster, "kubectl get pods -A --field-selector spec.nodeName=worker-2") == "No resources found"
-    )
+    left = typed(cluster, "kubectl get pods -A -o name --field-selector spec.nodeName=worker-2").split()
+    assert [name.rpartition("-")[0] for name in left] == ["pod/kindnet", "pod/kube-proxy"]
 
 
 def test_drain_leaves_pods_alone_that_nobody_would_replace(cluster):
@@ -220,15 +219,16 @@ def test_drain_leaves_pods_alone_that_nobody_would_replace(cluster):
     node = typed(cluster, "kubectl get pod alone -o wide").split("\n")[1].split()[6]
 
     assert "cannot delete Pods that declare no controller (use --force to override): default/alone" in typed(
-        cluster, f"kubectl drain {node}"
+        cluster, f"kubectl drain {node} --ignore-daemonsets"
     )
-    assert typed(cluster, f"kubectl drain {node} --force", seconds(60)).endswith(f"node/{node} drained")
+    text = typed(cluster, f"kubectl drain {node} --ignore-daemonsets --force", seconds(60))
+    assert text.endswith(f"node/{node} drained")
 
 
 def test_drain_of_a_silent_node_gives_up(cluster):
     give(cluster, "fault power_off machine=worker-2")
 
-    text = typed(cluster, "kubectl drain worker-2 --timeout=30s", seconds(60))
+    text = typed(cluster, "kubectl drain worker-2 --ignore-daemonsets --timeout=30s", seconds(60))
 
     assert 'error: unable to drain node "worker-2" due to error: [error when waiting for pod ' in text
     assert text.endswith("to terminate: context deadline exceeded")
@@ -266,7 +266,7 @@ def test_taints_come_and_go(cluster):
     lines = ("--all a=b:NoSchedule", "worker-1 a=c:NoSchedule", "worker-1 a:NoSchedule-", "worker-1 a-")
 
     assert [typed(cluster, f"kubectl taint nodes {line}") for line in lines] == [
-        "node/worker-1 tainted\nnode/worker-2 tainted",
+        "node/cp-1 tainted\nnode/worker-1 tainted\nnode/worker-2 tainted",
         "error: node worker-1 already has a taint(s) with same effect(s) and --overwrite is false",
         "node/worker-1 untainted",
         'error: taint "a" not found',
@@ -319,7 +319,7 @@ def test_a_connection_lasts_as_long_as_the_lines(cluster):
 
 
 def test_a_cluster_is_saved_in_the_middle_of_a_line(cluster):
-    give(cluster, "kubectl drain worker-2")
+    give(cluster, "kubectl drain worker-2 --ignore-daemonsets")
     cluster.run(cluster.now + seconds(1))
 
     other = pickle.loads(pickle.dumps(cluster))
@@ -362,7 +362,7 @@ def test_another_api_server_answers_when_one_is_without_power():
 
     texts = [typed(cluster, "kubectl get nodes", seconds(10)) for _ in range(3)]
 
-    assert all(text.split("\n")[1].startswith("worker-1 ") for text in texts)
+    assert all(text.split("\n")[-1].startswith("worker-1 ") for text in texts)
 
 
 @pytest.mark.parametrize(

@@ -21,20 +21,25 @@ from .apiserver.watch_cache import Cached, CachedEvent, WatchCache
 from .client.cache import Index
 from .client.informer import Informer
 from .client.leader_election import LeaderElection
+from .cni.dataplane import Rule
 from .cni.services import KnownService
 from .etcd.membership import Identity
 from .etcd.messages import Entry, KeyValue, Member, Snapshot
 from .etcd.mvcc import Revision, Store
 from .etcd.raft_log import RaftLog
 from .etcd.urls import Listener
+from .kernel.binary import Invocation
 from .kernel.component import attributes_of
 from .kernel.disk import File
 from .kernel.files import Volume
+from .kernel.tls import Certificate
+from .kubelet.kubelet import Kubelet
 from .kubelet.node_heartbeat import NodeHeartbeat
 from .kubelet.pod_actions import ContainerWorker, PodWorker
 from .kubelet.static_pods import StaticPods
 from .logs.entry import Entry as LogEntry
 from .runtime.container_config import ContainerConfig
+from .runtime.image import Image
 from .scheduler.snapshot import PodInfo
 from .systemd.units import UnitFile
 
@@ -53,12 +58,18 @@ UNCHANGING = (
     ContainerConfig,
     UnitFile,
     LogEntry,
+    Certificate,
+    Image,
+    Rule,
 )
 # Attributes that hold a document, which is shared.
 DOCUMENTS: dict[type, tuple[str, ...]] = {
     PodWorker: ("pod", "status"),
     ContainerWorker: ("spec",),
-    NodeHeartbeat: ("node",),
+    NodeHeartbeat: ("node", "lease"),
+    Kubelet: ("last_environment",),
+    Invocation: ("command",),
+    Informer: ("selection",),
     LeaderElection: ("record",),
 }
 # Attributes whose container is copied while its content is shared. DEEP_CONTAINERS: containers of containers.
@@ -69,7 +80,8 @@ CONTAINERS: dict[type, tuple[str, ...]] = {
     Volume: ("contents",),
     StaticPods: ("wanted",),
     File: ("synced",),
-    Informer: ("cache",),
+    Informer: ("cache", "because"),
+    PodWorker: ("conditions",),
 }
 DEEP_CONTAINERS: dict[type, tuple[str, ...]] = {WatchCache: ("history", "objects"), Index: ("groups",)}
 

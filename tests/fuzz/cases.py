@@ -4,7 +4,9 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-from k8sarch.cluster import seconds
+from k8sarch.cluster import cost, seconds
+from k8sarch.cluster.kubelet.kubelet import Kubelet
+from k8sarch.cluster.kubelet.static_pods import MANIFESTS_MAX
 
 from . import corpus
 from .entrances import path_of
@@ -369,3 +371,58 @@ def controller_revisions_without_a_template(target: Target) -> None:
         set_status(target, path, {"currentRevision": f"r{number}"})
         target.type(f"kubectl scale statefulset a --replicas={2 + number}")
     target.type("kubectl rollout history statefulset a; kubectl rollout undo statefulset a")
+
+
+@case
+def many_changes_next_to_a_large_network_configuration(target: Target) -> None:
+    target.write("worker-1", "/etc/cni/net.d/0.conf", json.dumps({"plugins": [{}] * 60_000}))
+    target.type("ssh worker-1 'cd /etc/cni/net.d; touch $(seq 300)'")
+    target.run(6)
+
+
+@case
+def large_manifests_of_static_pods(target: Target) -> None:
+    for number in range(4):
+        target.write("worker-1", f"/etc/kubernetes/manifests/{number}", "#" * 255_000)
+    target.run(1)
+
+
+@case
+def a_static_pod_that_is_renamed_again_and_again(target: Target) -> None:
+    containers = [{"name": "c", "image": "busybox", "command": ["sleep", "9999"]}]
+    spec = {"containers": containers, "terminationGracePeriodSeconds": 9_999}
+    workers = target.cluster.world.machines["worker-1"].component("kubelet", Kubelet).pods.workers
+    for step in range(3):
+        for number in range(8):
+            pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": f"p{step}{number}"}, "spec": spec}
+            target.write("worker-1", f"/etc/kubernetes/manifests/{number}", json.dumps(pod))
+        target.run(4)
+    assert sum(each.is_static for each in workers.values()) == MANIFESTS_MAX
+
+
+@case
+def a_manifest_that_keeps_changing(target: Target) -> None:
+    before = cost.meter.spent
+    for number in range(100):
+        target.write("worker-1", "/etc/kubernetes/manifests/a", f"{'#' * 30_000}{number}")
+        target.run(0.02)
+    assert cost.meter.spent - before < 2 * cost.EVENT_COST_MAX
+
+
+@case
+def files_that_change_while_the_kubelet_is_frozen(target: Target) -> None:
+    target.type("ssh worker-1 'pkill -STOP kubelet; cd /etc/kubernetes/manifests; touch $(seq 100)'")
+    target.run(3)
+    assert 0 < len(target.cluster.world.machines["worker-1"].components["kubelet"].backlog) < 20
+
+
+@case
+def a_surrogate_in_the_configuration_of_a_gateway(target: Target) -> None:
+    route = {"name": "\ud800", "hostnames": [""], "rules": [{}]}
+    text = json.dumps([{"port": 80, "protocol": "HTTP", "hostname": "", "routes": [route]}])
+    target.type("kubectl run a --image=gateway-proxy:1 --env=SERVICE=a --port=80 --expose")
+    target.type(f"kubectl annotate service a gateway.example.com/listeners='{text}'")
+    target.run(5)
+    target.type("kubectl run b --image=busybox -- wget a")
+    target.run(5)
+    target.type("kubectl logs a")

@@ -33,6 +33,39 @@ SHELL = (
     "sleep 0.1; timeout 1 wget -qO- http://web.shop:80/; nslookup web.shop; date -d @1",
     "trap 'echo 1' EXIT; set -- $a 1; shift 1; read b <<< $a; export b; env",
 )
+ETCD_ACCESS = (
+    "cd /etc/kubernetes/pki; "
+    "export ETCDCTL_CACERT=etcd/ca.crt ETCDCTL_CERT=etcd/server.crt ETCDCTL_KEY=etcd/server.key; "
+)
+TOOLS = (
+    "systemctl status kubelet -n 5; systemctl disable --now containerd; systemctl list-units",
+    "journalctl -u kubelet -n 5 --since '5 min ago' --until '2030-01-01 12:30:00'",
+    "crictl ps -a --name etcd --last 2; crictl pods --label a=b -o json; crictl stats; crictl info",
+    "c=$(crictl ps -q | head -1); crictl logs --tail 3 --since 1m $c; crictl inspect $c; crictl stop -t 1 $c",
+    "crictl pull nginx:1.27; crictl rmi --prune; crictl images; crictl rmp -f $(crictl pods -q)",
+    "ps -p 674; pgrep -f kube; kill -19 674; pkill -9 etcd; tail -n 2 /var/log/pods/*/*/0.log",
+    "ss -tlnp; ip route get 10.244.1.2; iptables -t nat -L KUBE-SERVICES 1 -n",
+    "curl -k -m 1 https://192.168.1.1:6443/livez; curl 192.168.0.1:10248/healthz; curl 10.244.1.2:80",
+    "scp -r ../manifests root@192.168.0.1:/etc/kubernetes; diff -u ca.crt ca.key",
+    "apt-get update; apt-cache madison kubeadm; apt-get install -y kubelet=1.37.0-1.1; apt-mark hold kubelet",
+    "sysctl -w net.ipv4.ip_forward=1; sysctl --system; modprobe overlay; swapoff -a",
+    "etcdctl --endpoints=https://127.0.0.1:2379 --command-timeout=5s endpoint status -w json",
+    "etcdctl get /registry/pods --prefix --limit=2 --rev=5 -w json; etcdctl compact 9; etcdctl defrag",
+    "etcdctl member add a --peer-urls=https://192.168.1.2:2380 --learner; etcdctl member remove 1",
+    "etcdctl snapshot save s; rm -r /var/lib/etcd; "
+    "etcdutl snapshot restore s --data-dir=/var/lib/etcd --bump-revision=9 --mark-compacted; pkill etcd",
+    "openssl req -x509 -key ca.key -subj /CN=a/O=b -days 30 -addext subjectAltName=IP:1.2.3.4 -out ca.crt",
+    "openssl x509 -in apiserver.crt -text; openssl x509 -in ca.crt -checkend 60",
+    "kubeadm certs renew all; kubeadm certs check-expiration",
+    "kubeadm kubeconfig user --client-name=a --org=b --validity-period=1h >k; kubectl --kubeconfig k get ns",
+    "kubeadm token create --ttl 2h --print-join-command; kubeadm token list",
+    "kubeadm upgrade plan; kubeadm upgrade apply v1.37.0 -f",
+    "kubeadm reset -f; kubeadm init --pod-network-cidr=10.244.0.0/16 --control-plane-endpoint=cp-1:6443",
+    "kubeadm join 192.168.1.1:6443 --token abcdef.0123456789abcdef --ignore-preflight-errors=all "
+    "--discovery-token-unsafe-skip-ca-verification",
+    "export KUBECONFIG=../admin.conf; kubectl config set-cluster kubernetes --server=https://cp-1:6443; "
+    "kubectl config set-context --current --namespace=a; kubectl config view --minify; kubectl get pods",
+)
 PYTHON = (
     "x = range(200)\nfor i in range(10): y = str(x) + 'a' * 10\nprint(len(y))",
     "x, y = [1] * 10, []\nwhile len(y) < 100: y = sum([x], y)\nprint(sorted(y), max(y))",

@@ -1,6 +1,7 @@
 """Every way in which a visitor's input reaches a cluster, each with a function that attacks it."""
 
 import re
+import shlex
 from collections.abc import Callable
 from contextlib import suppress
 from random import Random
@@ -34,6 +35,10 @@ from .target import SPEC, Target
 
 TRIES = 6  # inputs for one cluster; most of them are refused, which takes next to no time
 URL_LETTERS_MAX = 16_000
+STATIC_POD = {
+    "containers": [{"name": "c", "image": "nginx", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}],
+    "volumes": [{"name": "v", "hostPath": {"path": "/etc/a", "type": "FileOrCreate"}}],
+}
 MESSAGES = (
     {"do": "inject", "fault": "slow_link", "machine": "worker-1", "delay": "100ms"},
     {"do": "inject", "fault": "kill_process", "machine": "worker-1", "process": "kubelet"},
@@ -224,6 +229,33 @@ def tapes(target: Target, random: Random) -> None:
     target.run(2)
 
 
+def machine_tools(target: Target, random: Random) -> None:
+    """Commands on a machine of the control plane."""
+    for _ in range(TRIES):
+        line = mutated_text(random.choice(corpus.TOOLS), random, random.choice((400, 20_000)))
+        target.type(f"ssh cp-1 {shlex.quote(corpus.ETCD_ACCESS + line)}\n:")
+        target.run(1)
+
+
+def machine_files(target: Target, random: Random) -> None:
+    """The files of a machine, and then the programs that read them."""
+    machine = target.cluster.world.machines["cp-1"]
+    folder = random.choice(("etc/kubernetes/manifests/", "etc/", "usr/", "var/"))
+    texts = {name: text for name, text in machine.root.contents.items() if text and name.startswith(folder)}
+    for name in random.sample(sorted(texts), 2):
+        text = mutated_text(texts[name], random, random.choice((8_000, 200_000)))
+        target.write("cp-1", f"/{name}", text)
+    for number in range(TRIES):
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": f"p{number}"}, "spec": STATIC_POD}
+        text = orjson.dumps(mutated_document(pod, shapes()["Pod"], random)).decode()
+        target.write("worker-1", f"/etc/kubernetes/manifests/{number}.json", text)
+    target.run(3)
+    target.type(f"ssh cp-1 {random.choice(('reboot', 'systemctl restart containerd kubelet'))}")
+    target.run(25)
+    for line in random.sample(corpus.TOOLS, TRIES):
+        target.type(f"ssh cp-1 {shlex.quote(corpus.ETCD_ACCESS + line)}")
+
+
 ENTRANCES: dict[str, Callable[[Target, Random], None]] = {
     entrance.__name__: entrance
     for entrance in (
@@ -235,5 +267,7 @@ ENTRANCES: dict[str, Callable[[Target, Random], None]] = {
         requests,
         protobuf_bodies,
         tapes,
+        machine_tools,
+        machine_files,
     )
 }

@@ -18,6 +18,7 @@ from k8sarch.cluster import (
     seconds,
     spec_from,
 )
+from k8sarch.cluster.kernel.files import FileFault
 from k8sarch.explain import ClusterView
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.frames import projection_of
@@ -104,6 +105,12 @@ class Target:
         text = orjson.dumps(body).decode()
         if len(text) <= CLIENT_BODY_BYTES_MAX:
             self.command(f"api {len(self.inputs) + 1} {method} {path} {media_type} {text}")
+
+    def write(self, machine: str, path: str, text: str) -> None:
+        """Write a file on a machine, as a script could."""
+        self.inputs.append(f"write {machine}:{path} {orjson.dumps(text).decode()}")
+        with suppress(FileFault):
+            self.cluster.world.machines[machine].files.write(path, text)
 
     def command(self, line: str) -> None:
         """Give a command as a line of a tape."""

@@ -11,6 +11,7 @@ from .address_plan import pod_range
 
 CNI_FOLDER = "/etc/cni/net.d"
 CNI_FILE = f"{CNI_FOLDER}/10-kindnet.conflist"
+TEXT_MAX = 16_384  # characters that are read
 NOT_READY = (
     "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady "
     "message:Network plugin returns error: cni plugin not initialized"
@@ -28,7 +29,7 @@ def cni_configuration(node: str) -> str:
 def has_network(files: Files, folder: str) -> bool:
     """Return whether the first configuration in `folder` names a plugin."""
     name = next((name for name in files.names(folder) if name.endswith((".conf", ".conflist", ".json"))), "")
-    text = files.content(f"{folder}/{name}") or ""
+    text = (files.content(f"{folder}/{name}") or "")[:TEXT_MAX]
     charge_bytes(len(text))
     try:
         network = orjson.loads(text)

@@ -6,9 +6,10 @@ Simplified: of the filters of an HTTPRoute, only RequestRedirect and the path of
 Its timeouts have none. An HTTPS listener needs its Secret, but nothing is encrypted.
 """
 
-import json
 from typing import NamedTuple
 from urllib.parse import parse_qsl
+
+import orjson
 
 from ..api.document import Document, get
 from ..api.gateway_definitions import NAME, PORT, RULE, TEXT, array, struct
@@ -70,7 +71,7 @@ def listeners_in(service: Document) -> list[Document]:
     text = get(service, ("metadata", "annotations", CONFIGURATION), "")
     charge(len(text) // 20)
     try:
-        listeners = with_defaults(LISTENERS, json.loads(text))
+        listeners = with_defaults(LISTENERS, orjson.loads(text))
         return [] if any(problems_in(LISTENERS, listeners)) else listeners
     except (ValueError, RecursionError):
         return []

@@ -121,7 +121,11 @@ class Component:
         immediately."""
 
     def file_changed(self, path: str) -> None:
-        """Called when a file or a folder of the machine was written or removed (inotify)."""
+        """Called when a file or a folder of the machine was written or removed (inotify).
+
+        A script can cause any number of calls, also while the process is frozen. So this only notes the
+        change or arms a timer.
+        """
 
     def die(self) -> None:
         """End the process and free its memory.

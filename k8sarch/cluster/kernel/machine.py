@@ -396,7 +396,7 @@ class Machine:
                 if len(self.file_changes) > FILE_CHANGES_MAX:
                     del self.file_changes[next(iter(self.file_changes))]
             for component in list(self.components.values()):
-                world.run_in(component, component.file_changed, path)
+                component.file_changed(path)
 
     def last_file_change(self, path: str) -> int:
         """Return the number of the last change of a file or of a folder above it, or 0."""

@@ -6,8 +6,8 @@ starts when the old one has ended. A mirror pod is only a copy: if it is deleted
 Source: pkg/kubelet/config (file.go, file_linux.go, common.go), pkg/kubelet/pod/mirror_client.go,
 pod_workers.go (allowStaticPodStart).
 
-Simplified: the kubelet reads at most 20 manifests of static pods. It notices every change at once; a real one
-can take 20 s.
+Simplified: the kubelet reads at most 20 manifests of static pods, of 32 KiB each. It notices a change at once,
+unless the files keep changing; a real one can take 20 s.
 """
 
 from __future__ import annotations
@@ -42,9 +42,11 @@ if TYPE_CHECKING:
 
 HASH, SOURCE, SEEN = (f"kubernetes.io/config.{name}" for name in ("hash", "source", "seen"))
 MANIFESTS_MAX = 20
+TEXT_MAX = 32_768
 PARSE_COST_MAX = 10_000
 RETRY_PERIOD = seconds(10)
 SETTLES = ms(10)  # a command that changes several files causes one scan
+SCAN_PERIOD, SCAN_BURST = seconds(5), 10  # limit the rate of scans
 STATUSES = "static pods"  # the file with their last statuses; upstream finds restart counts in /var/log/pods
 NO_EVICTION = {"operator": "Exists", "effect": "NoExecute"}
 
@@ -64,16 +66,19 @@ class StaticPods:
         self.paths: dict[str, str] = {}  # key → the file of the pod
         self.errors: dict[str, str] = {}  # file → why it was rejected
         self.pending: dict[str, bool] = {}  # keys of the mirror pods that are being created or deleted
+        self.next_scan = kubelet.now - SCAN_BURST * SCAN_PERIOD  # the earliest instant
 
     def file_changed(self, path: str) -> None:
         if self.folder and (is_within(path, self.folder) or is_within(self.folder, path)):
-            self.kubelet.arm("manifests", SETTLES, self.scan, None, None, "Then it reads its manifests.")
+            delay = max(SETTLES, self.next_scan - self.kubelet.now)
+            self.kubelet.arm("manifests", delay, self.scan, None, None, "Then it reads its manifests.")
 
     def scan(self, _: None = None) -> None:
         """Read the manifests, and start and stop pods accordingly."""
         kubelet = self.kubelet
         if not kubelet.pods.is_listed:
             return
+        self.next_scan = max(self.next_scan, kubelet.now - SCAN_BURST * SCAN_PERIOD) + SCAN_PERIOD
         paths = self.paths
         self.read_manifests()
         for worker in list(kubelet.pods.workers.values()):
@@ -98,8 +103,10 @@ class StaticPods:
             path = f"{self.folder}/{name}"
             if (text := machine.files.content(path)) is None:
                 continue
-            charge(len(text) // 4)
-            pod = parse_manifest(text, path, machine.name)
+            pod: Document | str = f"[simulated] A manifest has at most {TEXT_MAX} characters."
+            if len(text) <= TEXT_MAX:
+                charge(len(text) // 4)
+                pod = parse_manifest(text, path, machine.name)
             if isinstance(pod, str):
                 self.errors[path] = pod
                 if errors.get(path) != pod:
@@ -117,15 +124,16 @@ class StaticPods:
         return (change,) if change > max(started, default=0) else started
 
     def start_wanted(self) -> None:
-        """Start the pods whose predecessors have ended."""
+        """Start the pods whose predecessors have ended. Terminating pods count towards MANIFESTS_MAX."""
         pods = self.kubelet.pods
         running = [worker.key for worker in pods.workers.values() if worker.is_static]
         statuses = dict(self.kubelet.file(STATUSES).records())
         for key, pod in self.wanted.items():
             uid = pod["metadata"]["uid"]
-            if key not in running and uid not in pods.workers:
+            if key not in running and uid not in pods.workers and len(running) < MANIFESTS_MAX:
                 document = {**pod, "status": statuses.get(uid, {})}
                 if worker := pods.accept(document, self.causes_of(self.paths[key]), is_static=True):
+                    running.append(key)
                     pods.sync(worker)
         self.sync_mirrors()
 

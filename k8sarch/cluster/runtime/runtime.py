@@ -62,13 +62,18 @@ class Runtime(Component):
         self.cni_folder = cni_folder
         self.socket = socket
         self.has_cri = has_cri
-        self.status = Ready(not cni_folder or has_network(machine.files, cni_folder))
+        self.last_status: Ready | None = None
         self.status_because: Causes = ()
 
     def file_changed(self, path: str) -> None:
         if self.cni_folder and (is_within(path, self.cni_folder) or is_within(self.cni_folder, path)):
-            self.status = Ready(has_network(self.machine.files, self.cni_folder))
-            self.status_because = self.world.because
+            self.last_status, self.status_because = None, self.world.because
+
+    @property
+    def status(self) -> Ready:
+        if self.last_status is None:
+            self.last_status = Ready(not self.cni_folder or has_network(self.machine.files, self.cni_folder))
+        return self.last_status
 
     def delay(self, latency: Duration, uid: str, pod: str = "") -> Duration:
         """Return how long an operation on a pod takes; see `World.prepared_until`."""

@@ -40,6 +40,7 @@ from .kubelet.static_pods import StaticPods
 from .logs.entry import Entry as LogEntry
 from .runtime.container_config import ContainerConfig
 from .runtime.image import Image
+from .runtime.programs import VOLUMES
 from .scheduler.snapshot import PodInfo
 from .systemd.units import UnitFile
 
@@ -118,6 +119,11 @@ def restored(thing: Any, state: dict[str, Any]) -> None:
         setattr(thing, name, value)
 
 
+def holds_volumes(thing: object) -> bool:
+    """Whether this is the file of a machine's volumes. Unlike other records, they change."""
+    return isinstance(thing, File) and thing is thing.disk.files.get(VOLUMES)
+
+
 class Writer(pickle.Pickler):
     """A pickler that collects shared objects in a list instead of pickling them."""
 
@@ -143,13 +149,16 @@ class Writer(pickle.Pickler):
 
     def write_in_part(self, thing: Any) -> tuple[Any, ...]:
         """Write an object, and share its documents and the content of its containers."""
-        state = attributes_of(thing)
+        state = attributes_of(thing)  # the parts of a process that has ended have none
         for name in DOCUMENTS.get(type(thing), ()):
-            state[name] = Shared(state[name])
+            if name in state:
+                state[name] = Shared(state[name])
         for name in CONTAINERS.get(type(thing), ()):
-            state[name] = Shared(state[name].copy())
+            if name in state and not holds_volumes(thing):
+                state[name] = Shared(state[name].copy())
         for name in DEEP_CONTAINERS.get(type(thing), ()):
-            state[name] = Shared({key: inner.copy() for key, inner in state[name].items()})
+            if name in state:
+                state[name] = Shared({key: inner.copy() for key, inner in state[name].items()})
         return copyreg.__newobj__, (type(thing),), state, None, None, restored  # type: ignore[attr-defined]
 
 

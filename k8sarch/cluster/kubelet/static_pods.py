@@ -6,8 +6,8 @@ starts when the old one has ended. A mirror pod is only a copy: if it is deleted
 Source: pkg/kubelet/config (file.go, file_linux.go, common.go), pkg/kubelet/pod/mirror_client.go,
 pod_workers.go (allowStaticPodStart).
 
-Simplified: the kubelet reads at most 20 manifests of static pods, of 32 KiB each. It notices a change at once,
-unless the files keep changing; a real one can take 20 s.
+Simplified: the kubelet reads at most 20 manifests of static pods, of 32 KiB each. It notices a change at
+once, unless the files keep changing; a real one can take 20 s.
 """
 
 from __future__ import annotations

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 FILE = "images"
 NO_SPACE = "mkdir /var/lib/containerd/io.containerd.content.v1.content/ingest: no space left on device"
 AGE_MIN = minutes(2)  # imageMinimumGCAge
+PINNED = "registry.k8s.io/pause:"  # the image of the sandboxes
 PULL_TIMEOUT = seconds(30)  # for the whole download; then the pull fails with an i/o timeout
 
 
@@ -100,7 +101,7 @@ class ImageStore:
         self.finish(self.component.world.because, True)
 
     def remove_unused(self, because: Causes) -> None:
-        """Remove the images that no container uses, except new ones.
+        """Remove the images that no container uses, except new and pinned ones.
 
         Source: pkg/kubelet/images/image_gc_manager.go (DeleteUnusedImages).
         """
@@ -109,7 +110,7 @@ class ImageStore:
         used = {each.reference for sandbox in sandboxes for each in sandbox.processes.values()}
         for image in list(self.sizes):
             age = component.now - self.pulled.get(image, -AGE_MIN)
-            if image not in used and age >= AGE_MIN:
+            if image not in used and age >= AGE_MIN and not image.startswith(PINNED):
                 del self.sizes[image]
                 component.record(ImageRemoved(component.machine.name, image), because)
         component.file(FILE).replace(list(self.sizes.items()))

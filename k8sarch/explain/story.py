@@ -1,8 +1,8 @@
 """Reads and plays stories and scenarios: texts with commands for a cluster and their expected results.
 
 In a story, commands are not indented. Indented lines are their results, written by `pytest --rewrite`. Lines
-with `must` are written by hand from upstream's rule and never rewritten. Facts about system pods are among the
-results only if the cluster has `system_pods` (see scope.py); `must` always checks them.
+with `must` are written by hand from upstream's rule and never rewritten. Facts about system pods are among
+the results only if the cluster has `system_pods` (see scope.py); `must` always checks them.
 
     # rule: A leader that is cut off keeps its title until it hears of a later term.
     # source: Raft paper, section 5.1
@@ -37,7 +37,7 @@ import yaml
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
 from k8sarch.cluster.kernel.clock import Duration, Instant, parse_duration
-from k8sarch.cluster.kernel.facts import TerminalPrinted, TerminalWrote
+from k8sarch.cluster.kernel.facts import ProcessStarted, TerminalPrinted, TerminalWrote
 from k8sarch.cluster.kernel.journal import Change, Fact
 from k8sarch.cluster.spec import WORKERS_MAX_AT_ALL, ClusterSpec, SpecError, spec_from
 from k8sarch.cluster.tape import Tape, TapeError, tape_from
@@ -149,6 +149,11 @@ class Player:
         self.told = in_brief(because(self.cluster, of))
         return self.told
 
+    def omits(self, change: Change) -> bool:
+        """Whether a change is left out of the results: it is out of scope, or a component's first start."""
+        is_first = isinstance(change.fact, ProcessStarted) and change.at < self.cluster.world.prepared_until
+        return is_first or self.view.scope.omits(change.fact)
+
     def holds(self, must: str) -> bool:
         """Whether a `must` line holds for the changes since the last command."""
         text = must.removeprefix("must ")
@@ -190,7 +195,6 @@ def play_story(story: Story, player: Player | None = None) -> tuple[list[list[st
     """Play a story. Returns the results of each line, and the `must` lines that failed."""
     player = player or player_of(story)
     player.hear()
-    omits = player.view.scope.omits
     seen: list[list[str]] = [[]]
     unmet: list[str] = []
     for line in story.lines[1:]:
@@ -209,8 +213,8 @@ def play_story(story: Story, player: Player | None = None) -> tuple[list[list[st
             fresh = player.do(line.text)
         except StoryError as error:
             raise StoryError(f"line {line.place}: {error}") from error
-        shown = [change.fact for change in fresh if type(change.fact).__name__ in story.shows]
-        seen[-1] = [sentence for fact in shown if not omits(fact) for sentence in sentences(fact)]
+        shown = [each for each in fresh if type(each.fact).__name__ in story.shows and not player.omits(each)]
+        seen[-1] = [sentence for each in shown for sentence in sentences(each.fact)]
     return seen, unmet
 
 

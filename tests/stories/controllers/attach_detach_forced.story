@@ -13,7 +13,7 @@ run 30s
     The scheduler chose worker-1 for default/one: no other node fits
     Claim default/data finds no volume: disk.csi.cloud.example must provision one
     Claim default/data gets a network disk
-    Volume pvc-fda296e5-f4cd-4fc7-95d8-c06c52a5dce6 satisfies claim default/data: they are bound to each other
+    Volume pvc-42cdfdb7-00ed-46e5-9348-bee29a8be8aa satisfies claim default/data: they are bound to each other
     default/one on worker-1 needs the disk of default/data: it must be attached there
     The cloud has attached the disk of default/data to worker-1
     The kubelet of worker-1 can now use the disk of default/data: it is attached
@@ -29,7 +29,7 @@ must not *Unable to attach or mount volumes*
 
 fault power_off machine=worker-1
 run 1m
-    worker-1 is not ready, so its pod is marked not ready and gets no traffic
+    worker-1 is not ready, so its 3 pods are marked not ready and get no traffic
     The node controller taints worker-1 unreachable:NoSchedule
     The node controller taints worker-1 unreachable:NoExecute
 

@@ -6,6 +6,10 @@ cluster control_planes=1 workers=1 zones=1 seed=27 app=none
 run 10s
     The node controller takes not-ready:NoSchedule off worker-1
 
+kubectl delete clusterrolebinding kubeadm:node-autoapprove-certificate-rotation
+run 1s
+    clusterrolebinding.rbac.authorization.k8s.io "kubeadm:node-autoapprove-certificate-rotation" deleted
+
 kubectl create --as=system:node:worker-1 --as-group=system:nodes -f - {"apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": "renewal"}, "spec": {"signerName": "kubernetes.io/kube-apiserver-client-kubelet", "usages": ["client auth", "digital signature"], "request": "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlHMU1Ha0NBUUF3TmpFVk1CTUdBMVVFQ2d3TWMzbHpkR1Z0T201dlpHVnpNUjB3R3dZRFZRUUREQlJ6ZVhOMApaVzA2Ym05a1pUcDNiM0pyWlhJdE1UQXFNQVVHQXl0bGNBTWhBRHRxSjd6T3RxUXRZcU9vMENwdkRYTmxNaFYzCkhlSkRwanJBU0tHTFdkb3BvQUF3QlFZREsyVndBMEVBYU1GUjdKem81VFFrUUU5VVZFeFpML1NQZXFDcCtGT0IKcExYdEVLUGlTVktFbktqM2tmck9wM0did2VTUHBwMm9hSlBlcHNuNXZHVWNXUFJjcGhpS0FRPT0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg=="}}
 run 1s
     certificatesigningrequest.certificates.k8s.io/renewal created

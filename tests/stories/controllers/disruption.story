@@ -29,13 +29,14 @@ run 1s
     shop   N/A             1                 1                     1s
 must shop *N/A *1 *1 *
 
-kubectl drain worker-2 --timeout=7s
+kubectl drain worker-2 --ignore-daemonsets --timeout=7s
 run 20s
     The node controller taints worker-2 unschedulable:NoSchedule
     PodDisruptionBudget default/shop allows 0 evictions now
     ReplicaSet default/shop-654d8b8cd6 has 1 of 2 pods: its controller creates 1
     PodDisruptionBudget default/shop allows 0 evictions now
     node/worker-2 cordoned
+    Warning: ignoring DaemonSet-managed Pods: kube-system/kindnet-tw2l6, kube-system/kube-proxy-5vwfk
     evicting pod default/shop-654d8b8cd6-cr79g
     evicting pod default/shop-654d8b8cd6-dktk2
     error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.

@@ -26,7 +26,7 @@ must not Container front of pod * ended *
 
 run 20s
     Service default/front now has 2 ready of 4 endpoints
-    Container front of pod default/front-6499bdb9c4-45wvs on worker-2 ended with code 0: its pod was deleted
+    Container front of pod default/front-6499bdb9c4-45wvs on worker-1 ended with code 0: its pod was deleted
     Service default/front now has 2 ready of 3 endpoints
     Service default/front now has 3 ready of 3 endpoints
 must The API server stored endpointslice default/front-*: 2 of [34] addresses ready, rev *

@@ -2,7 +2,7 @@
 # source: kubernetes/pkg/controller/deployment/deployment_controller.go (handleErr)
 # shows: PlanRefused
 
-cluster control_planes=5 workers=1 zones=1 seed=2 app=none
+cluster control_planes=5 workers=1 zones=1 seed=1 app=none
 run 30s
 kubectl create deployment web --image=nginx
 run 4ms

@@ -36,5 +36,5 @@ run 60s
 kubectl get pods
 run 1s
     NAME          READY   STATUS    RESTARTS   AGE
-    again-zgcdd   1/1     Running   0          44s
+    again-zgcdd   1/1     Running   0          43s
 must 1 times again-*

@@ -11,6 +11,7 @@ run 30s
 fault isolate machine=worker-2
 run 75s
     worker-2 has been silent for 50 s: the node controller no longer knows whether it runs
+    worker-2 is not ready, so its 2 pods are marked not ready and get no traffic
     The node controller taints worker-2 unreachable:NoSchedule
     The node controller taints worker-2 unreachable:NoExecute
 must not worker-2 has been silent for 50 s* within 40s

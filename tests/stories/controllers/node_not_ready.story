@@ -10,9 +10,9 @@ run 40s
 fault kill_process machine=worker-2 process=runtime
 run 100s
     The kubelet of worker-2 says that the node is not ready: container runtime is down
-    shop/api-8685bf58ff-kvh7k tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
     shop/db-7c74f4ff66-rp7cg tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
-    shop/web-5cc768c749-6glds tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
+    shop/api-8685bf58ff-kvh7k tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
+    shop/web-5cc768c749-6xzft tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
 must The API server stored node worker-2: Ready is False* within 50s
 must The API server stored node worker-2: *tainted node.kubernetes.io/not-ready:NoSchedule* within 50s
 must not The API server stored pod shop/*

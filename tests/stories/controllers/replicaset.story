@@ -13,12 +13,12 @@ run 15s
     ReplicaSet default/front-7dc7d48db8 has 0 of 3 pods: its controller creates 3
     The scheduler chose worker-1 for default/front-7dc7d48db8-j7db2: it has the highest score of 2 nodes that fit
     The scheduler chose worker-2 for default/front-7dc7d48db8-4lqjt: it has the highest score of 2 nodes that fit
-    The scheduler chose worker-2 for default/front-7dc7d48db8-xphdr: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-1 for default/front-7dc7d48db8-xphdr: it has the highest score of 2 nodes that fit
 
 kubectl delete pod {pod:front}
 run 1s
     ReplicaSet default/front-7dc7d48db8 has 2 of 3 pods: its controller creates 1
-    The scheduler chose worker-1 for default/front-7dc7d48db8-ltbtk: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-2 for default/front-7dc7d48db8-ltbtk: it has the highest score of 2 nodes that fit
 must 1 times ReplicaSet default/front-* has 2 of 3 pods: its controller creates 1 within 1s
 must not The API server removed pod *
 

@@ -19,8 +19,8 @@ kubectl scale deployment front --replicas=3
 run 5s
     Deployment default/front scales ReplicaSet front-7ddf9d546f up from 2 to 3
     ReplicaSet default/front-7ddf9d546f has 2 of 3 pods: its controller creates 1
-    The scheduler found no node for default/front-7ddf9d546f-vz9sj: 0/1 nodes are available: 1 node(s) were unschedulable.
-must The scheduler found no node for default/front-*: 0/1 nodes are available: 1 node(s) were unschedulable*
+    The scheduler found no node for default/front-7ddf9d546f-vz9sj: 0/2 nodes are available: 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable.
+must The scheduler found no node for default/front-*: 0/2 nodes are available: 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable.*
 
 kubectl scale deployment front --replicas=2
 run 10s

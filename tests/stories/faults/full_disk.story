@@ -49,7 +49,6 @@ fault full_disk machine={etcd-leader}
 run 8s
     etcd on cp-2 cannot write its log, and exits: no space left on device
     etcd on cp-2 cannot write its log, and exits: no space left on device
-    cp-2 has only 0.0 GiB of free disk space, so its kubelet makes room
 must etcd on * cannot write its log, and exits: no space left on device
 must * leads term *
 

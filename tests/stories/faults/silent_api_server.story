@@ -8,12 +8,11 @@ fault power_off machine=cp-2
 run 1s
 kubectl get nodes
 run 1s
-    The load balancer sent workstation/kubectl to the API server on cp-2, which does not answer
-
 kubectl get pods
 run 1s
 kubectl get services
 run 28s
+    The load balancer sent workstation/kubectl to the API server on cp-2, which does not answer
     The load balancer gave up on the API server on cp-2 after 5 s: it tries another
     The load balancer no longer uses the API server on cp-2: no answer to the health check
 must The load balancer gave up on the API server on cp-2 after 5 s: it tries another

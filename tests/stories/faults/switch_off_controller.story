@@ -8,10 +8,9 @@ run 10s
     The node controller takes not-ready:NoSchedule off worker-2
 
 fault switch_off_controller controller=replicaset
+run 20s
     controller-manager on cp-1 stopped
     controller-manager started on cp-1
-
-run 20s
 must controller-manager on cp-1 stopped
 must controller-manager started on cp-1
 
@@ -22,9 +21,8 @@ must The API server stored replicaset default/front-*: created* within 20s
 must not *stored pod default/front-*
 
 heal switch_off_controller controller=replicaset
+run 30s
     controller-manager on cp-1 stopped
     controller-manager started on cp-1
-
-run 30s
     ReplicaSet default/front-7ddf9d546f has 0 of 2 pods: its controller creates 2
 must The API server stored pod default/front-*: created* within 25s

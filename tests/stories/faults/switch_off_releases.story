@@ -15,12 +15,10 @@ fault switch_off process=controller-manager
 
 run 5s
 heal switch_off process=scheduler
-    scheduler started on cp-1
-
 heal switch_off process=controller-manager
-    controller-manager started on cp-1
-
 run 5s
+    scheduler started on cp-1
+    controller-manager started on cp-1
     cp-1/scheduler now leads: it holds the lease kube-scheduler
 must cp-1/scheduler now leads: it holds the lease kube-scheduler within 5s
 must not cp-1/controller-manager now leads*

@@ -10,11 +10,12 @@ fault power_off machine=cp-2
 run 120s
     workstation/installer lost its connection to cp-2/api-server: it did not answer a ping for 15 s
     worker-4/kube-proxy lost its connection to cp-2/api-server: it did not answer a ping for 15 s
-    worker-1/kube-proxy lost its connection to cp-2/api-server: it did not answer a ping for 15 s
-    worker-6/kubelet lost its connection to cp-2/api-server: it did not answer a ping for 15 s
-    worker-3/kubelet lost its connection to cp-2/api-server: it did not answer a ping for 15 s
-    cp-3/scheduler lost its connection to cp-2/api-server: it did not answer a ping for 15 s
+    worker-2/kube-proxy lost its connection to cp-2/api-server: it did not answer a ping for 15 s
+    worker-5/kubelet lost its connection to cp-2/api-server: it did not answer a ping for 15 s
+    worker-2/kubelet lost its connection to cp-2/api-server: it did not answer a ping for 15 s
+    cp-3/controller-manager lost its connection to cp-2/api-server: it did not answer a ping for 15 s
     cp-1/controller-manager lost its connection to cp-2/api-server: it did not answer a ping for 15 s
 must worker-*/kubelet *connection* within 46s
-must not *has been silent for 50 s*
-must not Node * is Ready=Unknown
+must cp-2 has been silent for 50 s*
+must 1 times *has been silent for 50 s*
+must not The API server stored node worker-*: Ready is Unknown*

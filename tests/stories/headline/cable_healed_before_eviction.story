@@ -9,14 +9,14 @@ run 20s
 fault isolate machine=worker-2
 run 200s
     worker-2 has been silent for 50 s: the node controller no longer knows whether it runs
-    default/front-7ddf9d546f-gv9ff tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
+    default/front-7ddf9d546f-z7hpp tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
 must default/front-* tolerates the taint of worker-2 for 300 s* within 70s
 must not *marked for deletion*
 
 heal isolate machine=worker-2
 run 300s
     worker-2 is heard again and says that it is ready
-    default/front-7ddf9d546f-gv9ff stays: worker-2 is no longer tainted
+    default/front-7ddf9d546f-z7hpp stays: worker-2 is no longer tainted
 must default/front-* stays: worker-2 is no longer tainted within 20s
 must not *marked for deletion*
 must not *its controller creates*

@@ -6,16 +6,6 @@ cluster control_planes=3 workers=2 zones=1 seed=76 app=none certificates=20
 run 40s
     cp-2/controller-manager now leads: it holds the lease kube-controller-manager
     cp-1/scheduler now leads: it holds the lease kube-scheduler
-    network-plugin started on worker-2
-    kube-proxy started on worker-2
-    network-plugin started on cp-3
-    kube-proxy started on cp-3
-    network-plugin started on worker-1
-    kube-proxy started on worker-1
-    network-plugin started on cp-2
-    kube-proxy started on cp-2
-    network-plugin started on cp-1
-    kube-proxy started on cp-1
     The certificates on cp-1 expired
     The certificates on cp-2 expired
     The certificates on cp-3 expired

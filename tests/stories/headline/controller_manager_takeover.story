@@ -4,16 +4,16 @@
 
 cluster control_planes=3 workers=1 zones=1 seed=36 app=none
 run 30s
-    cp-3/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-2/scheduler now leads: it holds the lease kube-scheduler
+    cp-1/controller-manager now leads: it holds the lease kube-controller-manager
     The node controller takes not-ready:NoSchedule off worker-1
-    cp-1/scheduler now leads: it holds the lease kube-scheduler
 
 fault kill_process machine={controller-manager-leader} process=controller-manager
-    controller-manager on cp-3 stopped
+    controller-manager on cp-1 stopped
 
 kubectl create deployment front --image=nginx
 run 30s
-    cp-1/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-3/controller-manager now leads: it holds the lease kube-controller-manager
     Deployment default/front has no ReplicaSet of its template: its controller creates front-7ddf9d546f with 1 replica
     ReplicaSet default/front-7ddf9d546f has 0 of 1 pod: its controller creates 1
 must not * now leads: it holds the lease kube-controller-manager within 12s

@@ -7,16 +7,17 @@ run 10s
 kubectl create deployment front --image=nginx --replicas=2
 run 15s
     deployment.apps/front created
-    The scheduler chose worker-1 for default/front-7ddf9d546f-bxzlx: it has the highest score of 2 nodes that fit
-    The scheduler chose worker-2 for default/front-7ddf9d546f-7p7f4: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-2 for default/front-7ddf9d546f-bxzlx: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-1 for default/front-7ddf9d546f-7p7f4: it has the highest score of 2 nodes that fit
 
 kubectl drain worker-1 --ignore-daemonsets
 run 20s
-    The kubelet of worker-1 stops pod default/front-7ddf9d546f-bxzlx: its deletion was asked for
+    The kubelet of worker-1 stops pod default/front-7ddf9d546f-7p7f4: its deletion was asked for
     The scheduler chose worker-2 for default/front-7ddf9d546f-8cp82: no other node fits
     node/worker-1 cordoned
-    evicting pod default/front-7ddf9d546f-bxzlx
-    pod/front-7ddf9d546f-bxzlx evicted
+    Warning: ignoring DaemonSet-managed Pods: kube-system/kindnet-dgc4k, kube-system/kube-proxy-8qzcg
+    evicting pod default/front-7ddf9d546f-7p7f4
+    pod/front-7ddf9d546f-7p7f4 evicted
     node/worker-1 drained
 must The API server stored node worker-1: cordoned*
 must node/worker-1 cordoned

@@ -14,7 +14,7 @@ fault isolate machine=worker-2
     worker-2 is cut off from the network; its processes keep running
 
 run 380s
-    The scheduler chose worker-3 for default/front-7ddf9d546f-nrss2: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-1 for default/front-7ddf9d546f-nrss2: it has the highest score of 2 nodes that fit
 must The API server stored pod default/front-*: marked for deletion* within 370s
 must The scheduler chose worker-[13] for default/front-*
 must not Container * ended *

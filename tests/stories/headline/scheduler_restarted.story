@@ -4,8 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=41 app=none
 run 20s
-    cp-1/scheduler now leads: it holds the lease kube-scheduler
     cp-1/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/scheduler now leads: it holds the lease kube-scheduler
 
 fault kill_process machine=cp-1 process=scheduler
     scheduler on cp-1 stopped
@@ -13,9 +13,8 @@ fault kill_process machine=cp-1 process=scheduler
 kubectl run waiting --image=pause
 run 5s
 heal kill_process machine=cp-1 process=scheduler
-    scheduler started on cp-1
-
 run 30s
+    scheduler started on cp-1
     cp-1/scheduler now leads: it holds the lease kube-scheduler
     The scheduler chose worker-1 for default/waiting: no other node fits
 must not * now leads: it holds the lease kube-scheduler within 15s

@@ -4,15 +4,15 @@
 
 cluster control_planes=3 workers=1 zones=1 seed=37 app=none
 run 30s
-    cp-3/scheduler now leads: it holds the lease kube-scheduler
     cp-2/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/scheduler now leads: it holds the lease kube-scheduler
 
 fault kill_process machine={scheduler-leader} process=scheduler
-    scheduler on cp-3 stopped
+    scheduler on cp-1 stopped
 
 kubectl run waiting --image=pause
 run 30s
-    cp-1/scheduler now leads: it holds the lease kube-scheduler
+    cp-3/scheduler now leads: it holds the lease kube-scheduler
     The scheduler chose worker-1 for default/waiting: no other node fits
 must The API server stored pod default/waiting: created*
 must not * now leads: it holds the lease kube-scheduler within 12s

@@ -37,8 +37,8 @@ run 1s
     Metadata:
       Creation Timestamp:  2026-01-01T00:00:11Z
       Generation:          3
-      Resource Version:    25
-      UID:                 24adb6b4-db17-4700-b29d-7bd98c6002e5
+      Resource Version:    60
+      UID:                 96dfabe6-6b70-4a1e-9445-659a88f5eadd
     Spec:
       Bulbs:   3
       Colour:  blue

@@ -8,7 +8,7 @@ kubectl run alone --image=pause
 run 5s
     pod/alone created
 
-kubectl drain worker-1
+kubectl drain worker-1 --ignore-daemonsets
 run 5s
     node/worker-1 cordoned
     error: unable to drain node "worker-1" due to error: cannot delete Pods that declare no controller (use --force to override): default/alone, continuing command...
@@ -20,9 +20,19 @@ must *cannot delete Pods that declare no controller (use --force to override): d
 must not *marked for deletion*
 
 kubectl drain worker-1 --force
+run 5s
+    node/worker-1 already cordoned
+    error: unable to drain node "worker-1" due to error: cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): kube-system/kindnet-dgc4k, kube-system/kube-proxy-8qzcg, continuing command...
+    There are pending nodes to be drained:
+     worker-1
+    cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): kube-system/kindnet-dgc4k, kube-system/kube-proxy-8qzcg
+must cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): *
+must not *marked for deletion*
+
+kubectl drain worker-1 --ignore-daemonsets --force
 run 40s
     node/worker-1 already cordoned
-    Warning: deleting Pods that declare no controller: default/alone
+    Warning: deleting Pods that declare no controller: default/alone; ignoring DaemonSet-managed Pods: kube-system/kindnet-dgc4k, kube-system/kube-proxy-8qzcg
     evicting pod default/alone
     pod/alone evicted
     node/worker-1 drained

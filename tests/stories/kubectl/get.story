@@ -27,8 +27,9 @@ must No resources found in kube-public namespace.
 
 kubectl get nodes -L topology.kubernetes.io/zone,disk
 run 1s
-    NAME       STATUS   ROLES    AGE   VERSION   ZONE   DISK
-    worker-1   Ready    <none>   23s   v1.37.0   a
+    NAME       STATUS   ROLES           AGE   VERSION   ZONE   DISK
+    cp-1       Ready    control-plane   23s   v1.37.0   a
+    worker-1   Ready    <none>          23s   v1.37.0   a
 must NAME * VERSION * ZONE * DISK
 must worker-1 * a
 

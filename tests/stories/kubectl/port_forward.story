@@ -83,7 +83,7 @@ run 1s
     Forwarding from 127.0.0.1:9100 -> 80
     Forwarding from [::1]:9100 -> 80
     Handling connection for 9100
-    E0101 00:00:39.001060    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod 8ef40b21-f8ca-4bf6-93bc-6932cc1fb33f, uid : failed to find sandbox "8ef40b21-f8ca-4bf6-93bc-6932cc1fb33f" in store: not found"
+    E0101 00:00:39.001060    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod 666be694-7c64-4e19-adac-20d1c390c075, uid : failed to find sandbox "666be694-7c64-4e19-adac-20d1c390c075" in store: not found"
     error: lost connection to pod
     curl: (52) Empty reply from server
 must *an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod *: not found*

@@ -24,7 +24,8 @@ fault power_off machine=worker-2
 kubectl top nodes
 run 2s
     NAME       CPU(cores)   CPU(%)      MEMORY(bytes)   MEMORY(%)
-    worker-1   61m          1%          608Mi           7%
+    cp-1       68m          1%          1005Mi          12%
+    worker-1   63m          1%          633Mi           7%
     worker-2   <unknown>    <unknown>   <unknown>       <unknown>
 must *worker-1 *
 must *worker-2   <unknown>*

@@ -12,5 +12,5 @@ must *verb="POST" url="https://load-balancer:6443/api/v1/namespaces/default/conf
 
 kubectl delete --raw /api/v1/namespaces/default/configmaps/note
 run 1s
-    {"kind":"Status","apiVersion":"v1","metadata":{},"status":"Success","details":{"name":"note","kind":"configmaps","uid":"148d9ef0-9282-4b4a-ac4c-c1bc32e2caa1"}}
+    {"kind":"Status","apiVersion":"v1","metadata":{},"status":"Success","details":{"name":"note","kind":"configmaps","uid":"1001afb2-5881-4e89-89f2-f30688c29b23"}}
 must *"status":"Success"*

@@ -7,7 +7,7 @@ run 10s
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "large"}, "spec": {"containers": [{"name": "large", "image": "polinux/stress", "command": ["stress", "--vm", "1", "--vm-bytes", "6G"], "resources": {"requests": {"memory": "7Gi"}}}]}}
 kubectl create deployment cache --image=cache:1
 run 200s
-    worker-1 has only 99 MiB of free memory, so its kubelet evicts pods
+    worker-1 has only 74 MiB of free memory, so its kubelet evicts pods
     The kubelet of worker-1 stops pod default/cache-7f49796d85-b52wj: its node has too little free memory
     Container cache of pod default/cache-7f49796d85-b52wj on worker-1 ended with code 143: its pod was evicted
 must worker-1 has only * MiB of free memory* within 150s

@@ -22,9 +22,9 @@ must not Container * ended *
 
 heal kill_process machine=worker-1 process=runtime
 run 30s
-    The container runtime of worker-1 answers its kubelet; 1 containers run
+    The container runtime of worker-1 answers its kubelet; 3 containers run
     The kubelet of worker-1 says that the node is ready: kubelet is posting ready status
-must The container runtime of worker-1 answers its kubelet; 1 containers run
+must The container runtime of worker-1 answers its kubelet; 3 containers run
 must The API server stored node worker-1: Ready is True*
 must not The runtime of worker-1 started container *
 must not *marked for deletion*

@@ -4,11 +4,6 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=7 app=none
 run 10s
-    network-plugin started on cp-1
-    kube-proxy started on cp-1
-    network-plugin started on worker-1
-    kube-proxy started on worker-1
-
 fault kill_process machine=cp-1 process=kubelet
     kubelet on cp-1 stopped
 

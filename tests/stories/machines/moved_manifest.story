@@ -4,11 +4,6 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=7 app=none
 run 10s
-    network-plugin started on cp-1
-    kube-proxy started on cp-1
-    network-plugin started on worker-1
-    kube-proxy started on worker-1
-
 ssh cp-1 mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp
 run 2s
     /etc/kubernetes/manifests/kube-scheduler.yaml on cp-1 was moved or deleted

@@ -4,7 +4,6 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=7 app=none
 run 10s
-    The kubelet of cp-1 says that the node is ready: kubelet is posting ready status
     The kubelet of worker-1 says that the node is ready: kubelet is posting ready status
 
 ssh worker-1 rm /etc/cni/net.d/10-kindnet.conflist

@@ -2,25 +2,26 @@
 # source: resolv.conf(5) (search, ndots); kubernetes.io/docs/concepts/services-networking/dns-pod-service (dnsConfig)
 # shows: ContainerStopped
 
-cluster control_planes=1 workers=2 zones=1 seed=77 app=shop rate=10
+cluster control_planes=1 workers=2 zones=1 seed=77 app=shop rate=10 system_pods=dns
 run 20s
-kubectl apply -f - {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "kube-dns", "namespace": "kube-system"}, "spec": {"clusterIP": "10.96.0.10", "selector": {"app": "coredns"}, "ports": [{"port": 53, "protocol": "UDP"}]}}
-kubectl create deployment coredns -n kube-system --image=coredns/coredns
+kubectl scale deployment coredns -n kube-system --replicas=1
 run 1s
+    Container coredns of pod kube-system/coredns-84556499d5-zrwgg on cp-1 ended with code 0: its pod was deleted
+
 kubectl set resources deployment coredns -n kube-system --limits=memory=100Mi
 kubectl set env deployment/api -n shop LOOKS_UP=pay.example.com
 run 40s
-    Container coredns of pod kube-system/coredns-6c66bc4c99-ct5qc on worker-1 ended with code 0: its pod was deleted
+    Container coredns of pod kube-system/coredns-84556499d5-hsrkn on cp-1 ended with code 0: its pod was deleted
     Container api of pod shop/api-8685bf58ff-xfrl7 on worker-1 ended with code 0: its pod was deleted
     Container api of pod shop/api-8685bf58ff-v6kp5 on worker-2 ended with code 0: its pod was deleted
     Container api of pod shop/api-8685bf58ff-sj996 on worker-1 ended with code 0: its pod was deleted
-    Container coredns of pod kube-system/coredns-78bf847f5-2kgkz on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
-    Container coredns of pod kube-system/coredns-78bf847f5-2kgkz on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-6545d8cf6-266hr on worker-1 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-6545d8cf6-266hr on worker-1 ended with code 137: the kernel killed it, because it used more memory than its limit
 must Container coredns of pod * ended with code 137: the kernel killed it, because it used more memory than its limit
 
 kubectl patch deployment api -n shop -p '{"spec":{"template":{"spec":{"dnsConfig":{"options":[{"name":"ndots","value":"2"}]}}}}}'
 run 90s
-    Container coredns of pod kube-system/coredns-78bf847f5-2kgkz on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-6545d8cf6-266hr on worker-1 ended with code 137: the kernel killed it, because it used more memory than its limit
     Container api of pod shop/api-5f8658b679-hh9j2 on worker-1 ended with code 0: its pod was deleted
     Container api of pod shop/api-5f8658b679-sn8pv on worker-2 ended with code 0: its pod was deleted
     Container api of pod shop/api-5f8658b679-pft2b on worker-1 ended with code 0: its pod was deleted

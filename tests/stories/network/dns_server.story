@@ -4,8 +4,6 @@
 
 cluster control_planes=1 workers=2 zones=1 seed=74 app=shop rate=1
 run 20s
-kubectl apply -f - {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "kube-dns", "namespace": "kube-system"}, "spec": {"clusterIP": "10.96.0.10", "selector": {"app": "coredns"}, "ports": [{"port": 53, "protocol": "UDP"}]}}
-kubectl create deployment coredns -n kube-system --image=coredns/coredns
 kubectl run box --image=nginx
 run 10s
 kubectl exec box -- curl -s web.shop

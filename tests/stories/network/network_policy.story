@@ -8,6 +8,7 @@ must not Request * failed*
 
 kubectl apply -n shop -f - {"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"db-closed"},"spec":{"podSelector":{"matchLabels":{"app":"db"}}}}
 run 5s
+    Request 1048617 failed between api and db (pod shop/db-7c74f4ff66-mkpd5): timed out: a NetworkPolicy does not allow it
     Request 1048618 failed between api and db (pod shop/db-7c74f4ff66-mkpd5): timed out: a NetworkPolicy does not allow it
     Request 1048619 failed between api and db (pod shop/db-7c74f4ff66-mkpd5): timed out: a NetworkPolicy does not allow it
     Request 1048620 failed between api and db (pod shop/db-7c74f4ff66-mkpd5): timed out: a NetworkPolicy does not allow it

@@ -17,7 +17,7 @@ must *Welcome to nginx*
 
 shell "curl 192.168.0.2:8080"
 run 2s
-    curl: (7) Failed to connect to 192.168.0.2 port 8080 after 1 ms: Couldn't connect to server
+    curl: (7) Failed to connect to 192.168.0.2 port 8080 after 0 ms: Couldn't connect to server
 must *Failed to connect*
 
 shell "curl -s 192.168.0.2 | grep title"
@@ -31,5 +31,5 @@ run 5s
 
 shell "curl 192.168.0.1:8080"
 run 2s
-    curl: (7) Failed to connect to 192.168.0.1 port 8080 after 1 ms: Couldn't connect to server
+    curl: (7) Failed to connect to 192.168.0.1 port 8080 after 0 ms: Couldn't connect to server
 must *Failed to connect*

@@ -18,12 +18,12 @@ run 1s
     ReplicaSet default/web-6dc5cd68db has 1 of 4 pods: its controller creates 3
 
 why pod/{pod:web}
-    30.6 s The kubelet of worker-1 reported default/web-6dc5cd68db-c6shs: Running, ready
-    beside: 30.0 s The scheduler bound default/web-6dc5cd68db-c6shs to worker-1
-    beside: 30.3 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-c6shs, with the address 10.244.1.4
-    30.6 s The runtime of worker-1 started container nginx of pod default/web-6dc5cd68db-c6shs
-    beside: 30.3 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-c6shs, with the address 10.244.1.4
-    30.0 s The scheduler bound default/web-6dc5cd68db-c6shs to worker-1
+    30.6 s The kubelet of worker-2 reported default/web-6dc5cd68db-c6shs: Running, ready
+    beside: 30.0 s The scheduler bound default/web-6dc5cd68db-c6shs to worker-2
+    beside: 30.3 s The runtime of worker-2 made the sandbox of pod default/web-6dc5cd68db-c6shs, with the address 10.244.2.4
+    30.6 s The runtime of worker-2 started container nginx of pod default/web-6dc5cd68db-c6shs
+    beside: 30.3 s The runtime of worker-2 made the sandbox of pod default/web-6dc5cd68db-c6shs, with the address 10.244.2.4
+    30.0 s The scheduler bound default/web-6dc5cd68db-c6shs to worker-2
     30.0 s The ReplicaSet controller created default/web-6dc5cd68db-c6shs, because it had 1 of 4
     beside: 30.0 s kubectl deleted default/web-6dc5cd68db-sj8ql
     beside: 30.0 s kubectl deleted default/web-6dc5cd68db-h6xqd

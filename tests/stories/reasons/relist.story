@@ -18,19 +18,19 @@ run 40s
     cp-1/controller-manager now leads: it holds the lease kube-controller-manager
 
 why deployment/web
-    79.9 s The Deployment controller changed Deployment default/web: 3 of 3 ready
-    79.9 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 3 of 3 ready
-    79.9 s The kubelet of worker-3 reported default/web-6dc5cd68db-nnprx: Running, ready
-    beside: 77.9 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
-    beside: 78.2 s The runtime of worker-3 made the sandbox of pod default/web-6dc5cd68db-nnprx, with the address 10.244.3.2
-    79.9 s The runtime of worker-3 started container nginx of pod default/web-6dc5cd68db-nnprx
-    beside: 77.9 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
-    beside: 78.2 s The runtime of worker-3 made the sandbox of pod default/web-6dc5cd68db-nnprx, with the address 10.244.3.2
-    79.8 s worker-3 pulled the image nginx in 1.6 s
-    77.9 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
-    77.9 s The ReplicaSet controller created default/web-6dc5cd68db-nnprx, because it had 2 of 3
-    77.9 s The Deployment controller scaled ReplicaSet default/web-6dc5cd68db from 2 to 3
-    beside: 77.9 s cp-1/controller-manager now leads: it holds the lease kube-controller-manager
+    80.9 s The Deployment controller changed Deployment default/web: 3 of 3 ready
+    80.9 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 3 of 3 ready
+    80.9 s The kubelet of worker-3 reported default/web-6dc5cd68db-nnprx: Running, ready
+    beside: 78.8 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
+    beside: 79.1 s The runtime of worker-3 made the sandbox of pod default/web-6dc5cd68db-nnprx, with the address 10.244.3.2
+    80.9 s The runtime of worker-3 started container nginx of pod default/web-6dc5cd68db-nnprx
+    beside: 78.8 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
+    beside: 79.1 s The runtime of worker-3 made the sandbox of pod default/web-6dc5cd68db-nnprx, with the address 10.244.3.2
+    80.7 s worker-3 pulled the image nginx in 1.6 s
+    78.8 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
+    78.8 s The ReplicaSet controller created default/web-6dc5cd68db-nnprx, because it had 2 of 3
+    78.8 s The Deployment controller scaled ReplicaSet default/web-6dc5cd68db from 2 to 3
+    beside: 78.8 s cp-1/controller-manager now leads: it holds the lease kube-controller-manager
     beside: 12.0 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 2 of 2 ready
     32.0 s kubectl scaled Deployment default/web from 2 to 3
     32.0 s You typed: kubectl scale deployment web --replicas=3

@@ -25,12 +25,12 @@ run 20s
 why deployment/web
     65.6 s The Deployment controller changed Deployment default/web: 2 of 2 ready
     65.6 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 2 of 2 ready
-    65.6 s The kubelet of worker-2 reported default/web-6dc5cd68db-crgrb: Running, ready
-    beside: 65.0 s The scheduler bound default/web-6dc5cd68db-crgrb to worker-2
-    beside: 65.3 s The runtime of worker-2 made the sandbox of pod default/web-6dc5cd68db-crgrb, with the address 10.244.2.3
-    65.6 s The runtime of worker-2 started container nginx of pod default/web-6dc5cd68db-crgrb
-    beside: 65.3 s The runtime of worker-2 made the sandbox of pod default/web-6dc5cd68db-crgrb, with the address 10.244.2.3
-    65.0 s The scheduler bound default/web-6dc5cd68db-crgrb to worker-2
+    65.6 s The kubelet of worker-1 reported default/web-6dc5cd68db-crgrb: Running, ready
+    beside: 65.0 s The scheduler bound default/web-6dc5cd68db-crgrb to worker-1
+    beside: 65.3 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-crgrb, with the address 10.244.1.3
+    65.6 s The runtime of worker-1 started container nginx of pod default/web-6dc5cd68db-crgrb
+    beside: 65.3 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-crgrb, with the address 10.244.1.3
+    65.0 s The scheduler bound default/web-6dc5cd68db-crgrb to worker-1
     65.0 s The ReplicaSet controller created default/web-6dc5cd68db-crgrb, because it had 1 of 2
     65.0 s The Deployment controller scaled ReplicaSet default/web-6dc5cd68db from 1 to 2
     65.0 s The HorizontalPodAutoscaler controller scaled Deployment default/web from 1 to 2

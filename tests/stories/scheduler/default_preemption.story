@@ -23,7 +23,7 @@ must The scheduler chose worker-1 for default/shop: *
 kubectl get events
 run 1s
     LAST SEEN   TYPE      REASON              OBJECT                        MESSAGE
-    10s         Warning   FailedScheduling    pod/batch-5b9d8df7cc-6fjlf    0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
+    10s         Warning   FailedScheduling    pod/batch-5b9d8df7cc-6fjlf    0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). preemption: 0/2 nodes are available: 1 No preemption victims found for incoming pod, 1 Preemption is not helpful for scheduling.
     15s         Normal    Scheduled           pod/batch-5b9d8df7cc-9tfcv    Successfully assigned default/batch-5b9d8df7cc-9tfcv to worker-1
     15s         Normal    Pulling             pod/batch-5b9d8df7cc-9tfcv    Pulling image "pause"
     15s         Normal    Pulled              pod/batch-5b9d8df7cc-9tfcv    Successfully pulled image "pause" in 127ms (127ms including waiting). Image size: 320000 bytes.
@@ -34,18 +34,19 @@ run 1s
     15s         Normal    Pulled              pod/batch-5b9d8df7cc-s67km    Successfully pulled image "pause" in 245ms (245ms including waiting). Image size: 320000 bytes.
     15s         Normal    Created             pod/batch-5b9d8df7cc-s67km    Container created
     15s         Normal    Started             pod/batch-5b9d8df7cc-s67km    Container started
-    10s         Normal    Preempted           pod/batch-5b9d8df7cc-s67km    Preempted by pod 5791f303-1230-4ab8-b5e3-e10591a469ce on node worker-1
+    10s         Normal    Preempted           pod/batch-5b9d8df7cc-s67km    Preempted by pod 8a105f28-737c-469f-827b-509b33ee4797 on node worker-1
     10s         Normal    Killing             pod/batch-5b9d8df7cc-s67km    Stopping container pause
     15s         Normal    SuccessfulCreate    replicaset/batch-5b9d8df7cc   Created pod: batch-5b9d8df7cc-9tfcv
     15s         Normal    SuccessfulCreate    replicaset/batch-5b9d8df7cc   Created pod: batch-5b9d8df7cc-s67km
     10s         Normal    SuccessfulCreate    replicaset/batch-5b9d8df7cc   Created pod: batch-5b9d8df7cc-6fjlf
     15s         Normal    ScalingReplicaSet   deployment/batch              Scaled up replica set batch-5b9d8df7cc from 0 to 2
-    10s         Warning   FailedScheduling    pod/shop                      0/1 nodes are available: 1 Insufficient cpu.
+    25s         Normal    RegisteredNode      node/cp-1                     Node cp-1 event: Registered Node cp-1 in Controller
+    10s         Warning   FailedScheduling    pod/shop                      0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s).
     10s         Normal    Scheduled           pod/shop                      Successfully assigned default/shop to worker-1
     10s         Normal    Pulling             pod/shop                      Pulling image "pause"
     10s         Normal    Pulled              pod/shop                      Successfully pulled image "pause" in 120ms (120ms including waiting). Image size: 320000 bytes.
     10s         Normal    Created             pod/shop                      Container created
     10s         Normal    Started             pod/shop                      Container started
-    22s         Normal    RegisteredNode      node/worker-1                 Node worker-1 event: Registered Node worker-1 in Controller
+    25s         Normal    RegisteredNode      node/worker-1                 Node worker-1 event: Registered Node worker-1 in Controller
 must *Preempted by pod * on node worker-1*
-must *0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.*
+must *0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). preemption: 0/2 nodes are available: 1 No preemption victims found for incoming pod, 1 Preemption is not helpful for scheduling.*

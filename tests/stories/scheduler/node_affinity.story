@@ -13,8 +13,8 @@ must The scheduler chose worker-2 for default/picky: no other node fits
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pickier"}, "spec": {"nodeSelector": {"disk": "huge"}, "containers": [{"name": "pickier", "image": "pause"}]}}
 run 5s
-    The scheduler found no node for default/pickier: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector.
-must The scheduler found no node for default/pickier: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector*
+    The scheduler found no node for default/pickier: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector.
+must The scheduler found no node for default/pickier: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector.*
 must not The scheduler chose *
 
 kubectl label node worker-1 disk=huge

@@ -10,12 +10,12 @@ kubectl apply -f - {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":
 run 2s
 kubectl run db --image=nginx --overrides='{"spec":{"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"data"}}]}}'
 run 5s
-    The scheduler found no node for default/db: 0/1 nodes are available: 1 node(s) exceed max volume count.
+    The scheduler found no node for default/db: 0/2 nodes are available: 1 node(s) exceed max volume count, 1 node(s) had untolerated taint(s).
 must *exceed max volume count*
 
 kubectl delete csinode worker-1
 run 5s
-    The scheduler found no node for default/db: 0/1 nodes are available: 1 node(s) did not have enough free storage.
+    The scheduler found no node for default/db: 0/2 nodes are available: 1 node(s) did not have enough free storage, 1 node(s) had untolerated taint(s).
 must *did not have enough free storage*
 
 kubectl apply -f - {"apiVersion":"storage.k8s.io/v1","kind":"CSIStorageCapacity","metadata":{"name":"all"},"storageClassName":"network-disk","nodeTopology":{},"capacity":"10Gi"}

@@ -12,12 +12,12 @@ run 10s
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "high"}, "spec": {"priorityClassName": "high", "containers": [{"name": "main", "image": "busybox", "command": ["sleep", "600"], "resources": {"requests": {"cpu": "4"}}}]}}
 run 5s
     The scheduler makes room for default/high on worker-1: it deletes default/low
-    The scheduler found no node for default/high: 0/1 nodes are available: 1 Insufficient cpu.
+    The scheduler found no node for default/high: 0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s).
 must *makes room for default/high on worker-1: it deletes default/low
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "late"}, "spec": {"containers": [{"name": "main", "image": "busybox", "command": ["sleep", "600"], "resources": {"requests": {"cpu": "1"}}}]}}
 run 10s
-    The scheduler found no node for default/late: 0/1 nodes are available: 1 Insufficient cpu.
+    The scheduler found no node for default/late: 0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s).
 must not The scheduler chose worker-1 for default/late: *
 
 run 30s

@@ -15,8 +15,8 @@ kubectl taint nodes worker-2 team=red:NoSchedule
 run 1s
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "late"}, "spec": {"containers": [{"name": "late", "image": "pause"}]}}
 run 5s
-    The scheduler found no node for default/late: 0/2 nodes are available: 2 node(s) had untolerated taint(s).
-must The scheduler found no node for default/late: 0/2 nodes are available: 2 node(s) had untolerated taint*
+    The scheduler found no node for default/late: 0/3 nodes are available: 3 node(s) had untolerated taint(s).
+must The scheduler found no node for default/late: 0/3 nodes are available: 3 node(s) had untolerated taint(s).*
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "red"}, "spec": {"tolerations": [{"key": "team", "value": "red", "effect": "NoSchedule"}], "containers": [{"name": "red", "image": "pause"}]}}
 run 5s

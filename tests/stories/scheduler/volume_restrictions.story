@@ -11,8 +11,8 @@ run 3s
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "two"}, "spec": {"containers": [{"name": "db", "image": "pause"}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}
 run 3s
-    The scheduler found no node for default/two: 0/1 nodes are available: 1 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod.
-must *0/1 nodes are available: 1 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod.*
+    The scheduler found no node for default/two: 0/2 nodes are available: 1 node(s) had untolerated taint(s), 1 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod.
+must *0/2 nodes are available: 1 node(s) had untolerated taint(s), 1 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod.*
 
 kubectl delete pod one
 run 40s

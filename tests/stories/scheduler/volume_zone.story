@@ -9,7 +9,7 @@ kubectl apply -f - {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":
 run 2s
 kubectl run db --image=nginx --overrides='{"spec":{"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"data"}}]}}'
 run 2s
-    The scheduler found no node for default/db: 0/1 nodes are available: 1 node(s) had no available volume zone.
+    The scheduler found no node for default/db: 0/2 nodes are available: 1 node(s) had no available volume zone, 1 node(s) had untolerated taint(s).
 must *had no available volume zone*
 
 kubectl label node worker-1 topology.kubernetes.io/zone=z --overwrite

@@ -88,7 +88,9 @@ def test_pods_of_a_dead_worker_are_replaced_on_upstream_timing(seed):
     played.run(SETTLED)
     node = "worker-2"
     lost = {
-        pod["metadata"]["uid"] for pod in played.view.objects("pods") if pod["spec"].get("nodeName") == node
+        pod["metadata"]["uid"]
+        for pod in played.view.objects("pods", "shop")
+        if pod["spec"].get("nodeName") == node
     }
     played.do(f"fault power_off machine={node}")
     played.run(SETTLED + seconds(390))
@@ -114,6 +116,8 @@ def test_pods_of_a_dead_worker_are_replaced_on_upstream_timing(seed):
     assert no_execute - unknown <= seconds(10)  # the next look of a 5 s monitor
     assert max(unready) - unknown <= seconds(2)
     assert len(deleted) == len(created) == len(bound) == len(lost)
+    # the pods of DaemonSets tolerate the taints for ever
+    assert not [change for change in pods if change not in deleted and "deletion" in change.fact.what]
     assert all(seconds(300) <= change.at - no_execute <= seconds(301) for change in deleted)
     assert max(change.at for change in bound) - max(change.at for change in deleted) <= seconds(2)
     assert all(change.fact.document["spec"]["nodeName"] != node for change in bound)

@@ -23,6 +23,7 @@ pytestmark = pytest.mark.slow
 DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
 # Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.
 WORKLOAD_SEEDS, WORKLOAD_STORM = (2, 29), minutes(8)
+NO_KUBELETS_SEED, NO_KUBELETS_STORM = 32, minutes(6)  # with impairments, during which no node is ready
 LONG_RECOVERY = minutes(20)  # of a hunt: longer than every back-off
 STRIDE = 32  # of a hunt: a third faster than a check after every event, and it finds every planted bug
 # Seeds whose failure no story repeats → the minutes of storm that it needs. Each was a pod without a cause.
@@ -92,8 +93,11 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
             for seed in range(first, first + requested)
         ]
     else:
-        runs = [(seed, storm, RECOVERY, ()) for seed in DEFAULT_SEEDS]
-        runs += [(seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS)) for seed in WORKLOAD_SEEDS]
+        runs = [(seed, storm, RECOVERY, (), 1, False) for seed in DEFAULT_SEEDS]
+        runs += [
+            (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False) for seed in WORKLOAD_SEEDS
+        ]
+        runs.append((NO_KUBELETS_SEED, min(storm, NO_KUBELETS_STORM), RECOVERY, (), STRIDE, True))
     ledger: Counter = Counter()
     failures = []
     with ProcessPoolExecutor(min(cpu_count() or 1, len(runs)), get_context("spawn")) as pool:

@@ -27,6 +27,7 @@ STEP_LEAST, STEP_MOST = ms(200), seconds(45)
 # The percentage of storms whose faults are rare enough for a node's grace period and tolerations to end.
 PATIENT = 70
 PATIENT_MOST = seconds(240)
+WITHOUT_KUBELETS = 25  # the percentage of storms with impairments in which all kubelets stop for a while
 EVICTION_WITHIN = seconds(400)  # of silence, of taints, of tolerations
 PROCESSES = {
     "control-plane": ("etcd", "api-server", "scheduler", "controller-manager"),
@@ -147,7 +148,7 @@ class Storm:
             case 3:
                 return f"kubectl delete pods -l app={app} -n shop"
             case 4:
-                return f"kubectl drain {rng.pick(self.workers)}"
+                return f"kubectl drain {rng.pick(self.workers)} --ignore-daemonsets"
             case 5:
                 return f"kubectl {rng.pick(('cordon', 'uncordon'))} {rng.pick(self.workers)}"
             case 6 | 7 | 8 if self.deployments:
@@ -167,14 +168,22 @@ class Storm:
 def impairments(rng: Rng, spec: ClusterSpec, storm: int) -> list[tuple[int, str]]:
     """Draw the faults with which a machine keeps running, and their healing, in the order of their instants.
     They have their own stream, so that a storm has the same other faults without them."""
+    nodes = (*spec.control_plane_names(), *spec.worker_names())
     lines = []
-    for name in SENTENCES:
-        machine = rng.pick((*spec.control_plane_names(), *spec.worker_names()))
+
+    def add(*faults: str) -> None:
         begins = seconds(20) + rng.below(storm)
         # The back-off of an etcd that crashed can last as long again as the fault.
         ends = begins + min(rng.below(PATIENT_MOST), (storm - IMPAIRMENTS_END - begins) // 2)
-        if begins < ends:
-            lines += [(begins, f"fault {name} machine={machine}"), (ends, f"heal {name} machine={machine}")]
+        for fault in faults if begins < ends else ():
+            lines.extend([(begins, f"fault {fault}"), (ends, f"heal {fault}")])
+
+    for name in SENTENCES:
+        add(f"{name} machine={rng.pick(nodes)}")
+    machine, process = rng.pick(spec.control_plane_names()), rng.pick(PROCESSES["worker"])
+    add(f"{rng.pick(('kill_process', 'freeze'))} machine={machine} process={process}")
+    if rng.below(100) < WITHOUT_KUBELETS:
+        add(*(f"kill_process machine={node} process=kubelet" for node in nodes))
     return sorted(lines)
 
 

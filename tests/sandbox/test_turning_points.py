@@ -15,8 +15,9 @@ from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in
+from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in, told
 from k8sarch.sandbox.requests import Approach, Go
+from k8sarch.sandbox.web.consumers import HOME_TURNING_POINTS
 
 pytestmark = pytest.mark.slow
 
@@ -63,6 +64,18 @@ def test_power_cut_has_the_expected_turning_points():
     assert after["pod_evicted"] - after["node_tainted"] == pytest.approx(300, abs=1)
     assert all(len(row["message"].split()) <= 12 for row in rows)
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
+
+
+def test_captions_of_the_home_page_follow_the_flags():
+    flag = "s/--leader-elect=true/--node-monitor-grace-period=30s/"
+    edit = f"sed -i {flag} /etc/kubernetes/manifests/kube-controller-manager.yaml"
+    rows = rows_after(*((f"ssh cp-{number} {edit}", 25) for number in (1, 2, 3)), (CUT, 360))
+
+    shown = told({str(index): row for index, row in enumerate(rows)}, HOME_TURNING_POINTS, 0)
+
+    messages = {row["event"]: row["message"] for row in shown.values()}
+    assert messages["node_unknown"] == "No sign of life for 30 s: now the cluster notices."
+    assert messages["pod_evicted"] == "5 minutes later, new pods start elsewhere."
 
 
 def test_disk_attach_and_detach_are_turning_points():

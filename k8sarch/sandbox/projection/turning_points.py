@@ -9,8 +9,10 @@
     message a sentence of at most 12 words
     line    that command, without its objects
     pod     the key of the pod, if it happened to one
+    timeout the microseconds of the grace period or toleration that ran out, if one did
 
-Pages get no `pod`. In a lesson they get the `scene` and `focus`, and the `names` of the things to mark.
+Pages get neither of the last two. In a lesson they get the `scene` and `focus`, and the `names` of the
+things to mark.
 
 An event counts once after each such command. The learner's commands have rows too, with the event COMMAND.
 Commands that a colleague gave earlier have none, nor do those that failed at once and changed nothing, for
@@ -71,6 +73,7 @@ COMMAND = "command"
 TIME = "time"
 KEPT = 100  # rows of one cluster; a command has about ten
 POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
+TIMEOUT = "{timeout}"  # such as "50 s"; an event without a timeout keeps its usual sentence
 OF = "{of}"  # in a focus or in names, it stands for the subject of the event
 AT_ONCE = seconds(1)  # a command that fails later, for example after a time-out, is part of the story
 SPOKEN = {"api-server": "The API server", "etcd": "etcd", "runtime": "containerd", "kube-proxy": "kube-proxy"}
@@ -134,8 +137,19 @@ def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str
 def _as_told(row: Row, stop: Named) -> Row:
     shown = row | ({"wait": stop.wait} if stop.wait else {})
     pod = shown.pop("pod", "")
-    message = stop.message.replace(POD, short_name(pod)) or row["message"]
+    message = _with_timeout(stop.message, shown.pop("timeout", 0))
+    message = message.replace(POD, short_name(pod)) or row["message"]
     return shown | {"message": message} | _picture_of(stop, row["of"], pod)
+
+
+def _with_timeout(message: str, timeout: int) -> str:
+    """Fill in TIMEOUT. Return "" if the message needs a timeout and there is none."""
+    if TIMEOUT in message and not timeout:
+        return ""
+    whole = timeout // seconds(1)
+    return message.replace(
+        TIMEOUT, f"{whole // 60} minutes" if whole > 60 and whole % 60 == 0 else f"{whole} s"
+    )
 
 
 def _picture_of(stop: Named, of: str, pod: str = "") -> Row:
@@ -195,6 +209,7 @@ class Found(NamedTuple):
     message: str
     once: str = ""
     pod: str = ""
+    timeout: int = 0
 
 
 class TurningPoints:
@@ -274,7 +289,7 @@ class TurningPoints:
             "after": change.at - self.begun,
             "message": shortened(found.message),
             "line": self.line,
-        } | ({"pod": pod} if pod else {})
+        } | {name: value for name, value in (("pod", pod), ("timeout", found.timeout)) if value}
         if len(self.rows) > KEPT:
             first = next((number for number, row in self.rows.items() if row["event"] == COMMAND), None)
             del self.rows[next(number for number in self.rows if number != first)]  # see clock_start
@@ -353,7 +368,9 @@ class TurningPoints:
             message = f"{node} is now Unknown."
             if node in self.silences:  # otherwise a user has written that status
                 message = f"No sign of life for {self.silences[node] // 1_000_000} s: {message}"
-            return Found("node_unknown", f"machines/{node}", message, node)
+            return Found(
+                "node_unknown", f"machines/{node}", message, node, timeout=self.silences.get(node, 0)
+            )
         if "Ready is True" in what:
             return Found("node_ready", f"machines/{node}", f"{node} is Ready again.", node)
         if what.startswith("tainted") and ":NoExecute" in what:
@@ -381,7 +398,7 @@ class TurningPoints:
             if eviction is None or eviction.due > self.now:
                 return Found("pod_marked", f"pods/{key}", f"{pod} is marked for deletion.")
             message = f"{eviction.wait // 1_000_000} s are over: the pods of {node} are deleted."
-            return Found("pod_evicted", f"machines/{node}", message)
+            return Found("pod_evicted", f"machines/{node}", message, timeout=eviction.wait)
         if fact.what == "ready" or fact.what.endswith(", ready"):
             return Found("pod_ready", f"pods/{key}", f"{pod} is ready.", key)
         if "not ready" in fact.what:

@@ -90,8 +90,10 @@ NOT_OPENED = gettext_noop(
 # The first minute has room for four, and no word that needs an explanation.
 HOME_TURNING_POINTS = (
     Named("request_failed", message="A visitor gets no answer: worker-2 is dead."),
-    Named("node_unknown", message="No sign of life for 50 s: now the cluster notices.", wait="to notice"),
-    Named("pod_evicted", message="5 minutes later, new pods start elsewhere.", wait="in case it comes back"),
+    Named(
+        "node_unknown", message="No sign of life for {timeout}: now the cluster notices.", wait="to notice"
+    ),
+    Named("pod_evicted", message="{timeout} later, new pods start elsewhere.", wait="in case it comes back"),
     Named("shop_complete", message="The new pods are ready: the shop is complete.", wait="to start"),
 )
 LONG_MESSAGE = 32 * 1024  # characters; compressing them takes about a millisecond

@@ -183,7 +183,7 @@ def boot(workers: int = 3, app: str = "none", rate: int = 0) -> tuple[Cluster, f
         workers_max=workers,
     )
     view = ClusterView(cluster)
-    while not nodes_ready(view, workers):
+    while not nodes_ready(view, cluster.spec.control_planes + workers):
         cluster.run(cluster.now + seconds(1) // 2)
         assert cluster.now < minutes(5), "the nodes do not become Ready"
     return cluster, time.process_time() - begun, cluster.now

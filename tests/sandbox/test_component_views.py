@@ -113,7 +113,7 @@ async def test_view_is_refused_before_hello():
         {"level": ["messages"], "of": "components/cp-1/etcd"},
         {"level": "messages", "of": 7},
         {"level": "messages", "of": "components/cp-9/etcd"},
-        {"level": "messages", "of": "components/cp-1/systemd"},
+        {"level": "messages", "of": "components/cp-1/sshd"},
         {"level": "messages", "of": "components/cp-1/__class__"},
         {"level": "messages", "of": "components/cp-1/etcd/../../x"},
         {"level": "messages", "of": "components/../etcd"},

@@ -107,7 +107,8 @@ def test_unknown_reference_is_reported_as_missing(lost, of):
     assert worker.because(sandbox, of)["missing"]
 
 
-def test_replay_of_dropped_changes_is_rate_limited():
+def test_replay_of_dropped_changes_is_rate_limited(monkeypatch):
+    monkeypatch.setattr("k8sarch.sandbox.engine.worker.OLDER_PERIOD", 3600)  # longer than any replay
     worker = Worker()
     sandbox = worker.open(UUID(int=8), Tape(ClusterSpec(seed=7)), WARM_UP)
     line = "fault power_off machine=worker-2"

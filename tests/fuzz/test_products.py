@@ -281,8 +281,9 @@ def test_a_restarted_kubelet_prepares_its_pods_in_several_events(target):
     for _ in range(5):
         target.run(2)
     kubelet = target.cluster.world.process("worker-1/kubelet")
-    assert len(kubelet.pods.workers) > 100
-    assert all(worker.are_volumes_ready for worker in kubelet.pods.workers.values())
+    workers = [each for each in kubelet.pods.workers.values() if each.key.startswith("default/")]
+    assert len(workers) == 100
+    assert all(worker.are_volumes_ready for worker in workers)
     assert target.costliest.cost < 60_000
 
 

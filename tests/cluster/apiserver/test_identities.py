@@ -70,7 +70,8 @@ def test_every_controller_of_kubernetes_has_its_account():
     names = [each.name for each in CONTROLLERS if not each.name.startswith(ADD_ONS)]
 
     assert sorted(names) == sorted([*ACCOUNTS, *WITHOUT_ACCOUNT])
-    assert {*ACCOUNTS.values()} <= {*CONTROLLER_ACCOUNTS}
+    # These two have a Role instead of a ClusterRole, and no ServiceAccount object.
+    assert {*ACCOUNTS.values()} - {*CONTROLLER_ACCOUNTS} == {"bootstrap-signer", "token-cleaner"}
 
 
 def test_a_checkpoint_refers_to_the_default_roles_and_does_not_contain_them():

@@ -18,7 +18,7 @@ from tests.support.workloads import KINDS
 
 pytestmark = pytest.mark.slow
 
-# Half a minute of computing. Of the first forty seeds, these are the fewest in which everything rare happens,
+# A minute of computing. With the two kinds of storms below, these are enough for everything rare to happen,
 # most of it more than once.
 DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
 # Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.

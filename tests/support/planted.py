@@ -7,10 +7,11 @@ must be the first to fail. "assertion" stands for an assertion of the program it
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
+from k8sarch.cluster import cluster
 from k8sarch.cluster.api import volumes
 from k8sarch.cluster.apiserver import deletion, watch_cache, writes
 from k8sarch.cluster.apiserver.admission import resource_quota
-from k8sarch.cluster.client import informer, leader_election
+from k8sarch.cluster.client import informer
 from k8sarch.cluster.controllers import (
     daemonset,
     deployment,
@@ -19,7 +20,6 @@ from k8sarch.cluster.controllers import (
     horizontal_pod_autoscaler,
     job,
     namespace,
-    node_lifecycle,
     replicaset,
     rolling_update,
     statefulset,
@@ -28,9 +28,9 @@ from k8sarch.cluster.controllers import (
 )
 from k8sarch.cluster.etcd import member, raft
 from k8sarch.cluster.etcd.plan import Apply, Save
-from k8sarch.cluster.kernel.clock import minutes, seconds
+from k8sarch.cluster.kernel.clock import minutes
 from k8sarch.cluster.kubelet import pod_actions, static_pods
-from k8sarch.cluster.proxy import kube_proxy, policy_agent
+from k8sarch.cluster.proxy import kube_proxy, network_plugin
 from k8sarch.cluster.runtime import containers
 from k8sarch.cluster.scheduler import scheduler
 
@@ -53,6 +53,12 @@ def with_workload(
 ) -> Bug:
     """A bug that needs one kind of workload."""
     return Bug(name, plant, (found_by,), seeds, minutes(2), minutes(2), (kind,))
+
+
+def add_flags(monkeypatch, flags: dict[str, str], *programs: str) -> None:
+    """Put flags into the manifests of these programs."""
+    arguments = tuple((program, *flag) for program in programs for flag in flags.items())
+    monkeypatch.setattr(cluster, "extra_args", lambda spec: arguments)
 
 
 def vote_not_on_disk(monkeypatch):
@@ -167,7 +173,8 @@ def double_binding(monkeypatch):
 
 def lease_stolen_early(monkeypatch):
     """A standby takes the lease after five seconds of silence instead of fifteen."""
-    monkeypatch.setattr(leader_election, "LEASE_DURATION", seconds(5))
+    flags = {"leader-elect-lease-duration": "5s", "leader-elect-renew-deadline": "4s"}
+    add_flags(monkeypatch, flags, "kube-scheduler", "kube-controller-manager")
 
 
 def pod_counted_twice(monkeypatch):
@@ -227,7 +234,7 @@ def evicted_at_once(monkeypatch):
 
 def silent_node_trusted(monkeypatch):
     """Node lifecycle gives a silent node ten minutes."""
-    monkeypatch.setattr(node_lifecycle, "MONITOR_GRACE_PERIOD", minutes(10))
+    add_flags(monkeypatch, {"node-monitor-grace-period": "10m"}, "kube-controller-manager")
 
 
 def deleted_pod_kept_running(monkeypatch):
@@ -326,13 +333,13 @@ def finalizers_ignored(monkeypatch):
 
 def policy_kept(monkeypatch):
     """A node goes on to apply deleted NetworkPolicies."""
-    changed = policy_agent.PolicyAgent.policy_changed
+    changed = network_plugin.NetworkPlugin.policy_changed
 
     def forgetful(self, event):
         if event.new is not None:
             changed(self, event)
 
-    monkeypatch.setattr(policy_agent.PolicyAgent, "policy_changed", forgetful)
+    monkeypatch.setattr(network_plugin.NetworkPlugin, "policy_changed", forgetful)
 
 
 def autoscaler_without_deployments(monkeypatch):
@@ -396,7 +403,7 @@ BUGS = (
     Bug("append_without_log_match", append_without_log_match, ("logs_match", "committed_alike"), (4, 2, 16)),
     Bug("watch_event_lost", watch_event_lost, ("copies_are_true",), (1, 2)),
     Bug("cache_not_relisted", cache_not_relisted, ("copies_are_true",), (1, 4)),
-    Bug("conflict_ignored", conflict_ignored, ("wire_is_true",), (1, 4)),
+    Bug("conflict_ignored", conflict_ignored, ("wire_is_true",), (2, 1, 4)),
     Bug("double_binding", double_binding, ("bound_once",), (2,)),
     Bug("lease_stolen_early", lease_stolen_early, ("leases_are_not_stolen",), (2, 3)),
     Bug("pod_counted_twice", pod_counted_twice, ("what_is_asked_for_is_there",), (1, 2)),

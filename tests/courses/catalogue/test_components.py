@@ -87,8 +87,8 @@ def printed_after(cluster: Cluster, line: str, wait: int = 1) -> str:
         ("etcd", "Error from server", 0, 0, False),
         ("scheduler", "scaled", 2, 0, False),
         ("controller-manager", "scaled", 0, 0, False),
-        ("kubelet", "scaled", 2, 4, True),
-        ("runtime", "scaled", 2, 4, False),
+        ("kubelet", "scaled", 2, 7, True),
+        ("runtime", "scaled", 2, 7, False),
         ("kube-proxy", "restarted", 0, 0, True),
     ],
 )

@@ -72,7 +72,7 @@ def test_terminal_of_a_lesson_wraps_long_lines_and_grows(site, page, take_pictur
 def test_terminal_of_an_incident_is_open_and_shows_a_wide_output_whole(site, page):
     stage = Lesson(page, site, INCIDENT).wait_until_live().stage
     expect(stage.screen).to_be_visible()
-    stage.type("kubectl get pods -A -o wide")
+    stage.type("kubectl get pods -A -o wide | head")  # with all system pods, the header scrolls away
 
     expect(stage.screen.locator("div", has_text="NAMESPACE").first).to_contain_text("READINESS GATES")
 

@@ -2,6 +2,7 @@
 
 import gc
 from collections.abc import Generator
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -9,7 +10,9 @@ from django.conf import settings
 from django.utils import translation
 
 from k8sarch.sandbox.engine.host import Host, host
+from k8sarch.sandbox.engine.replays import plays
 from k8sarch.sandbox.limits import GC_THRESHOLDS
+from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 from tests.support.teardown import database_teardown
 
@@ -80,6 +83,12 @@ def django_db_setup(django_db_setup):
     """Replace Django's clean-up after each test with transactions."""
     with database_teardown():
         yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def wait_for_replays():
+    """A request waits for the end of its replay, so its response does not depend on the machine's speed."""
+    plays.wait = partial(plays.wait, patience=PATIENCE)
 
 
 @pytest.fixture(autouse=True)

@@ -376,6 +376,7 @@ def test_fork_inherits_no_later_snapshot_even_with_equal_work():
 
 
 def test_snapshot_is_taken_in_its_own_slice(fresh, monkeypatch):
+    monkeypatch.setattr("k8sarch.sandbox.engine.worker.LONG_SLICE", float("inf"))  # the sandbox never rests
     sandbox = fresh.sandbox
     monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 500)
     sandbox.branch.snapshots.spacing = 500

@@ -27,7 +27,6 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.protocol import request_from
 from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
-from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CUT = "fault power_off machine=worker-2"
@@ -52,14 +51,6 @@ async def create_moment(
     await host.act(record.id, command_from(CUT))
     host.worker.run_folding(sandbox, until)
     return await engine_moments.keep(host, record.id, owner, of)
-
-
-async def replay(client: AsyncClient, moment: Moment) -> None:
-    """Replay a moment to its end, even if that takes longer than the request waits."""
-    await client.post(f"/moments/{moments.token_of(moment)}/play/")
-    for play in list(replays.plays.known.values()):
-        await replays.plays.wait(play, PATIENCE)
-    await moment.arefresh_from_db()
 
 
 async def test_moment_link_is_public_and_embeddable():
@@ -146,7 +137,8 @@ async def test_moment_records_the_shown_instant_and_branch():
     chain = [walk["links"][place] for place in walk["answers"]["nodes/worker-2"]["links"]]
     client = AsyncClient()
     for each in (past, fork):
-        await replay(client, each)
+        await client.post(f"/moments/{moments.token_of(each)}/play/")
+        await each.arefresh_from_db()
 
     assert (past.at, past.branch, len(past.lines)) == (80_000_000, "A", 1)
     assert (fork.at, fork.branch, len(fork.lines)) == (80_000_000, "B", 2)
@@ -187,7 +179,8 @@ async def test_replay_reports_the_first_differing_change():
     await moment.asave()
     url = f"/moments/{moments.token_of(moment)}/"
     client = AsyncClient()
-    await replay(client, moment)
+    await client.post(f"{url}play/")
+    await moment.arefresh_from_db()
 
     assert moment.outcome["differs"] == number and moment.outcome["message"]
     assert f"differs from change {number} on" in (await client.get(url)).content.decode()

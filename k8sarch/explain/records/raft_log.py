@@ -5,8 +5,9 @@ from typing import Any
 from k8sarch.cluster.apiserver.storage import ROOT, writer_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
-from k8sarch.cluster.etcd.messages import Alarm, Command, Compact, Delete, Entry, Put
+from k8sarch.cluster.etcd.messages import Command, Delete, Entry, Put, Txn
 
+from ..components.entry_words import about
 from ..components.reference import address_of
 
 WINDOW = 60
@@ -61,10 +62,9 @@ def describe_command(command: Command | None) -> tuple[str, str]:
     if command is None:
         return "empty: the first entry of a new leader", ""
     request = command.request
-    if isinstance(request, Compact):
-        return f"forget what was before revision {request.revision}", ""
-    if isinstance(request, Alarm):
-        return f"{request.action} the alarm NOSPACE", ""
+    if not isinstance(request, Txn):
+        sentence = about(command)["full"]
+        return sentence[0].lower() + sentence[1:-1], ""
     parts, by = [], ""
     for operation in request.success:
         if isinstance(operation, Put):

@@ -1,5 +1,6 @@
 """The rows of the etcd scene."""
 
+from k8sarch.explain.records.raft_log import describe_command
 from k8sarch.explain.scenes import etcd
 from k8sarch.sandbox.web.trial import Trial
 
@@ -59,3 +60,13 @@ def test_an_incident_shows_only_what_etcdctl_prints():
 
     assert lost["members"]["cp-3"] == frozen["members"]["cp-3"] == {"answers": False}
     assert "entries" not in lost and "reaches" not in lost["members"]["cp-1"]
+
+
+def test_raft_log_describes_a_change_of_members():
+    lines = ("etcdctl member add cp-4 --learner --peer-urls=https://192.168.1.4:2380", "run 1s")
+    trial = Trial({}, None, lines, {})
+    member = trial.sandbox.cluster.world.process("cp-1/etcd")
+
+    described = [describe_command(entry.command)[0] for entry in member.state.log.entries]
+
+    assert "change the members: add-learner" in described

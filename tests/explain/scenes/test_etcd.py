@@ -63,10 +63,11 @@ def test_an_incident_shows_only_what_etcdctl_prints():
 
 
 def test_raft_log_describes_a_change_of_members():
-    lines = ("etcdctl member add cp-4 --learner --peer-urls=https://192.168.1.4:2380", "run 1s")
+    remove = "etcdctl member remove $(etcdctl member list | grep cp-3 | cut -d, -f1)"
+    lines = (f'shell "{remove}"', "run 2s")
     trial = Trial({}, None, lines, {})
     member = trial.sandbox.cluster.world.process("cp-1/etcd")
 
     described = [describe_command(entry.command)[0] for entry in member.state.log.entries]
 
-    assert "change the members: add-learner" in described
+    assert "change the members: remove" in described

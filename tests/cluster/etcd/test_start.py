@@ -54,6 +54,17 @@ def test_the_tools_report_errors(checkpoint, line, message):
     assert message in facts_after(Cluster.from_checkpoint(checkpoint), line)
 
 
+@pytest.mark.parametrize(("members", "warns"), [("1", False), ("3", True)])
+def test_restoring_one_of_several_members_prints_a_warning(members, warns):
+    cluster = Cluster(spec_from({"control_planes": members, "workers": "1", "app": "none"}))
+    cluster.run(seconds(8))
+
+    facts = facts_after(cluster, "etcdctl snapshot save a; etcdutl snapshot restore a")
+
+    assert "restored snapshot" in facts
+    assert ("two clusters" in facts) == warns
+
+
 def test_only_the_last_snapshots_are_kept(checkpoint):
     cluster = Cluster.from_checkpoint(checkpoint)
 

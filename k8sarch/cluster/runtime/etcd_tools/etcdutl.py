@@ -2,7 +2,8 @@
 
 Source: etcd `etcdutl/README.md` of v3.6; etcd.io, "Disaster recovery".
 
-Simplified: a snapshot has no earlier revisions of its keys.
+Simplified: a snapshot has no earlier revisions of its keys. If only some members are restored, kubectl gets
+answers from both clusters, as in reality, but the scenes still draw one cluster.
 """
 
 from ...etcd import data_directory
@@ -26,6 +27,10 @@ Flags for the restore of a cluster with several members:
   --initial-advertise-peer-urls=URL   where the others reach it
   --initial-cluster=NAME=URL,...      all members
   --initial-cluster-token=TEXT        the same for all members"""
+SINGLE_MEMBER_WARNING = (
+    "[simulated] This directory starts a new etcd cluster with one member. If the other members keep running, "
+    "there will be two clusters with different data. To restore all members, see: etcdutl help"
+)
 
 
 def etcdutl(call: Call) -> int:
@@ -79,7 +84,7 @@ def restore(call: Call, line: CommandLine, name: str) -> None:
         line.get("initial-cluster", f"default={DEFAULT_PEER_URL}"),
         line.get("initial-cluster-token", TOKEN),
     )
-    initial.urls()
+    members = initial.urls()
     directory = line.get("data-dir") or f"{initial.name}.etcd"
     path = call.path(directory)
     if call.files.is_file(path) or call.files.names(path):
@@ -92,3 +97,6 @@ def restore(call: Call, line: CommandLine, name: str) -> None:
         call.tasks.write(
             call.task, 2, log(call, "info", message, {"path": name, "data-dir": directory}) + "\n"
         )
+    machines = machine_running(call).world.machines.values()
+    if len(members) == 1 and sum(machine.role == "control-plane" for machine in machines) > 1:
+        call.tasks.write(call.task, 2, f"{SINGLE_MEMBER_WARNING}\n")

@@ -21,7 +21,6 @@ from ..kernel.clock import Instant
 from ..kernel.cost import charge
 from ..kernel.tls import Endpoint
 from ..kubelet.pod_status import duration_text
-from ..runtime.containers import container_id
 from ..runtime.images import pull_error
 
 LINE_COST = 5
@@ -133,7 +132,6 @@ VALUES: dict[str, Callable[[Entry], object]] = {
     "self": lambda entry: entry.member_id(entry.address),
     "request_error": request_error,
     "pull_error": lambda entry: pull_error(entry.fact.image, entry.fact.why),
-    "container_id": lambda entry: container_id(entry.fact.uid, entry.fact.container, entry.fact.attempt),
 }
 FILTERS: dict[str, Callable[[Any], object]] = {
     "bytes": bytes_for_people,

@@ -335,9 +335,11 @@ class Containers(Component):
         if previous is not None:
             previous.log.shrink(KEPT_BYTES_MAX)
             sandbox.previous[container] = previous.log
+        # A static pod returns with the same uid, but its containers are new.
+        owner = sandbox.id if (uid, container) in self.kept else uid
         process = Process(
             container,
-            container_id(uid, container, attempt),
+            container_id(owner, container, attempt),
             image,
             attempt,
             reference=reference,
@@ -350,7 +352,7 @@ class Containers(Component):
         process.state = next_state(next_state(process.state, CREATE), START)
         process.started_at = self.now
         process.change = self.record(
-            ContainerStarted(self.machine.name, sandbox.pod, uid, container, attempt)
+            ContainerStarted(self.machine.name, sandbox.pod, uid, container, attempt, process.id)
         )
         because = (process.change,)
         if component := component_in(self.machine, image, config):

@@ -70,6 +70,7 @@ class ContainerStarted(Fact):
     uid: str
     container: str
     attempt: int
+    container_id: str
 
     def describe(self) -> str:
         again = f" again (restart {self.attempt})" if self.attempt else ""

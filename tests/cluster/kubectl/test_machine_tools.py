@@ -72,6 +72,12 @@ def cluster(prepared) -> Cluster:
         (f"crictl stop {WEB}; sleep 20; crictl ps -a --name web", "*Running * web * 1 *Exited * web * 0 *"),
         (f"crictl rm {WEB}", "*is running, please stop it first"),
         (f"crictl stopp {POD}; sleep 20; crictl pods --name web; crictl ps", "* Ready *NotReady* web *"),
+        (
+            f"echo {WEB} > ids; mv {MANIFESTS}/web.yaml .; sleep 20; mv web.yaml {MANIFESTS}; sleep 20;"
+            f"echo {WEB} >> ids; sort -u ids | wc -w",
+            "2",
+        ),
+        ("crictl images | grep pause", "* 320kB"),
         ("crictl pull busybox; crictl images busybox", "Image is up to date*library/busybox*"),
         ("systemctl stop containerd; crictl ps; pgrep -l nginx", "FATA*no such file or directory* nginx"),
         ("pkill -9 kubelet; systemctl is-active kubelet; sleep 11; ps -C kubelet", "activating*kubelet"),

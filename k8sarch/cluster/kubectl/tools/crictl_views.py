@@ -193,6 +193,12 @@ def list_pods(request: Request) -> int:
     return request.print_list("items", "POD ID,CREATED,STATE,NAME,NAMESPACE,ATTEMPT,RUNTIME", rows)
 
 
+def format_size(size: int) -> str:
+    """Format bytes with three significant digits: "320kB"."""
+    factor, unit = (1e3, "kB") if size < 999e3 else (1e6, "MB") if size < 999e6 else (1e9, "GB")
+    return f"{size / factor:.3g}{unit}"
+
+
 def list_images(request: Request) -> int:
     """List images."""
     sizes, rows = request.runtime.images.sizes, []
@@ -201,7 +207,7 @@ def list_images(request: Request) -> int:
     for name, size in sorted({full_name(each): size for each, size in sizes.items()}.items()):
         if not wanted or name[:2] in wanted:
             digest = config_digest(str(name))
-            shown = f"{size / 1e6:.3g}MB" if size < 999e6 else f"{size / 1e9:.3g}GB"
+            shown = format_size(size)
             row = [f"{name.host}/{name.repository}", name.tag or "<none>", request.short(digest), shown]
             rows.append(({"id": f"sha256:{digest}", "repoTags": [str(name)], "size": str(size)}, row))
     return request.print_list("images", "IMAGE,TAG,IMAGE ID,SIZE", rows)

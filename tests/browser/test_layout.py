@@ -43,6 +43,13 @@ def test_component_view_takes_the_place_of_the_picture(address, viewport, site, 
     expect(etcd).to_be_visible()
 
 
+def test_curve_of_a_metric_is_below_its_value(site, page):
+    metrics = open_new(page, site).root.locator(".metrics")
+    value, curve = (box_of(metrics.locator(part).first) for part in ("strong", ".curve"))
+
+    assert curve["y"] >= value["y"] + value["height"] - 1
+
+
 def test_menu_stays_inside_a_low_window_and_closes(site, new_page):
     page = new_page(viewport={"width": 640, "height": 360})
     open_new(page, site)

@@ -21,7 +21,7 @@ pytest_plugins = ["k8sarch.pytest_plugin"]
 @pytest.mark.parametrize("k8sarch_cluster", [["--nodes", "2", "--control-planes", "1"]], indirect=True)
 def test_nodes(k8sarch_cluster):
     api = client.CoreV1Api(config.new_client_from_config(str(k8sarch_cluster.kubeconfig)))
-    assert [node.metadata.name for node in api.list_node().items] == ["worker-1", "worker-2"]
+    assert [node.metadata.name for node in api.list_node().items] == ["cp-1", "worker-1", "worker-2"]
     assert not {"django", "k8sarch.cluster"} & sys.modules.keys()
     pathlib.Path("url").write_text(k8sarch_cluster.url)
 

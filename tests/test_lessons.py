@@ -273,6 +273,22 @@ def test_predicted_number_counts_from_the_event_of_its_question():
     assert verdict_of(sandbox, always=True)["begun"] == stopped.at
 
 
+@pytest.mark.parametrize("fault", ["kill_process", "freeze"])
+def test_takeover_is_caused_by_a_fault_during_the_last_renewal(fault):
+    lesson = catalogue.current().numbered("7.1")
+    cluster = sandbox_after(lesson, ("run 5s",)).cluster
+    changes = reversed(cluster.world.journal.recent())
+    renewal = next(each for each in changes if "kube-controller-manager: renewed" in each.fact.describe())
+    lines = (
+        f"run {renewal.at - cluster.spec.arrival - 1_000}us",
+        f"fault {fault} machine={{controller-manager-leader}} process=controller-manager",
+        "run 25s",
+        *lesson.task.answer[-2:],
+    )
+
+    assert cards_of(lesson, lines)
+
+
 def test_old_servers_keep_running_unready_during_their_grace_period():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "7.5")
     before_the_cut = lesson.task.answer[: lesson.task.answer.index("fault power_off machine=worker-2")]

@@ -308,6 +308,8 @@ class LeaderElection(Part):
         ended = component.ended_since(seen, *names) if holder != component.address else ()
         broken = ended or component.changed_since(seen, *names)
         ended = lost if lost[0] > seen else broken or self.client.path_change(seen)
+        # The last renewal can be stored after the fault, if it was already on its way.
+        ended = ended or component.changed_since(0, *names)
         return merge((seen,) if seen else (), ended)
 
     def why_unrenewed(self) -> tuple[int, ...]:

@@ -31,11 +31,12 @@ PROBE_PERIOD, PROBE_SECONDS_MAX = 0.5, 2.0  # real seconds, of the balancer
 
 
 class SiteServer(Service):
-    """One `manage.py up` of the site. Change `environment` or `source` before `start`."""
+    """One `manage.py up` of the site. Change `environment`, `options` or `source` before `start`."""
 
     def __init__(self, name: str, folder: Path, environment: dict[str, str]) -> None:
         super().__init__(folder / f"{name}.log")
         self.name, self.data, self.source = name, folder / name, ROOT
+        self.options: list[str] = []
         self.environment = {
             **environment,
             "K8SARCH_NAME": name,
@@ -48,7 +49,7 @@ class SiteServer(Service):
         return f"http://127.0.0.1:{self.port}"
 
     def start(self) -> Self:
-        command = [sys.executable, self.source / "manage.py", "up", "--port", self.port]
+        command = [sys.executable, self.source / "manage.py", "up", "--port", self.port, *self.options]
         return self.launch(command, "Ready.", env=self.environment)
 
     def freeze(self) -> None:

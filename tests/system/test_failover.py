@@ -50,6 +50,8 @@ def shared_site(tmp_path_factory) -> Iterator[SharedSite]:
     static = tmp_path_factory.mktemp("static")
     fill(static)
     with SharedSite(tmp_path_factory.mktemp("site"), 2, static=static) as site:
+        for server in site.servers:
+            server.options = ["--no-warm-up"]  # they restart dozens of times, and serve one lesson
         yield site
 
 

@@ -27,7 +27,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption(
         "--screenshots", action="store_true", help="keep pictures of pages in tests/browser/screenshots/"
     )
-    group.addoption("--all-paths", action="store_true", help="play every way off the path of every lesson")
+    group.addoption("--exhaustive", action="store_true", help="run all cases instead of fixed samples")
     group.addoption("--kills", type=int, default=None, help="how often the server is killed (default: few)")
     group.addoption("--seeds", type=int, default=None, help="how many seeds the swarm plays (default: few)")
     group.addoption("--first-seed", type=int, default=1, help="the first of these seeds (default: 1)")
@@ -45,7 +45,9 @@ def pytest_ignore_collect(collection_path: Path) -> bool | None:
 
 
 @pytest.hookimpl(wrapper=True)  # around the hooks that select by marker and reorder
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> Generator[None, None, None]:
+def pytest_collection_modifyitems(
+    config: pytest.Config, items: list[pytest.Item]
+) -> Generator[None, None, None]:
     """Mark the tests that need a browser, a server or the database. Put the longest files first, so that no
     worker is still busy with one when the others have finished."""
     for item in items:
@@ -59,12 +61,15 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> Generator[None, N
         if folder == "postgresql" or has_fixture or item.get_closest_marker("django_db"):
             item.add_marker(pytest.mark.database)
     yield
+    if not config.getoption("--exhaustive"):
+        config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("exhaustive")])
+        items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
     items.sort(key=rank)
 
 
 def rank(item: pytest.Item) -> int:
     """A lower rank runs earlier. Browser tests share a server as long as they follow one another."""
-    if item.path.name == "test_lessons_as_written.py":  # a quarter of the whole suite
+    if item.path.name == "test_lessons_as_written.py":  # the longest file
         return 0
     markers = ("browser", "server", "slow")
     return next(

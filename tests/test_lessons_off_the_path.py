@@ -4,7 +4,7 @@ Each action comes too early, too late, twice and at every stop. The learner also
 the lesson names, and causes an unrelated fault in each part. Every status line on the way must be true, and
 every run must end with the task done, after going back if the page offers that.
 
-By default a fixed sample is played. `--all-paths` plays everything.
+By default a fixed sample is played. `--exhaustive` plays everything.
 """
 
 import pytest
@@ -51,7 +51,7 @@ def test_false_or_unknown_sentence_is_noticed(sentence):
 def test_every_path_ends_well(lesson, request):
     learner = Learner(lesson, read_status_line)
     deviations = list(learner.deviations())
-    if not request.config.getoption("--all-paths"):
+    if not request.config.getoption("--exhaustive"):
         deviations = deviations[LESSONS.index(lesson) % EVERY :: EVERY]
     problems = []
 

@@ -1,6 +1,7 @@
 """`test`: everything that CI runs, its fast part, or the tests of some files.
 
     python3 manage.py test                               lint and all tests, on all cores
+    python3 manage.py test --exhaustive                  the same, with all cases instead of fixed samples
     python3 manage.py test --fast                        no browser, no server process, no long simulation
     python3 manage.py test --postgresql                  the tests that depend on the database, on PostgreSQL
     python3 manage.py test k8sarch/cluster/etcd/raft.py  the tests of a source file or folder
@@ -83,8 +84,8 @@ def run(arguments: list[str]) -> int:
     # Tests start dozens of processes. Without compiled files, each of them would compile the project again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     frontend.install_packages()  # now, because several test servers start at the same time
-    if not arguments:
-        return run_everything()
+    if arguments in ([], ["--exhaustive"]):
+        return run_everything(arguments)
     if "--postgresql" in arguments:
         others = [each for each in arguments if each != "--postgresql"]
         has_paths = any("/" in each for each in others)
@@ -97,12 +98,12 @@ def run(arguments: list[str]) -> int:
     return int(code)
 
 
-def run_everything() -> int:
+def run_everything(options: list[str]) -> int:
     """Run the tests on SQLite, and then lint beside the tests on PostgreSQL. Returns the exit code."""
     has_postgresql = programs.POSTGRESQL not in programs.install(programs.PROGRAMS.values())
     environment = dict(os.environ)  # before the settings of the tests change it
     not_run = NotRun()
-    code = pytest.main([*ALL_CORES, "--durations=10"], plugins=[not_run])
+    code = pytest.main([*ALL_CORES, "--durations=10", *options], plugins=[not_run])
     if code == pytest.ExitCode.INTERRUPTED:
         return int(code)
     codes = {"the tests on SQLite": int(code)}

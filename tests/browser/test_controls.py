@@ -21,6 +21,7 @@ from tests.browser.stage import LESSON, Stage, explain
 from tests.browser.test_axe import NAMED, PLAIN, is_page
 from tests.browser.test_lesson import Lesson, answer_quizzes
 from tests.browser.test_sandbox import open_new
+from tests.support.sampling import sampled
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -43,7 +44,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     server.stop()
 
 
-@pytest.fixture(params=[DESKTOP, PHONE], ids=["desktop", "phone"])
+@pytest.fixture(params=sampled([DESKTOP, PHONE], [DESKTOP]), ids=["desktop", "phone"])
 def crawler(request: pytest.FixtureRequest, new_page: Callable[..., Page]) -> Crawler:
     return Crawler(new_page(viewport=request.param))
 

@@ -18,6 +18,7 @@ from courses.learning.consumers import questions_of
 from k8sarch.cluster import parse_duration, spec_from, typed_in
 from k8sarch.sandbox.web.trial import Trial
 from tests.browser.stage import box_of
+from tests.support.sampling import sampled
 from tests.support.servers import Server
 
 from .stage import IS_OVER
@@ -26,6 +27,8 @@ from .test_axe import axe_violations
 from .test_lesson import Lesson
 
 pytestmark = pytest.mark.browser
+
+SAMPLE = ("0.1", "1.1", "2.4", "3.1", "4.1", "5.7", "6.2", "7.1", "8.1")  # one lesson of each module
 
 
 class Reader(Lesson):
@@ -245,7 +248,8 @@ def a_silent_api_server(reader: Reader) -> None:
     wait_until("cp-2 has no power")
     for _ in range(3):  # one of them has to wait
         reader.type("kubectl get nodes")
-    assert "5 s without an answer" in reader.stage.go_on()
+    reader.stage.act("next")  # the caption and its button disappear while a command waits
+    assert "5 s without an answer" in reader.stage.arrive()
     assert "Two health checks failed" in reader.stage.go_on()
     reader.go_on_to(4)
 
@@ -401,7 +405,7 @@ def show_cause(reader: Reader, lesson: Written) -> None:
     reader.stage.wait_for_scene(lesson.cause[0])
 
 
-@pytest.mark.parametrize("number", [lesson.number for lesson in catalogue.current().lessons])
+@pytest.mark.parametrize("number", sampled((each.number for each in catalogue.current().lessons), SAMPLE))
 def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: str):
     lesson = catalogue.current().numbered(number)
     reader = Reader(page, site, f"/lessons/{lesson.module_slug}/{lesson.slug}/")

@@ -28,7 +28,7 @@ Flags for the restore of a cluster with several members:
   --initial-cluster=NAME=URL,...      all members
   --initial-cluster-token=TEXT        the same for all members"""
 SINGLE_MEMBER_WARNING = (
-    "[simulated] This directory starts a new etcd cluster with one member. If the other members keep running, "
+    "[simulated] This directory starts a new etcd cluster with one member. If the others keep running, "
     "there will be two clusters with different data. To restore all members, see: etcdutl help"
 )
 

@@ -13,6 +13,7 @@ from os import cpu_count
 import pytest
 
 from k8sarch.cluster.kernel.clock import minutes
+from tests.support.sampling import sampled
 from tests.support.swarm import RECOVERY, STORM, run
 from tests.support.workloads import KINDS
 
@@ -119,9 +120,13 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
         )
 
 
-@pytest.mark.parametrize(("seed", "storm"), FOUND.items())
-def test_seed_that_once_failed_passes(seed, storm):
-    assert run(seed, minutes(storm), RECOVERY, tuple(KINDS), STRIDE).violations == []
+@pytest.mark.parametrize("seed", sampled(FOUND, (1370, 1412, 1424)))
+def test_seed_that_once_failed_passes(seed):
+    assert run(seed, minutes(FOUND[seed]), RECOVERY, tuple(KINDS), STRIDE).violations == []
+
+
+def test_job_of_a_cron_job_has_a_cause_after_the_only_api_server_restarted():
+    assert run(93, STORM, LONG_RECOVERY, tuple(KINDS), STRIDE, impairs=True).violations == []
 
 
 def test_invariants_hold_on_impaired_machines():

@@ -108,6 +108,7 @@ class Runner:
         self.timers: dict[str, bool] = {}
         self.is_stopped = False
         self.is_open = False  # whether all informers have synced
+        self.began: Causes = ()  # the change that made this process the leader
         self.needed: list[str] = []  # the built-in resources that it follows
         for watch in controller.watches:
             self.follow(watch)
@@ -133,7 +134,7 @@ class Runner:
             # A rarely used kind is listed later. Its objects can lack causes after an API server restart.
             self.queue.add_cause(began, only_if_none=True)
             return
-        self.is_open = True
+        self.is_open, self.began = True, began
         for pod, because in self.cache.informers["pods"].removals.items():
             self.queue.add_newer_cause(pod.rpartition("-")[0], because)  # the key of its owner
         self.queue.add_cause(began)
@@ -275,7 +276,9 @@ class Runner:
                     compared,
                     requested_steps(plan),
                 )
-                plan.because = (component.record(fact, plan.base if because is None else because),)
+                # The causes of an object are lost when all API servers restart.
+                causes = plan.base if because is None else because or plan.base or self.began
+                plan.because = (component.record(fact, causes),)
             case Record(fact, because):
                 plan.because = plan.base = (
                     component.record(fact, plan.base if because is None else because),

@@ -135,9 +135,12 @@ class Clock:
         self.worker.give(self.sandbox, command_from(line))
         return self.sandbox.cluster.now
 
-    def approach(self, real_seconds: int = 4) -> int:
-        """Go to the next turning point; return the number of ticks that it took."""
+    def approach(self, real_seconds: int = 4, *, looks_first: bool = False) -> int:
+        """Go to the next turning point; return the number of ticks that it took. With `looks_first`, the
+        look-ahead ends before the clock starts, however slow the machine is."""
         travel_requests.carry_out(self.worker, self.sandbox, Approach(real_seconds))
+        while looks_first and (approach := self.sandbox.playback.approach) and approach.to is None:
+            self.worker.look_ahead(self.sandbox, float("inf"))
         ticks = 0
         while not self.sandbox.playback.is_paused:
             self.worker.tick(0.05)
@@ -202,7 +205,7 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(real
     clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("node_unknown"),)))
     clock.act("kubectl scale deployment web --replicas=5 -n shop")
 
-    clock.approach(real_seconds)
+    clock.approach(real_seconds, looks_first=True)
 
     [state] = verdict_of(clock.sandbox, always=True)["parts"]
     assert (state["state"], state["at"]) == ("done", clock.sandbox.cluster.now)

@@ -24,6 +24,7 @@ from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence
 from k8sarch.sandbox.checks.chains import chains
 from k8sarch.sandbox.checks.history import is_inspection
+from k8sarch.sandbox.checks.incidents import baseline_length
 from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.tasks import OpenTask
 from k8sarch.sandbox.projection.pod_names import short_name
@@ -535,3 +536,10 @@ def test_times_of_a_chain_never_go_back(lesson):
 
 def test_no_table_has_an_empty_header(lesson):
     assert not any("<th></th>" in part.html for part in lesson.parts if isinstance(part, Prose))
+
+
+@pytest.mark.parametrize(("taken", "length"), [(130, 150), (131, 300), (281, 600), (5_000, 600)])
+def test_baseline_of_an_incident_covers_the_time_that_the_learner_took(taken, length):
+    incident = replace(catalogue.current().numbered("8.7").task.incident, within=300)
+
+    assert baseline_length(incident, seconds(taken)) == seconds(length)

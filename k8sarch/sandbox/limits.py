@@ -234,7 +234,7 @@ VISITORS_PLAYS_AT_ONCE = 1
 PLAYS_WAITING_MAX = 20  # of visitors, and as many of all others
 PLAYS_A_NETWORK = 5  # of visitors
 PLAY_KEPT = 600.0  # real seconds after its end in which a page may ask for the result of a replay
-INCIDENTS_KEPT = 200  # results of replayed incidents, some kB each; a lesson has two for each seed
+INCIDENTS_KEPT = 200  # results of replayed incidents, some kB each; a lesson has up to four for each seed
 PLAY_PATIENCE = 5.0  # real seconds that a request waits for the end of a replay before it shows the progress
 
 API_BODY_BYTES_MAX = 3 * 1024 * 1024  # upstream's own limit for a request

@@ -68,6 +68,16 @@ class Baseline:
         return cls(evidence.at, _failed(evidence), ready)
 
 
+def baseline_length(incident: Incident, taken: int) -> int:
+    """Return how long the baseline must be for a learner who has `taken` so long, both in microseconds.
+
+    There are only three lengths, so that learners share baselines. Nobody is compared beyond twice the time
+    that the incident allows.
+    """
+    allowed = incident.within * 1_000_000
+    return next((each for each in (allowed // 2, allowed) if each >= taken + 2 * SPAN), 2 * allowed)
+
+
 def judge(incident: Incident, own: Evidence, baseline: Baseline) -> list[IncidentMark]:
     """Return the marks for a history."""
     return [_evidence(incident, own), _harm(incident, own, baseline), _time(incident, own)]

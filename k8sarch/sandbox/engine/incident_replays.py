@@ -14,7 +14,7 @@ from k8sarch.cluster import ByInstructor, Command, Tape, command_from
 from k8sarch.explain import ClusterView, Scope
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.sandbox.checks import Evidence, Incident
-from k8sarch.sandbox.checks.incidents import Baseline, judge, tell
+from k8sarch.sandbox.checks.incidents import Baseline, baseline_length, judge, tell
 from k8sarch.sandbox.engine.replays import Play
 from k8sarch.sandbox.limits import INCIDENTS_KEPT
 
@@ -43,8 +43,8 @@ class IncidentReplay(Play):
         """Replay everything. Raises CannotPlay."""
         spec, own = self.tape.spec, await _collect(Play(self.tape, self.until, self.owner, self.network))
         by_others = tuple(each for each in self.tape.lines if each[1].startswith(f"{ByInstructor.verb} "))
-        # twice the time that the learner has: whoever needs longer is not compared beyond that
-        alone = Tape(spec, by_others, end=spec.arrival + 2_000_000 * self.incident.within)
+        length = baseline_length(self.incident, self.until - spec.arrival)
+        alone = Tape(spec, by_others, end=spec.arrival + length)
         baseline = await _once("baseline", Play(alone, alone.end, self.owner, self.network), Baseline.of)
         answer = await _once(
             "answer",

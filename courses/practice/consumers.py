@@ -31,5 +31,5 @@ class ExerciseConsumer(SandboxConsumer):
         return attempts.open_sandbox(attempts.saved(attempt))
 
     async def before_projection(self, sandbox: Sandbox) -> None:
-        if not sandbox.tape.lines and sandbox.cluster.now == sandbox.tape.spec.arrival:
-            sandbox.playback.play(sandbox.cluster.now)
+        if not sandbox.tape.lines and sandbox.now == sandbox.tape.spec.arrival:
+            sandbox.playback.play(sandbox.now)

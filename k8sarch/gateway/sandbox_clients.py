@@ -183,7 +183,7 @@ class SandboxGateway(Gateway):
             await self._check_not_undone()
             raise
         branch, playback = sandbox.branch, sandbox.playback
-        last = sandbox.cluster.now + ANSWERED_WITHIN
+        last = sandbox.now + ANSWERED_WITHIN
         while not answer.done():
             await self._check_not_undone()
             if not sandboxes.is_open(sandbox) or sandbox.branch is not branch or sandbox.stopped:
@@ -191,9 +191,9 @@ class SandboxGateway(Gateway):
             if not sandbox.viewers:
                 raise ServiceUnavailable(NO_PAGE)
             if playback.stands and playback.search is None:
-                if playback.is_halted or sandbox.cluster.now >= last:
+                if playback.is_halted or sandbox.now >= last:
                     raise ServiceUnavailable(PAUSED)
-                playback.let_answer(sandbox.cluster.now)
+                playback.let_answer(sandbox.now)
             await asyncio.wait((answer,), timeout=FRAME_PERIOD)
 
     async def _check_not_undone(self) -> None:

@@ -152,7 +152,7 @@ def position_of(sandbox_id: UUID) -> Position | None:
     """Return the current position of a sandbox, whether or not it is in memory; None if it does not exist."""
     alive = host.worker.sandboxes.get(sandbox_id)
     if alive is not None:
-        return Position(alive.attempt, alive.branch.letter, alive.cluster.now)
+        return Position(alive.attempt, alive.branch.letter, alive.now)
     record = record_of(sandbox_id)
     if record is None:
         return None
@@ -448,7 +448,7 @@ async def final_tape(sandbox_id: UUID) -> Tape | None:
         if sandbox is None:
             await sync_to_async(reload_elsewhere)([sandbox_id])
         elif not sandbox.stopped:
-            sandbox.playback.pause(sandbox.cluster.now)
+            sandbox.playback.pause(sandbox.now)
             await host.saver.save_places([sandbox])
         return await sync_to_async(store.shown_tape)(sandbox_id)
 
@@ -463,7 +463,7 @@ async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str)
         await host.act(sandbox_id, Solved())
         sandbox.reveal()
         if not sandbox.playback.is_held:  # the copy was ahead, so the picture has yet to show the success
-            sandbox.playback.play(sandbox.cluster.now)
+            sandbox.playback.play(sandbox.now)
     return found
 
 

@@ -29,9 +29,7 @@ async def assess(host: Host, sandbox: Sandbox, criteria: Criteria, owner: str, n
         if sandbox.stopped:
             raise RequestError(_(sandbox.stopped))
         if criteria.needs_replay(sandbox.cluster):
-            tape = replace(
-                sandbox.tape, lines=sandbox.tape.lines[: sandbox.cluster.given], end=sandbox.cluster.now
-            )
+            tape = replace(sandbox.tape, lines=sandbox.tape.lines[: sandbox.cluster.given], end=sandbox.now)
             return await assess_tape(tape, criteria, source=sandbox.id, owner=owner, network=network)
         return await host.slicer.run(_assessing(host, sandbox, criteria), network)
     except CannotPlay as error:
@@ -44,7 +42,7 @@ async def assess(host: Host, sandbox: Sandbox, criteria: Criteria, owner: str, n
 
 def _assessing(host: Host, sandbox: Sandbox, criteria: Criteria) -> Steps[Assessment]:
     found: list[Assessment] = []
-    if min([sandbox.cluster.now, *(at for at, _line in sandbox.tape.lines[:1])]) < sandbox.tape.spec.arrival:
+    if min([sandbox.now, *(at for at, _line in sandbox.tape.lines[:1])]) < sandbox.tape.spec.arrival:
         message = _("You went back to before the task began. Return to the present, or start over.")
         return Assessment(False, message, ())
 

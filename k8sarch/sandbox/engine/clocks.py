@@ -19,7 +19,7 @@ async def hold(
     """Hold the clocks. With `speed` None each cluster keeps its own. `is_live`: a learner who views the past
     is brought back to the end of the branch."""
     for sandbox in await _in_memory(host, ids):
-        sandbox.playback.hold(sandbox.cluster.now, is_halted=paused, speed=speed, is_read_only=read_only)
+        sandbox.playback.hold(sandbox.now, is_halted=paused, speed=speed, is_read_only=read_only)
         if is_live and not sandbox.timeline.is_live:
             go_live(host.worker, sandbox)
             sandbox.playback.leave_past()
@@ -28,7 +28,7 @@ async def hold(
 async def release(host: Host, ids: Iterable[UUID]) -> None:
     """Give the clocks back to the learners. Each continues as it was."""
     for sandbox in await _in_memory(host, ids):
-        sandbox.playback.release(sandbox.cluster.now)
+        sandbox.playback.release(sandbox.now)
 
 
 async def _in_memory(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:

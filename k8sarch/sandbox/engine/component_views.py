@@ -34,7 +34,7 @@ class ComponentFeed:
         if view == self.view:
             return None
         message = {"kind": "component_view", "level": request.level, "of": request.of}
-        self.view, self.text = view, encoded({**message, "at": sandbox.cluster.now, "view": view})
+        self.view, self.text = view, encoded({**message, "at": sandbox.now, "view": view})
         return self.text
 
     def whole(self) -> str | None:

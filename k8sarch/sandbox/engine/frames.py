@@ -30,7 +30,7 @@ def projection_of(sandbox: Sandbox) -> Message:
             "timers": output.timers.rows,
             "turning_points": _turning_points_of(sandbox),
         },
-        "at": timeline.cluster.now,
+        "at": timeline.now,
         "number": timeline.cluster.world.journal.count,
         "spec": sandbox.disclosure.spec(timeline.tape.spec.plain()),
         "faults": fault_menu(hides=hides),
@@ -113,12 +113,12 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
 
 def _turning_points_of(sandbox: Sandbox) -> dict[str, Row]:
     """The commands, and the turning points at which the clock of this sandbox stops, up to now."""
-    return told(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.cluster.now)
+    return told(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.now)
 
 
 def turning_points_patch(sandbox: Sandbox) -> Patch:
     """What changed in them since the last frame. A row never changes."""
-    output, now, named = sandbox.output, sandbox.cluster.now, sandbox.turning_points
+    output, now, named = sandbox.output, sandbox.now, sandbox.turning_points
     rows = sandbox.projection.turning_points.rows
     origin = rows, next(reversed(rows), ""), named
     if output.turning_points_from == origin and now < output.next_turning_point:
@@ -143,7 +143,7 @@ def _state_of(sandbox: Sandbox) -> Message:
     """The state of the clock."""
     playback = sandbox.playback
     state = {
-        "speed": playback.shown_speed(sandbox.cluster.now),
+        "speed": playback.shown_speed(sandbox.now),
         "paused": playback.stands,
         "searching": playback.search is not None,
         "approaching": playback.approach is not None and not playback.stands,
@@ -248,7 +248,7 @@ def summary_of(sandbox: Sandbox) -> Message:
         "success": metrics.get("success"),
         "ready": metrics.get("ready", 0),
         "desired": metrics.get("desired", 0),
-        "at": sandbox.cluster.now,
+        "at": sandbox.now,
     }
 
 

@@ -196,7 +196,7 @@ class Host:
                         store.append,
                         sandbox_id,
                         fork or sandbox.branch,
-                        sandbox.cluster.now,
+                        sandbox.now,
                         command.line(),
                         is_new=fork is not None,
                     )
@@ -205,7 +205,7 @@ class Host:
                     sandbox.playback.leave_past()
                 if sandbox.undone:  # the clock was stopped only because of that command
                     sandbox.undone = ""
-                    sandbox.playback.play(sandbox.cluster.now)
+                    sandbox.playback.play(sandbox.now)
                 await self.turn(
                     sandbox
                 )  # again: the commands of a whole network may have been saved together
@@ -223,7 +223,7 @@ class Host:
                 sandbox.is_saving = False
             if is_change and sandbox.playback.is_held and not isinstance(command, ApiCall):
                 # The page may not ask for this, and the first events would be over before the class goes on.
-                sandbox.playback.run_to_next(sandbox.cluster.now, APPROACH_SECONDS[0], is_for_class=True)
+                sandbox.playback.run_to_next(sandbox.now, APPROACH_SECONDS[0], is_for_class=True)
             COMMANDS.inc()
             await self._publisher.send_result(sandbox)
             return number
@@ -285,7 +285,7 @@ class Host:
     async def pace(self, sandbox_id: UUID, speed: float | None, *, is_paused: bool | None) -> None:
         """Change the speed, pause or play, and save it."""
         sandbox = await self.open(sandbox_id)
-        now, playback = sandbox.cluster.now, sandbox.playback
+        now, playback = sandbox.now, sandbox.playback
         sandbox.acted_at = time.perf_counter()
         if speed is not None:
             playback.set_speed(now, speed)
@@ -353,7 +353,7 @@ class Host:
             fresh = self.worker.open(sandbox_id, tape, 0, is_held=playback.is_held, network=network)
             fresh.attempt, fresh.viewers = attempt, len(self.connections.of(sandbox_id))
             if playback.is_held:  # the instructor keeps holding the clock
-                fresh.playback.hold(fresh.cluster.now, is_halted=playback.is_halted, speed=playback.speed)
+                fresh.playback.hold(fresh.now, is_halted=playback.is_halted, speed=playback.speed)
             fresh.schedule(sandbox.fault)
             fresh.turning_points = sandbox.turning_points
             if sandbox.task is not None:

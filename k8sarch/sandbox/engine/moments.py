@@ -102,7 +102,7 @@ async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
     async with host.lifecycle.locked(sandbox_id) as sandbox:
         sandbox.disclosure.check_history()
         if sandbox.stopped:  # because of a bug, for which this tape is the report
-            return replace(_tape_so_far(sandbox), end=sandbox.cluster.now)
+            return replace(_tape_so_far(sandbox), end=sandbox.now)
         await host.turn(sandbox)
         await host.settle(sandbox)
         return _finished_tape(sandbox)

@@ -120,6 +120,11 @@ class Sandbox:
         return self.network or self.id
 
     @property
+    def now(self) -> int:
+        """The instant that is shown."""
+        return self.timeline.now
+
+    @property
     def cluster(self) -> Cluster:
         return self.timeline.cluster
 
@@ -176,7 +181,7 @@ class Sandbox:
     @property
     def is_behind(self) -> bool:
         """Whether its last turn was too short for the time that it was given."""
-        return self.timeline.cluster.now < self.playback.target
+        return self.timeline.now < self.playback.target
 
     def is_quiet(self, now: float) -> bool:
         """Whether it is steady and has had no command shortly before the real time `now`."""

@@ -85,7 +85,7 @@ class Saver:
 
     def opened(self, sandbox: Sandbox) -> None:
         """Remember the snapshot that the sandbox was opened from: its checkpoint, or else its template."""
-        start = sandbox.branch.snapshots.best(sandbox.cluster.now)
+        start = sandbox.branch.snapshots.best(sandbox.now)
         at, work = (start.at, start.work) if start is not None else (0, 0)
         self.checkpoints[sandbox.id] = _checkpointed(sandbox)._replace(clock=0.0, at=at, work=work)
 
@@ -253,7 +253,7 @@ def place_of(sandbox: Sandbox) -> store.Place:
         if not sandbox.stopped:  # perhaps in the middle of an event
             branch.note_digest(timeline.cluster)
         bands = branch.bands if branch.letter in ends else None
-        ends[branch.letter] = store.End(timeline.cluster.now, "", branch.digests, bands)
+        ends[branch.letter] = store.End(timeline.now, "", branch.digests, bands)
     other = timeline.comparison
     if other is not None and other.cluster.now > other.branch.end:
         ends[other.branch.letter] = store.End(
@@ -262,7 +262,7 @@ def place_of(sandbox: Sandbox) -> store.Place:
     return store.Place(
         sandbox.attempt,
         timeline.branch.letter,
-        timeline.cluster.now,
+        timeline.now,
         playback.speed,
         playback.is_paused or playback.approach is not None,  # which a restart forgets
         ends,

@@ -185,7 +185,7 @@ def _is_due(sandbox: Sandbox, fault: ScheduledFault) -> bool:
     """Whether the sandbox is at the instant of the fault, or can never get there."""
     if sandbox.stopped or end_of(sandbox) > fault.at:
         return True
-    return sandbox.timeline.is_live and sandbox.cluster.now >= fault.at
+    return sandbox.timeline.is_live and sandbox.now >= fault.at
 
 
 def _move_on(host: Host, sandbox: Sandbox, fault: ScheduledFault) -> None:
@@ -239,14 +239,14 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
                 if not _is_due(sandbox, fault):
                     return None  # the learner went elsewhere in the meantime
                 if not sandbox.stopped:  # finish everything else that is due here
-                    worker.run_guarded(sandbox, worker.run_folding, sandbox, sandbox.cluster.now)
+                    worker.run_guarded(sandbox, worker.run_folding, sandbox, sandbox.now)
                 if sandbox.failed_at:
                     return None  # it comes here again after the undo
                 lines, message = _possible(sandbox, fault)
                 sandbox.is_saving = True
                 prepared = prepared_of(sandbox.projection, sandbox.cluster, lines)
                 given = [instructor_line(line) for line in lines]
-            await writing.written(fault_rows.finish, sandbox_id, sandbox.branch, sandbox.cluster.now, given)
+            await writing.written(fault_rows.finish, sandbox_id, sandbox.branch, sandbox.now, given)
             async with _turn(host.fault_lock):
                 with suppress(RequestError):  # the sandbox has stopped
                     for line in given:
@@ -263,7 +263,7 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
 
 def end(sandbox: Sandbox, fault: ScheduledFault, *, is_done: bool) -> None:
     """Continue without a scheduled fault."""
-    sandbox.fault, now = None, sandbox.cluster.now
+    sandbox.fault, now = None, sandbox.now
     sandbox.playback.reserve(None)
     sandbox.playback.jump(now)
     if is_done:
@@ -315,7 +315,7 @@ def lead(sandbox: Sandbox, events: int, named: tuple[Named, ...]) -> None:
     """Go to the turning point that is the `events`-th from now, even if nobody watches."""
     sandbox.turning_points, sandbox.look_ahead = named, None
     seconds = APPROACH_SECONDS[0] if sandbox.viewers else APPROACH_UNWATCHED
-    sandbox.playback.run_to_next(sandbox.cluster.now, seconds, passes=events - 1, is_for_class=True)
+    sandbox.playback.run_to_next(sandbox.now, seconds, passes=events - 1, is_for_class=True)
 
 
 def events_since(sandbox: Sandbox, branch: Branch, at: int, named: tuple[Named, ...]) -> list[Row]:
@@ -337,7 +337,7 @@ def is_on_tape(sandbox: Sandbox, at: int) -> bool:
 def end_of_branch(sandbox: Sandbox, branch: Branch) -> tuple[int, Projection] | None:
     """Return the last instant of a branch and its projection there; None if they are not in memory."""
     if sandbox.branch is branch and not sandbox.is_past:
-        return sandbox.cluster.now, sandbox.projection
+        return sandbox.now, sandbox.projection
     head = branch.head  # read once, because the console calls this in another thread
     return None if head is None else (head[0].now, head[1])
 

@@ -33,7 +33,7 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
     that are news, and the routine ones. Records messages only while somebody watches. If the cluster
     hides its machines, these are only the messages of people: others would reveal which machine is down."""
     world = sandbox.cluster.world
-    speed = sandbox.playback.shown_speed(sandbox.cluster.now)
+    speed = sandbox.playback.shown_speed(sandbox.now)
     is_fast = speed > SHOWN_UP_TO or sandbox.playback.search is not None
     failures, sandbox.output.failures = sandbox.output.failures, []
     if not sandbox.viewers or (is_fast and sandbox.output.messages is None):

@@ -24,7 +24,7 @@ from k8sarch.sandbox.timeline.branches import LETTERS, Branch
 
 def carry_out(worker: Worker, sandbox: Sandbox, request: Travel) -> None:
     """Start the request. Raises RequestError before anything has changed."""
-    now, playback = sandbox.cluster.now, sandbox.playback
+    now, playback = sandbox.now, sandbox.playback
     match request:
         case Go(at):
             visit(worker, sandbox, at)
@@ -48,7 +48,7 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: Travel) -> None:
             playback.run_to_next(now, seconds, is_slower=is_slower)
         case Live():
             go_live(worker, sandbox)
-            playback.play(sandbox.cluster.now)
+            playback.play(sandbox.now)
         case ToBranch(letter):
             _show_branch(worker, sandbox, _branch_named(sandbox, letter))
         case DropBranch(letter):
@@ -87,7 +87,7 @@ def _show_branch(worker: Worker, sandbox: Sandbox, branch: Branch) -> None:
     is_compared = compared is not None and compared.branch is branch
     if is_compared:
         worker.compare(sandbox, None)
-    visit(worker, sandbox, min(sandbox.cluster.now, branch.end), branch.letter)
+    visit(worker, sandbox, min(sandbox.now, branch.end), branch.letter)
     if is_compared and before is not branch:
         worker.compare(sandbox, before)
 

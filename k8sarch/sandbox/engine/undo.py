@@ -97,7 +97,7 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     playback.leave_past()
     if replaces:
         timeline.forget(old)
-    playback.recover(sandbox.cluster.now)
+    playback.recover(sandbox.now)
     if sandbox.task is not None:
         sandbox.task.measured.clear()
     await writing.written(store.remember_pace, sandbox.id, playback.speed, paused=playback.is_paused)

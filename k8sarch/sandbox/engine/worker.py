@@ -150,7 +150,7 @@ class Worker:
         shown already. Raises StepFailed."""
         if since is not None and not sandbox.is_past:
             self.compute(sandbox, self._catch_up, sandbox, since)
-        sandbox.playback.jump(sandbox.cluster.now)
+        sandbox.playback.jump(sandbox.now)
         sandbox.projection.take_patch()
         self.sandboxes[sandbox.id] = sandbox
         return sandbox
@@ -338,14 +338,14 @@ class Worker:
     def depart(self, sandbox: Sandbox, branch: Branch, at: int) -> None:
         if not sandbox.is_past:
             sandbox.absorb()  # the next changes belong to another history
-        sandbox.playback.jump(sandbox.cluster.now)
+        sandbox.playback.jump(sandbox.now)
         if sandbox.timeline.depart(branch, at):
             self.arrived(sandbox)
 
     @staticmethod
     def arrived(sandbox: Sandbox) -> None:
         """Continue the clock and the evidence from the instant that is shown now."""
-        sandbox.playback.jump(sandbox.cluster.now)
+        sandbox.playback.jump(sandbox.now)
         if sandbox.task is not None:
             sandbox.task.begin_again(sandbox.cluster.world.journal.recent())
 
@@ -356,7 +356,7 @@ class Worker:
         if branch is None:
             sandbox.output.notices.append(frames.comparison_of(sandbox))
         else:
-            now = sandbox.cluster.now
+            now = sandbox.now
             self.run_guarded(sandbox, timeline.compare, branch, lambda: self._beginning(branch, now))
 
     # Time
@@ -375,9 +375,7 @@ class Worker:
         turns = self.whose_turn(real_seconds, now)
         for sandbox in turns:
             waited, sandbox.waited = sandbox.waited, 0.0
-            sandbox.playback.grant(
-                sandbox.cluster.now, waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past
-            )
+            sandbox.playback.grant(sandbox.now, waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past)
         # Decided now, or a neighbour in the network could use up the budget before each frame.
         turns = sorted((each for each in turns if each.stopped or not self.rests(each)), key=_is_of_visitor)
         yield from self.share_out(turns, budget)
@@ -505,7 +503,7 @@ class Worker:
             return False
         if sandbox.timeline.seek is not None or sandbox.timeline.comparison_lags:
             return True
-        return sandbox.playback.has_time(sandbox.cluster.now) or self._looks_ahead(sandbox)
+        return sandbox.playback.has_time(sandbox.now) or self._looks_ahead(sandbox)
 
     @staticmethod
     def _looks_ahead(sandbox: Sandbox) -> bool:
@@ -597,11 +595,11 @@ class Worker:
         try:
             return self.compute(sandbox, function, *arguments, charged_from=charged_from)
         except (StepFailed, CommandError) as error:
-            log.error("sandbox %s stopped at %s: %r", sandbox.id, sandbox.cluster.now, error)
+            log.error("sandbox %s stopped at %s: %r", sandbox.id, sandbox.now, error)
             place = error.place if isinstance(error, StepFailed) else None
             if place is not None and place.commands:
                 # If the cluster fails right where an undo has left it, its commands are not the cause.
-                has_moved = max(place.at, sandbox.cluster.now) > sandbox.branch.forked_at
+                has_moved = max(place.at, sandbox.now) > sandbox.branch.forked_at
                 sandbox.failed_at = place if has_moved or not sandbox.undone else None
             sandbox.stopped = UNDOING if sandbox.failed_at else reason_of(error)
             sandbox.timeline.seek = None
@@ -635,12 +633,8 @@ class Worker:
             self.run_guarded(sandbox, self.travel, sandbox, ends)
         elif timeline.comparison is not None and timeline.comparison_lags:
             branch = timeline.comparison.branch
-            self.run_guarded(
-                sandbox, timeline.follow, ends, lambda: self._beginning(branch, sandbox.cluster.now)
-            )
-        elif self._looks_ahead(sandbox) and (
-            self.turn % 2 or not sandbox.playback.has_time(timeline.cluster.now)
-        ):
+            self.run_guarded(sandbox, timeline.follow, ends, lambda: self._beginning(branch, sandbox.now))
+        elif self._looks_ahead(sandbox) and (self.turn % 2 or not sandbox.playback.has_time(timeline.now)):
             self.run_guarded(sandbox, self.look_ahead, sandbox, ends)
         elif self.is_late(sandbox):
             self.run_guarded(sandbox, self._catch_up_with_class, sandbox, ends)
@@ -677,13 +671,13 @@ class Worker:
         ahead.run(ends)
         approach.to, approach.clear_until = ahead.found, ahead.clear_until
         # A forecast comes last, so the clock may have passed it.
-        if not ahead.is_over and (ahead.found is None or ahead.found >= sandbox.cluster.now):
+        if not ahead.is_over and (ahead.found is None or ahead.found >= sandbox.now):
             return
         # A part that will not be done by itself says so when it is overdue, so the clock runs until then.
         task = None if sandbox.is_past or approach.is_for_class else sandbox.task
         due = task.due(sandbox.cluster, sandbox.projection) if task is not None else None
         if due is None:
-            playback.give_up(sandbox.cluster.now)
+            playback.give_up(sandbox.now)
         else:
             playback.run_until(due, pauses=True)
 
@@ -694,7 +688,7 @@ class Worker:
             return LookAhead(sandbox.timeline, sandbox.turning_points)
         approach = sandbox.playback.approach
         is_for_class = approach is not None and approach.is_for_class
-        key = (sandbox.cluster.digest, sandbox.cluster.now, sandbox.turning_points, is_for_class)
+        key = (sandbox.cluster.digest, sandbox.now, sandbox.turning_points, is_for_class)
         future = self.futures.get(key)
         if future is None:
             task = None if is_for_class else sandbox.task  # a class goes from event to event together
@@ -714,10 +708,7 @@ class Worker:
         """Whether it follows its class so slowly that it should jump."""
         approach, ahead = sandbox.playback.approach, sandbox.look_ahead
         return (
-            approach is not None
-            and ahead is not None
-            and ahead.keeps_way
-            and approach.is_late(sandbox.cluster.now)
+            approach is not None and ahead is not None and ahead.keeps_way and approach.is_late(sandbox.now)
         )
 
     @staticmethod

@@ -50,7 +50,7 @@ class LookAhead:
         self.forecast = forecast
         # Keeps the changes for the forecast, within its limits.
         self.ahead = Evidence({}, 0, scope=timeline.projection.scope)
-        self.begun = self.clear_until = timeline.cluster.now
+        self.begun = self.clear_until = timeline.now
         self.start: WorldSnapshot | None = take_snapshot(timeline.cluster, timeline.projection)
         rows = timeline.projection.turning_points.rows
         self.known = set(rows)

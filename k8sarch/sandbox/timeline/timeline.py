@@ -70,6 +70,11 @@ class Timeline:
         self.branches.setdefault(self.branch.letter, self.branch)
 
     @property
+    def now(self) -> int:
+        """The instant that is shown."""
+        return self.cluster.now
+
+    @property
     def tape(self) -> Tape:
         return self.branch.tape
 

@@ -345,7 +345,7 @@ class SandboxConsumer(PromptConsumer):
         if isinstance(request, Act | AddWorker):
             sandbox = await host.open(sandbox_id)
             await sandbox.wait_for_arrival()
-            is_early = sandbox.cluster.now < sandbox.tape.spec.arrival
+            is_early = sandbox.now < sandbox.tape.spec.arrival
             if is_early and await sync_to_async(store.export_refusal)(sandbox_id):
                 raise RequestError(_("This is before the task began. Return to the present first."))
 
@@ -392,7 +392,7 @@ class SandboxConsumer(PromptConsumer):
         self.joined = True
         await self.before_projection(sandbox)
         if self.is_exercise and await sync_to_async(store.command_refusal)(self.sandbox_id):
-            sandbox.playback.pause(sandbox.cluster.now)
+            sandbox.playback.pause(sandbox.now)
         if self.connection not in host.connections.of(self.sandbox_id):  # handed over or deleted meanwhile
             return
         gap = (

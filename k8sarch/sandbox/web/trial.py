@@ -80,7 +80,7 @@ class Trial:
         task = self.sandbox.task
         parts = task.asked.parts if task is not None else ()
         choices = next(part.arguments["choices"] for part in parts if "choices" in part.arguments)
-        return right_cause(self.evidence, self.sandbox.cluster.now, choices)
+        return right_cause(self.evidence, self.sandbox.now, choices)
 
     @property
     def verdict(self) -> dict[str, Any]:
@@ -97,7 +97,7 @@ class Trial:
     def turning_points(self) -> list[dict[str, Any]]:
         """The commands and the instants at which the clock stops, oldest first."""
         rows = self.sandbox.projection.turning_points.rows
-        found = told(rows, self.sandbox.turning_points, self.sandbox.cluster.now)
+        found = told(rows, self.sandbox.turning_points, self.sandbox.now)
         return sorted(found.values(), key=lambda row: row["at"])
 
     def durations(self) -> set[int]:
@@ -126,6 +126,6 @@ class Trial:
         """The marks for an incident, compared with the same cluster without these commands."""
         sandbox = self.sandbox
         assert sandbox.task is not None, "only a trial with a task collects evidence"
-        idle = [f"run {sandbox.cluster.now - sandbox.cluster.spec.arrival}us"]
+        idle = [f"run {sandbox.now - sandbox.cluster.spec.arrival}us"]
         without = Trial(sandbox.tape.spec.plain(), sandbox.task.asked, idle, {})
         return judge(incident, self.evidence, Baseline.of(without.evidence))

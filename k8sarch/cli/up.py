@@ -17,6 +17,7 @@ import sqlite3
 import sys
 import tempfile
 import time
+from contextlib import suppress
 from hashlib import sha256
 from ipaddress import IPv4Address
 from pathlib import Path
@@ -78,6 +79,7 @@ def run(arguments: list[str]) -> int:
         check_database(settings.DATA_DIR)
         migrate()
     collect_static_files()
+    prepare_release(settings.DATA_DIR)
     demo = None if settings.IS_SHARDED else seed_demo_class()
 
     from twisted.internet.task import LoopingCall
@@ -93,7 +95,6 @@ def run(arguments: list[str]) -> int:
     from courses.limits import EXAM_CHECK_SECONDS, VISITOR_CHECK_SECONDS
     from courses.lti import worker as lms
     from k8sarch.asgi import application, body_refusal, router
-    from k8sarch.cluster import release
     from k8sarch.sandbox.engine.host import host
     from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
     from k8sarch.site.monitoring import exit_if_blocked
@@ -135,7 +136,6 @@ def run(arguments: list[str]) -> int:
             LoopingCall(server.http_factory.reactor.callInThread, preview.preview.look).start(
                 preview.POLL_PERIOD
             )
-        server.http_factory.reactor.callInThread(release)  # now, so that the first learners do not wait
         LoopingCall(start_jobs).start(EXAM_CHECK_SECONDS, now=False)
         if options.warm_up:
             warms.start(WARMS_EVERY, now=False)
@@ -287,6 +287,18 @@ def collect_static_files() -> None:
         print("Preparing the front end …", flush=True)
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         stamp.write_text(digest)
+
+
+def prepare_release(data: Path) -> None:
+    """Determine the release of the simulation. The file that speeds up the next start is optional."""
+    from k8sarch.cluster import load_release
+
+    path, earlier = data / "release-stamp", b""
+    with suppress(OSError):
+        earlier = path.read_bytes()
+    if (stamp := load_release(earlier)) != earlier:
+        with suppress(OSError):
+            path.write_bytes(stamp)
 
 
 def seed_demo_class() -> dict[str, str | None]:

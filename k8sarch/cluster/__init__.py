@@ -62,7 +62,7 @@ from .etcd.facts import (
     machine_of,
 )
 from .faults import FAULTS
-from .fingerprint import release
+from .fingerprint import load_release, release
 from .installation.versions import LATEST_PATCHES
 from .kernel import cost
 from .kernel.clock import format_instant, minutes, ms, parse_duration, seconds
@@ -248,6 +248,7 @@ __all__ = [
     "needs_shell",
     "openapi",
     "other_version",
+    "load_release",
     "parse_duration",
     "release",
     "requests_of",

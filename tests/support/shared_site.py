@@ -13,6 +13,7 @@ import subprocess
 import sys
 from collections import Counter
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 from typing import Self
 from urllib.request import Request, urlopen
@@ -20,6 +21,7 @@ from urllib.request import Request, urlopen
 from prometheus_client.parser import text_string_to_metric_families
 
 from k8sarch.cli import programs
+from k8sarch.cluster import load_release
 from tests.support import services
 from tests.support.patience import PATIENCE
 from tests.support.services import PostgreSQL, Service, Valkey
@@ -28,6 +30,12 @@ ROOT = Path(__file__).resolve().parents[2]
 METRICS_TOKEN = "metrics"
 COLLECTS = "import django; django.setup(); from k8sarch.cli import up; up.collect_static_files()"
 PROBE_PERIOD, PROBE_SECONDS_MAX = 0.5, 2.0  # real seconds, of the balancer
+
+
+@cache
+def release_stamp() -> bytes:
+    """What saves each server a second of computing at its first start."""
+    return load_release(b"")
 
 
 class SiteServer(Service):
@@ -100,6 +108,7 @@ class SharedSite:
             for server in self.servers:
                 shutil.copytree(static / "static", server.data / "static")
                 shutil.copy(static / "static-stamp", server.data)
+                (server.data / "release-stamp").write_bytes(release_stamp())
         except BaseException:
             self.__exit__()
             raise

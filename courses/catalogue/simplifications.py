@@ -6,6 +6,7 @@ are parsed, not imported.
 
 import ast
 import re
+import tokenize
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -81,10 +82,17 @@ def notes_by_activity(folder: Path = CLUSTER) -> dict[Activity, list[tuple[str, 
     for path in sorted(folder.rglob("*.py")):
         module = path.relative_to(folder).with_suffix("").as_posix()
         matching = (each for each in reversed(ACTIVITIES) if re.search(each.modules, module))
-        docstring = ast.get_docstring(ast.parse(path.read_text(encoding="utf-8"))) or ""
-        notes = [(module.removesuffix("/__init__"), note) for note in notes_in(docstring)]
+        notes = [(module.removesuffix("/__init__"), note) for note in notes_in(docstring_of(path))]
         found[next(matching, ACTIVITIES[0])] += notes
     return {activity: notes for activity, notes in found.items() if notes}
+
+
+def docstring_of(path: Path) -> str:
+    """The docstring of a module, or "". Parsing whole modules would delay the first search by a second."""
+    with path.open(encoding="utf-8") as file:
+        tokens = tokenize.generate_tokens(file.readline)
+        first = next(each for each in tokens if each.type not in (tokenize.COMMENT, tokenize.NL))
+    return ast.literal_eval(first.string) if first.type == tokenize.STRING else ""
 
 
 def notes_in(docstring: str) -> list[str]:

@@ -26,7 +26,6 @@ from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.sandbox.web.heartbeat import with_early_heartbeat, with_heartbeat  # noqa: E402
 from k8sarch.sandbox.web.open_sockets import track_sockets  # noqa: E402
 from k8sarch.sharding.process import process  # noqa: E402
-from k8sarch.sharding.router import Router  # noqa: E402
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send  # noqa: E402
 from k8sarch.site.fair_queue import limit_connecting_sockets  # noqa: E402
 from k8sarch.site.handlers import Pages, StaticFiles  # noqa: E402
@@ -114,9 +113,11 @@ async def _serve_locally(scope: Scope, receive: Receive, send: Send) -> None:
 
 
 # Only a server has an address. Tests and other commands that use PostgreSQL need no router.
-router = (
-    Router(_serve_locally, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
-)
+router = None
+if settings.IS_SHARDED and settings.PROCESS_ADDRESS:
+    from k8sarch.sharding.router import Router  # its HTTP client is slow to import
+
+    router = Router(_serve_locally, static_files.has)
 application = with_monitoring(
     limit_held_bodies(with_early_heartbeat(router or _serve_locally)), is_ready=lambda: not process.is_leaving
 )

@@ -13,10 +13,6 @@ from datetime import datetime
 from io import BytesIO, StringIO
 
 from django.utils import timezone
-from openpyxl import Workbook
-from openpyxl.cell import WriteOnlyCell
-from openpyxl.styles import Alignment, Font
-from openpyxl.utils import get_column_letter
 
 Value = str | int | float | bool | datetime | None
 FORMULA = "=+-@\t\r\n|%＝＋－＠﹢﹣−"
@@ -88,6 +84,10 @@ def _csv_value(value: Value) -> Value:
 
 def xlsx_of(sheets: Iterable[tuple[str, Sequence[str], Sequence[Sequence[Value]]]]) -> bytes:
     """A workbook of (title, headings, rows). Every text cell is typed as text."""
+    # Imported here, because openpyxl adds a tenth of a second to each start.
+    from openpyxl import Workbook
+    from openpyxl.utils import get_column_letter
+
     book = Workbook(write_only=True)
     for title, headings, rows in sheets:
         sheet = book.create_sheet(title)
@@ -104,7 +104,10 @@ def xlsx_of(sheets: Iterable[tuple[str, Sequence[str], Sequence[Sequence[Value]]
     return file.getvalue()
 
 
-def _cell(sheet: object, value: Value, *, is_heading: bool = False) -> WriteOnlyCell:
+def _cell(sheet: object, value: Value, *, is_heading: bool = False) -> object:
+    from openpyxl.cell import WriteOnlyCell
+    from openpyxl.styles import Alignment, Font
+
     if isinstance(value, datetime):  # a workbook has no time zones
         cell = WriteOnlyCell(sheet, timezone.localtime(value).replace(tzinfo=None))
         cell.number_format = "yyyy-mm-dd hh:mm"

@@ -336,7 +336,7 @@ def _hints(data: Mapping, path: Path | str, line: int) -> Iterable[Hint]:
                 raise LessonError(path, line + each.lines["look"], f"{target!r} cannot be looked at")
             yield Hint(keys.text(each, "say", path, line), target)
         elif isinstance(each, str) and each:
-            prose.inline(each, path, line + data.lines["hint"] - 1)
+            prose.check_inline(each, path, line + data.lines["hint"] - 1)
             yield Hint(each)
         else:
             raise LessonError(path, line + data.lines["hint"], "a hint must be text, or have say and look")

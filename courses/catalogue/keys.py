@@ -53,7 +53,7 @@ def text(data: Mapping, key: str, path: Path | str, line: int) -> str:
         raise LessonError(path, line + line_of(data, key), f"{key!r} is missing")
     if not isinstance(value, str) or not value.strip():
         raise LessonError(path, line + line_of(data, key), f"{key!r} must be text")
-    prose.inline(value, path, line + data.lines[key] - 1)
+    prose.check_inline(value, path, line + data.lines[key] - 1)
     return value.strip()
 
 
@@ -87,7 +87,7 @@ def prose_lines(data: Mapping, key: str, path: Path | str, line: int) -> tuple[s
     """Like `lines`, but also check that each is valid Markdown."""
     values = lines(data, key, path, line)
     for each in values:
-        prose.inline(each, path, line + data.lines[key] - 1)
+        prose.check_inline(each, path, line + data.lines[key] - 1)
     return values
 
 

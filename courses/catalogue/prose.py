@@ -146,6 +146,12 @@ def inline(text: str, path: Path | str = "a text", line: int = 0) -> str:
     return render(tokens)
 
 
+def check_inline(text: str, path: Path | str, line: int) -> None:
+    """Raise the LessonError that `inline` would raise."""
+    if "[" in text or "<" in text:  # only links and images can be invalid, and most lines have none
+        inline(text, path, line)
+
+
 def paragraphs(text: str) -> str:
     """Render Markdown with blocks. Raises LessonError."""
     tokens = MARKDOWN.parse(text)

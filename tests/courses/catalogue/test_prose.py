@@ -2,7 +2,10 @@
 
 import re
 
+import pytest
+
 from courses.catalogue import prose
+from courses.catalogue.lesson import LessonError
 
 
 def test_number_and_unit_are_joined_except_in_code():
@@ -37,3 +40,12 @@ def test_fourth_component_of_a_paragraph_waits_for_the_next_one():
     text = "etcd, scheduler, kubelet and the container runtime.\n\nThe runtime."
 
     assert [word for _, word in linked_components(text)] == ["etcd", "scheduler", "kubelet", "runtime"]
+
+
+@pytest.mark.parametrize("read", [prose.inline, prose.check_inline])
+def test_checking_a_line_refuses_what_rendering_refuses(read):
+    for valid in ("http://example.org", "a@example.org", "&lt;ftp://a&gt;", "[a](/b)", "`<ftp://a>`"):
+        read(valid, "a file", 1)
+    for invalid in ("[a](ftp://b)", "<ftp://b>", "<a@example.org>", "![a](/b)", "[a](shape:!)"):
+        with pytest.raises(LessonError):
+            read(invalid, "a file", 1)

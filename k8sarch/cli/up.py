@@ -1,7 +1,7 @@
 """`up`: prepares Graphviz, the database, the demo class and the static files, then starts Daphne. With
 PostgreSQL it changes nothing in the database, because other processes are using it (`shared_site.py`).
 
-Steps that are already done are skipped, so that a warm start takes about a second. `Ready` and the URLs
+Steps that are already done are skipped, so that a warm start takes about two seconds. `Ready` and the URLs
 are printed only when the server listens.
 """
 
@@ -61,8 +61,6 @@ def run(arguments: list[str]) -> int:
     django.setup()
     from django.conf import settings
 
-    from k8sarch.cli import shared_site
-
     check_room(settings.DATA_DIR)
     lock = running.hold(settings.DATA_DIR)
     if lock is None:
@@ -74,6 +72,8 @@ def run(arguments: list[str]) -> int:
     if missing := programs.install([programs.GRAPHVIZ]):
         print(f"Figures need Graphviz; {programs.describe_installation(missing)}", file=sys.stderr)
     if settings.IS_SHARDED:
+        from k8sarch.cli import shared_site
+
         shared_site.check_services()
     else:
         check_database(settings.DATA_DIR)
@@ -84,7 +84,7 @@ def run(arguments: list[str]) -> int:
 
     from twisted.internet.task import LoopingCall
 
-    from courses import catalogue, preview
+    from courses import preview
     from courses.accounts.retention import (
         remove_idle_visitors,
         remove_surplus_failures,
@@ -101,9 +101,9 @@ def run(arguments: list[str]) -> int:
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server
 
-    if settings.IS_SHARDED:
-        catalogue.current()  # load it now, so that the first class does not wait
-    steps = warming.warming_up()
+    if options.warm_up or settings.IS_SHARDED:
+        load_site()
+    steps = warming.warming_up(warming.expected_lessons() if options.warm_up else [])
 
     def warm_up() -> None:
         """Prepare shared data for some milliseconds. In between, the server answers requests."""
@@ -183,7 +183,7 @@ def parsed(arguments: list[str]) -> argparse.Namespace:
         "--no-warm-up",
         action="store_false",
         dest="warm_up",
-        help="prepare each lesson when it is first opened, instead of all lessons after the start",
+        help="do not prepare the first lesson and the lessons of active classes after the start",
     )
     options = parser.parse_args(arguments)
     options.name = [name.lower() for name in options.name]
@@ -299,6 +299,19 @@ def prepare_release(data: Path) -> None:
     if (stamp := load_release(earlier)) != earlier:
         with suppress(OSError):
             path.write_bytes(stamp)
+
+
+def load_site() -> None:
+    """Import the views and read the lessons, which would otherwise block the event loop at the first request.
+    Exits if a lesson is invalid."""
+    import k8sarch.urls  # noqa: F401
+    from courses import catalogue
+    from courses.catalogue.lesson import LessonError
+
+    try:
+        catalogue.current()
+    except LessonError as error:
+        sys.exit(f"The lessons cannot be read: {error}")
 
 
 def seed_demo_class() -> dict[str, str | None]:

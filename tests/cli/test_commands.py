@@ -16,7 +16,8 @@ from websockets.sync.client import ClientConnection, connect
 
 from k8sarch import settings as site_settings
 from k8sarch.asgi import NOT_FOUND, application
-from k8sarch.cli import COMMANDS, addresses, environment
+from k8sarch.cli import COMMANDS, addresses, environment, up
+from k8sarch.cluster import release
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT, Server
@@ -247,6 +248,24 @@ def test_port_is_free_only_without_a_listener():
         assert not addresses.is_free("127.0.0.1", port)
         assert not addresses.is_free("0.0.0.0", port)
     assert addresses.is_free("127.0.0.1", port)
+
+
+def test_release_stamp_is_repaired_and_optional(tmp_path):
+    expected, stamp = release(), tmp_path / "release-stamp"
+    stamp.write_bytes(b"\xff damaged")
+
+    up.prepare_release(tmp_path)
+    assert stamp.read_text().split()[0] == release() == expected
+
+    up.prepare_release(stamp)  # not a folder, so nothing can be read or written
+    assert release() == expected
+
+
+def test_start_ends_with_a_message_if_the_lessons_are_invalid(settings, tmp_path):
+    settings.LESSON_CONTENT = tmp_path
+
+    with pytest.raises(SystemExit, match="The lessons cannot be read: .* there is no course here"):
+        up.load_site()
 
 
 @pytest.fixture(scope="module")

@@ -47,7 +47,7 @@ class Server:
 
     def __init__(self, data: Path, *options: str, warm_up: bool = False) -> None:
         self.data = data
-        # The warm-up takes more CPU time than the start, for lessons that most tests never open.
+        # The warm-up takes CPU time for a lesson that most tests never open.
         self.options = options if warm_up else (*options, "--no-warm-up")
         self.port = 0
         self.output: list[str] = []

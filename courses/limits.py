@@ -128,7 +128,7 @@ CERTIFICATES_SHOWN = 240
 WALL_PERIOD_SECONDS = 0.5
 """Shortest time between two updates of a wall."""
 
-WALLS_CORE_SHARE = 0.05
+WALLS_CORE_SHARE = 0.02
 """The share of a core that the walls of a process may use together. With more classes, updates are slower."""
 
 WALL_PERIOD_SECONDS_MAX = 3.0
@@ -136,6 +136,10 @@ WALL_PERIOD_SECONDS_MAX = 3.0
 
 WALL_REFRESH_SECONDS = 1.0
 """How often a wall reads the clusters when there was no notice."""
+
+LIVE_CLASS_SECONDS = 30
+"""How often a class with open pages is read in full. What another process writes without a notice appears
+this late."""
 
 WALL_UNACKNOWLEDGED_MAX = 4
 """Messages that a console may leave unacknowledged. Then the server waits, and sends only the current state

@@ -25,6 +25,7 @@ from k8sarch.sharding.process import process
 lock = threading.Lock()
 latest = 0  # number of the last notice about any class
 numbers: dict[str, int] = {}  # group → number of its last notice
+received: dict[int, int] = {}  # class → how many notices other processes have sent about it
 loop: asyncio.AbstractEventLoop | None = None  # runs the sockets of this process
 sending: set[asyncio.Task[None]] = set()  # an event loop keeps only weak references to its tasks
 
@@ -52,6 +53,11 @@ def latest_number() -> int:
 def number_of(group: str) -> int:
     """The number of the last notice to a group of `group_of` or `learners_group_of`."""
     return numbers.get(group, 0)
+
+
+def count_received(classroom_id: int) -> int:
+    """How many notices about a class came from other processes."""
+    return received.get(classroom_id, 0)
 
 
 async def listen(group: str, channel: str) -> None:
@@ -95,7 +101,12 @@ def _refresh_here(classroom_id: int, learner_groups: list[str] | None) -> None:
         _notify(group, "class.changed")
 
 
-broadcast.on("notice", _refresh_here)
+def _receive(classroom_id: int, learner_groups: list[str] | None) -> None:
+    received[classroom_id] = count_received(classroom_id) + 1
+    _refresh_here(classroom_id, learner_groups)
+
+
+broadcast.on("notice", _receive)
 
 
 def _count(*groups: str) -> None:

@@ -4,13 +4,26 @@ from django.contrib.auth.models import AnonymousUser, User
 from django.db.models import Count, QuerySet
 
 from courses.models import Classroom, Membership
+from k8sarch.database.prepared import Prepared
 
 
 def taught_by(user: User | AnonymousUser) -> QuerySet[Classroom]:
     """The classes that this user teaches. Empty for visitors and disabled accounts."""
     if not user.is_authenticated:
         return Classroom.objects.none()
-    return Classroom.objects.filter(instructors=user.pk, instructors__is_active=True)
+    return _taught_by(user.pk)
+
+
+def _taught_by(user_id: int) -> QuerySet[Classroom]:
+    return Classroom.objects.filter(instructors=user_id, instructors__is_active=True)
+
+
+TAUGHT = Prepared(lambda user_id, class_id: _taught_by(user_id).filter(pk=class_id).values_list("pk"))
+
+
+def still_teaches(user: User | AnonymousUser, class_id: int) -> bool:
+    """Whether a class that was in `taught_by(user)` still is. Cheap enough for each update of a page."""
+    return bool(TAUGHT.rows(user_id=user.pk, class_id=class_id))
 
 
 def managed_by(user: User | AnonymousUser) -> QuerySet[Classroom]:

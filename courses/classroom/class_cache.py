@@ -1,4 +1,4 @@
-"""Cache the state of a class for all pages that show it: class bars, consoles and projectors.
+"""Cache the state of a class for the class bars of all its learners.
 
 A newer notice for its group invalidates an entry. An entry also expires after `seconds`, because notices of
 other processes may be lost. Inside a transaction nothing is cached, because its changes are announced only

@@ -19,7 +19,8 @@ from django.db import DatabaseError
 from courses import rights
 from courses.classroom import presence
 from courses.classroom.faults import class_faults
-from courses.classroom.render_thread import in_render_thread, start_rendering, stop_rendering
+from courses.classroom.live_class import live_class
+from courses.classroom.render_thread import start_rendering, stop_rendering
 from courses.limits import (
     WALL_PERIOD_SECONDS,
     WALL_PERIOD_SECONDS_MAX,
@@ -27,7 +28,7 @@ from courses.limits import (
     WALLS_CORE_SHARE,
 )
 from courses.models import Classroom
-from courses.notices import group_of, latest_number, listen, stop_listening
+from courses.notices import group_of, listen, stop_listening
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import GONE
 
@@ -46,7 +47,7 @@ class LiveClassConsumer(PromptConsumer):
         await self.accept()
         self.updates: asyncio.Task[None] | None = None
         self.notified = asyncio.Event()
-        self.since = latest_number()  # updates must be as new as this notice
+        self.since = time.monotonic()  # the next update must show all changes before this time
         self.shown: dict[str, str] = {}
         self.class_id: int = self.scope["url_route"]["kwargs"]["class_id"]
         classroom = await sync_to_async(self.classroom)()
@@ -73,14 +74,18 @@ class LiveClassConsumer(PromptConsumer):
         """Ignore messages."""
 
     async def progress_changed(self, event: dict[str, Any]) -> None:
+        self.since = time.monotonic()
         self.notified.set()
 
     async def send_updates(self) -> None:
         """Send changed parts until the viewer leaves or no longer teaches this class."""
+        model = live_class(self.class_id)
         while await self.ready():
+            since = max(self.since, time.monotonic() - WALL_PERIOD_SECONDS / 2)
             try:
-                await sync_to_async(class_faults.update_curves)(class_id=self.class_id)
-                html = await in_render_thread(self.update)()
+                html = await model.read(self.update, since=since)
+            except Classroom.DoesNotExist:
+                html = None
             except DatabaseError:
                 log.exception("could not read class %d; its pages will try again", self.class_id)
                 presence.mark_present(self.class_id)  # otherwise a long outage would release the clocks
@@ -90,20 +95,24 @@ class LiveClassConsumer(PromptConsumer):
                 return
             if html:
                 await self.send(text_data=html)
-            await asyncio.sleep(seconds_until_update(time.monotonic(), wall_period()))
+            now = time.monotonic()
+            due = now + WALL_REFRESH_SECONDS - now % WALL_REFRESH_SECONDS  # the same for all views
+            await asyncio.sleep(seconds_until_update(now, wall_period()))
             with suppress(TimeoutError):
-                await asyncio.wait_for(self.notified.wait(), WALL_REFRESH_SECONDS - WALL_PERIOD_SECONDS)
+                async with asyncio.timeout(due - time.monotonic()):
+                    await self.notified.wait()
             self.notified.clear()
-            self.since = latest_number()
 
-    def update(self) -> str | None:
-        """Return `changed_html`, and measure its CPU time. One slow update does not count: the first one
-        loads the templates."""
+    def update(self, classroom: Classroom) -> str | None:
+        """Return `changed_html`, or None if the viewer no longer teaches the class, and measure its CPU time.
+        One slow update does not count: the first one loads the templates."""
+        if not rights.still_teaches(self.user, self.class_id):  # not followed: any process may revoke it
+            return None
         started = time.thread_time()
-        html = self.changed_html()
+        html = self.changed_html(classroom)
         duration = time.thread_time() - started
         self.cost, self.last_cost = min(duration, self.last_cost), duration
-        return html and without_indentation(html)
+        return without_indentation(html)
 
     async def ready(self) -> bool:
         """Wait until the viewer can receive an update. False ends the socket."""
@@ -117,17 +126,14 @@ class LiveClassConsumer(PromptConsumer):
         """The class, or None if the viewer does not teach it."""
         return rights.taught_by(self.user).filter(pk=self.class_id).first()
 
-    def changed_html(self) -> str | None:
-        """The HTML of every changed part; None if the viewer no longer teaches the class."""
-        classroom = self.classroom()
-        if classroom is None:
-            return None
-        parts = self.parts(classroom)
+    def changed_html(self, classroom: Classroom) -> str:
+        """The HTML of every changed part."""
+        parts = self.render_parts(classroom)
         changed = [html for key, html in parts.items() if self.shown.get(key) != html]
         self.shown = parts
         return "".join(changed)
 
-    def parts(self, classroom: Classroom) -> dict[str, str]:
+    def render_parts(self, classroom: Classroom) -> dict[str, str]:
         """All parts of the page by key."""
         raise NotImplementedError
 
@@ -155,6 +161,6 @@ def seconds_until_update(now: float, period: float = WALL_PERIOD_SECONDS) -> flo
 class PresenceConsumer(LiveClassConsumer):
     """Keeps an instructor connected while they read another page about the class, such as the gradebook."""
 
-    def parts(self, classroom: Classroom) -> dict[str, str]:
+    def render_parts(self, classroom: Classroom) -> dict[str, str]:
         presence.mark_present(classroom.pk)
         return {"presence": "<!-- connected -->"}

@@ -17,6 +17,7 @@ from django.urls import reverse
 from django.utils.functional import SimpleLazyObject
 from django.utils.safestring import SafeString
 
+from courses.classroom.memo import followed
 from courses.classroom.wall.tiles import Tile, Wall, wall_of
 from courses.models import Classroom, Membership
 from k8sarch.site.htmx import HtmxRequest
@@ -25,26 +26,27 @@ from k8sarch.site.htmx import HtmxRequest
 class ConsoleState:
     """What one console shows: the class, the instructor, and the selected learner or None.
 
-    Without `wall`, the wall is read when a template first uses it.
+    The wall is read when it is first used.
     """
 
     def __init__(
-        self,
-        classroom: Classroom,
-        user: User | AnonymousUser,
-        chosen: Membership | None = None,
-        wall: Wall | None = None,
+        self, classroom: Classroom, user: User | AnonymousUser, chosen: Membership | None = None
     ) -> None:
-        self.classroom, self.user, self.chosen, self._wall = classroom, user, chosen, wall
+        self.classroom, self.user, self.chosen = classroom, user, chosen
 
     @cached_property
     def wall(self) -> Wall:
-        return self._wall or wall_of(self.classroom)
+        return wall_of(self.classroom)
 
     @property
     def tile(self) -> Tile | None:
         """The tile of the selected learner."""
-        return self.wall.tile_of(self.chosen.learner_id) if self.chosen else None
+        return _tile_of(self.classroom, self.chosen.learner_id) if self.chosen else None
+
+
+@followed
+def _tile_of(classroom: Classroom, learner_id: str) -> Tile | None:
+    return wall_of(classroom).tile_of(learner_id)
 
 
 class Selection(Enum):
@@ -71,9 +73,10 @@ class ConsolePart(Protocol):
     """When this selection changes, the whole part is replaced and its fields are emptied."""
 
     def get_context(self, state: ConsoleState) -> dict[str, Any]:
-        """Return what the templates need besides `classroom`, `user`, `chosen`, `wall` and `tile`.
+        """Return what the templates need besides `classroom`, `user`, `chosen` and `tile`.
 
-        This runs at least once a second for each console, so use two or three queries at most.
+        An open console calls this again when a table that the part has read changes. Read the time and
+        the memory of the process through `memo.polled` functions, or the part will not follow them.
         """
         return {}
 
@@ -83,7 +86,6 @@ def _build_context(part: ConsolePart, state: ConsoleState) -> dict[str, Any]:
         "classroom": state.classroom,
         "user": state.user,
         "chosen": state.chosen,
-        "wall": SimpleLazyObject(lambda: state.wall),
         "tile": SimpleLazyObject(lambda: state.tile) if state.chosen else None,
         **part.get_context(state),
     }

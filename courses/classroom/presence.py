@@ -7,6 +7,7 @@ again, so that open consoles can reconnect.
 
 import time
 
+from courses.classroom.memo import followed, polled
 from courses.limits import ABSENCE_SECONDS, LEFT_AFTER_SECONDS
 from courses.models import Classroom, Membership
 from k8sarch.sandbox.web import open_sockets
@@ -52,3 +53,14 @@ def has_learner(owner: str) -> bool:
 def present_members(classroom: Classroom) -> list[Membership]:
     """The members of a class who have not left, in the order in which they joined."""
     return [member for member in classroom.memberships.order_by("pk") if has_learner(member.learner_id)]
+
+
+@polled
+def present_learners(classroom: Classroom) -> frozenset[str]:
+    """The learner IDs of `present_members`."""
+    return frozenset(filter(has_learner, _learners_of(classroom)))
+
+
+@followed
+def _learners_of(classroom: Classroom) -> list[str]:
+    return list(classroom.memberships.values_list("learner_id", flat=True))

@@ -1,7 +1,7 @@
 """Record the wall of every class that has open pages, even if no instructor watches.
 
 There is one asyncio task for each class, in the process that runs the sandboxes. Sockets call `attend` and
-`leave`. Everything else comes from the database, so a restart loses only a few seconds.
+`leave`. Everything else comes from the `LiveClass`, so a restart loses only a few seconds.
 """
 
 import asyncio
@@ -15,10 +15,11 @@ from asgiref.sync import sync_to_async
 from django.db import DatabaseError
 from django.utils import timezone
 
-from courses.classroom import pace
+from courses.classroom import pace, presence
+from courses.classroom.live_class import LiveClass, live_class
+from courses.classroom.memo import followed
 from courses.classroom.recording import sessions
 from courses.classroom.recording.frames import MemberState, current_frame, pack, without_cluster_times
-from courses.classroom.render_thread import in_render_thread
 from courses.limits import (
     SESSION_FRAME_SECONDS,
     SESSION_IDLE_SECONDS,
@@ -28,6 +29,7 @@ from courses.limits import (
 from courses.models import Classroom
 
 log = logging.getLogger(__name__)
+running_session = followed(sessions.running)
 
 
 @dataclass(slots=True)
@@ -84,11 +86,12 @@ class Recorder:
 
     async def record(self, class_id: int, attended: AttendedClass) -> None:
         """Record the class until nothing has happened for a long time."""
+        model = live_class(class_id)
         while (remaining := SESSION_IDLE_SECONDS - (time.monotonic() - attended.changed_at)) > 0:
             attended.page_opened.clear()
             if attended.sockets:
                 await self.release_if_abandoned(class_id)
-                await in_render_thread(self.record_frame)(class_id, attended)
+                await self.try_to_record(model, attended)
                 await asyncio.sleep(SESSION_REFRESH_SECONDS)
             else:
                 with suppress(TimeoutError):
@@ -100,25 +103,27 @@ class Recorder:
 
     async def release_if_abandoned(self, class_id: int) -> None:
         """Return the clocks to the learners if no instructor is connected."""
+        if presence.has_instructor(class_id):
+            return
         try:
             await sync_to_async(pace.release_if_abandoned)(class_id)
         except DatabaseError:  # a busy disk; the next check tries again
             log.warning("the clocks of class %d were not released", class_id, exc_info=True)
 
-    def record_frame(self, class_id: int, attended: AttendedClass) -> None:
-        """Save the wall if it changed. Begin a session if none is running and a page was opened."""
+    async def try_to_record(self, model: LiveClass, attended: AttendedClass) -> None:
         try:
-            self._record_frame(Classroom.objects.get(pk=class_id), attended)
+            await model.read(self.record_frame, attended)
         except Classroom.DoesNotExist:
             attended.sockets.clear()
         except DatabaseError:  # a busy disk; the next check tries again
-            log.warning("the wall of class %d was not saved", class_id, exc_info=True)
+            log.warning("the wall of class %d was not saved", model.class_id, exc_info=True)
 
-    def _record_frame(self, classroom: Classroom, attended: AttendedClass) -> None:
+    def record_frame(self, classroom: Classroom, attended: AttendedClass) -> None:
+        """Save the wall if it changed. Begin a session if none is running and a page was opened."""
         now = time.monotonic()
         if attended.has_console:
             attended.changed_at = now
-        session = sessions.running(classroom.pk)
+        session = running_session(classroom.pk)
         if attended.has_new_page:
             session = sessions.begin_automatically(classroom=classroom)
             attended.has_new_page = False
@@ -130,10 +135,12 @@ class Recorder:
         if session.pk != attended.session_id:
             attended.session_id, attended.last_frame = session.pk, None
         frame = current_frame(classroom)
+        if frame == attended.last_frame:
+            return
         is_changed = attended.last_frame is None or without_cluster_times(frame) != without_cluster_times(
             attended.last_frame
         )
-        has_moved = frame != attended.last_frame and now - attended.frame_saved_at >= SESSION_FRAME_SECONDS
+        has_moved = now - attended.frame_saved_at >= SESSION_FRAME_SECONDS
         if is_changed:
             attended.changed_at = now
         if frame and (is_changed or has_moved):

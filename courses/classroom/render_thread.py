@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
 from functools import wraps
+from inspect import unwrap
 from typing import Any, ParamSpec, TypeVar
 
 from asgiref.sync import sync_to_async
@@ -31,6 +32,7 @@ def in_render_thread(render: Callable[P, R]) -> Callable[P, Coroutine[Any, Any, 
 
 def metered(render: Callable[P, R]) -> Callable[P, R]:
     """Add the CPU time of `render` to the meter."""
+    owner = getattr(unwrap(render), "__self__", None)
 
     @wraps(render)
     def wrapper(*args: P.args, **kwargs: P.kwargs) -> R:
@@ -38,9 +40,7 @@ def metered(render: Callable[P, R]) -> Callable[P, R]:
         try:
             return render(*args, **kwargs)
         finally:
-            meter.note(
-                f"look of {type(getattr(render, '__self__', None)).__name__}", time.thread_time() - started
-            )
+            meter.note(f"look of {type(owner).__name__}", time.thread_time() - started)
 
     return wrapper
 

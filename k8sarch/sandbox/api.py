@@ -237,16 +237,14 @@ async def show_branch(sandbox_id: UUID, branch: str, at: int) -> None:
 def summaries(owners: list[str]) -> dict[str, dict[str, Any]]:
     """Map each owner to a summary of the cluster they used last: {sandbox_id, name, lesson, alive, is_open,
     attempt, branch, control_planes, workers, success, ready, desired, at}. `is_open` says whether a page
-    shows it. A cluster that is not in memory has only its position."""
+    shows it. This reads only the database, which has the position; `with_live_state` adds the rest."""
     found = {}
     for owner, record in store.owners_sandboxes(owners).items():
-        sandbox = host.worker.sandboxes.get(record.id)
-        glance = None if sandbox is None else summary_of(sandbox)
         found[owner] = {
             "sandbox_id": record.id,
             "name": record.name,
             "lesson": record.lesson,
-            "alive": glance is not None,
+            "alive": False,
             "is_open": False,
             "attempt": record.attempt,
             "branch": record.branch,
@@ -256,8 +254,16 @@ def summaries(owners: list[str]) -> dict[str, dict[str, Any]]:
             "ready": 0,
             "desired": 0,
             "at": record.position,
-            **(glance or {}),
         }
+    return found
+
+
+async def with_live_state(saved: dict[str, dict[str, Any]]) -> dict[str, dict[str, Any]]:
+    """Return a copy of `summaries` with the current state of the clusters that are in memory."""
+    found = dict(saved)
+    for owner, summary in saved.items():
+        if (sandbox := host.worker.sandboxes.get(summary["sandbox_id"])) is not None:
+            found[owner] = {**summary, "alive": True, **summary_of(sandbox)}
     return found
 
 
@@ -581,7 +587,7 @@ class Recovered:
     is_over: bool
 
 
-def recovery(sandbox_id: UUID, attempt: int, branch: str, at: int, before: int) -> Recovered | None:
+async def recovery(sandbox_id: UUID, attempt: int, branch: str, at: int, before: int) -> Recovered | None:
     """Describe how a branch recovered from a fault at the instant `at`. The curve starts `before`
     microseconds earlier. Returns None if the branch is not in memory."""
     sandbox = host.worker.sandboxes.get(sandbox_id)
@@ -589,6 +595,7 @@ def recovery(sandbox_id: UUID, attempt: int, branch: str, at: int, before: int) 
     last = scheduled_faults.end_of_branch(sandbox, found) if sandbox and found else None
     if sandbox is None or found is None or last is None:
         return None
+    sandbox.absorb()  # between two frames, the projection is behind the clock
     end, projection = last
     affected = affected_nodes(line for instant, line in found.tape.lines if instant == at)
     curve, marks = projection.recovery.since(at, before, affected)

@@ -294,14 +294,14 @@ async def test_recovery_curve_follows_the_faulted_branch(outcomes):
     await host.travel(record.id, Go(at - 5 * SECOND))
     while host.worker.sandboxes[record.id].timeline.seek is not None:
         host.worker.tick(0.0)
-    recovered = sandboxes.recovery(record.id, 1, "A", at, 10 * SECOND)
+    recovered = await sandboxes.recovery(record.id, 1, "A", at, 10 * SECOND)
 
     assert recovered.reached >= 60 * SECOND
     assert recovered.curve[0] == [-10 * SECOND, 100]
     assert min(success for _, success in recovered.curve) < 100
     assert 40 * SECOND < recovered.marks["silent"] < 60 * SECOND
     assert "worker-2 is now Unknown" in recovered.events[1][1]
-    assert sandboxes.recovery(record.id, 2, "A", at, 0) is None
+    assert await sandboxes.recovery(record.id, 2, "A", at, 0) is None
     assert (await BranchRecord.objects.aget()).end >= at
 
 
@@ -313,7 +313,7 @@ async def test_recovery_marks_ignore_the_learners_own_fault(outcomes):
     at = await schedule([record], event=6)
     await until(lambda: outcomes and not sandbox.is_moving)
     nodes = sandbox.projection.tables["nodes"]
-    marks = sandboxes.recovery(record.id, 1, "A", at, 0).marks
+    marks = (await sandboxes.recovery(record.id, 1, "A", at, 0)).marks
 
     assert at < nodes["worker-1"]["since"] < nodes["worker-2"]["since"], "the learner's was silent first"
     assert marks["silent"] == nodes["worker-2"]["since"] - at

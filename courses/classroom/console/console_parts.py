@@ -7,9 +7,12 @@ from django.utils.translation import gettext as _
 from courses import catalogue
 from courses.classroom import plans
 from courses.classroom.console import notes, selected_learner
+from courses.classroom.memo import followed
 from courses.classroom.parts import ConsolePart, ConsoleState, Selection
+from courses.classroom.wall.tiles import rows_of
+from courses.learning import reports
 from courses.limits import NOTES_SHOWN
-from courses.models import HOLD_STEPS, LessonProgress, Pace
+from courses.models import HOLD_STEPS, Classroom, LessonProgress, Pace
 
 RECENT_ACTIONS = 8
 
@@ -82,10 +85,18 @@ class LearnerPart(ConsolePart):
 
 
 class MisconceptionsPart(ConsolePart):
-    """Counts of misconceptions, without names. The template reads them from the wall."""
+    """Counts of misconceptions, without names."""
 
     name = "side_misconceptions"
     live_templates = ("side_misconceptions",)
+
+    def get_context(self, state: ConsoleState) -> dict[str, Any]:
+        return {"misconceptions": misconceptions_in(state.classroom)}
+
+
+@followed
+def misconceptions_in(classroom: Classroom) -> tuple[tuple[str, int], ...]:
+    return reports.aggregates(rows_of(classroom)).misconceptions
 
 
 class NotesPart(ConsolePart):

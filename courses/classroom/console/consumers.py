@@ -11,6 +11,7 @@ import json
 from urllib.parse import parse_qs
 
 from django.conf import settings
+from django.contrib.auth.models import AnonymousUser, User
 from django.template.loader import render_to_string
 
 from courses import rights
@@ -18,17 +19,21 @@ from courses.classroom import parts, presence
 from courses.classroom.console.forms import ConsoleForm
 from courses.classroom.console.registry import PARTS
 from courses.classroom.consumers import LiveClassConsumer
+from courses.classroom.memo import followed
 from courses.classroom.recorder import recorder
-from courses.classroom.wall.tiles import WALLS, Tile, Wall
+from courses.classroom.wall.tiles import Tile, Wall, wall_of
 from courses.limits import WALL_ACKNOWLEDGE_SECONDS, WALL_MESSAGE_CHARACTERS_MAX, WALL_UNACKNOWLEDGED_MAX
 from courses.models import Classroom
 from k8sarch.sharding.process import process
 from k8sarch.site.limits import TRY_AGAIN
 
+member_of = followed(rights.member_of)
+
 
 class ConsoleConsumer(LiveClassConsumer):
     async def connect(self) -> None:
         self.sent_tiles: dict[str, tuple[Tile, bool]] | None = None
+        self.sent_counts: tuple[int, ...] = ()
         self.sent_order: list[str] = []
         self.shown_learner_id = ""  # the selected learner that the page shows
         self.lesson: str | None = None  # the class's lesson at the last update
@@ -92,21 +97,22 @@ class ConsoleConsumer(LiveClassConsumer):
         self.unacknowledged += 1
         await super().send(text_data=text_data, bytes_data=bytes_data, close=close)
 
-    def changed_html(self) -> str | None:
-        classroom = self.classroom()
-        if classroom is None:
-            return None
-        presence.mark_present(self.class_id)
-        wall = WALLS.of(self.class_id, self.since)
-        if wall is None:
-            return None
-        chosen = rights.member_of(classroom, self.learner_id)
-        state = parts.ConsoleState(classroom, self.user, chosen, wall)
-        live = {name: render_live_part(name, wall=wall) for name in ("facts", "empty_wall", "shown_as_tiles")}
+    def render_parts(self, classroom: Classroom) -> dict[str, str]:
+        live, wall = dict(self.shown), wall_of(classroom)
         for part in PARTS:
-            live |= parts.render_live_templates(part, state, self.csrf_token)
-        changed = [html for name, html in live.items() if self.shown.get(name) != html]
-        self.shown = live
+            live |= render_templates(part, classroom, self.user, self.learner_id, self.csrf_token)
+        if wall.counts != self.sent_counts:
+            self.sent_counts = wall.counts
+            live |= {
+                name: render_live_part(name, wall=wall) for name in ("facts", "empty_wall", "shown_as_tiles")
+            }
+        return live
+
+    def changed_html(self, classroom: Classroom) -> str:
+        presence.mark_present(self.class_id)
+        wall, chosen = wall_of(classroom), member_of(classroom, self.learner_id)
+        state = parts.ConsoleState(classroom, self.user, chosen)
+        changed = super().changed_html(classroom)
         selections = self.take_changed_selections(classroom)
         replaced = [
             parts.render_replacement(part, state, self.csrf_token)
@@ -114,7 +120,7 @@ class ConsoleConsumer(LiveClassConsumer):
             if part.depends_on in selections
         ]
         return "".join(
-            [*replaced, *changed, *self.tiles(classroom, wall, chosen.learner_id if chosen else "")]
+            [*replaced, changed, *self.tiles(classroom, wall, chosen.learner_id if chosen else "")]
         )
 
     def take_changed_selections(self, classroom: Classroom) -> set[parts.Selection]:
@@ -154,6 +160,19 @@ class ConsoleConsumer(LiveClassConsumer):
     def csrf_token(self) -> str:
         """The token for forms in these parts, from the browser's own cookie."""
         return self.scope.get("cookies", {}).get(settings.CSRF_COOKIE_NAME, "")
+
+
+@followed
+def render_templates(
+    part: parts.ConsolePart,
+    classroom: Classroom,
+    user: User | AnonymousUser,
+    learner_id: str,
+    csrf_token: str,
+) -> dict[str, str]:
+    """Render the live templates of a part for a console on which that learner is selected."""
+    state = parts.ConsoleState(classroom, user, member_of(classroom, learner_id))
+    return parts.render_live_templates(part, state, csrf_token)
 
 
 def render_live_part(name: str, **context: object) -> str:

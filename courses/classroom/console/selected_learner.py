@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import formats
+from courses.classroom.memo import followed, polled
 from courses.models import LearnerAction, LessonProgress, Step
 from k8sarch.sandbox import api as sandboxes
 
@@ -35,11 +36,13 @@ def describe_progress(progress: LessonProgress | None, class_lesson: str) -> str
     return _("At %(step)s of %(lesson)s for %(time)s.") % values
 
 
+@polled
 def time_since(instant: datetime) -> str:
     """Format the time since `instant`. Rounded, so that the text does not change at every update."""
     return formats.format_duration((timezone.now() - instant).total_seconds() // 10 * 10)
 
 
+@followed
 def recent_actions(learner_id: str, count: int) -> list[RecentAction]:
     """The learner's latest actions in words, the newest first."""
     return actions_by_learner([learner_id]).get(learner_id, [])[:count]

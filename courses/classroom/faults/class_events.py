@@ -53,7 +53,7 @@ def advance(*, classroom: Classroom) -> None:
         )
         clusters = sandboxes.clusters_in_lesson(owners, lesson.number)
         _send_to_event([each for each in clusters if each not in reached], lesson)
-    class_faults.update_curves(class_id=classroom.pk, is_due=True)
+    class_faults.update_curves(class_id=classroom.pk)
     affected = class_fault.outcomes.filter(state=FaultOutcome.DONE)
     arrived = affected.filter(arrived__gte=class_fault.event).count()
     if arrived * 2 > affected.count():

@@ -6,7 +6,7 @@ open; it can be called at any time.
 """
 
 import threading
-import time
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from asgiref.sync import async_to_sync
@@ -20,6 +20,7 @@ from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
 from courses.classroom import pace, presence
 from courses.classroom.faults.forms import FaultCommands
+from courses.classroom.memo import followed
 from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import events, sessions
 from courses.errors import Refused
@@ -28,7 +29,6 @@ from courses.learning import progress
 from courses.limits import (
     CLASS_FAULTS_MAX,
     CURVE_BEFORE_SECONDS,
-    CURVE_REFRESH_SECONDS,
     CURVE_SECONDS,
     LEARNERS_MAX,
 )
@@ -46,7 +46,6 @@ from k8sarch.sandbox.api import Outcome
 from k8sarch.sandbox.checks import Named
 
 NAME_PREFIX = "class_fault/"
-curves_updated_at: dict[int, float] = {}  # class → monotonic time of the last update of its curves
 scheduling = threading.Lock()  # held while a fault has rows but is not scheduled yet
 
 
@@ -280,38 +279,60 @@ def _resume(classroom: Classroom) -> None:
         async_to_sync(sandboxes.resume_faults)([each for each in ids if pending.get(each) == name])
 
 
-def update_curves(*, class_id: int, is_due: bool = False) -> None:
-    """Update the recovery curves and events of the class's faults, at most once a second unless it
-    `is_due`.
-    """
-    now = time.monotonic()
-    if not is_due and now - curves_updated_at.get(class_id, -CURVE_REFRESH_SECONDS) < CURVE_REFRESH_SECONDS:
-        return
-    curves_updated_at[class_id] = now
-    limit = CURVE_SECONDS * SECOND
-    is_changing = Q(reached__lt=limit) | Q(arrived__lt=F("fault__event"))
+class OpenCurve(NamedTuple):
+    """An outcome that can still change. `at` and `event` are those of its fault."""
+
+    pk: int
+    sandbox: UUID
+    attempt: int
+    branch: str
+    reached: int
+    arrived: int
+    events: list[list[Any]]
+    at: int
+    event: int
+
+
+def update_curves(*, class_id: int) -> None:
+    """Update the recovery curves and events of the class's faults now."""
+    if grown := async_to_sync(read_curves)(open_curves(class_id)):
+        save_curves(grown)
+
+
+@followed
+def open_curves(class_id: int) -> list[OpenCurve]:
+    is_changing = Q(reached__lt=CURVE_SECONDS * SECOND) | Q(arrived__lt=F("fault__event"))
     rows = FaultOutcome.objects.filter(is_changing, fault__classroom=class_id, state=FaultOutcome.DONE)
-    changed = []
-    rows = rows.select_related("fault").defer("curve", "prepared", "marks")  # large, and replaced below
-    for row in rows.order_by("-pk")[:LEARNERS_MAX]:
-        recovery = sandboxes.recovery(
-            row.sandbox, row.attempt, row.branch, row.fault.at, CURVE_BEFORE_SECONDS * SECOND
+    values = rows.annotate(at=F("fault__at"), event=F("fault__event")).values_list(*OpenCurve._fields)
+    return [OpenCurve(*each) for each in values.order_by("-pk")[:LEARNERS_MAX]]
+
+
+async def read_curves(rows: list[OpenCurve]) -> dict[int, dict[str, Any]]:
+    """Read the clusters of these outcomes. Returns the new fields of those that changed, by key."""
+    limit, grown = CURVE_SECONDS * SECOND, {}
+    for row in rows:
+        recovery = await sandboxes.recovery(
+            row.sandbox, row.attempt, row.branch, row.at, CURVE_BEFORE_SECONDS * SECOND
         )
         if recovery is None:
             continue
-        has_arrived = recovery.is_over or len(recovery.events) >= row.fault.event
-        arrived = row.fault.event if has_arrived else row.arrived
-        # The projection can lag behind the clock, so check for new events even if the clock has not moved.
-        is_further = (recovery.reached, len(recovery.events)) > (row.reached, len(row.events))
-        if not is_further and arrived == row.arrived:
-            continue
-        row.reached, row.arrived, row.events = min(recovery.reached, limit), arrived, recovery.events
-        row.curve = [point for point in recovery.curve if point[0] <= limit]
-        row.marks = {what: at for what, at in recovery.marks.items() if at <= limit}
-        changed.append(row)
-    FaultOutcome.objects.bulk_update(
-        changed, ["reached", "arrived", "events", "curve", "marks"], batch_size=50
-    )
+        arrived = row.event if recovery.is_over or len(recovery.events) >= row.event else row.arrived
+        reached = min(recovery.reached, limit)
+        if (reached, len(recovery.events)) > (row.reached, len(row.events)) or arrived != row.arrived:
+            grown[row.pk] = {
+                "reached": reached,
+                "arrived": arrived,
+                "events": recovery.events,
+                "curve": [point for point in recovery.curve if point[0] <= limit],
+                "marks": {what: at for what, at in recovery.marks.items() if at <= limit},
+            }
+    return grown
+
+
+@transaction.atomic
+def save_curves(grown: dict[int, dict[str, Any]]) -> None:
+    for pk, fields in grown.items():
+        FaultOutcome.objects.filter(pk=pk).update(**fields)
 
 
 def show(*, class_fault: ClassFault, curves: bool) -> None:

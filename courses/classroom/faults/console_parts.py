@@ -6,11 +6,12 @@ from courses.classroom import presence
 from courses.classroom.faults import class_events, class_faults
 from courses.classroom.faults.forms import fault_buttons
 from courses.classroom.faults.recoveries import recovery_of
+from courses.classroom.memo import followed
 from courses.classroom.parts import ConsolePart, ConsoleState, Selection
 from courses.classroom.predictions import boards
 from courses.formats import SECOND
 from courses.limits import SPREAD_SECONDS
-from courses.models import Pace
+from courses.models import Classroom, Pace
 from k8sarch.sandbox import api as sandboxes
 
 
@@ -38,14 +39,21 @@ class ClassFaultPart(ConsolePart):
         context: dict[str, Any] = {"lesson": lesson}
         if lesson is not None:
             context["ready"] = fault_buttons(lesson)
-            owners = [member.learner_id for member in presence.present_members(state.classroom)]
-            behind, ahead = sandboxes.spread_in_lesson(owners, lesson.number)
-            if ahead - behind >= SPREAD_SECONDS * SECOND:
-                # In whole minutes, so that the console rarely changes.
-                context["behind"], context["ahead"] = behind // (60 * SECOND), ahead // (60 * SECOND)
+            context |= spread_of(state.classroom, lesson.number)
         class_fault = class_faults.latest(state.classroom)
         if class_fault is None:
             return {**context, "class_fault": None}
         recovery = recovery_of(class_fault)
-        left = sum(not presence.has_learner(row.membership.learner_id) for row in recovery.affected)
+        present = presence.present_learners(state.classroom)
+        left = sum(row.membership.learner_id not in present for row in recovery.affected)
         return {**context, **recovery.console_context(), "left": left}
+
+
+@followed
+def spread_of(classroom: Classroom, lesson: str) -> dict[str, int]:
+    """The times of the clusters furthest `behind` and `ahead`, in whole minutes; {} if they are close. It is
+    read again whenever their positions are saved."""
+    behind, ahead = sandboxes.spread_in_lesson(list(presence.present_learners(classroom)), lesson)
+    if ahead - behind < SPREAD_SECONDS * SECOND:
+        return {}
+    return {"behind": behind // (60 * SECOND), "ahead": ahead // (60 * SECOND)}

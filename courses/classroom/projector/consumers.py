@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from courses import rights
 from courses.classroom.consumers import LiveClassConsumer
+from courses.classroom.memo import followed, polled
 from courses.classroom.projector import content, spotlight
 from courses.classroom.public_urls import short_url
 from courses.models import Classroom, FaultOutcome
@@ -38,9 +39,19 @@ class ProjectorConsumer(LiveClassConsumer):
         self.join_url = unsign_url(query.get("join", [""])[0])
         await super().connect()
 
-    def parts(self, classroom: Classroom) -> dict[str, str]:
-        shown = content.current_content(classroom)
-        return {"shown": render_content(classroom, shown, self.join_url, self.since, oob=True)}
+    def render_parts(self, classroom: Classroom) -> dict[str, str]:
+        return {"shown": render_update(classroom, self.join_url)}
+
+
+@followed
+def render_update(classroom: Classroom, join_url: str) -> str:
+    return render_content(classroom, content.current_content(classroom), join_url, oob=True)
+
+
+@polled
+def is_joinable(classroom: Classroom) -> bool:
+    """Polled, because a join code can expire."""
+    return classroom.is_joinable
 
 
 def sign_url(url: str) -> str:
@@ -56,19 +67,12 @@ def unsign_url(text: str) -> str:
         return ""
 
 
-def render_content(
-    classroom: Classroom,
-    shown: content.Content,
-    join_url: str,
-    since: int | None = None,
-    *,
-    oob: bool = False,
-) -> str:
-    """The HTML of the projector's content. `since` is explained in `content.context_of`."""
+def render_content(classroom: Classroom, shown: content.Content, join_url: str, *, oob: bool = False) -> str:
+    """The HTML of the projector's content."""
     context = {
-        **content.context_of(classroom, shown, since),
+        **content.context_of(classroom, shown),
         "join_shown": short_url(join_url),
-        "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}") if classroom.is_joinable else "",
+        "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}") if is_joinable(classroom) else "",
         "is_here_only": not settings.CLASSROOM_HOSTS,
         "oob": oob,
     }

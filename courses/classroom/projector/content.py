@@ -16,8 +16,9 @@ from django.utils.translation import gettext as _
 from courses import catalogue
 from courses.classroom.faults.recoveries import recovery_of
 from courses.classroom.help import offers
+from courses.classroom.memo import followed, polled
 from courses.classroom.predictions import boards
-from courses.classroom.wall.tiles import WALLS, Wall, wall_of
+from courses.classroom.wall.tiles import wall_of
 from courses.models import Board, ClassFault, Classroom, FaultOutcome, Offer, Spotlight
 from k8sarch.sandbox import api as sandboxes
 
@@ -25,8 +26,10 @@ JOIN, BOARD, QUESTION, SPOTLIGHT = "join", "board", "question", "spotlight"
 CLUSTER, CURVES = "cluster", "curves"  # the two views of a class fault
 Row = Board | ClassFault | FaultOutcome | Spotlight | Offer | None
 
+is_presentable = polled(sandboxes.is_presentable)
 
-@dataclass(frozen=True, slots=True)
+
+@dataclass(frozen=True, slots=True, eq=False)  # rows with the same key may differ
 class Content:
     """The mode of a projector and its row; None for JOIN."""
 
@@ -34,6 +37,7 @@ class Content:
     row: Row = None
 
 
+@followed
 def current_content(classroom: Classroom) -> Content:
     """What the projector of this class shows now."""
     board = Board.objects.filter(classroom=classroom, closed=None).order_by("shown").last()
@@ -67,21 +71,21 @@ def current_content(classroom: Classroom) -> Content:
 def representative(class_fault: ClassFault) -> FaultOutcome | None:
     """The cluster that the projector shows for the whole class; None if no cluster can stand for it."""
     candidates = recovery_of(class_fault).candidates
-    return next((row for row in candidates if sandboxes.is_presentable(row.sandbox)), None)
+    return next((row for row in candidates if is_presentable(row.sandbox)), None)
 
 
-def context_of(classroom: Classroom, shown: Content, since: int | None = None) -> dict[str, Any]:
-    """The context of a mode's template, except `join_shown`, `qr` and `oob`. The data is current, or at least
-    as new as notice number `since`.
-    """
+def context_of(classroom: Classroom, shown: Content) -> dict[str, Any]:
+    """The context of a mode's template, except `join_shown`, `qr` and `oob`."""
     base = {"classroom": classroom, "mode": shown.mode}
     if shown.mode == JOIN:
-        return {**base, **join_context(classroom, WALLS.of(classroom.pk, since) or wall_of(classroom))}
+        return {**base, **join_context(classroom)}
     return {**base, **MODES[shown.mode](classroom, shown.row)}
 
 
-def join_context(classroom: Classroom, wall: Wall) -> dict[str, Any]:
+@followed
+def join_context(classroom: Classroom) -> dict[str, Any]:
     """Figures about the learners and their clusters."""
+    wall = wall_of(classroom)
     numbers = wall.numbers
     lesson = numbers.lesson or catalogue.current().numbered(classroom.lesson)
     figures = [(str(numbers.learners), _("in the class")), (str(wall.watched), _("clusters open now"))]

@@ -9,9 +9,9 @@ import zlib
 from dataclasses import astuple, dataclass, replace
 from typing import Any
 
+from courses.classroom.wall.tiles import rows_of, summaries_of
 from courses.learning import reports
 from courses.models import Classroom
-from courses.practice import attempts
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,8 +49,7 @@ class MemberState:
 
 def current_frame(classroom: Classroom) -> tuple[MemberState, ...]:
     """The class now: raised hands first, in order, then the others by urgency."""
-    rows = reports.class_rows(classroom)
-    summaries = attempts.summaries_for([classroom], [row.learner_id for row in rows])
+    rows, summaries = rows_of(classroom), summaries_of(classroom)
     with_hand = sorted((row for row in rows if row.hand), key=_raised)
     others = [row for row in rows if not row.hand]
     return tuple(_member_state(row, summaries.get(row.learner_id)) for row in (*with_hand, *others))

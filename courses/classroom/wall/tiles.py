@@ -7,21 +7,21 @@ from functools import lru_cache
 from statistics import median
 from typing import Any
 
+from asgiref.sync import async_to_sync
 from django.utils import timezone
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from courses import formats
 from courses.classroom import presence
-from courses.classroom.class_cache import ClassCache
+from courses.classroom.memo import followed, polled
 from courses.classroom.wall.glyph import Box, cluster_boxes
 from courses.classroom.wall.sparklines import Sparklines
 from courses.learning import needs, reports
 from courses.learning.reports import Aggregates, LearnerRow
-from courses.limits import WALL_PERIOD_SECONDS
 from courses.models import Classroom
-from courses.notices import group_of
 from courses.practice import attempts
+from k8sarch.sandbox import api as sandboxes
 
 SPARKLINES = Sparklines()
 """The sparklines of answered requests, for all walls of this process."""
@@ -90,13 +90,40 @@ class Wall:
         count = len(self.tiles)
         return _("%(count)d tiles") % {"count": count} if count > 1 else _("Tiles")
 
+    @property
+    def counts(self) -> tuple[int, ...]:
+        """All numbers that the console shows above the tiles."""
+        return (len(self.tiles), self.left, self.hands, self.stuck, self.believing)
+
     def tile_of(self, learner_id: str) -> Tile | None:
         return next((tile for tile in self.tiles if tile.row.learner_id == learner_id), None)
 
 
-def wall_of(classroom: Classroom, sparklines: Sparklines = SPARKLINES) -> Wall:
-    rows = reports.class_rows(classroom)
-    summaries = attempts.summaries_for([classroom], [row.learner_id for row in rows])
+@followed
+def rows_of(classroom: Classroom) -> list[LearnerRow]:
+    return reports.class_rows(classroom)
+
+
+@followed
+def _attendees_of(classroom: Classroom) -> list[str]:
+    return list(classroom.attendees.values_list("learner_id", flat=True))
+
+
+@followed
+def saved_summaries_of(classroom: Classroom) -> dict[str, dict[str, Any]]:
+    return attempts.summaries_for([classroom], _attendees_of(classroom))
+
+
+@polled
+def summaries_of(classroom: Classroom) -> dict[str, dict[str, Any]]:
+    """Map each learner to the current summary of their cluster. In the render thread, which must not wait
+    for the event loop, `LiveClass` provides the result."""
+    return async_to_sync(sandboxes.with_live_state)(saved_summaries_of(classroom))
+
+
+@polled
+def wall_of(classroom: Classroom) -> Wall:
+    rows, summaries = rows_of(classroom), summaries_of(classroom)
     now = timezone.now()
     stuck = needs.stuck(
         {
@@ -108,14 +135,7 @@ def wall_of(classroom: Classroom, sparklines: Sparklines = SPARKLINES) -> Wall:
         }
     )
     unsorted = [
-        _tile(
-            classroom,
-            row,
-            summaries.get(row.learner_id),
-            sparklines,
-            now,
-            is_stuck=row.membership_id in stuck,
-        )
+        _tile(classroom, row, summaries.get(row.learner_id), now, is_stuck=row.membership_id in stuck)
         for row in rows
     ]
     tiles = tuple(sorted(unsorted, key=urgency))
@@ -127,16 +147,6 @@ def wall_of(classroom: Classroom, sparklines: Sparklines = SPARKLINES) -> Wall:
         believing=sum(bool(tile.row.misconception) for tile in tiles),
         watched=sum(summary["is_open"] for summary in summaries.values()),
     )
-
-
-def read_wall(class_id: int) -> Wall | None:
-    """The wall of a class, or None if it was deleted."""
-    classroom = Classroom.objects.filter(pk=class_id).first()
-    return wall_of(classroom) if classroom else None
-
-
-WALLS = ClassCache(read_wall, group_of, WALL_PERIOD_SECONDS)
-"""Caches the walls for all consoles and projectors."""
 
 
 def urgency(tile: Tile) -> tuple[int, float, str]:
@@ -158,7 +168,6 @@ def _tile(
     classroom: Classroom,
     row: LearnerRow,
     summary: dict[str, Any] | None,
-    sparklines: Sparklines,
     now: datetime,
     *,
     is_stuck: bool,
@@ -179,7 +188,7 @@ def _tile(
         cluster_summary=describe_cluster(machines, exists=summary is not None),
         spark=""
         if alive is None or success is None
-        else sparklines.record(str(alive["sandbox_id"]), alive["at"], success),
+        else SPARKLINES.record(str(alive["sandbox_id"]), alive["at"], success),
         success=success,
         sandbox_id=str(summary["sandbox_id"]) if summary else "",
         elsewhere=row.lesson.number if elsewhere and row.lesson else "",

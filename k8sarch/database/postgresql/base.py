@@ -17,6 +17,7 @@ from django.db import OperationalError, transaction
 from django.db.backends.postgresql.base import DatabaseWrapper as PostgreSQL
 from django.db.backends.postgresql.operations import DatabaseOperations
 
+from k8sarch.database.changes import TracksChanges
 from k8sarch.database.transactions import CommitInDoubt, Turn, transaction_begun
 
 WRITES = ("INSERT", "UPDATE", "DELETE")
@@ -28,7 +29,7 @@ class Operations(DatabaseOperations):
         return json.dumps(value, cls=encoder)
 
 
-class DatabaseWrapper(PostgreSQL):
+class DatabaseWrapper(TracksChanges, PostgreSQL):
     """A connection that has the turn of this process while a transaction is open, unless `takes_turns` is
     false."""
 

@@ -11,10 +11,11 @@ from typing import Any
 
 from django.db.backends.sqlite3.base import DatabaseWrapper as SQLite
 
+from k8sarch.database.changes import TracksChanges
 from k8sarch.database.transactions import Turn
 
 
-class DatabaseWrapper(SQLite):
+class DatabaseWrapper(TracksChanges, SQLite):
     """A connection that has the turn of this process while a transaction is open."""
 
     def __init__(self, *arguments: Any, **options: Any) -> None:

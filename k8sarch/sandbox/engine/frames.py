@@ -233,7 +233,7 @@ def _comparison_patch(sandbox: Sandbox) -> Message | None:
 def summary_of(sandbox: Sandbox) -> Message:
     """Summarize a sandbox for the console of a class."""
     tables = sandbox.shown.tables
-    machines = dict(tables["machines"])  # the console reads it in another thread
+    machines = tables["machines"]
     metrics = tables["metrics"].get("shop", {})
 
     def are_up(role: str) -> list[bool]:

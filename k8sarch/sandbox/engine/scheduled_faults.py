@@ -324,7 +324,7 @@ def events_since(sandbox: Sandbox, branch: Branch, at: int, named: tuple[Named, 
     if end is None:
         return []
     until, projection = end
-    rows = dict(projection.turning_points.rows)  # the console reads them in another thread
+    rows = projection.turning_points.rows
     return stops_after(at, told(rows, named, until))
 
 
@@ -338,7 +338,7 @@ def end_of_branch(sandbox: Sandbox, branch: Branch) -> tuple[int, Projection] | 
     """Return the last instant of a branch and its projection there; None if they are not in memory."""
     if sandbox.branch is branch and not sandbox.is_past:
         return sandbox.now, sandbox.projection
-    head = branch.head  # read once, because the console calls this in another thread
+    head = branch.head
     return None if head is None else (head[0].now, head[1])
 
 

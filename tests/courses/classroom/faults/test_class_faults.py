@@ -20,6 +20,7 @@ from courses.classroom.predictions import boards
 from courses.classroom.projector import content
 from courses.classroom.recording import sessions
 from courses.learning import progress
+from courses.limits import CURVE_BEFORE_SECONDS
 from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace, Prediction, TaskPass
 from k8sarch.cluster import ClusterSpec, command_from, spec_from
 from k8sarch.explain import ClusterView
@@ -75,7 +76,7 @@ def is_over() -> bool:
 
 def has_arrived(room, event: int) -> bool:
     """Whether all clusters of the class have gone to that event."""
-    class_faults.update_curves(class_id=room.pk, is_due=True)
+    class_faults.update_curves(class_id=room.pk)
     return min(row.arrived for row in FaultOutcome.objects.all()) >= event
 
 
@@ -741,7 +742,7 @@ async def test_session_end_at_event_releases_clocks(class_of_three, signed_in, n
     await socket.send_json_to({"do": "approach", "seconds": 2})
 
     def has_gone_on() -> bool:
-        class_faults.update_curves(class_id=room.pk, is_due=True)
+        class_faults.update_curves(class_id=room.pk)
         return max(len(row.events) for row in FaultOutcome.objects.all()) == 2
 
     await until(has_gone_on)
@@ -757,15 +758,17 @@ async def test_outcome_gets_the_events_that_were_not_projected_when_it_was_read(
     outcome = await FaultOutcome.objects.afirst()
     sandbox = host.worker.sandboxes[outcome.sandbox]
     await host.task  # otherwise its final save could update the projection too early
-    update_curves = partial(sync_to_async(class_faults.update_curves), class_id=room.pk, is_due=True)
+    update_curves = partial(sync_to_async(class_faults.update_curves), class_id=room.pk)
 
     sandbox.cluster.run(sandbox.cluster.now + 360 * SECOND)
-    await update_curves()
-    sandbox.absorb()
     await update_curves()
 
     await outcome.arefresh_from_db()
     assert len(outcome.events) > 1
+    sandbox.absorb()
+    at = (await ClassFault.objects.aget()).at
+    whole = await sandboxes.recovery(outcome.sandbox, 1, "A", at, CURVE_BEFORE_SECONDS * SECOND)
+    assert (outcome.curve, outcome.marks) == (whole.curve, whole.marks)
 
 
 async def test_class_fault_passes_the_task_and_the_gradebook_says_so(room, join, choice_lesson, signed_in):

@@ -162,7 +162,7 @@ def test_surplus_frames_are_thinned_evenly(room, monkeypatch):
 
 
 def record_frame(room, attended: AttendedClass) -> int:
-    Recorder().record_frame(room.pk, attended)
+    Recorder().record_frame(room, attended)
     return SessionFrame.objects.count()
 
 

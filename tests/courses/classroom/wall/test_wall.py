@@ -12,11 +12,10 @@ from courses.classroom import classes
 from courses.classroom.consumers import LiveClassConsumer, seconds_until_update, updating, wall_period
 from courses.classroom.wall.glyph import GLYPH_WIDTH, boxes
 from courses.classroom.wall.sparklines import SPARK_WIDTH, STEP, WINDOW, Sparklines
-from courses.classroom.wall.tiles import WALLS, wall_of
+from courses.classroom.wall.tiles import wall_of
 from courses.learning import progress, reports
 from courses.limits import SPARKLINE_POINTS
 from courses.models import Hand, LessonProgress, Step
-from courses.notices import latest_number
 from courses.templatetags.walls import steps_bar
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
@@ -51,7 +50,7 @@ def test_tiles_are_ordered_by_last_progress_with_finished_last(room, choice_less
     since(slow, minutes=9)
     since(done, minutes=20)
 
-    wall = wall_of(room, Sparklines())
+    wall = wall_of(room)
 
     assert [tile.row.nickname for tile in wall.tiles] == ["Slow", "Quick", "New", "Done"]
     assert [tile.progress_age for tile in wall.tiles] == ["9 min ago", "30 s ago", "not started", ""]
@@ -72,7 +71,7 @@ async def test_slow_learner_is_stuck_only_while_present(room, join, choice_lesso
         await sync_to_async(lambda ago=minutes, who=client: since(who.session["owner"], minutes=ago))()
     await sockets.pop().disconnect()
 
-    wall = await sync_to_async(wall_of)(room, Sparklines())
+    wall = await sync_to_async(wall_of)(room)
 
     assert [tile.row.nickname for tile in wall.tiles] == ["Slow", "Gone", "Quick"]
     assert [tile.is_stuck for tile in wall.tiles] == [True, False, False]
@@ -92,7 +91,7 @@ def test_tile_shows_age_and_message_of_hand(room, signed_in, join):
         at=31_200_000,
         message=question,
     )
-    at_first = wall_of(room, Sparklines()).tiles[0].hand_up
+    at_first = wall_of(room).tiles[0].hand_up
     Hand.objects.filter(pk=hand.pk).update(raised=timezone.now() - timedelta(minutes=4, seconds=30))
 
     page = signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
@@ -159,17 +158,6 @@ def test_sparkline_of_steady_cluster_does_not_change():
     }
 
 
-@pytest.mark.django_db(transaction=True)
-def test_console_and_projector_share_wall_until_progress(room, choice_lesson):
-    owner = learner(room, 1, "Amara")
-    for_console, for_projector = WALLS.of(room.pk, latest_number()), WALLS.of(room.pk, latest_number())
-    progress.open_lesson(owner=owner, lesson=choice_lesson)
-
-    assert for_projector is for_console
-    assert for_console.tiles[0].row.lesson is None
-    assert WALLS.of(room.pk, latest_number()).tiles[0].row.lesson == choice_lesson
-
-
 def test_the_wall_shows_the_lesson_worked_on_last_and_what_was_predicted_there(room, short_course):
     first, second = short_course.lessons[:2]
     amara, birk = learner(room, 1, "Amara"), learner(room, 2, "Birk")
@@ -195,7 +183,7 @@ def test_walls_update_together_at_most_twice_a_second(now):
 def test_many_walls_are_updated_less_often(views, period):
     walls = [LiveClassConsumer() for _ in range(views)]
     for wall in walls:
-        wall.cost = 0.02
+        wall.cost = 0.008
     updating.update(walls)
     try:
         assert wall_period() == period

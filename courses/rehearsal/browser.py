@@ -31,11 +31,12 @@ class Refused(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """A response: its final path, status and body."""
+    """A response: its final path, status, body, and headers with names in lower case."""
 
     path: str
     status: int
     body: bytes
+    headers: Mapping[str, str]
 
     @property
     def text(self) -> str:
@@ -44,13 +45,14 @@ class Page:
 
 class Browser:
     """One person's browser on the site at `base_url` (http://HOST:PORT). `tls` pretends that a proxy in front
-    of the site speaks TLS.
+    of the site speaks TLS. With `compression="deflate"`, sockets are compressed as in a real browser.
     """
 
-    def __init__(self, base_url: str, *, tls: bool = False) -> None:
+    def __init__(self, base_url: str, *, tls: bool = False, compression: str | None = None) -> None:
         split = urlsplit(base_url)
         assert split.hostname is not None, "a URL names its host"
         self.host, self.port, self.tls = split.hostname, split.port or 80, tls
+        self.compression = compression
         self.cookies: dict[str, str] = {}
         self.token = ""
         self.fetched: set[str] = set()
@@ -63,14 +65,14 @@ class Browser:
 
     # Pages
 
-    async def get(self, path: str) -> Page:
+    async def get(self, path: str, *, htmx: bool = False) -> Page:
         """Get a page and follow redirects. Raises Refused."""
-        return await self.follow_redirects(await self.request("GET", path))
+        return await self.follow_redirects(await self.request("GET", path, htmx=htmx))
 
-    async def post(self, path: str, fields: Mapping[str, str | list[str]]) -> Page:
+    async def post(self, path: str, fields: Mapping[str, str | list[str]], *, htmx: bool = False) -> Page:
         """Send a form with the CSRF token of the last page, and follow redirects. Raises Refused."""
         body = urlencode({"csrfmiddlewaretoken": self.token, **fields}, doseq=True).encode()
-        return await self.follow_redirects(await self.request("POST", path, body))
+        return await self.follow_redirects(await self.request("POST", path, body, htmx=htmx))
 
     async def assets(self, page: Page) -> int:
         """Fetch the page's styles and scripts that are not cached yet, with the modules that they import.
@@ -96,18 +98,18 @@ class Browser:
             response = await self.request(
                 "GET", location.path + (f"?{location.query}" if location.query else "")
             )
-        status, _, body, path = response
+        status, headers, body, path = response
         if status >= 400:
             raise Refused(f"{status} at {path}")
         match = TOKEN.search(body)
         if match:
             self.token = match[1].decode()
-        return Page(path, status, body)
+        return Page(path, status, body, headers)
 
     async def request(
-        self, method: str, path: str, body: bytes = b""
+        self, method: str, path: str, body: bytes = b"", *, htmx: bool = False
     ) -> tuple[int, dict[str, str], bytes, str]:
-        """Send one request. Returns status, headers, body and path."""
+        """Send one request, as htmx does if `htmx` is true. Returns status, headers, body and path."""
         lines = [
             f"{method} {path} HTTP/1.1",
             f"Host: {self.host}:{self.port}",
@@ -118,6 +120,7 @@ class Browser:
             # Pages and scripts are searched for links, so they must not be compressed.
             "Accept-Encoding: br" if path.endswith(".css") else "Accept-Encoding: identity",
             *(["X-Forwarded-Proto: https"] if self.tls else []),
+            *(["HX-Request: true"] if htmx else []),
         ]
         if method == "POST":
             lines += [f"Content-Length: {len(body)}", "Content-Type: application/x-www-form-urlencoded"]
@@ -177,7 +180,7 @@ class Browser:
                 "Accept-Language": "en",
                 **({"X-Forwarded-Proto": "https"} if self.tls else {}),
             },
-            compression=None,
+            compression=self.compression,
             max_size=MESSAGE_BYTES_MAX,
             open_timeout=TIMEOUT,
             ping_interval=None,

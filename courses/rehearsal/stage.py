@@ -86,6 +86,8 @@ class Stage:
                     continue
                 now = self.received_at = time.monotonic()
                 if text == BEAT:
+                    if now - self.unacknowledged_since >= SEEN_AFTER:  # heartbeats prevent the timeout
+                        await self.acknowledge()
                     continue
                 self.number += 1
                 if self.number - self.acknowledged == 1:

@@ -7,12 +7,18 @@ import argparse
 import asyncio
 import os
 import signal
+import sys
+import tempfile
 from functools import partial
 from itertools import chain
+from pathlib import Path
 
 import django
 
 from courses.limits import LEARNERS_MAX
+
+LOADS = ("start", "paused", "watching", "clicking", "lesson", "capacity", "fault")
+FAILOVER_LEARNERS = 100
 
 print_line = partial(print, flush=True)
 
@@ -37,7 +43,7 @@ def run(arguments: list[str]) -> int:
 def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="manage.py bench",
-        description="Measure this installation; takes about two minutes, and three for a class.",
+        description="Measure this installation; takes about two minutes, and ten for a class.",
     )
     parser.add_argument(
         "what",
@@ -58,9 +64,9 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     )
     parser.add_argument(
         "--learners",
-        type=int,
-        default=100,
-        help=f"class size, at most {LEARNERS_MAX}; for failover: all learners (default: 100)",
+        type=positive,
+        help=f"class size, at most {LEARNERS_MAX} (default: 40, but 10 for lesson and 100 for fault); "
+        f"for failover: all learners (default: {FAILOVER_LEARNERS})",
     )
     parser.add_argument(
         "--processes", type=int, default=0, help="in a load test: so many servers with PostgreSQL"
@@ -70,26 +76,75 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
         "--overlap", action="store_true", help="for failover: a server may fail while another one is down"
     )
     parser.add_argument(
-        "--only-class", action="store_true", help="in a load test: stop before more learners join"
+        "--only", action="append", choices=LOADS, help="for class: run only this load; can be repeated"
+    )
+    parser.add_argument(
+        "--against",
+        action="append",
+        default=[],
+        type=checkout,
+        metavar="PATH",
+        help="for class: also run this checkout, and print the ratios to it; can be repeated",
+    )
+    parser.add_argument(
+        "--runs", type=positive, default=1, help="for class: print the median of so many runs"
+    )
+    parser.add_argument(
+        "--cache", metavar="FOLDER", help="for class: keep the built front ends here, for the next run"
+    )
+    parser.add_argument(
+        "--no-warm-up", action="store_true", help="for class: start the servers with this option"
     )
     parser.add_argument("--minutes", type=float, default=2, help="CPU time of the fuzzer (default: 2)")
     parser.add_argument(
         "--entrance", action="append", default=[], help="fuzz only this entrance of tests/fuzz/entrances.py"
     )
-    return parser.parse_args(arguments)
+    options = parser.parse_args(arguments)
+    if (options.only or options.against or options.runs > 1) and (
+        options.what != "class" or options.processes
+    ):
+        parser.error("--only, --against and --runs are for `bench class` without --processes")
+    if options.what == "class" and (options.learners or 0) > LEARNERS_MAX:
+        parser.error(f"a class has at most {LEARNERS_MAX} learners")
+    if options.what == "class" and sys.platform != "linux":
+        parser.error("`bench class` needs Linux, because it reads the server's CPU time from /proc")
+    return options
+
+
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError("must be at least 1")
+    return int(text)
+
+
+def checkout(text: str) -> Path:
+    if not Path(text, "manage.py").is_file():
+        raise argparse.ArgumentTypeError(f"{text} has no manage.py")
+    return Path(text).resolve()
 
 
 def run_load_test(options: argparse.Namespace) -> None:
-    from tests.bench.classroom.class_run import ClassRun
+    from tests.bench.classroom.class_run import ClassRun, Options
     from tests.bench.classroom.failover_run import FailoverRun
     from tests.bench.classroom.processes_run import ProcessesRun
 
     if options.what == "failover":
-        FailoverRun(options.learners, options.failures, options.overlap, print_line).run()
+        FailoverRun(
+            options.learners or FAILOVER_LEARNERS, options.failures, options.overlap, print_line
+        ).run()
     elif options.processes > 0:
         ProcessesRun(options.processes, print_line).run()
     else:
-        asyncio.run(ClassRun(options.learners, not options.only_class, print_line).run())
+        with tempfile.TemporaryDirectory() as folder:
+            chosen = Options(
+                only=options.only or LOADS,
+                against=options.against,
+                runs=options.runs,
+                learners=options.learners,
+                warm_up=not options.no_warm_up,
+                cache=Path(options.cache or folder).resolve(),
+            )
+            asyncio.run(ClassRun(chosen, print_line).run())
 
 
 def print_figures(options: argparse.Namespace) -> None:

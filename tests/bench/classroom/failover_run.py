@@ -21,7 +21,7 @@ from typing import Any
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import Stage
 from k8sarch.cli.programs import find_postgresql
-from tests.bench.classroom.class_run import Row, load, percentile, under
+from tests.bench.classroom.figures import Row, load, percentile, under
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Failures, Instructor
 from tests.bench.classroom.processes_run import cores, used
 from tests.bench.classroom.witness import Witness

@@ -6,7 +6,7 @@ from .causes.stops import without_header
 from .knowledge import UNTIL, is_known
 from .scope import NODE_PROGRAMS, STATIC_PODS, Scope, component_of, component_with_manifest
 from .timers import Timer, TimerWatcher, timers_of
-from .view import ClusterView
+from .view import ClusterView, SavedObjects, StoredObjects
 
 __all__ = [
     "NODE_PROGRAMS",
@@ -15,7 +15,9 @@ __all__ = [
     "UNTIL",
     "ClusterView",
     "Records",
+    "SavedObjects",
     "Scope",
+    "StoredObjects",
     "TimerWatcher",
     "Timer",
     "because",

@@ -1,5 +1,7 @@
 """Read-only queries on the true state of a cluster, for checks, stories and tests."""
 
+from abc import ABC, abstractmethod
+from copy import copy
 from typing import Any
 
 from k8sarch.cluster.api.conditions import condition_status
@@ -9,6 +11,7 @@ from k8sarch.cluster.api.times import instant_of
 from k8sarch.cluster.apiserver.storage import FOLDERS, folder_named
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
+from k8sarch.cluster.etcd.messages import KeyValue
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.cluster.kernel.component import FROZEN, RUNNING
 
@@ -22,7 +25,46 @@ def app_label(pod: dict[str, Any]) -> str:
     return pod["metadata"].get("labels", {}).get("app", "")
 
 
-class ClusterView:
+class StoredObjects(ABC):
+    """Reads the objects in etcd."""
+
+    scope: Scope
+
+    @abstractmethod
+    def entries(self) -> dict[str, KeyValue] | None:
+        """Return the content of etcd by key; None if no member runs."""
+
+    def objects(self, resource: str, namespace: str | None = None) -> list[Document]:
+        """Return the stored objects of a kind, of one namespace or of all, in the order of their keys."""
+        prefix = folder_named(resource) if "." in resource else FOLDERS[resource]
+        if namespace is not None:
+            prefix += f"{namespace}/"
+        live = self.entries() or {}
+        return [live[key].value for key in sorted([key for key in live if key.startswith(prefix)])]
+
+    def shown(self, resource: str) -> list[Document]:
+        """Return the stored objects of a kind that are within the scope."""
+        omits = self.scope.omits_node if resource == "nodes" else self.scope.omits_object
+        return [each for each in self.objects(resource) if not omits(key_of(each))]
+
+    def omitted(self, resource: str) -> list[Document]:
+        """Return the other stored objects of that kind."""
+        omits = self.scope.omits_node if resource == "nodes" else self.scope.omits_object
+        return [each for each in self.objects(resource) if omits(key_of(each))]
+
+
+class SavedObjects(StoredObjects):
+    """The objects that a cluster has now, however it changes later."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        view = ClusterView(cluster)
+        self.scope, self._entries = view.scope, copy(view.entries())
+
+    def entries(self) -> dict[str, KeyValue] | None:
+        return self._entries
+
+
+class ClusterView(StoredObjects):
     def __init__(self, cluster: Cluster, *, system: bool = False) -> None:
         """`system`: the learner has asked for the system pods."""
         self.scope = Scope("all" if system else cluster.spec.shown_system_pods)
@@ -62,24 +104,9 @@ class ClusterView:
         store = self.store()
         return {} if store is None else {key: store.live[key].value for key in sorted(store.live)}
 
-    def objects(self, resource: str, namespace: str | None = None) -> list[Document]:
-        """Return the stored objects of a kind, of one namespace or of all, in the order of their keys."""
-        prefix = folder_named(resource) if "." in resource else FOLDERS[resource]
-        if namespace is not None:
-            prefix += f"{namespace}/"
+    def entries(self) -> dict[str, KeyValue] | None:
         store = self.store()
-        live = {} if store is None else store.live
-        return [live[key].value for key in sorted([key for key in live if key.startswith(prefix)])]
-
-    def shown(self, resource: str) -> list[Document]:
-        """Return the stored objects of a kind that are within the scope."""
-        omits = self.scope.omits_node if resource == "nodes" else self.scope.omits_object
-        return [each for each in self.objects(resource) if not omits(key_of(each))]
-
-    def omitted(self, resource: str) -> list[Document]:
-        """Return the other stored objects of that kind."""
-        omits = self.scope.omits_node if resource == "nodes" else self.scope.omits_object
-        return [each for each in self.objects(resource) if omits(key_of(each))]
+        return None if store is None else store.live
 
     def last_heartbeat(self, node: str) -> int | None:
         """Return the instant of the last renewal that the Lease of a node states."""

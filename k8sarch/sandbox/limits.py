@@ -100,13 +100,24 @@ UNDO_ARRIVAL_MAX = 300.0  # real seconds that undoing a class fault waits for a 
 # before it at less than normal speed. With 0 it jumps there, for people who want to see little motion.
 APPROACH_SECONDS = (4, 2, 0)
 APPROACH_UNWATCHED = 0.1  # real seconds, for a cluster that follows its class while nobody watches it
-# Clusters of a class jump to the last second if the server needs this many times as long for the way.
+# A clock skips what is recorded of the way if the server needs this many times as long for it.
 APPROACH_LATE = 1.5
 SHOWN_SLOWLY = 1_000_000
 SLOW_SPEED = 2 / 3
 SLOWER_SPEED = 1 / 6
 # Microseconds that the server looks ahead for the next turning point. It takes about a second of computing.
 LOOK_AHEAD_MAX = 600_000_000
+# The look-ahead records its way (timeline/stretch.py), up to this size, and up to this many units of the cost
+# meter between two snapshots.
+STRETCH_BYTES_MAX = 12 * 1024 * 1024
+STRETCH_REPLAY_COST_MAX = 150_000
+# Samples are at least SAMPLE_SPACING microseconds apart. In a long stretch, a page gets a new one at least
+# SAMPLES_OF_A_STRETCH times, which is about as often as from a running cluster.
+SAMPLE_SPACING = 4_000_000
+SAMPLES_OF_A_STRETCH = 12
+SCENES_SAMPLED = 6
+RESTORE_WORK = SNAPSHOT_SPACING // 5  # work that takes as long as replacing a cluster by a snapshot
+SHARED_FROM = 20_000_000  # microseconds; a shared stretch of this length gets a snapshot near its end
 TURN_WITHIN = 40_000_000  # microseconds that the clock runs after a move, at most
 # How far the clock of an incident runs by itself until a part is done. The learner may know a faster repair,
 # and the time counts for a mark.

@@ -97,7 +97,7 @@ async def test_copy_that_is_given_up_is_freed_without_a_collection():
     sandbox = await host.open((await sandbox_of("a")).id)
     ahead = LookAhead(sandbox.timeline, ())
     ahead.run(0.0)
-    world = ahead.cluster.world
+    world = ahead.copy[0].world
 
     del ahead
 

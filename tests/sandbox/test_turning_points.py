@@ -9,7 +9,6 @@ from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine import travel_requests
 from k8sarch.sandbox.engine.frames import projection_of, turning_points_patch, verdict_of
-from k8sarch.sandbox.engine.scheduled_faults import lead
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
@@ -140,7 +139,7 @@ class Clock:
         look-ahead ends before the clock starts, however slow the machine is."""
         travel_requests.carry_out(self.worker, self.sandbox, Approach(real_seconds))
         while looks_first and (approach := self.sandbox.playback.approach) and approach.to is None:
-            self.worker.look_ahead(self.sandbox, float("inf"))
+            self.worker.look_aheads.run(self.sandbox, float("inf"))
         ticks = 0
         while not self.sandbox.playback.is_paused:
             self.worker.tick(0.05)
@@ -342,29 +341,6 @@ def test_kubectl_answers_during_a_jump_to_the_next_turning_point(line):
         clock.worker.tick(0.05)
 
     assert not clock.sandbox.output.kubectl
-
-
-def test_jumping_to_catch_up_gives_the_same_state_as_running():
-    jumps, runs = Clock(), Clock()
-    for clock, spent in ((jumps, 1000.0), (runs, 0.0)):
-        clock.act(CUT)
-        asked = Asked((Part("pods_ready", {"workload": "shop/web"}),))
-        clock.worker.watch_task(clock.sandbox, asked)
-        lead(clock.sandbox, len(AFTER_A_CUT), ())
-        while not clock.sandbox.playback.is_paused:
-            assert not clock.sandbox.stopped
-            clock.sandbox.playback.approach.spent = spent  # real seconds on the way
-            clock.worker.tick(0.05)
-
-    one, other = jumps.sandbox, runs.sandbox
-    assert len(one.branch.snapshots.kept) < len(other.branch.snapshots.kept), "it did not run there"
-    assert one.cluster.now == other.cluster.now and one.cluster.digest == other.cluster.digest
-    assert one.projection.tables == other.projection.tables
-    assert one.task.evidence.changes == other.task.evidence.changes
-    assert one.cluster.world.journal.recent() == other.cluster.world.journal.recent()
-    jumps.act("fault power_off machine=worker-1")
-    runs.act("fault power_off machine=worker-1")
-    assert one.cluster.digest == other.cluster.digest
 
 
 def test_task_sets_its_turning_points():

@@ -86,8 +86,9 @@ def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
     """Return the changes caused by the last command that changed an object or a machine."""
     later: list[Change] = []
     writers: set[int] = set()
+    arrival = cluster.spec.arrival
     for change in islice(cluster.world.journal.backwards(), CHANGES_MAX):
-        if change.at < cluster.spec.arrival:
+        if change.at < arrival:
             break
         name = type(change.fact).__name__
         is_write = name == "ObjectStored" and _client_of(change.fact).startswith("workstation/")

@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from k8sarch.cluster import Change, Cluster, Document
-from k8sarch.explain import ClusterView, Scope
+from k8sarch.explain import ClusterView, Scope, StoredObjects
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import Tables
 
@@ -94,7 +94,7 @@ class Evidence:
     failed: set[int] = field(default_factory=set)
     at: int = 0
     size: int = 0  # of all changes together
-    view: ClusterView | None = None
+    view: StoredObjects | None = None
     scope: Scope = Scope()
 
     @classmethod
@@ -146,7 +146,11 @@ class Evidence:
 
     def look(self, cluster: Cluster, projection: Projection) -> None:
         """Update the current tables."""
-        self.now, self.at, self.view = projection.tables, cluster.now, ClusterView(cluster)
+        self.update(cluster.now, ClusterView(cluster), projection)
+
+    def update(self, at: int, objects: StoredObjects, projection: Projection) -> None:
+        """Like `look`, without a cluster."""
+        self.now, self.at, self.view = projection.tables, at, objects
         self.turning_points = projection.turning_points.rows
         self.failed = projection.turning_points.failed
 
@@ -161,7 +165,7 @@ class Evidence:
 
     def objects(self, resource: str, pattern: str) -> list[Document] | None:
         """The objects in etcd now whose namespace/name matches the pattern; None if no member runs."""
-        if self.view is None or self.view.store() is None:
+        if self.view is None or self.view.entries() is None:
             return None
         return [each for each in self.view.shown(resource) if fnmatchcase(_key(each["metadata"]), pattern)]
 

@@ -6,6 +6,7 @@
 from typing import Any
 
 from k8sarch.cluster import FAULTS
+from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.shown_messages import messages_shown
 from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD
@@ -63,11 +64,14 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
     between two evaluations of its timers and its task, if that is more than usual. `judged` is a new verdict;
     the page gets it as `verdict` once it is saved."""
     sandbox.absorb()
-    cluster, output, task = sandbox.cluster, sandbox.output, sandbox.task
+    timeline, output, task = sandbox.timeline, sandbox.output, sandbox.task
     rows = sandbox.projection.take_patch(sandbox.hides) + turning_points_patch(sandbox)
     # The frame that says that the clock stands must have the timers of that instant.
     period = 0.0 if sandbox.playback.stands else max(TIMERS_PERIOD, patience)
-    rows += output.timers.patch(cluster, sandbox.projection, now, period, sandbox.hides)
+    if timeline.player is None or sandbox.playback.stands:
+        rows += output.timers.patch(timeline.cluster, sandbox.projection, now, period, sandbox.hides)
+    elif output.timers.rows is not timeline.player.sample.timers.rows:
+        rows += output.timers.show(timeline.player.sample.timers)
     messages, chatter = messages_shown(sandbox)
     judged = verdict = None
     if task is not None:
@@ -76,7 +80,7 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
             task.evaluated_at = now
             judged = verdict_of(sandbox)
     state = _state_of(sandbox)
-    has_moved = output.last_state[:1] != (cluster.now,)
+    has_moved = output.last_state[:1] != (timeline.now,)
     compared = _comparison_patch(sandbox)
     if (
         not rows
@@ -90,12 +94,12 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
         and (not has_moved or now - output.last_frame_at < STILL_PERIOD)
     ):
         return None
-    output.last_frame_at, output.last_state = now, (cluster.now, state)
+    output.last_frame_at, output.last_state = now, (timeline.now, state)
     frame: Message = {
         "kind": "frame",
         "rows": rows,
-        "at": cluster.now,
-        "number": cluster.world.journal.count,
+        "at": timeline.now,
+        "number": timeline.number,
         "after": output.last_change,
         "messages": messages,
         "chatter": chatter,
@@ -134,8 +138,7 @@ def turning_points_patch(sandbox: Sandbox) -> Patch:
 
 def last_frame_of(sandbox: Sandbox) -> Message:
     """The frame of a sandbox that has stopped: its state, without rows."""
-    cluster = sandbox.cluster
-    place = {"at": cluster.now, "number": cluster.world.journal.count, "after": sandbox.output.last_change}
+    place = {"at": sandbox.now, "number": sandbox.timeline.number, "after": sandbox.output.last_change}
     return {"kind": "frame", "rows": [], "messages": [], **_state_of(sandbox), **place}
 
 
@@ -165,7 +168,10 @@ def verdict_of(sandbox: Sandbox, *, always: bool = False) -> Message | None:
     is_known = task.last is not None and task.branch == sandbox.branch.letter
     if sandbox.is_past and is_known:
         return task.last if always else None
-    verdict = task.look(sandbox.cluster, sandbox.projection)
+    player = sandbox.timeline.player
+    objects = player.sample.objects if player else ClusterView(sandbox.cluster)
+    task.evidence.update(sandbox.now, objects, sandbox.projection)
+    verdict = task.verdict(sandbox.projection, sandbox.timeline.find)
     if verdict["passed"]:
         sandbox.reveal()
     if verdict == task.last and not always:

@@ -40,6 +40,7 @@ from k8sarch.sandbox.limits import (
     CLOCK_PERIOD,
     FRAME_PERIOD,
     RESTART_DELAY,
+    SLICE,
     START_OVER_PERIOD,
     TAPE_LINES_MAX,
     TICK_BUDGET,
@@ -101,7 +102,11 @@ class Host:
             return sandbox
 
     async def turn(self, sandbox: Sandbox) -> None:
-        """Wait until a request may compute for this sandbox: after its rest, when its account has time."""
+        """Wait until a request may compute for this sandbox: after its rest, when its account has time, and
+        when its cluster has caught up with a recording."""
+        while sandbox.timeline.player is not None and self.worker.has(sandbox) and not sandbox.stopped:
+            self.worker.run_guarded(sandbox, sandbox.timeline.catch_up, time.perf_counter() + SLICE)
+            await asyncio.sleep(0)
         if (rest := sandbox.rests_until - time.perf_counter()) > 0:
             await asyncio.sleep(rest)
         await self.worker.cpu.turn(sandbox.account)
@@ -143,6 +148,7 @@ class Host:
             sandbox.viewers = len(others)
             self.views.close(sandbox, connection)
             if not others:
+                sandbox.spare = None
                 self.lifecycle.unwatched_since[sandbox_id] = time.monotonic()
         if not others:
             self.failover.release_if_moved(sandbox_id, shard)

@@ -42,11 +42,13 @@ def of_sandbox(sandbox: Sandbox) -> int:
     ends = [
         of_cluster(branch.head[0], branch)
         for branch in timeline.branches.values()
-        if branch.head is not None and branch.head[0] is not timeline.cluster
+        if branch.head is not None and branch.head[0] is not timeline.computed
     ]
     copies = (timeline.seek is not None) + (timeline.comparison is not None)
-    copies += sandbox.look_ahead is not None and not sandbox.look_ahead.is_done
-    return (1 + copies) * of_cluster(timeline.cluster, timeline.branch) + sum(ends)
+    ahead = sandbox.look_ahead
+    copies += (ahead is not None and ahead.copy is not None) + (sandbox.spare is not None)
+    recorded = ahead.stretch.size if ahead is not None and ahead.stretch is not None else 0
+    return (1 + copies) * of_cluster(timeline.computed, timeline.branch) + sum(ends) + recorded
 
 
 def check(sandbox: Sandbox) -> None:
@@ -54,7 +56,10 @@ def check(sandbox: Sandbox) -> None:
     limit. Call it in a step."""
     if len(sandbox.timeline.branches) > 1 and of_sandbox(sandbox) > SANDBOX_MEMORY_KEPT:
         sandbox.timeline.drop_other_ends()
-    if sandbox.timeline.is_live and of_cluster(sandbox.cluster, sandbox.branch) > CLUSTER_MEMORY_MAX:
+    if (
+        sandbox.timeline.is_live
+        and of_cluster(sandbox.timeline.computed, sandbox.branch) > CLUSTER_MEMORY_MAX
+    ):
         raise TooLarge(watchdog.place)
 
 

@@ -35,11 +35,11 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import shortened
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import Named, Row
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.requests import RequestError, ShowScene
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.digests import Difference
-from k8sarch.sandbox.timeline.look_ahead import LookAhead
+from k8sarch.sandbox.timeline.look_ahead import LookAhead, Spare
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place
@@ -77,6 +77,7 @@ class Output:
     next_turning_point: float = 0.0  # the instant of the next one that only needs time to pass
     failures: list[Change] = field(default_factory=list)  # failed requests since the last frame
     has_chatter: bool = True  # a viewer gets the routine messages, too
+    scenes: tuple[ShowScene, ...] = ()  # that are open
     messages: Ring | None = None  # between components, while a view shows them
     # running commands: number of the change -> request ID
     kubectl: dict[int, str] = field(default_factory=dict)
@@ -92,6 +93,7 @@ class Sandbox:
     output: Output = field(default_factory=Output)
     turning_points: tuple[Named, ...] = ()  # where the clock stops; empty: at the usual ones
     look_ahead: LookAhead | None = None  # of the current approach
+    spare: Spare | None = None  # from the last approach, while the clock stays at its turning point
     viewers: int = 0
     network: str = ""  # only of a visitor who is in no class
     attempt: int = 1  # counts the restarts; results of an earlier attempt are dropped
@@ -126,6 +128,7 @@ class Sandbox:
 
     @property
     def cluster(self) -> Cluster:
+        """The cluster at that instant. It may have to be computed: see `Timeline.cluster`."""
         return self.timeline.cluster
 
     @property
@@ -174,7 +177,8 @@ class Sandbox:
     @property
     def is_steady(self) -> bool:
         """Whether it runs at most in real time, and nobody waits for a seek or for output."""
-        is_changing = self.timeline.seek or self.timeline.comparison or self.timeline.has_jumped
+        timeline = self.timeline
+        is_changing = timeline.seek or timeline.player or timeline.comparison or timeline.has_jumped
         has_output = self.output.messages or self.output.notices
         return self.playback.is_steady and not is_changing and not has_output
 
@@ -207,6 +211,8 @@ class Sandbox:
     def absorb(self) -> bool:
         """Apply the new changes to the projection and the evidence. Returns whether the condition of a search
         was met."""
+        if self.timeline.player is not None:  # it applies the changes as it passes them
+            return False
         search = self.playback.search
         condition = search.condition if search is not None else None
         is_met, hides = False, self.hides

@@ -50,8 +50,8 @@ class Checkpointed(NamedTuple):
 
 
 def _checkpointed(sandbox: Sandbox) -> Checkpointed:
-    """Return the present position of the sandbox."""
-    cluster = sandbox.cluster
+    """Return the present position of the sandbox's cluster."""
+    cluster = sandbox.timeline.computed
     return Checkpointed(
         time.monotonic(), sandbox.attempt, sandbox.branch.letter, cluster.now, work_of(cluster)
     )
@@ -187,7 +187,7 @@ class Saver:
         }
         due = [sandboxes[name] for name, work in works.items() if work >= CHECKPOINT_WORK / crowding]
         due.sort(key=lambda each: works[each.id], reverse=True)
-        return [each for each in due if not (each.stopped or self.worker.rests(each))]
+        return [each for each in due if not (each.stopped or each.timeline.player or self.worker.rests(each))]
 
     async def save_checkpoints(self) -> None:
         """Write the most urgent checkpoints, if any are due."""
@@ -251,7 +251,7 @@ def place_of(sandbox: Sandbox) -> store.Place:
     if not timeline.is_past:
         branch = timeline.branch
         if not sandbox.stopped:  # perhaps in the middle of an event
-            branch.note_digest(timeline.cluster)
+            branch.note_digest(timeline.computed)
         bands = branch.bands if branch.letter in ends else None
         ends[branch.letter] = store.End(timeline.now, "", branch.digests, bands)
     other = timeline.comparison

@@ -2,28 +2,19 @@
 
 from typing import Any
 
-import orjson
-
-from k8sarch.explain.scenes import LISTING_SCENES, SCENES, Tables
-from k8sarch.explain.scenes.role import role_tables
+from k8sarch.explain.scenes import Tables
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.worker import Worker
-from k8sarch.sandbox.projection.system import system_tables
+from k8sarch.sandbox.projection.samples import scene_tables
 from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
 
 
 def tables_of(sandbox: Sandbox, request: ShowScene) -> Tables:
-    """Return the rows of a scene as they are sent to a page. They share nothing with the running cluster."""
-    options = {"system": request.system} if request.name in LISTING_SCENES else {}
-    tables = SCENES[request.name](sandbox.cluster, request.focus, hides=sandbox.hides, **options)
-    scope, subject = sandbox.shown.scope, tables["subject"]["node"] if request.name == "node" else None
-    is_needed = subject and (scope.omits_node(subject["machine"]) or scope.omits_object(subject["pod"]))
-    if request.system or is_needed or scope.system_pods == "all":
-        tables |= system_tables(sandbox.cluster, sandbox.shown)
-    if not sandbox.hides:
-        tables |= role_tables(sandbox.cluster)
-    copied: Tables = orjson.loads(encoded(tables))
-    return copied
+    """Return the rows of a scene as they are sent to a page."""
+    player = sandbox.timeline.player
+    if player is not None and player.sample.fits((request,), sandbox.hides):
+        return player.sample.scenes[request]
+    return scene_tables(sandbox.cluster, sandbox.projection, request, sandbox.hides)
 
 
 class SceneFeed:

@@ -32,7 +32,7 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
     """Return [shape, from, to, sent, arrives, outcome, label] of the messages since the last frame: those
     that are news, and the routine ones. Records messages only while somebody watches. If the cluster
     hides its machines, these are only the messages of people: others would reveal which machine is down."""
-    world = sandbox.cluster.world
+    world = sandbox.timeline.computed.world
     speed = sandbox.playback.shown_speed(sandbox.now)
     is_fast = speed > SHOWN_UP_TO or sandbox.playback.search is not None
     failures, sandbox.output.failures = sandbox.output.failures, []

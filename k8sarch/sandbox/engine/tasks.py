@@ -54,12 +54,11 @@ class OpenTask:
         self.evidence.begin_again(changes)
         self.judge = Judge(self.asked.parts)
 
-    def look(self, cluster: Cluster, projection: Projection) -> dict[str, Any]:
-        """Return the verdict as plain data. `parts`: the states of the parts that are done and of the next
+    def verdict(self, projection: Projection, find: Find) -> dict[str, Any]:
+        """Judge the evidence, as plain data. `parts`: the states of the parts that are done and of the next
         one. `measured`: the results, by kind of question. `begun`: from when the predicted number counts.
         `undecided`: the last turning point at which that number was not decided, as an instant. `explained`:
         whether the question about causes can be asked. `scene`: that of the last of `parts`."""
-        self.evidence.look(cluster, projection)
         parts = [state.plain() for state in self.judge.look(self.evidence)]
         for kind, (name, arguments) in self.asked.measures.items():
             if kind not in self.measured:
@@ -70,7 +69,7 @@ class OpenTask:
                     self.measured[kind] = {**found.plain(), "message": projection.called(found.message)}
         latest = max((point["at"] for point in self.evidence.turning_points.values()), default=0)
         if self.judge.is_passed and not self.has_chain:
-            self.has_chain = self.find_chain(cluster.world.journal.find)
+            self.has_chain = self.find_chain(find)
         return {
             "passed": self.judge.is_passed,
             "parts": parts,
@@ -89,7 +88,8 @@ class OpenTask:
         def when_done(ahead: list[Change], cluster: Cluster, projection: Projection) -> int | None:
             future = OpenTask(asked, evidence)
             future.begin_again([*past, *ahead])
-            parts = future.look(cluster, projection)["parts"][done:]
+            evidence.look(cluster, projection)
+            parts = future.verdict(projection, cluster.world.journal.find)["parts"][done:]
             instants = (part["at"] for part in parts if part["state"] == DONE)
             return max((at for at in instants if at <= last), default=None)
 

@@ -41,9 +41,10 @@ class View:
 
 
 def _stamp_of(sandbox: Sandbox) -> tuple[object, ...]:
-    cluster, messages = sandbox.cluster, sandbox.output.messages
-    history = (id(cluster), sandbox.branch.letter)
-    progress = (cluster.now, cluster.given, cluster.world.journal.count)
+    timeline, messages = sandbox.timeline, sandbox.output.messages
+    history = (id(timeline.computed), sandbox.branch.letter)
+    player = timeline.player
+    progress = player.sample.at if player else (timeline.now, timeline.computed.given, timeline.number)
     return (history, progress, messages and messages.since, sandbox.hides)
 
 
@@ -68,14 +69,20 @@ class Views:
             if computes:
                 self._renew(sandbox, views[request])
         views[request].connections.append(connection)
+        self._note_scenes(sandbox)
         return views[request].feed.whole()
 
     def close(self, sandbox: Sandbox, connection: Connection, kind: type | None = None) -> None:
         """Close the connection's view of this kind of request, or all its views."""
         self._leave(sandbox.id, connection, kind)
+        self._note_scenes(sandbox)
         requests = self.opened.get(sandbox.id, {})
         if not any(isinstance(each, ComponentView) for each in requests):
             sandbox.output.messages = None
+
+    def _note_scenes(self, sandbox: Sandbox) -> None:
+        requests = self.opened.get(sandbox.id, {})
+        sandbox.output.scenes = tuple(each for each in requests if isinstance(each, ShowScene))
 
     def _leave(self, sandbox_id: UUID, connection: Connection, kind: type | None) -> None:
         views = self.opened.get(sandbox_id, {})
@@ -129,4 +136,5 @@ class Views:
         if stamp == view.stamp:
             return None
         view.stamp = stamp
+        self._note_scenes(sandbox)  # it is a new object if it has started over
         return view.feed.renew(self._worker, sandbox)

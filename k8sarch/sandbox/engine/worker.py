@@ -10,14 +10,13 @@ from functools import partial
 from itertools import takewhile
 from typing import Any, TypeVar
 from uuid import UUID
-from weakref import WeakValueDictionary
 
 import orjson
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Cluster, ClusterSpec, Command, CommandError, Move, Tape, cost
 from k8sarch.sandbox.checks import Evidence
-from k8sarch.sandbox.engine import collector, frames
+from k8sarch.sandbox.engine import approaches, collector, frames
 from k8sarch.sandbox.engine.cpu_shares import Account, CpuShares
 from k8sarch.sandbox.engine.guard import NOT_ANSWERED, UNDOING, guarded, reason_of
 from k8sarch.sandbox.engine.playback import Playback
@@ -56,7 +55,6 @@ from k8sarch.sandbox.projection.known import projection_for
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
-from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, play_through, playing_through
 from k8sarch.sandbox.timeline.snapshot_file import World, restore, self_disposing
 from k8sarch.sandbox.timeline.timeline import Timeline
@@ -82,8 +80,7 @@ class Worker:
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
-        # those in progress, by what they depend on: see `_look_ahead_of`
-        self.futures: WeakValueDictionary[tuple[object, ...], LookAhead] = WeakValueDictionary()
+        self.look_aheads = approaches.LookAheads()
 
     # Opening and closing
 
@@ -250,7 +247,7 @@ class Worker:
         branch.end = cluster.now
         sandbox.acted_at = time.perf_counter()
         sandbox.absorb()
-        sandbox.look_ahead = None
+        sandbox.look_ahead = sandbox.spare = None
         sandbox.playback.start_again(cluster.now)
         if number in sandbox.output.kubectl and is_read_only(command.line()):  # it still runs
             sandbox.playback.let_answer(cluster.now)
@@ -338,6 +335,7 @@ class Worker:
     def depart(self, sandbox: Sandbox, branch: Branch, at: int) -> None:
         if not sandbox.is_past:
             sandbox.absorb()  # the next changes belong to another history
+        sandbox.output.timers.cluster = sandbox.cluster  # so that they notice when it is replaced
         sandbox.playback.jump(sandbox.now)
         if sandbox.timeline.depart(branch, at):
             self.arrived(sandbox)
@@ -384,7 +382,7 @@ class Worker:
             if not self.has(sandbox) or (self.shares > 1 and not self._is_framed(sandbox, now)):
                 continue
             begun, frame = time.perf_counter(), None
-            if begun < sandbox.rests_until and not sandbox.stopped:
+            if (begun < sandbox.rests_until or approaches.must_catch_up(sandbox)) and not sandbox.stopped:
                 continue
             if sandbox.timeline.has_jumped or (sandbox.viewers and sandbox.timeline.seek is None):
                 frame = self.framed(sandbox, now)
@@ -501,7 +499,11 @@ class Worker:
             return False
         if self.rests(sandbox):
             return False
-        if sandbox.timeline.seek is not None or sandbox.timeline.comparison_lags:
+        if (
+            sandbox.timeline.seek is not None
+            or sandbox.timeline.comparison_lags
+            or approaches.must_catch_up(sandbox)
+        ):
             return True
         return sandbox.playback.has_time(sandbox.now) or self._looks_ahead(sandbox)
 
@@ -554,8 +556,7 @@ class Worker:
         charged_from: float = LONG_SLICE,
     ) -> Result:
         """Call `function` as a `step` of this sandbox."""
-        cluster = sandbox.cluster
-        place = Place(sandbox.id, sandbox.branch.letter, cluster.given, cluster.now)
+        place = Place(sandbox.id, sandbox.branch.letter, sandbox.timeline.computed.given, sandbox.now)
         return self.step(
             sandbox.account, place, function, *arguments, charged_from=charged_from, sandbox=sandbox
         )
@@ -631,19 +632,22 @@ class Worker:
         timeline = sandbox.timeline
         if timeline.seek is not None:
             self.run_guarded(sandbox, self.travel, sandbox, ends)
+        elif approaches.must_catch_up(sandbox):
+            self.run_guarded(sandbox, timeline.catch_up, ends)
         elif timeline.comparison is not None and timeline.comparison_lags:
             branch = timeline.comparison.branch
             self.run_guarded(sandbox, timeline.follow, ends, lambda: self._beginning(branch, sandbox.now))
         elif self._looks_ahead(sandbox) and (self.turn % 2 or not sandbox.playback.has_time(timeline.now)):
-            self.run_guarded(sandbox, self.look_ahead, sandbox, ends)
-        elif self.is_late(sandbox):
-            self.run_guarded(sandbox, self._catch_up_with_class, sandbox, ends)
+            self.run_guarded(sandbox, self.look_aheads.run, sandbox, ends)
         elif self.wants_snapshot(sandbox):
             self.run_guarded(sandbox, self._take_snapshot, sandbox)
         else:
             self.run_guarded(sandbox, self.advance, sandbox, ends)
 
     def wants_snapshot(self, sandbox: Sandbox) -> bool:
+        ahead = sandbox.look_ahead
+        if sandbox.playback.approach is not None and (ahead is None or ahead.stretch is not None):
+            return False  # it gets those of the look-ahead
         is_dense = self.moving <= SNAPSHOTS_DENSE_UP_TO
         return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense=is_dense)
 
@@ -657,77 +661,6 @@ class Worker:
                 collector.freeze()
         if has_arrived:
             self.arrived(sandbox)
-
-    def look_ahead(self, sandbox: Sandbox, ends: float) -> None:
-        """Look for the next turning point until the deadline `ends`. The first call only takes a
-        snapshot, which takes a whole slice."""
-        playback, approach = sandbox.playback, sandbox.playback.approach
-        assert approach is not None, "no turning point is approached"
-        if sandbox.look_ahead is None:
-            sandbox.absorb()
-            sandbox.look_ahead = self._look_ahead_of(sandbox)
-            return
-        ahead = sandbox.look_ahead
-        ahead.run(ends)
-        approach.to, approach.clear_until = ahead.found, ahead.clear_until
-        # A forecast comes last, so the clock may have passed it.
-        if not ahead.is_over and (ahead.found is None or ahead.found >= sandbox.now):
-            return
-        # A part that will not be done by itself says so when it is overdue, so the clock runs until then.
-        task = None if sandbox.is_past or approach.is_for_class else sandbox.task
-        due = task.due(sandbox.cluster, sandbox.projection) if task is not None else None
-        if due is None:
-            playback.give_up(sandbox.now)
-        else:
-            playback.run_until(due, pauses=True)
-
-    def _look_ahead_of(self, sandbox: Sandbox) -> LookAhead:
-        """Begin to look ahead. After a fault for a whole class most clusters have the same history, and so
-        the same future: these share one copy."""
-        if sandbox.is_past:  # commands that are already on the tape follow
-            return LookAhead(sandbox.timeline, sandbox.turning_points)
-        approach = sandbox.playback.approach
-        is_for_class = approach is not None and approach.is_for_class
-        key = (sandbox.cluster.digest, sandbox.now, sandbox.turning_points, is_for_class)
-        future = self.futures.get(key)
-        if future is None:
-            task = None if is_for_class else sandbox.task  # a class goes from event to event together
-            future = LookAhead(
-                sandbox.timeline,
-                sandbox.turning_points,
-                keeps_way=is_for_class,
-                forecast=task.forecast(sandbox.cluster)
-                if task is not None and not task.judge.is_passed
-                else None,
-            )
-            self.futures[key] = future
-        return future
-
-    @staticmethod
-    def is_late(sandbox: Sandbox) -> bool:
-        """Whether it follows its class so slowly that it should jump."""
-        approach, ahead = sandbox.playback.approach, sandbox.look_ahead
-        return (
-            approach is not None and ahead is not None and ahead.keeps_way and approach.is_late(sandbox.now)
-        )
-
-    @staticmethod
-    def _catch_up_with_class(sandbox: Sandbox, ends: float) -> None:
-        """Jump to the last second before the turning point. Clusters with the same history take the same
-        state, so this costs little for each."""
-        approach, ahead, timeline = sandbox.playback.approach, sandbox.look_ahead, sandbox.timeline
-        assert approach is not None and ahead is not None, "see is_late"
-        state = ahead.state_at(approach.slowly_from, ends)
-        if state is None:
-            return
-        sandbox.absorb()
-        journal = timeline.cluster.world.journal
-        skipped = [change for change in ahead.changes if journal.count < change.number <= state.number]
-        cluster, projection = restore(state.world)
-        cluster.world.journal.recall((*journal.recent(), *skipped))
-        timeline.skip_to(cluster, projection)
-        for change in skipped:
-            sandbox.note(change)
 
     def _take_snapshot(self, sandbox: Sandbox) -> None:
         sandbox.absorb()
@@ -759,6 +692,14 @@ class Worker:
     def advance(self, sandbox: Sandbox, ends: float) -> None:
         """Run the clock in the branch that is shown, past or live."""
         timeline, playback = sandbox.timeline, sandbox.playback
+        stretch = approaches.recorded_stretch(sandbox)
+        if stretch is not None and timeline.branch.snapshots.adopt(stretch.snapshots, timeline.now):
+            self.bound_snapshots()
+        if timeline.player is not None or approaches.start_playing(sandbox):
+            approaches.play(sandbox, ends)
+            return
+        if playback.approach is None:
+            sandbox.look_ahead = sandbox.spare = None
         cluster, branch = timeline.cluster, timeline.branch
         has_condition = playback.search is not None and playback.search.condition is not None
         events = 1 if has_condition or self.is_busy(sandbox) else EVENTS_A_CHECK  # its events may be long
@@ -780,9 +721,7 @@ class Worker:
             if playback.is_search_granted:
                 playback.finish(cluster.now)
         elif has_arrived and playback.approach is not None and cluster.now == playback.approach.to:
-            sandbox.absorb()
-            sandbox.look_ahead = None
-            playback.arrive(cluster.now)
+            approaches.arrive(sandbox)
 
 
 def _is_of_visitor(sandbox: Sandbox) -> bool:

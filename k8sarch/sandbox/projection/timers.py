@@ -56,6 +56,23 @@ class Timers:
         self.updated_at = -TIMERS_PERIOD  # real clock
         self.at = -1  # cluster clock of the last update
 
+    @classmethod
+    def copy_of(cls, other: "Timers") -> "Timers":
+        """Return timers that continue from `other`, with any cluster that has the same history."""
+        timers = cls()
+        timers.show(other)
+        return timers
+
+    def show(self, other: "Timers") -> Patch:
+        """Take the rows of timers that were read elsewhere in the same history; returns what changed."""
+        self.detach()
+        self.seen, self.ended, self.at = other.seen, dict(other.ended), other.at
+        return self._replace_rows(other.rows)
+
+    def detach(self) -> None:
+        """Let go of the cluster. The next update may be from another one with the same history."""
+        self.cluster = self.watcher = None
+
     def patch(
         self,
         cluster: Cluster,
@@ -73,10 +90,12 @@ class Timers:
 
     def look(self, cluster: Cluster, projection: Projection, hides: bool = False) -> Patch:
         """Update the rows; returns what changed. `hides`: only the timers that the cluster can know."""
-        if cluster is not self.cluster or cluster.now < self.at:
-            self.cluster, self.seen, self.ended, self.acts = cluster, {}, {}, {}
-        self.at = cluster.now
-        wanted = self._folded(cluster, projection, hides)
+        if self.cluster not in (None, cluster) or cluster.now < self.at:
+            self.seen, self.ended, self.acts = {}, {}, {}
+        self.cluster, self.at = cluster, cluster.now
+        return self._replace_rows(self._folded(cluster, projection, hides))
+
+    def _replace_rows(self, wanted: dict[str, Row]) -> Patch:
         patch: Patch = [["timers", key, None] for key in self.rows if key not in wanted]
         for key, row in wanted.items():
             known = self.rows.get(key)

@@ -94,22 +94,34 @@ class Snapshots:
         full = len(self.kept) >= SNAPSHOTS_MAX
         return not full and min(work - below, self.kept[place].work - work) >= self.spacing
 
-    def take(self, cluster: Cluster, projection: Projection) -> None:
+    def take(self, cluster: Cluster, projection: Projection) -> Snapshot:
         """Take a snapshot here."""
-        self.add(cluster, take_snapshot(cluster, projection))
+        return self.add(cluster, take_snapshot(cluster, projection))
 
     def add(self, cluster: Cluster, world: World) -> Snapshot:
         """Add `world`, which is a snapshot of `cluster` as it is now. If there are more than SNAPSHOTS_MAX,
         delete the least useful one. Older snapshots are therefore further apart than new ones."""
         pickled = world.size * (1 if isinstance(world, WorldSnapshot) else PACKED_SMALLER)
         snapshot = Snapshot(cluster.now, cluster.world.journal.count, work_of(cluster), world, pickled)
+        self._keep(snapshot)
+        return snapshot
+
+    def adopt(self, others: "Snapshots", at: int) -> bool:
+        """Add the snapshots of the same history that are newer than the last one here, and older than the
+        instant `at`. Returns whether there were any."""
+        last = self.kept[-1].at if self.kept else -1
+        new = [snapshot for snapshot in others.kept if last < snapshot.at < at and snapshot.work > self.taken]
+        for snapshot in new:
+            self._keep(snapshot)
+        return bool(new)
+
+    def _keep(self, snapshot: Snapshot) -> None:
         self.taken = snapshot.work
         self.spacing = SNAPSHOT_SPACING * max(1, snapshot.world.size // SNAPSHOT_USUAL_BYTES)
         self._is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
         self.kept.insert(bisect_right(self.kept, snapshot.position, key=lambda each: each.position), snapshot)
         if len(self.kept) > SNAPSHOTS_MAX:
             self.thin()
-        return snapshot
 
     def thin(self) -> None:
         """Delete the snapshot whose neighbours are closest together; the oldest of several."""

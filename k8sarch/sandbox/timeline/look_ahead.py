@@ -1,25 +1,38 @@
 """Finds the next turning point before the learner gets there, so that the clock can slow down in time.
 
 A cluster is a pure function of its tape. So a copy that runs ahead shows exactly what will happen, unless
-somebody gives a command.
+somebody gives a command. The copy records its way, so that the sandbox need not compute it again.
 """
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from copy import copy
+from dataclasses import dataclass
 
-from k8sarch.cluster import Change, Cluster, WorldSnapshot
+from k8sarch.cluster import Change, Cluster, Tape, WorldSnapshot, cost
 from k8sarch.sandbox.checks import Evidence
-from k8sarch.sandbox.limits import LOOK_AHEAD_MAX
+from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, SHARED_FROM, SHOWN_SLOWLY
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed
-from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots
-from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.branches import Branch, Snapshots
+from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, playing_through
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
-from k8sarch.sandbox.timeline.timeline import Timeline, fold
+from k8sarch.sandbox.timeline.stretch import Sampler, Stretch
+from k8sarch.sandbox.timeline.timeline import Timeline
 
 # From the changes that lie ahead and the cluster after them: when the open part of a task is done, or None
 Forecast = Callable[[list[Change], Cluster, Projection], int | None]
+
+
+@dataclass(frozen=True, slots=True)
+class Spare:
+    """The copy that has found a turning point. The next look-ahead continues with it if it starts from the
+    same `origin`. `changes` are those by which the copy has passed the turning point."""
+
+    origin: tuple[Tape, int, tuple[Named, ...]]
+    cluster: Cluster
+    projection: Projection
+    changes: list[Change]
 
 
 class LookAhead:
@@ -30,99 +43,123 @@ class LookAhead:
     `clear_until` without missing it. If there is none within LOOK_AHEAD_MAX, the instant that `forecast`
     returns takes its place. Without either, `is_over` is set.
 
-    With `keeps_way`, a cluster that is too slow can take a later state from here: see `state_at`. `changes`
-    are those up to there.
+    With a `sampler`, the way is recorded in `stretch`, unless that becomes too large.
     """
-
-    cluster: Cluster
-    projection: Projection
 
     def __init__(
         self,
         timeline: Timeline,
         named: tuple[Named, ...],
         *,
-        keeps_way: bool = False,
+        sampler: Sampler | None = None,
         forecast: Forecast | None = None,
+        spare: Spare | None = None,
     ) -> None:
+        cluster, snapshots = timeline.cluster, timeline.branch.snapshots
         self.branch = copy(timeline.branch)  # without the commands that somebody gives from now on
         self.named = named
         self.forecast = forecast
         # Keeps the changes for the forecast, within its limits.
         self.ahead = Evidence({}, 0, scope=timeline.projection.scope)
-        self.begun = self.clear_until = timeline.now
-        self.start: WorldSnapshot | None = take_snapshot(timeline.cluster, timeline.projection)
+        self.begun = self.clear_until = cluster.now
+        self.after = cluster.world.journal.count
         rows = timeline.projection.turning_points.rows
         self.known = set(rows)
         coming = (row["at"] for row in timed(rows, named).values() if row["at"] > self.begun)
         self.last = min(coming, default=None)  # a turning point in time
         self.found: int | None = None
         self.is_over = False
-        self.keeps_way = keeps_way
-        self.snapshots = Snapshots()
-        self.changes: tuple[Change, ...] = ()
-        self.follower: tuple[Cluster, Projection] | None = None  # see state_at()
-        if keeps_way:
-            self.snapshots.add(timeline.cluster, self.start)
+        self.is_shared = False
+        self.copy: tuple[Cluster, Projection] | None = None
+        self._start: tuple[WorldSnapshot, tuple[Change, ...]] | None = None  # until the copy is restored
+        self._finishing: Iterator[None] = iter(())
+
+        if spare is not None and spare.origin == (timeline.tape, cluster.now, named):
+            self.copy, passed = (spare.cluster, spare.projection), spare.changes
+        else:
+            world, passed = take_snapshot(cluster, timeline.projection), []
+            self._start = world, cluster.world.journal.recent()
+            if snapshots.wants(cluster):
+                snapshots.add(cluster, world)
+        self.stretch = Stretch(cluster, snapshots.best(cluster.now), sampler) if sampler else None
+        self._note(passed)
+        self._candidate = self._first_new(self.copy[1]) if self.copy else None
 
     @property
     def is_done(self) -> bool:
         return self.found is not None or self.is_over
 
     def run(self, ends: float) -> None:
-        """Continue until the turning point is found, at most up to the deadline `ends`. The first call
-        only restores the copy, which takes a whole slice."""
-        if self.start is not None:
-            self.cluster, self.projection = restore(self.start)
-            self.start = None
+        """Continue until the turning point is found, at most up to the deadline `ends`. Restoring the copy
+        takes a whole call."""
+        if self._start is not None:
+            world, recent = self._start
+            cluster, projection = restore(world)
+            cluster.world.journal.recall(recent)
+            self.copy, self._start = (cluster, projection), None
             return
-        if self.is_done:
-            return
-        has_arrived = False
+        if self._candidate is None and not self.is_over:
+            self._search(ends)
+        for _ in self._finishing:
+            if time.perf_counter() >= ends:
+                return
+        self.found = self._candidate
+
+    def take_spare(self, timeline: Timeline) -> Spare | None:
+        """Hand the copy over to the first timeline that has arrived at the turning point."""
+        if self.copy is None or self.stretch is None:
+            return None
+        (cluster, projection), self.copy = self.copy, None
+        passed = self.stretch.between(timeline.number, cluster.world.journal.count)
+        return Spare((timeline.tape, timeline.now, self.named), cluster, projection, passed)
+
+    def _search(self, ends: float) -> None:
+        assert self.copy is not None, "the copy is kept until the search has ended"
+        cluster, projection = self.copy
         until = self.last or self.begun + LOOK_AHEAD_MAX
-        while not self.is_done and not has_arrived and time.perf_counter() < ends:
-            has_arrived = play(self.cluster, self.branch, until, EVENTS_A_CHECK)
-            for change in self.cluster.take_changes():
-                self.projection.fold(change)
+        found, has_arrived = None, False
+        while found is None and not has_arrived and time.perf_counter() < ends:
+            has_arrived = self._step(cluster, projection, until)
+            found = self._first_new(projection)
+        if found is None and has_arrived:
+            found = self.last
+        # More can happen at the last instant of the copy.
+        self.clear_until = max(self.begun, (cluster.now if found is None else found) - 1)
+        if found is None and has_arrived:
+            found = self.forecast(self.ahead.changes, cluster, projection) if self.forecast else None
+            self.is_over, self.copy = found is None, None
+        elif found is not None and self.stretch is None:
+            self.copy = None
+        elif found is not None and self.stretch and self.is_shared and found - self.begun >= SHARED_FROM:
+            self._finishing = _adding_snapshot(self.stretch.snapshots, self.branch, found - SHOWN_SLOWLY)
+        self._candidate = found
+
+    def _step(self, cluster: Cluster, projection: Projection, until: int) -> bool:
+        """Run and record a few events. Returns whether the copy has reached the instant `until`."""
+        stretch, before = self.stretch, cost.meter.spent
+        stop = until if stretch is None else min(until, stretch.sample_due)
+        has_stopped = play(cluster, self.branch, stop, 4 * EVENTS_A_CHECK)
+        spent, changes = cost.meter.spent - before, cluster.take_changes()
+        for change in changes:
+            projection.fold(change)
+        self._note(changes)
+        if stretch is not None and not stretch.follow(cluster, projection, spent):
+            self.stretch = None
+        elif stretch is not None and has_stopped and stop < until:
+            stretch.sample(cluster, projection)
+        return has_stopped and stop == until
+
+    def _note(self, changes: list[Change]) -> None:
+        for change in changes:
+            if change.number > self.after:  # a spare may not have finished the instant of its turning point
                 if self.forecast is not None:
                     self.ahead.take(change)
-            self.found = self._first_new()
-            if self.keeps_way and self.snapshots.wants(self.cluster):
-                self.snapshots.take(self.cluster, self.projection)
-        self.clear_until = max(self.begun, self.cluster.now - 1)  # more can happen at its last instant
-        if has_arrived and self.found is None:
-            self.found = self.last
-            if self.found is None and self.forecast is not None:
-                self.found = self.forecast(self.ahead.changes, self.cluster, self.projection)
-            self.is_over = self.found is None
-        if self.is_done:
-            self.changes = self.cluster.world.journal.recent() if self.keeps_way else ()
-            self.cluster.dispose()
+                if self.stretch is not None:
+                    self.stretch.add(change)
 
-    def state_at(self, at: int, ends: float) -> Snapshot | None:
-        """Return the cluster at the instant `at` before the turning point, or None if that takes longer than
-        the deadline `ends`: then call it again."""
-        snapshot = self.snapshots.best(at)
-        assert snapshot is not None, "the way is kept from its beginning"
-        if snapshot.at == at:
-            return snapshot
-        if self.follower is None:
-            self.follower = restore(snapshot.world)
-            return None
-        cluster, projection = self.follower
-        has_arrived = False
-        while not has_arrived and time.perf_counter() < ends:
-            has_arrived = play(cluster, self.branch, at, EVENTS_A_CHECK)
-            fold(cluster, projection)
-        if has_arrived:
-            self.snapshots.take(cluster, projection)
-            cluster.dispose()
-            self.follower = None
-        return None
-
-    def _first_new(self) -> int | None:
+    def _first_new(self, projection: Projection) -> int | None:
         """Return the instant of the first turning point since the last call, or None."""
-        rows = self.projection.turning_points.rows
+        rows = projection.turning_points.rows
         new = rows.keys() - self.known
         if not new:
             return None
@@ -131,3 +168,14 @@ class LookAhead:
         return min(
             (row["at"] for row in stops if row["at"] > self.begun and row["event"] != COMMAND), default=None
         )
+
+
+def _adding_snapshot(snapshots: Snapshots, branch: Branch, at: int) -> Iterator[None]:
+    """Add a snapshot of the instant `at`, in steps. Otherwise each cluster that shares the look-ahead would
+    compute the way from the last snapshot to there."""
+    snapshot = snapshots.best(at)
+    if snapshot is not None:
+        yield
+        cluster, projection = restore(snapshot.world)
+        yield from playing_through(cluster, projection, branch, at)
+        snapshots.take(cluster, projection)

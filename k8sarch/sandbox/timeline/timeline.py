@@ -9,14 +9,17 @@ there before: if the digest of a branch's end is known, it is compared at each a
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from math import inf
 
-from k8sarch.cluster import Change, Cluster, Tape
+from k8sarch.cluster import Change, Cluster, Tape, cost
 from k8sarch.explain import is_known
 from k8sarch.sandbox.limits import HISTORY_MAX
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.timeline.branches import Branch, free_letter
+from k8sarch.sandbox.timeline.branches import Branch, Snapshot, free_letter
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
+from k8sarch.sandbox.timeline.stretch import Player, Stretch
+from k8sarch.sandbox.watchdog import watchdog
 
 Beginning = Callable[[], tuple[Cluster, Projection]]  # returns where to start if no snapshot is near
 
@@ -55,16 +58,21 @@ class Comparison:
 
 @dataclass(eq=False, slots=True)
 class Timeline:
-    """`cluster` and `projection` belong to `branch` at the instant that is shown, live or past."""
+    """`cluster` and `projection` belong to `branch` at the instant that is shown, live or past.
+
+    While a `player` shows a recorded stretch, only the projection follows it, and the cluster `computed`
+    stays behind. Like a queryset, `cluster` is then evaluated when it is read.
+    """
 
     branch: Branch
-    cluster: Cluster
+    computed: Cluster
     projection: Projection
     branches: dict[str, Branch] = field(default_factory=dict)
     is_past: bool = False  # the instant that is shown is before the branch's end
     seek: Seek | None = None
     has_jumped: bool = False  # another instant is shown, and the viewers do not have it yet
     comparison: Comparison | None = None
+    player: Player | None = None
 
     def __post_init__(self) -> None:
         self.branches.setdefault(self.branch.letter, self.branch)
@@ -72,7 +80,20 @@ class Timeline:
     @property
     def now(self) -> int:
         """The instant that is shown."""
-        return self.cluster.now
+        return (self.player or self.computed).now
+
+    @property
+    def number(self) -> int:
+        """The number of the last change up to there."""
+        return self.player.number if self.player else self.computed.world.journal.count
+
+    @property
+    def cluster(self) -> Cluster:
+        """The cluster at the instant that is shown. This ends a player, which can take a tenth of a second.
+        So read it only in the event loop, and not in work that is repeated for each tick."""
+        if self.player is not None:
+            self.catch_up(inf)
+        return self.computed
 
     @property
     def tape(self) -> Tape:
@@ -81,7 +102,7 @@ class Timeline:
     @property
     def end(self) -> int:
         """The last instant of the branch that is shown."""
-        return self.branch.end if self.is_past else self.cluster.now
+        return self.branch.end if self.is_past else self.now
 
     @property
     def destination(self) -> Branch:
@@ -98,7 +119,7 @@ class Timeline:
     def depart(self, branch: Branch, at: int) -> bool:
         """Start a seek to the instant `at` of `branch`, or to its end if that is earlier. Replaces a
         seek that is in progress. Returns whether it has already arrived."""
-        if branch is self.branch and not self.is_past and at >= self.cluster.now:
+        if branch is self.branch and not self.is_past and at >= self.now:
             self.seek = None
             return False
         self._keep_end()
@@ -153,7 +174,7 @@ class Timeline:
         assert cluster is not None, "a seek that arrives has begun"
         before, under_way = self.cluster, self.seek.cluster if self.seek else None
         self.seek = None
-        self.branch, self.cluster, self.projection = branch, cluster, seek.projection
+        self.branch, self.computed, self.projection = branch, cluster, seek.projection
         self.is_past = cluster.now < branch.end or cluster.given < len(branch.tape.lines)
         if not self.is_past:
             self.reach_end()
@@ -189,19 +210,50 @@ class Timeline:
             journal.forget()
             journal.recall(source.world.journal.recent(journal.count))
 
-    def skip_to(self, cluster: Cluster, projection: Projection) -> None:
-        """Show a later instant of the history that is shown live."""
-        before, self.cluster, self.projection = self.cluster, cluster, projection
-        self.free(before)
-        projection.take_patch()
-        self.has_jumped = True
+    # Recorded stretches
+
+    def catch_up(self, ends: float) -> None:
+        """Stop the player, and bring the cluster to its position, until the deadline `ends`. The player is
+        removed when the cluster is there. Raises OtherHistory."""
+        player = self.player
+        assert player is not None, "the cluster is behind only while there is a player"
+        player.is_stopped = True
+        # The look-ahead has done this work within all limits. Those of the caller must not cut it short.
+        with watchdog.exempt(), cost.unmetered():
+            if (snapshot := player.stretch.shortcut(self.computed, player.now)) is not None:
+                self._skip_to(snapshot, player.stretch)
+            while not play(self.computed, self.branch, player.now, EVENTS_A_CHECK):
+                if time.perf_counter() >= ends:
+                    return
+        self.computed.take_changes()  # the projection has them
+        self.player = None
+        if self.number != player.number:
+            raise OtherHistory(f"{self.number} changes up to {self.now}, recorded {player.number}")
+
+    def _skip_to(self, snapshot: Snapshot, stretch: Stretch) -> None:
+        """Replace the cluster by that of a snapshot. It takes over what snapshots leave out."""
+        cluster, _projection = restore(snapshot.world)
+        old, new = self.computed.world, cluster.world
+        journal = old.journal
+        journal.recall(tuple(stretch.between(journal.count, snapshot.number)))
+        journal.count, journal.digest = new.journal.count, new.journal.digest
+        old.journal, new.journal = new.journal, journal
+        new.wire, new.records_heartbeats = old.wire, old.records_heartbeats
+        self.computed = cluster
+
+    def find(self, number: int) -> Change | None:
+        """Return the change with that number, or None if it is still to come or no longer kept."""
+        journal, player = self.computed.world.journal, self.player
+        if player is not None and journal.count < number <= player.number:
+            return player.stretch.between(number - 1, number)[0]
+        return journal.find(number)
 
     # Memory
 
     def free(self, cluster: Cluster | None) -> None:
         """Free the memory of a cluster, except the shown one and the ends of branches."""
         ends = [branch.head[0] for branch in self.branches.values() if branch.head is not None]
-        if cluster is not None and cluster is not self.cluster and not any(cluster is end for end in ends):
+        if cluster is not None and cluster is not self.computed and not any(cluster is end for end in ends):
             cluster.dispose()
 
     def drop_other_ends(self) -> None:
@@ -220,7 +272,7 @@ class Timeline:
     def clusters(self) -> list[Cluster]:
         """Return all its clusters, the one that is shown first."""
         clusters = [
-            self.cluster,
+            self.computed,
             *(branch.head[0] for branch in self.branches.values() if branch.head is not None),
         ]
         if self.seek is not None and self.seek.cluster is not None:

@@ -1,0 +1,295 @@
+"""A sandbox that plays the recording of its look-ahead shows what a running cluster shows, and ends in the
+same state."""
+
+from collections.abc import Callable
+from math import inf
+from uuid import UUID
+
+import orjson
+import pytest
+
+from k8sarch.cluster import ClusterSpec, Tape, command_from, cost, seconds
+from k8sarch.explain.scenes import SCENES
+from k8sarch.sandbox.checks import Part
+from k8sarch.sandbox.engine import memory, travel_requests
+from k8sarch.sandbox.engine.connection import Connection
+from k8sarch.sandbox.engine.cpu_shares import CpuShares
+from k8sarch.sandbox.engine.frames import projection_of, summary_of, verdict_of
+from k8sarch.sandbox.engine.saving import Saver, place_of
+from k8sarch.sandbox.engine.scene_feed import tables_of
+from k8sarch.sandbox.engine.scheduled_faults import lead
+from k8sarch.sandbox.engine.tasks import Asked
+from k8sarch.sandbox.engine.views import Views
+from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.projection.turning_points import TIME, Named
+from k8sarch.sandbox.requests import Approach, ComponentView, Go, ShowScene, encoded
+from k8sarch.sandbox.timeline import stretch
+from k8sarch.sandbox.web.trial import templates
+
+CUT = "fault power_off machine=worker-2"
+LATER = (Named(TIME, seconds=150),)
+PARTS = (
+    Part("node_unknown", {"machine": "worker-2"}, status=("pods/shop/web-*",)),
+    Part("pods_replaced_elsewhere", {"machine": "worker-2"}),
+)
+
+
+class Page:
+    """A watched sandbox after a power cut, and the tables that its frames add up to."""
+
+    def __init__(self, named=LATER, *, worker=None, scenes=("cluster",), **spec) -> None:
+        self.worker = worker or Worker()
+        self.worker.templates = templates
+        sandbox_id = UUID(int=len(self.worker.sandboxes))
+        self.sandbox = self.worker.open(sandbox_id, Tape(ClusterSpec(seed=7, **spec)), 0)
+        self.sandbox.viewers = 1
+        self.timeline = self.sandbox.timeline
+        self.worker.watch_task(self.sandbox, Asked(PARTS, turning_points=named))
+        self.views = Views(self.worker)
+        for name in scenes:
+            self.open(ShowScene(name))
+        self.tables = as_sent(projection_of(self.sandbox))["tables"]
+        self.act(CUT)
+
+    def open(self, view) -> None:
+        self.views.open(self.sandbox, Connection(None, None), view)
+
+    def act(self, line: str) -> None:
+        self.worker.give(self.sandbox, command_from(line))
+
+    def approach(self, real_seconds: int = 4) -> None:
+        """The look-ahead ends before the clock starts, however slow the machine is."""
+        travel_requests.carry_out(self.worker, self.sandbox, Approach(real_seconds))
+        while self.sandbox.playback.approach.to is None:
+            self.worker.look_aheads.run(self.sandbox, inf)
+
+    def tick(self) -> None:
+        self.worker.cpu = CpuShares()  # on a slow machine, the clocks would wait for real time
+        for sandbox in self.worker.sandboxes.values():
+            sandbox.rests_until = 0.0
+        frame = as_sent(self.worker.tick(0.05, inf).get(self.sandbox.id, {}))
+        assert not self.sandbox.stopped
+        self.tables = frame.get("tables", self.tables)
+        for table, key, fields in frame.get("rows", ()):
+            if fields is None:
+                self.tables[table].pop(key, None)
+            else:
+                self.tables[table].setdefault(key, {}).update(fields)
+        self.views.due()
+        self.has_frame = bool(frame)
+
+    def run_until(self, condition: Callable[[], object]) -> None:
+        while not condition():
+            assert not self.sandbox.playback.is_paused, "it has arrived before that"
+            self.tick()
+
+    def arrive(self) -> None:
+        self.run_until(lambda: self.sandbox.playback.is_paused)
+
+    def run_plainly(self, until: int) -> None:
+        self.worker.run_folding(self.sandbox, until)
+
+
+def as_sent(message):
+    return orjson.loads(encoded(message))
+
+
+def state_of(page: Page):
+    sandbox, cluster = page.sandbox, page.sandbox.cluster
+    history = cluster.now, cluster.digest, cluster.world.journal.recent()
+    return history, sandbox.projection.tables, sandbox.task.evidence.changes, verdict_of(sandbox, always=True)
+
+
+def assert_same(page: Page, plain: Page) -> None:
+    """Compare with a sandbox that runs to the same instant without a look-ahead."""
+    plain.run_plainly(page.sandbox.now)
+    assert state_of(page) == state_of(plain)
+
+
+def playing(after: int = seconds(100)) -> Page:
+    """Return a page in the middle of a recording; by default, past its first snapshot."""
+    page = Page()
+    middle = page.sandbox.now + after
+    page.approach()
+    page.run_until(lambda: page.sandbox.now >= middle)
+    assert page.timeline.computed.now < page.sandbox.now
+    return page
+
+
+@pytest.mark.parametrize("hidden", ["", "machines"])
+def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
+    page, plain = Page(scenes=SCENES, hidden=hidden), Page(hidden=hidden)
+    sandbox, other, begun = page.sandbox, plain.sandbox, page.sandbox.now
+    page.approach()
+    samples, compared = list(sandbox.look_ahead.stretch.samples), []
+    page.run_until(lambda: page.timeline.player)
+
+    while (player := page.timeline.player) is not None:
+        while samples[0].at <= player.now:
+            sample = samples.pop(0)
+            plain.run_plainly(sample.at)
+            other.output.timers.look(other.cluster, other.projection, other.hides)
+            scenes = {each: tables_of(other, each) for each in sandbox.output.scenes}
+            compared.append((scenes, other.output.timers.rows, verdict_of(other, always=True)["parts"][-1]))
+        plain.run_plainly(player.now)
+        if compared and page.has_frame:
+            scenes, timers, part = compared[-1]
+            assert {each: tables_of(sandbox, each) for each in scenes} == scenes
+            assert page.tables == as_sent({**projection_of(other)["tables"], "timers": timers})
+            assert verdict_of(sandbox, always=True)["parts"][-1] in (
+                part,
+                verdict_of(other, always=True)["parts"][-1],
+            )
+        assert page.timeline.computed.now == begun or player.is_stopped
+        page.tick()
+    page.arrive()
+
+    assert len(compared) > 12
+    assert_same(page, plain)
+
+
+@pytest.mark.parametrize("after", [seconds(10), seconds(100)])
+def test_command_in_the_middle_of_a_recording_is_given_at_the_instant_that_is_shown(after):
+    page, plain = playing(after), Page()
+    plain.run_plainly(page.sandbox.now)
+
+    for each in (page, plain):
+        each.act("kubectl scale deployment web --replicas=5 -n shop")
+    page.arrive()
+
+    assert page.sandbox.tape == plain.sandbox.tape
+    assert_same(page, plain)
+
+
+def test_pause_in_the_middle_of_a_recording_stays_at_the_instant_that_is_shown():
+    page = playing()
+    shown = page.sandbox.now
+
+    page.sandbox.playback.pause(shown)
+    while page.timeline.player is not None:
+        page.tick()
+
+    assert page.timeline.computed.now == shown
+    assert_same(page, Page())
+
+
+def test_going_back_from_a_recording_uses_its_snapshots():
+    page = playing()
+    shown, recorded = page.sandbox.now, page.timeline.player.stretch.snapshots
+
+    travel_requests.carry_out(page.worker, page.sandbox, Go(shown - seconds(1)))
+    assert page.sandbox.branch.snapshots.best(shown) is recorded.best(shown)
+    while page.timeline.seek is not None:
+        page.tick()
+
+    assert page.timeline.end == shown
+    page.sandbox.task.last = None  # in the past, the verdict would stay as it was
+    assert_same(page, Page())
+
+
+def test_budget_of_a_question_does_not_change_the_history():
+    page = playing(seconds(60))
+
+    with cost.budget(0):
+        assert page.sandbox.cluster.now == page.sandbox.now
+    page.arrive()
+
+    assert_same(page, Page())
+
+
+@pytest.mark.parametrize(
+    "view", [ShowScene("etcd"), ComponentView("messages", "components/worker-1/kubelet")]
+)
+def test_view_that_is_not_recorded_gets_a_running_cluster(view):
+    page = playing(seconds(5))
+    later = page.sandbox.now + seconds(5)
+
+    page.open(view)
+    page.run_until(lambda: page.sandbox.now > later)
+
+    assert page.timeline.player is None
+
+
+def test_periodic_work_does_not_compute_the_cluster():
+    page = playing(seconds(5))
+    sandbox, saver = page.sandbox, Saver(page.worker)
+
+    saver.opened(sandbox)
+    saver.due_checkpoints()
+    memory.check(sandbox)
+    memory.of_sandbox(sandbox)
+
+    assert place_of(sandbox).position == summary_of(sandbox)["at"] == sandbox.now > page.timeline.computed.now
+
+
+def test_next_look_ahead_continues_with_the_same_copy():
+    page, plain = Page(named=()), Page(named=())
+    copies, stops = set(), []
+
+    for _ in range(6):
+        page.approach(0)
+        copies.add(page.sandbox.look_ahead.copy[0])
+        page.arrive()
+        stops.append(page.sandbox.now)
+        assert_same(page, plain)
+
+    points = projection_of(plain.sandbox)["tables"]["turning_points"].values()
+    assert stops == sorted({row["at"] for row in points if row["event"] != "command"})
+    assert len(copies) == 1
+
+
+def test_copy_is_not_used_again_after_a_command():
+    page, plain = Page(named=()), Page(named=())
+    page.approach(0)
+    page.arrive()
+    plain.run_plainly(page.sandbox.now)
+
+    for each in (page, plain):
+        each.act("fault power_off machine=worker-1")
+    page.approach(0)
+
+    assert page.sandbox.look_ahead.copy[0].given == plain.sandbox.cluster.given
+
+
+@pytest.mark.parametrize("spent", [0.0, 1000.0], ids=["in time", "late"])
+def test_class_with_one_history_computes_only_the_last_second_for_each_learner(spent):
+    first = Page()
+    second = Page(worker=first.worker, scenes=["etcd"])
+    for page in (first, second):
+        lead(page.sandbox, 1, LATER)
+        page.worker.look_aheads.run(page.sandbox, inf)
+        page.sandbox.playback.approach.spent = spent
+    begun, ahead = second.sandbox.cluster, second.sandbox.look_ahead
+
+    second.run_until(lambda: second.timeline.computed is not begun)
+    assert second.sandbox.now >= ahead.found - seconds(1) and first.sandbox.look_ahead is ahead
+
+    plain = Page()
+    for page in (first, second):
+        page.arrive()
+        assert_same(page, plain)
+
+
+def test_clusters_with_different_specs_share_no_look_ahead():
+    first = Page()
+    second = Page(worker=first.worker, hidden="machines")
+    second.sandbox.reveal()
+    for page in (first, second):
+        lead(page.sandbox, 1, LATER)
+        page.worker.look_aheads.run(page.sandbox, inf)
+
+    assert first.sandbox.look_ahead is not second.sandbox.look_ahead
+
+
+@pytest.mark.parametrize("limit", ["STRETCH_BYTES_MAX", "STRETCH_REPLAY_COST_MAX", "SNAPSHOT_USUAL_BYTES"])
+def test_stretch_beyond_a_limit_is_not_recorded(monkeypatch, limit):
+    monkeypatch.setattr(stretch, limit, 0)
+    named = (Named("node_unknown"),)
+    page = Page(named)
+
+    page.approach(0)
+    assert page.sandbox.look_ahead.stretch is None
+    page.arrive()
+
+    assert page.sandbox.spare is None
+    assert_same(page, Page(named))

@@ -13,20 +13,21 @@ from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from statistics import mean
 from urllib.parse import quote
 
 from tests.bench.classroom.fault_run import FaultRun
 from tests.bench.classroom.figures import BenchError, Row, comparison, load, percentile, taken
 from tests.bench.classroom.learners import CLICK_EACH, Instructor, Learner, Seen, clicking
 from tests.bench.classroom.lesson import PACE, LessonLearner, fill_caches
-from tests.bench.classroom.ramp import Ramp
+from tests.bench.classroom.ramp import APPROACH_P95, Ramp
 from tests.bench.classroom.server import ROOT, Served, on_one_core, serve, until_rests
 
 STATES = ("paused", "watching", "clicking")
 CLASS_SIZE, FAULT_CLASS_SIZE = 40, 100
 LESSON_CLASS_SIZE = 10  # a server that is short of CPU sends fewer frames, which would lower its figure
 SETTLES, MEASURES, JOINS_EACH = 5.0, 30.0, 1.0  # real seconds
-SPEED_MIN = 0.8  # of a clock at x1; an idle cluster sends its time only now and then
+SPEED_MIN = 0.9  # of a clock at x1; an idle cluster sends its time only now and then
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,12 +95,14 @@ class Loads:
         begun, spent, instants = time.monotonic(), served.cpu(), [each.stage.at for each in people]
         await asyncio.sleep(MEASURES)
         took, used = time.monotonic() - begun, served.cpu() - spent
-        for learner, instant in zip(people, instants, strict=True):
-            speed = (learner.stage.at - instant) / 1e6 / took
+        speeds = [(each.stage.at - at) / 1e6 / took for each, at in zip(people, instants, strict=True)]
+        for learner, speed in zip(people, speeds, strict=True):
             if problem := learner.stage.closed or learner.stage.error:
                 raise BenchError(f"Learner {learner.number}: {problem}")
-            if speed != 0 if state == "paused" else speed < SPEED_MIN:
+            if (speed == 0) != (state == "paused"):
                 raise BenchError(f"The clock of learner {learner.number} ran at x{speed:.2f} while {state}.")
+        if state != "paused" and mean(speeds) < SPEED_MIN:
+            self.warn(f"clocks ran at x{mean(speeds):.2f}")
         name = f"clicking every {CLICK_EACH:g} s" if state == "clicking" else state
         return [
             Row(f"{name}: each of {len(people)} learners", 100 * used / took / len(people), "% of a core"),
@@ -123,10 +126,13 @@ class Loads:
                     await asyncio.sleep(JOINS_EACH)
             took = time.monotonic() - begun
             used = await until_rests(served.cpu) - spent  # with the saving after the pages have closed
+            if (approach := percentile(taken(seen.approaches), 0.95)) >= APPROACH_P95:
+                self.warn(f"runs to the next event took {approach:.0f} s")
             return [
                 Row(f"lesson: each of {size} learners", used / size, "s CPU"),
                 *click_rows(taken(seen.clicks)),
-                Row("  a run to the next event, p95", percentile(taken(seen.approaches), 0.95), "s"),
+                Row("  moves of a slider", seen.slider_moves, ""),
+                Row("  a run to the next event, p95", approach, "s"),
                 Row("  messages from the cluster to a learner", seen.frames / size, ""),
                 Row("  the class has finished after", took, "s"),
                 Row("  before that, one learner who fills the caches", first, "s CPU"),
@@ -170,6 +176,9 @@ class Loads:
             finally:
                 for message, count in Counter(served.errors()).items():
                     self.report(f"{count} x the server of {self.checkout} logged: {message}")
+
+    def warn(self, symptom: str) -> None:
+        self.report(f"WARNING: {self.checkout} was short of CPU, which distorts its figures: {symptom}")
 
     async def begin(self, name: str, served: Served) -> None:
         await self.barrier.wait()

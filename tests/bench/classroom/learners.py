@@ -47,6 +47,7 @@ class Seen:
     approaches: list[tuple[float, float]] = field(default_factory=list)
     frames: int = 0
     lessons: int = 0
+    slider_moves: int = 0
 
 
 @contextmanager

@@ -188,6 +188,7 @@ class LessonLearner(Learner):
                         page = await self.browser.get(address, htmx=True)
                 if position == SLIDER_POSITIONS[-1] and "is-met" not in page.text:
                     raise BenchError(f"The slider of learner {self.number} does not meet its goals.")
+                self.seen.slider_moves += 1
             before = f"&before={position}"
 
     async def order_cards(self) -> None:

@@ -50,7 +50,14 @@ async def serve(checkout: Path, folder: Path, *options: str, **environment: str)
     environment |= {"K8SARCH_DATA": str(folder), "K8SARCH_NO_VENV": "1", "K8SARCH_CLUSTERS": str(CLUSTERS)}
     with log.open("w") as stderr:
         process = await asyncio.create_subprocess_exec(
-            *(python if python.exists() else sys.executable, "manage.py", "up", "--port", "0", *options),
+            *(
+                python if checkout != ROOT and python.exists() else sys.executable,
+                "manage.py",
+                "up",
+                "--port",
+                "0",
+                *options,
+            ),
             cwd=checkout,
             env=os.environ | environment,
             stdout=asyncio.subprocess.PIPE,

@@ -2,6 +2,7 @@
 
 import pickle
 import time
+from itertools import zip_longest
 from uuid import UUID
 
 import pytest
@@ -434,6 +435,14 @@ def test_new_spec_is_warmed_up_in_steps():
     taken, _sandbox = step_by_step(Worker().opening(ID, Tape(SPEC), 0))
 
     assert taken > 20
+
+
+def test_sandboxes_that_open_together_share_the_steps_of_one_warm_up():
+    alone, worker = len(list(Worker().warming_up(ID, SPEC, ""))), Worker()
+
+    rounds = zip_longest(*(worker.warming_up(ID, SPEC, "") for _ in range(40)), fillvalue="ready")
+
+    assert sum(steps.count(None) for steps in rounds) == alone
 
 
 def test_template_cache_is_limited_by_size(monkeypatch):

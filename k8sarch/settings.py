@@ -112,7 +112,6 @@ INSTALLED_APPS = [
     "csp",
     "django_htmx",
     "lti_tool",
-    "lucide",
     "k8sarch.sharding",
     "k8sarch.sandbox",
     "k8sarch.gateway",
@@ -154,6 +153,7 @@ TEMPLATES = [
                 "courses.classroom.access.role",
                 "k8sarch.sharding.context_processors.served_by",
             ],
+            "libraries": {"lucide": "k8sarch.site.icons"},
         },
     },
 ]

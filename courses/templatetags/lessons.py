@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Mapping
+from functools import lru_cache
 
 from django import template
 from django.core.cache import caches
@@ -27,6 +28,9 @@ register = template.Library()
 
 TOKEN = "the-token-of-this-page"
 PROPER_NAMES = ("API server", "kube-proxy", "Raft", "Docker")
+CACHED_LINE_MAX = 1000  # characters; bounds the cache, because instructors write lines too
+
+_cached_line = lru_cache(maxsize=2048)(prose.inline)
 
 
 @register.simple_tag(takes_context=True)
@@ -68,7 +72,7 @@ def line(text: str) -> SafeString:
     """Render one line of a lesson's Markdown. Raw HTML is escaped. Lessons are in English, so a page in
     another language marks them with `lang="en"` for screen readers.
     """
-    html = prose.inline(text)
+    html = _cached_line(str(text)) if len(text) <= CACHED_LINE_MAX else prose.inline(text)
     return mark_safe(html if (get_language() or "en") == "en" else f'<span lang="en">{html}</span>')
 
 

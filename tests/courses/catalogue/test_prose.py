@@ -3,9 +3,11 @@
 import re
 
 import pytest
+from django.utils import translation
 
 from courses.catalogue import prose
 from courses.catalogue.lesson import LessonError
+from courses.templatetags.lessons import CACHED_LINE_MAX, line
 
 
 def test_number_and_unit_are_joined_except_in_code():
@@ -49,3 +51,11 @@ def test_checking_a_line_refuses_what_rendering_refuses(read):
     for invalid in ("[a](ftp://b)", "<ftp://b>", "<a@example.org>", "![a](/b)", "[a](shape:!)"):
         with pytest.raises(LessonError):
             read(invalid, "a file", 1)
+
+
+@pytest.mark.parametrize("padding", [0, CACHED_LINE_MAX])
+def test_a_cached_line_is_marked_as_english_only_in_other_languages(padding):
+    text = "`a` <b> **c** " + "d" * padding
+    for language, wrapper in (("de", '<span lang="en">{}</span>'), ("en", "{}")):
+        with translation.override(language):
+            assert line(text) == wrapper.format(prose.inline(text))

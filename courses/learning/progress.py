@@ -35,6 +35,7 @@ from courses.catalogue import shapes
 from courses.catalogue.lesson import Block, Choice, Hint, Lesson, Predict, Question, Quiz
 from courses.learning import activity, tries
 from courses.learning.chain_cards import Card, first_mistake, solution
+from courses.learning.lesson_rows import LessonRows, progress_in, rows_of
 from courses.limits import HINT_WAIT_SECONDS, MISCONCEPTION_SCALE_SHARE, TOUR_STEP_SECONDS_MAX
 from courses.models import (
     ChainAttempt,
@@ -43,6 +44,7 @@ from courses.models import (
     LessonProgress,
     Mark,
     MarkKind,
+    Membership,
     Prediction,
     QuizAnswer,
     Step,
@@ -77,6 +79,12 @@ SAVED = Prepared(
         Subquery(Prediction.objects.filter(**SAME_LESSON).values("measured")),
     )
 )
+CLASSES = Prepared(lambda owner: Membership.objects.filter(learner=owner).values_list("classroom"))
+HOLDING = Prepared(
+    lambda owner, lesson: Classroom.objects.filter(
+        memberships__learner=owner, lesson=lesson, held_before__isnull=False
+    ).values_list("pk")
+)
 
 
 class Saved(NamedTuple):
@@ -103,14 +111,16 @@ def saved_results(*, owner: str, lesson: Lesson) -> Saved | None:
 @transaction.atomic
 def open_lesson(*, owner: str, lesson: Lesson) -> LessonProgress:
     """Record that this browser works on `lesson`. This creates its learner if necessary."""
+    if opened := progress_in(owner, lesson):
+        return opened
     learner, _ = Learner.objects.get_or_create(id=owner)
     progress, is_new = LessonProgress.objects.get_or_create(
         learner=learner,
         lesson=lesson.number,
-        defaults={"progressed": timezone.now(), "step": facts_of(None, lesson).step},
+        defaults={"progressed": timezone.now(), "step": _facts(lesson).step},
     )
     if is_new:
-        _notify_classes(learner)
+        _notify_classes(owner)
     return progress
 
 
@@ -127,7 +137,7 @@ def commit_prediction(
     assert predict is not None, f"lesson {lesson.number} asks for no prediction"
     progress = open_lesson(owner=owner, lesson=lesson)
     answers = {"choice": choice, "number": number, "shape": shape}
-    earlier = Prediction.objects.filter(learner=progress.learner, lesson=lesson.number).first()
+    earlier = Prediction.objects.filter(learner_id=progress.learner_id, lesson=lesson.number).first()
     if earlier is not None:
         return Recorded(earlier, _change_prediction(earlier, answers))
     if progress.closed or sandboxes.has_acted_in_lesson(owner, lesson.number):
@@ -136,7 +146,7 @@ def commit_prediction(
             _advance(progress, lesson)
         raise PredictionClosed
     prediction, is_new = Prediction.objects.get_or_create(
-        learner=progress.learner,
+        learner_id=progress.learner_id,
         lesson=lesson.number,
         defaults={**answers, "misconception": expected_misconception(predict, answers)},
     )
@@ -189,7 +199,7 @@ def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mappi
         "" if prediction.is_right is not None else prediction.misconception,
     )
     prediction.save()
-    _notify_classes(prediction.learner)
+    _notify_classes(prediction.learner_id)
     return True
 
 
@@ -224,7 +234,7 @@ def _record_act(progress: LessonProgress, lesson: Lesson, *, closes_prediction: 
     may arrive in either order.
     """
     before = (progress.acted, progress.closed)
-    of_lesson = {"learner": progress.learner, "lesson": lesson.number}
+    of_lesson = {"learner_id": progress.learner_id, "lesson": lesson.number}
     progress.acted = True
     if closes_prediction and lesson.predict is not None and not progress.closed:
         progress.closed = not Prediction.objects.filter(**of_lesson).exists()
@@ -246,7 +256,7 @@ def pass_task(
     again changes nothing. `with_class`: a fault for the whole class had a part in it.
     """
     progress = open_lesson(owner=owner, lesson=lesson)
-    of_lesson = {"learner": progress.learner, "lesson": lesson.number}
+    of_lesson = {"learner_id": owner, "lesson": lesson.number}
     location = {"sandbox": sandbox, "with_class": with_class, **(asdict(position) if position else {})}
     passed, is_new = TaskPass.objects.get_or_create(**of_lesson, task=task, defaults=location)
     has_new_cards = False
@@ -301,8 +311,7 @@ def _are_done(progress: LessonProgress, blocks: Sequence[Block]) -> bool:
 
 def is_held_before_explaining(owner: str, lesson: Lesson) -> bool:
     """Whether a class of this learner waits before the cards and the quizzes of this lesson."""
-    holding = Classroom.objects.filter(lesson=lesson.number, held_before__isnull=False)
-    return holding.filter(memberships__learner=owner).exists()
+    return bool(HOLDING.rows(owner=owner, lesson=lesson.number))
 
 
 def add_active_seconds(*, owner: str, lesson: Lesson, seconds: int) -> None:
@@ -405,7 +414,7 @@ def answer_quiz(*, owner: str, lesson: Lesson, quiz: Quiz, choice: int) -> Recor
         "answered": timezone.now(),
     }
     answer, is_new = QuizAnswer.objects.get_or_create(
-        learner=progress.learner, lesson=lesson.number, quiz=quiz.name, defaults=fields
+        learner_id=progress.learner_id, lesson=lesson.number, quiz=quiz.name, defaults=fields
     )
     if not is_new and not answer.is_right:
         for name, value in fields.items():
@@ -430,7 +439,7 @@ def _record_try(progress: LessonProgress, lesson: Lesson, *, is_progress: bool) 
         return
     progress.need = activity.need_of(progress)
     progress.save(update_fields=["need"])
-    _notify_classes(progress.learner)
+    _notify_classes(progress.learner_id)
 
 
 def grade(question: Question, predicted: Any, value: Any) -> tuple[bool, str]:
@@ -481,17 +490,18 @@ def _is_near(number: float, other: float, percent: int) -> bool:
 
 def _advance(progress: LessonProgress, lesson: Lesson) -> None:
     """Record progress: give the earned marks, update the step, and notify the classes."""
-    facts = facts_of(progress, lesson)
+    rows = rows_of(progress, lesson)
+    facts = facts_of(rows, lesson)
     for kind, is_earned in facts.marks.items():
-        if is_earned:
-            Mark.objects.get_or_create(learner=progress.learner, lesson=lesson.number, kind=kind)
+        if is_earned and kind not in rows.marks:
+            Mark.objects.get_or_create(learner_id=progress.learner_id, lesson=lesson.number, kind=kind)
     progress.progressed = timezone.now()
     progress.step = facts.step
     if progress.step == Step.DONE and progress.finished is None:
         progress.finished = progress.progressed
     progress.need = activity.need_of(progress)
     progress.save()
-    _notify_classes(progress.learner)
+    _notify_classes(progress.learner_id)
 
 
 @dataclass(frozen=True, slots=True)
@@ -508,14 +518,13 @@ class Facts:
         return next((step for step, is_done in self.done.items() if not is_done), Step.DONE)
 
 
-def facts_of(progress: LessonProgress | None, lesson: Lesson) -> Facts:
-    """Read what is done from the database. Without `progress`, nothing is done."""
+def facts_of(rows: LessonRows, lesson: Lesson) -> Facts:
+    """Return what is done according to these rows."""
+    progress, attempt = rows.progress, rows.attempt
     if progress is None:
         return _facts(lesson)
-    of_lesson = {"learner_id": progress.learner_id, "lesson": lesson.number}
-    passed = lesson.task is not None and TaskPass.objects.filter(**of_lesson, task=lesson.task.name).exists()
-    right = set(QuizAnswer.objects.filter(**of_lesson, is_right=True).values_list("quiz", flat=True))
-    attempt = ChainAttempt.objects.filter(**of_lesson).first() if lesson.explain else None
+    passed = lesson.task is not None and lesson.task.name in rows.passes
+    right = {quiz for quiz, answer in rows.answers.items() if answer.is_right}
     # With a cluster, the learner has to order the cards. Without JavaScript there are only quizzes.
     cards_are_pending = (
         lesson.explain is not None
@@ -524,14 +533,14 @@ def facts_of(progress: LessonProgress | None, lesson: Lesson) -> Facts:
     )
     answered = all(quiz.name in right for quiz in lesson.quizzes)
     answered = answered and _are_done(progress, lesson.explain_blocks)
-    explained = Mark.objects.filter(**of_lesson, kind=MarkKind.EXPLAINED).exists() or (
+    explained = MarkKind.EXPLAINED in rows.marks or (
         answered
         and (attempt.is_right if attempt is not None else not cards_are_pending)
         and bool(lesson.quizzes or lesson.explain_blocks or attempt)
     )
     return _facts(
         lesson,
-        predicted=Prediction.objects.filter(**of_lesson).exists(),
+        predicted=rows.prediction is not None,
         passed=passed,
         checked=(passed or lesson.task is None) and _are_done(progress, lesson.act_blocks),
         acted=progress.acted,
@@ -566,8 +575,8 @@ def _facts(
     )
 
 
-def _notify_classes(learner: Learner) -> None:
+def _notify_classes(owner: str) -> None:
     """Notify the consoles of the learner's classes after the transaction is committed."""
-    classrooms = list(learner.memberships.values_list("classroom_id", flat=True))
+    classrooms = [classroom for (classroom,) in CLASSES.rows(owner=owner)]
     if classrooms:
         transaction.on_commit(lambda: notices.refresh_consoles(classrooms))

@@ -21,9 +21,9 @@ from courses.formats import tenths
 from courses.learning import incidents, needs
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.incidents import Report
+from courses.learning.lesson_rows import progress_in, rows_of
 from courses.learning.progress import TRIES_BEFORE_SOLUTION, facts_of, misconceptions_of, seconds_until_hint
 from courses.models import (
-    ChainAttempt,
     Classroom,
     Hand,
     LessonProgress,
@@ -32,7 +32,6 @@ from courses.models import (
     Prediction,
     QuizAnswer,
     Step,
-    TaskPass,
 )
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
@@ -409,13 +408,11 @@ def marks_of(owner: str) -> dict[str, frozenset[str]]:
 
 def strip_of(owner: str, lesson: Lesson) -> StripState:
     """The strip of this browser's learner in a lesson."""
-    of_lesson = {"learner_id": owner, "lesson": lesson.number}
-    progress = LessonProgress.objects.filter(**of_lesson).first()
-    is_begun = progress is not None  # the other rows need this one
-    prediction = Prediction.objects.filter(**of_lesson).first() if is_begun else None
-    answers = {answer.quiz: answer for answer in QuizAnswer.objects.filter(**of_lesson)} if is_begun else {}
-    attempt = ChainAttempt.objects.filter(**of_lesson).first() if is_begun and lesson.explain else None
-    facts = facts_of(progress, lesson)
+    progress = progress_in(owner, lesson)
+    is_begun = progress is not None
+    rows = rows_of(progress, lesson)
+    prediction, answers, attempt = rows.prediction, rows.answers, rows.attempt
+    facts = facts_of(rows, lesson)
     solved = incidents.solved(owner, lesson) if is_begun else None
     is_finished = facts.done[Step.WATCH]  # the experiment is finished
     return StripState(
@@ -439,12 +436,8 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
         else None,
         hints=_hint_state(progress, lesson),
         is_passed=facts.is_passed,
-        passed_at=TaskPass.objects.filter(**of_lesson).values_list("at", flat=True).first()
-        if facts.is_passed
-        else None,
-        marks=marks_of(owner).get(lesson.number, frozenset()) & set(lesson.marks)
-        if is_begun
-        else frozenset(),
+        passed_at=rows.passes[lesson.task.name].at if lesson.task and facts.is_passed else None,
+        marks=rows.marks & set(lesson.marks),
         incident=incidents.report_of(solved, answers.values()) if solved else None,
         act_blocks=tuple(_block_state(progress, lesson, block) for block in lesson.act_blocks),
         explain_blocks=tuple(_block_state(progress, lesson, block) for block in lesson.explain_blocks),

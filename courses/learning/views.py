@@ -5,12 +5,10 @@ from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.contrib import messages
-from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -25,11 +23,18 @@ from courses.learning import incidents, known, mastery, points, progress, report
 from courses.learning.forms import AnswerForm, CardsForm, PredictionForm
 from courses.models import Assignment, QuizAnswer, Step
 from courses.preview import preview
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import CannotPlay
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
+
+GRADED_ASSIGNMENTS = Prepared(
+    lambda owner, lesson: Assignment.objects.filter(
+        classroom__memberships__learner=owner, lesson=lesson, points__gt=0, participation_percent__lt=100
+    ).values_list("classroom__grades_predictions")
+)
 
 
 @never_cache
@@ -133,17 +138,13 @@ def finish_block(request: HtmxRequest, module: str, slug: str, key: str) -> Http
     return strip_response(request, lesson)
 
 
-def _graded_assignments(owner: str, lesson: Lesson) -> QuerySet[Assignment]:
-    assigned = Assignment.objects.filter(classroom__memberships__learner=owner, lesson=lesson.number)
-    return assigned.filter(points__gt=0, participation_percent__lt=100)
-
-
 def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     owner = owner_of(request.session)
     strip = reports.strip_of(owner, lesson)
     course = catalogue.current().course_of(lesson)
     path = request.session.get("path", "")
     before, after = course.neighbours(lesson, path)
+    graded = GRADED_ASSIGNMENTS.rows(owner=owner, lesson=lesson.number)
     following = finished_path = None
     if strip.step == Step.DONE:
         state = reports.steps_of(owner), known.known_lessons(owner)
@@ -153,10 +154,8 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     return {
         "lesson": lesson,
         "strip": strip,
-        "is_graded": SimpleLazyObject(lambda: _graded_assignments(owner, lesson).exists()),
-        "is_prediction_graded": SimpleLazyObject(
-            lambda: _graded_assignments(owner, lesson).filter(classroom__grades_predictions=True).exists()
-        ),
+        "is_graded": bool(graded),
+        "is_prediction_graded": any(grades_predictions for (grades_predictions,) in graded),
         "hides_cause": lesson.hides_cause(is_passed=strip.knows_cause),
         "before": before,
         "after": after,

@@ -1,7 +1,7 @@
 """Queries whose SQL is built once.
 
 Django builds the SQL of a queryset every time it runs. That time adds up when a whole class connects. Use
-`Prepared` only for queries that run for each socket or command.
+`Prepared` only for queries that run for each socket, command or answer.
 """
 
 from collections.abc import Callable

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from courses.learning import progress, reports
 from courses.learning.chain_cards import first_mistake
+from courses.learning.lesson_rows import LessonRows, progress_in, rows_of
 from courses.models import ChainAttempt, LessonProgress, Mark, Prediction, QuizAnswer, Step, TaskPass
 from courses.templatetags.lessons import own_answer
 from k8sarch.sandbox import api as sandboxes
@@ -394,3 +395,22 @@ def test_repeated_wrong_guess_is_no_progress(choice_lesson):
 
     assert answered(is_right=False) == first
     assert answered(is_right=True) > first
+
+
+def test_the_steps_read_each_table_once_and_only_the_own_rows(
+    choice_lesson, number_lesson, django_assert_max_num_queries
+):
+    quiz = choice_lesson.quizzes[0]
+    progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move.")
+    progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it")
+    progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True))
+
+    with django_assert_max_num_queries(6):
+        strip = reports.strip_of(OWNER, choice_lesson)
+    assert strip.marks == reports.marks_of(OWNER)[choice_lesson.number]
+    rows = rows_of(progress_in(OWNER, choice_lesson), choice_lesson)
+    for row in (rows.progress, rows.prediction, rows.passes["cut-it"], rows.answers[quiz.name]):
+        assert type(row).objects.values().get().items() <= vars(row).items()
+    for owner, lesson in ((OWNER, number_lesson), ("b" * 32, choice_lesson)):
+        opened = progress.open_lesson(owner=owner, lesson=lesson)
+        assert rows_of(opened, lesson) == LessonRows(opened)

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from k8sarch.site.limits import CLUSTERS_MAX, FRAMES_A_SECOND, MESSAGE_BYTES_READ_MAX, WEB_BODY_BYTES_MAX
 
 FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no frame is ever sent sooner
+IDLE_TICK_PERIOD = 0.5  # real seconds between two ticks while all sandboxes are dormant
 STILL_PERIOD = 0.5  # real seconds between frames in which only the clock has moved
 TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
 TIMERS_SHOWN = 24  # rows of timers; those tied to a command come first, the rest is only counted
@@ -82,7 +83,7 @@ SNAPSHOT_SPACING = 14_000  # work (branches.work_of) between two snapshots: abou
 # Small snapshots are this many times as close, so that going back takes less than 0.1 s in all. Each costs
 # about 45 ms of computing, so only while at most SNAPSHOTS_DENSE_UP_TO clusters run.
 SNAPSHOTS_DENSER = 2.5
-SNAPSHOTS_DENSE_UP_TO = 50
+SNAPSHOTS_DENSE_UP_TO = 10
 # Snapshots up to twice this size have that spacing. It grows with the size, because a snapshot of a cluster
 # with 880 pods takes a third of a second.
 SNAPSHOT_USUAL_BYTES = 512 * 1024
@@ -193,6 +194,7 @@ CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
 # CLOCKS_WAIT_MAX periods. After a crash, each page reports how far its cluster had run.
 CLOCKS_SAVED = 30
 CLOCKS_WAIT_MAX = 5
+USED_PERIOD = 10.0  # real seconds between two saves while all sandboxes are dormant
 CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, at least
 # Work (branches.work_of) between them, which is done again after a crash: a minute of a quiet cluster. A
 # checkpoint is also a snapshot, so with this spacing a crowd needs no others.

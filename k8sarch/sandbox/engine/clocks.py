@@ -38,4 +38,5 @@ async def _in_memory(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:
     await asyncio.gather(
         *(host.lifecycle.wait_until_unlocked(each) for each in ids if each not in host.worker.sandboxes)
     )
+    host.wake()
     return [host.worker.sandboxes[each] for each in ids if each in host.worker.sandboxes]

@@ -41,7 +41,7 @@ def projection_of(sandbox: Sandbox) -> Message:
         "verdict": verdict_of(sandbox, always=True),
         "end": timeline.end,
         "branch": timeline.branch.letter,
-        **_state_of(sandbox),
+        **state_of(sandbox),
         "stopped": sandbox.stopped,
     }
 
@@ -79,7 +79,7 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
         if now - task.evaluated_at >= max(STILL_PERIOD, patience):
             task.evaluated_at = now
             judged = verdict_of(sandbox)
-    state = _state_of(sandbox)
+    state = state_of(sandbox)
     has_moved = output.last_state[:1] != (timeline.now,)
     compared = _comparison_patch(sandbox)
     if (
@@ -139,10 +139,10 @@ def turning_points_patch(sandbox: Sandbox) -> Patch:
 def last_frame_of(sandbox: Sandbox) -> Message:
     """The frame of a sandbox that has stopped: its state, without rows."""
     place = {"at": sandbox.now, "number": sandbox.timeline.number, "after": sandbox.output.last_change}
-    return {"kind": "frame", "rows": [], "messages": [], **_state_of(sandbox), **place}
+    return {"kind": "frame", "rows": [], "messages": [], **state_of(sandbox), **place}
 
 
-def _state_of(sandbox: Sandbox) -> Message:
+def state_of(sandbox: Sandbox) -> Message:
     """The state of the clock."""
     playback = sandbox.playback
     state = {

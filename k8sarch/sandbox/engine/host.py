@@ -20,7 +20,7 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, release
-from k8sarch.sandbox.engine import collector, memory, travel_requests
+from k8sarch.sandbox.engine import collector, dormancy, memory, travel_requests
 from k8sarch.sandbox.engine.admission import Admission, Notify
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.connection import CLOSER, Connection
@@ -39,6 +39,8 @@ from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
     CLOCK_PERIOD,
     FRAME_PERIOD,
+    IDLE_TICK_PERIOD,
+    QUIET_AFTER,
     RESTART_DELAY,
     SLICE,
     START_OVER_PERIOD,
@@ -90,12 +92,16 @@ class Host:
         self.drawing_queue = FairQueue(1)  # and the drawings of visitors
         self.background_tasks: set[asyncio.Task[None]] = set()
         self._unloading: asyncio.Task[None] | None = None
+        self._memory_checked_at = 0.0  # real clock
+        self._requested_at = 0.0  # real clock
+        self._requested = asyncio.Event()
         self._undoing: dict[UUID, asyncio.Task[None]] = {}
         self.task: asyncio.Task[None] | None = None  # runs the clocks
 
     async def open(self, sandbox_id: UUID, since: int | None = None, network: str = "") -> Sandbox:
         """Return the sandbox, opened if necessary and run up to the change `since` that a page has shown.
         `network`: only of a visitor who is in no class. Raises RequestError."""
+        self.wake()
         if network and sandbox_id not in self.worker.sandboxes and not self._is_running:
             await self.lifecycle.unload_surplus()  # nothing else checks the memory while the clocks stand
         async with self.lifecycle.locked(sandbox_id, since, network) as sandbox:
@@ -110,6 +116,7 @@ class Host:
         if (rest := sandbox.rests_until - time.perf_counter()) > 0:
             await asyncio.sleep(rest)
         await self.worker.cpu.turn(sandbox.account)
+        self.wake()
 
     # Connections
 
@@ -371,9 +378,32 @@ class Host:
 
     def start(self) -> None:
         """Start the task that runs the clocks, unless it runs."""
+        self.wake()
         if not self._is_running:
             self.task = asyncio.get_running_loop().create_task(self.run(), context=contextvars.Context())
             self.task.add_done_callback(self._restart_if_needed)
+
+    def wake(self) -> None:
+        """Tick at the full rate for a moment, because a sandbox is about to change. Without this call, an
+        idle host notices the change within IDLE_TICK_PERIOD."""
+        self._requested_at = time.monotonic()
+        self._requested.set()
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether ticks have nothing to do, and no request has come lately."""
+        return time.monotonic() - self._requested_at > QUIET_AFTER and all(
+            each.is_dormant or not (each.is_moving or self.worker.lags(each))
+            for each in self.worker.sandboxes.values()
+        )
+
+    async def _wait_for_request(self) -> None:
+        self._requested = asyncio.Event()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(IDLE_TICK_PERIOD):
+                await self._requested.wait()
+        for sandbox in self.worker.sandboxes.values():  # in a crowd, a tick checks only some
+            dormancy.wake_if_changed(sandbox)
 
     @property
     def _is_running(self) -> bool:
@@ -411,6 +441,9 @@ class Host:
         """Run the clocks until nobody needs them: frames at each tick, and saves once a second."""
         last = last_second = time.monotonic()
         while self._is_needed:
+            if self._requested_at < last and self.is_idle:  # a tick follows each request
+                await self._wait_for_request()
+                last = max(last, time.monotonic() - FRAME_PERIOD)  # no clock ran in the meantime
             due = max(time.monotonic(), last + FRAME_PERIOD)
             await asyncio.sleep(due - time.monotonic())
             await self.worker.cpu.pause()
@@ -457,8 +490,9 @@ class Host:
 
     def _bound_memory(self) -> None:
         """Stop the clusters that are too large, and start to close the sandboxes that do not fit."""
+        since, self._memory_checked_at = self._memory_checked_at, time.perf_counter()
         for sandbox in self.worker.sandboxes.values():
-            if sandbox.is_moving and not sandbox.is_saving:
+            if sandbox.dormant_since > since and sandbox.is_moving and not sandbox.is_saving:
                 self.worker.run_guarded(sandbox, memory.check, sandbox)
         if (self._unloading is None or self._unloading.done()) and memory.surplus(
             self.worker.sandboxes.values()

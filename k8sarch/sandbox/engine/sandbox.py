@@ -115,6 +115,8 @@ class Sandbox:
     acted_at: float = float("-inf")  # real clock of the last command, or change of its clock
     opened_at: float = field(default_factory=time.monotonic)
     rests_until: float = 0.0  # real clock; after a long slice other sandboxes come first
+    dormant_since: float = float("inf")  # real clock; see dormancy.py
+    dormant_state: tuple[object, ...] = ()
 
     @property
     def account(self) -> Account:
@@ -181,6 +183,10 @@ class Sandbox:
         is_changing = timeline.seek or timeline.player or timeline.comparison or timeline.has_jumped
         has_output = self.output.messages or self.output.notices
         return self.playback.is_steady and not is_changing and not has_output
+
+    @property
+    def is_dormant(self) -> bool:
+        return bool(self.dormant_state)
 
     @property
     def is_behind(self) -> bool:

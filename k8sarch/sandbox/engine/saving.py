@@ -26,6 +26,7 @@ from k8sarch.sandbox.limits import (
     CLOCKS_WAIT_MAX,
     LONG_SLICE,
     SNAPSHOTS_PACKED,
+    USED_PERIOD,
 )
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.requests import RequestError
@@ -74,6 +75,8 @@ class Saver:
         self.worker = worker
         self._saves = 0  # since all positions were last saved
         self._saved_at = 0.0  # real clock of the last save
+        self._all_saved_at = 0.0  # and of the last one with all positions
+        self._changed_at = 0.0  # and of the last one at which a sandbox had come or gone
         self._were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
         self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
@@ -131,10 +134,16 @@ class Saver:
 
     async def _save_due_places(self) -> None:
         """Save the positions. In a crowd, those of quiet sandboxes wait for some seconds: after a crash they
-        are soon computed again, up to what their pages have shown."""
+        are soon computed again, up to what their pages have shown. While all sandboxes are dormant,
+        only the time of their last use changes. All get the same one; see `store.owners_sandboxes`."""
         moving, earlier = self.moving(), self._were_steady
         self._were_steady = {each.id: each.is_steady for each in moving}
         since, self._saved_at = self._saved_at, time.perf_counter()
+        if earlier.keys() != self._were_steady.keys():
+            self._changed_at = self._saved_at
+        changed_at = max([self._changed_at, *(each.dormant_since for each in moving)])
+        if self._all_saved_at >= max(changed_at, self._saved_at - USED_PERIOD) and not self.is_disk_refusing:
+            return
         self._saves += 1
         left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self._were_steady.keys()]
         urgent = [each for each in left if each is not None and not each.stopped]
@@ -144,7 +153,7 @@ class Saver:
             or self.is_disk_refusing
         ):
             await self.save_places(moving)
-            self._saves = 0
+            self._saves, self._all_saved_at = 0, self._saved_at
         else:
             urgent += [
                 each

@@ -99,7 +99,7 @@ class Views:
         one starts with the views that did not fit."""
         began = time.perf_counter()
         in_memory = filter(None, map(self._worker.sandboxes.get, self.opened))
-        sandboxes = [each for each in in_memory if not self._worker.rests(each)]
+        sandboxes = [each for each in in_memory if self._may_have_news(each) and not self._worker.rests(each)]
         for each in sorted(sandboxes, key=lambda each: bool(each.network)):
             self._fill(each, began + VIEWS_BUDGET / 2)
         waiting = [
@@ -116,6 +116,11 @@ class Views:
                 break
         self.spent = time.perf_counter() - began
         return news
+
+    def _may_have_news(self, sandbox: Sandbox) -> bool:
+        if not sandbox.is_dormant or sandbox.output.messages is not None:
+            return True
+        return any(view.renewed_at < sandbox.dormant_since for view in self.opened[sandbox.id].values())
 
     def _fill(self, sandbox: Sandbox, ends: float) -> None:
         """Replay the messages from before their recording began, until the deadline `ends`. If that fails,

@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Cluster, ClusterSpec, Command, CommandError, Move, Tape, cost
 from k8sarch.sandbox.checks import Evidence
-from k8sarch.sandbox.engine import approaches, collector, frames
+from k8sarch.sandbox.engine import approaches, collector, dormancy, frames
 from k8sarch.sandbox.engine.cpu_shares import Account, CpuShares
 from k8sarch.sandbox.engine.guard import NOT_ANSWERED, UNDOING, guarded, reason_of
 from k8sarch.sandbox.engine.playback import Playback
@@ -374,6 +374,8 @@ class Worker:
         for sandbox in turns:
             waited, sandbox.waited = sandbox.waited, 0.0
             sandbox.playback.grant(sandbox.now, waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past)
+            dormancy.wake_if_changed(sandbox)
+        turns = [each for each in turns if not each.is_dormant]
         # Decided now, or a neighbour in the network could use up the budget before each frame.
         turns = sorted((each for each in turns if each.stopped or not self.rests(each)), key=_is_of_visitor)
         yield from self.share_out(turns, budget)
@@ -386,6 +388,8 @@ class Worker:
                 continue
             if sandbox.timeline.has_jumped or (sandbox.viewers and sandbox.timeline.seek is None):
                 frame = self.framed(sandbox, now)
+                if frame is None:
+                    dormancy.note_empty_frame(sandbox, now)
                 meter.note("frame", time.perf_counter() - begun)
             piece += time.perf_counter() - begun
             if frame is not None:

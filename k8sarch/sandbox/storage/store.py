@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db import connection, transaction
+from django.db import DEFAULT_DB_ALIAS, connections, transaction
 from django.db.models import Count, Exists, F, Model, OuterRef, Sum
 from django.db.models.functions import Length
 from django.utils import timezone
@@ -501,6 +501,7 @@ def _update_each(
 ) -> None:
     """Set the fields `values` of each row that matches its `keys`, with one prepared statement. `sql` maps a
     field to an expression around its value."""
+    connection = connections[DEFAULT_DB_ALIAS]  # the proxy in django.db would look it up for each value
     fields: list[Any] = [model._meta.get_field(name) for name in (*values, *keys)]
     quoted = connection.ops.quote_name
     columns = [f"{quoted(field.column)} = {sql.get(field.name, '%s')}" for field in fields]

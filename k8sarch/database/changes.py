@@ -12,7 +12,6 @@ from itertools import count
 from typing import Any
 
 from django.db import connections
-from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.models import Model
 from django.db.models.signals import post_save
 from django.dispatch import receiver
@@ -52,30 +51,22 @@ def recording_reads() -> Iterator[Versions]:
         _reads.tables = outer
 
 
-class TracksChanges(BaseDatabaseWrapper):
-    """A mixin for database backends."""
+class Tracker:
+    """The execute wrapper of one connection. Its backend calls `publish_writes` after each commit."""
 
-    def __init__(self, *arguments: Any, **options: Any) -> None:
-        super().__init__(*arguments, **options)
+    def __init__(self) -> None:
         self.written_tables: set[str] = set()
-        self.execute_wrappers.append(self.track)
 
-    def track(self, execute: Callable[..., Any], sql: Any, *rest: Any) -> Any:
+    def __call__(self, execute: Callable[..., Any], sql: Any, params: Any, many: bool, context: Any) -> Any:
         if _reads.tables is not None:
             for table in READ_TABLE.findall(str(sql)):
                 _reads.tables.setdefault(table, version_of(table))
         if written := WRITTEN_TABLE.match(str(sql)):
             self.written_tables.add(written[1])
-        result = execute(sql, *rest)
-        if written and self.autocommit:
+        result = execute(sql, params, many, context)
+        if written and context["connection"].autocommit:
             self.publish_writes()
         return result
-
-    def commit(self) -> None:
-        try:
-            super().commit()
-        finally:  # a commit that fails may still be saved
-            self.publish_writes()
 
     def publish_writes(self) -> None:
         while self.written_tables:
@@ -85,6 +76,6 @@ class TracksChanges(BaseDatabaseWrapper):
 @receiver(post_save)
 def publish_insert(sender: type[Model], created: bool, using: str, **kwargs: object) -> None:
     """Outside a transaction, SQLite commits an INSERT only when Django has fetched the new key, which is
-    after `track` has returned."""
+    after the `Tracker` has returned."""
     if created and connections[using].autocommit:
         _versions[sender._meta.db_table] = next(_numbers)

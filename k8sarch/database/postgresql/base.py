@@ -17,7 +17,7 @@ from django.db import OperationalError, transaction
 from django.db.backends.postgresql.base import DatabaseWrapper as PostgreSQL
 from django.db.backends.postgresql.operations import DatabaseOperations
 
-from k8sarch.database.changes import TracksChanges
+from k8sarch.database.changes import Tracker
 from k8sarch.database.transactions import CommitInDoubt, Turn, transaction_begun
 
 WRITES = ("INSERT", "UPDATE", "DELETE")
@@ -29,7 +29,7 @@ class Operations(DatabaseOperations):
         return json.dumps(value, cls=encoder)
 
 
-class DatabaseWrapper(TracksChanges, PostgreSQL):
+class DatabaseWrapper(PostgreSQL):
     """A connection that has the turn of this process while a transaction is open, unless `takes_turns` is
     false."""
 
@@ -39,6 +39,8 @@ class DatabaseWrapper(TracksChanges, PostgreSQL):
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, **options)
         self.turn = Turn()
+        self.tracker = Tracker()
+        self.execute_wrappers.append(self.tracker)
         self.takes_turns = True
         self.execute_wrappers.append(self.write_in_transaction)
 
@@ -92,6 +94,8 @@ class DatabaseWrapper(TracksChanges, PostgreSQL):
             super()._commit()
         except OperationalError as error:
             raise CommitInDoubt(*error.args) from error
+        finally:
+            self.tracker.publish_writes()
 
     def _close(self) -> None:
         try:

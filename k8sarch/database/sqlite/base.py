@@ -11,16 +11,18 @@ from typing import Any
 
 from django.db.backends.sqlite3.base import DatabaseWrapper as SQLite
 
-from k8sarch.database.changes import TracksChanges
+from k8sarch.database.changes import Tracker
 from k8sarch.database.transactions import Turn
 
 
-class DatabaseWrapper(TracksChanges, SQLite):
+class DatabaseWrapper(SQLite):
     """A connection that has the turn of this process while a transaction is open."""
 
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, **options)
         self.turn = Turn()
+        self.tracker = Tracker()
+        self.execute_wrappers.append(self.tracker)
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
         """Connect. A new database is readable only by its owner. SQLite gives `-wal` and `-shm` the same
@@ -41,6 +43,7 @@ class DatabaseWrapper(TracksChanges, SQLite):
 
     def _commit(self) -> None:
         super()._commit()
+        self.tracker.publish_writes()
         self.turn.end()  # after a failed commit the transaction is still open, and will be rolled back
 
     def _rollback(self) -> None:

@@ -7,6 +7,7 @@ from uuid import UUID
 
 import orjson
 import pytest
+from asgiref.sync import sync_to_async
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, cost, seconds
 from k8sarch.explain.scenes import SCENES
@@ -15,6 +16,7 @@ from k8sarch.sandbox.engine import memory, travel_requests
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.frames import projection_of, summary_of, verdict_of
+from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.saving import Saver, place_of
 from k8sarch.sandbox.engine.scene_feed import tables_of
 from k8sarch.sandbox.engine.scheduled_faults import lead
@@ -22,9 +24,11 @@ from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.views import Views
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.projection.turning_points import TIME, Named
-from k8sarch.sandbox.requests import Approach, ComponentView, Go, ShowScene, encoded
+from k8sarch.sandbox.requests import Approach, ComponentView, Go, RequestError, ShowScene, encoded
+from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.timeline import stretch
 from k8sarch.sandbox.web.trial import templates
+from tests.sandbox.test_host import sandbox_of
 
 CUT = "fault power_off machine=worker-2"
 LATER = (Named(TIME, seconds=150),)
@@ -37,19 +41,21 @@ PARTS = (
 class Page:
     """A watched sandbox after a power cut, and the tables that its frames add up to."""
 
-    def __init__(self, named=LATER, *, worker=None, scenes=("cluster",), **spec) -> None:
+    def __init__(self, named=LATER, *, worker=None, sandbox=None, scenes=("cluster",), **spec) -> None:
         self.worker = worker or Worker()
         self.worker.templates = templates
         sandbox_id = UUID(int=len(self.worker.sandboxes))
-        self.sandbox = self.worker.open(sandbox_id, Tape(ClusterSpec(seed=7, **spec)), 0)
+        self.sandbox = sandbox or self.worker.open(sandbox_id, Tape(ClusterSpec(seed=7, **spec)), 0)
         self.sandbox.viewers = 1
         self.timeline = self.sandbox.timeline
         self.worker.watch_task(self.sandbox, Asked(PARTS, turning_points=named))
+        self.ticks = 0
         self.views = Views(self.worker)
         for name in scenes:
             self.open(ShowScene(name))
         self.tables = as_sent(projection_of(self.sandbox))["tables"]
-        self.act(CUT)
+        if sandbox is None:
+            self.act(CUT)
 
     def open(self, view) -> None:
         self.views.open(self.sandbox, Connection(None, None), view)
@@ -61,9 +67,11 @@ class Page:
         """The look-ahead ends before the clock starts, however slow the machine is."""
         travel_requests.carry_out(self.worker, self.sandbox, Approach(real_seconds))
         while self.sandbox.playback.approach.to is None:
-            self.worker.look_aheads.run(self.sandbox, inf)
+            self.worker.look_ahead(self.sandbox, inf)
 
     def tick(self) -> None:
+        self.ticks += 1
+        assert self.ticks < 10_000, "the clock does not get there"
         self.worker.cpu = CpuShares()  # on a slow machine, the clocks would wait for real time
         for sandbox in self.worker.sandboxes.values():
             sandbox.rests_until = 0.0
@@ -140,7 +148,7 @@ def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
                 part,
                 verdict_of(other, always=True)["parts"][-1],
             )
-        assert page.timeline.computed.now == begun or player.is_stopped
+        assert page.timeline.computed.now == begun or player.is_finished
         page.tick()
     page.arrive()
 
@@ -257,7 +265,7 @@ def test_class_with_one_history_computes_only_the_last_second_for_each_learner(s
     second = Page(worker=first.worker, scenes=["etcd"])
     for page in (first, second):
         lead(page.sandbox, 1, LATER)
-        page.worker.look_aheads.run(page.sandbox, inf)
+        page.worker.look_ahead(page.sandbox, inf)
         page.sandbox.playback.approach.spent = spent
     begun, ahead = second.sandbox.cluster, second.sandbox.look_ahead
 
@@ -270,13 +278,63 @@ def test_class_with_one_history_computes_only_the_last_second_for_each_learner(s
         assert_same(page, plain)
 
 
+def test_late_cluster_passes_several_turning_points():
+    page = Page(named=())
+    lead(page.sandbox, 5, ())
+
+    while not page.sandbox.playback.is_paused:
+        page.sandbox.playback.approach.spent = 1000.0
+        page.tick()
+
+    assert_same(page, Page(named=()))
+
+
+def test_failure_in_a_shared_look_ahead_does_not_reach_the_other_sandbox():
+    first = Page()
+    second = Page(worker=first.worker)
+    for page in (first, second):
+        lead(page.sandbox, 1, LATER)
+        page.worker.look_ahead(page.sandbox, 0.0)
+    first.worker.look_ahead(first.sandbox, 0.0)  # restores the copy
+    world = first.sandbox.look_ahead.copy[0].world
+
+    def fail_halfway(_):
+        world.machine("worker-1").power_off()
+        raise ValueError
+
+    world.enter(1, world, fail_halfway, None, ())
+    first.worker.run_guarded(first.sandbox, first.worker.look_ahead, first.sandbox, inf)
+    second.arrive()
+
+    assert first.sandbox.stopped
+    assert_same(second, Page())
+
+
+def test_cluster_that_differs_from_its_recording_stops():
+    page = playing(seconds(10))
+    page.timeline.computed.world.machine("worker-1").power_off()
+
+    with pytest.raises(RequestError):
+        page.worker.answer(page.sandbox, projection_of, page.sandbox)
+    page.worker.run_slice(page.sandbox, inf)
+
+    assert page.sandbox.stopped
+
+
+def test_page_that_joins_during_a_recording_does_not_change_what_others_have():
+    page = playing(seconds(46))
+    page.run_until(lambda: page.has_frame)
+
+    assert as_sent(projection_of(page.sandbox))["tables"] == page.tables
+
+
 def test_clusters_with_different_specs_share_no_look_ahead():
     first = Page()
     second = Page(worker=first.worker, hidden="machines")
     second.sandbox.reveal()
     for page in (first, second):
         lead(page.sandbox, 1, LATER)
-        page.worker.look_aheads.run(page.sandbox, inf)
+        page.worker.look_ahead(page.sandbox, inf)
 
     assert first.sandbox.look_ahead is not second.sandbox.look_ahead
 
@@ -293,3 +351,39 @@ def test_stretch_beyond_a_limit_is_not_recorded(monkeypatch, limit):
 
     assert page.sandbox.spare is None
     assert_same(page, Page(named))
+
+
+async def hosted_page() -> Page:
+    """Return a page of a saved sandbox. The clocks of the host do not run."""
+    record = await sandbox_of("a")
+    await host.act(record.id, command_from(CUT))
+    return Page(worker=host.worker, sandbox=await host.open(record.id))
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
+    page = await hosted_page()
+    page.approach()
+    page.run_until(lambda: page.sandbox.now - page.timeline.computed.now > seconds(90))
+    sandbox, shown = page.sandbox, page.sandbox.now
+
+    await host.act(sandbox.id, command_from("heal power_off machine=worker-2"))
+    await host.settle(sandbox)
+
+    saved = await sync_to_async(store.tape_of)(sandbox.id, sandbox.attempt, sandbox.branch.letter)
+    assert saved.lines[-1][0] == shown
+    assert Worker().open(UUID(int=1), saved, shown).cluster.digest == sandbox.cluster.digest
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_spare_copy_is_freed_before_a_visitor_loses_the_sandbox(monkeypatch):
+    page = await hosted_page()
+    page.sandbox.turning_points = ()
+    page.approach(0)
+    page.arrive()
+    page.sandbox.network = "10.0.0.0"
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(page.sandbox) - 1)
+
+    await host.lifecycle.unload_surplus()
+
+    assert host.worker.has(page.sandbox) and page.sandbox.spare is None

@@ -42,7 +42,7 @@ class PageSampler:
         self.timers.look(cluster, projection, self.hides)
         self.timers.detach()
         scenes: dict[ShowScene, Tables] = {}
-        with suppress(Broken), cost.budget(ANSWER_COST_MAX):  # a scene must not stop the cluster
+        with suppress(Broken), cost.budget(ANSWER_COST_MAX):  # a bug in a scene stops no cluster
             guarded(self._read_scenes, cluster, projection, scenes)
         self.scenes = list(scenes)
         return Sample(cluster.now, self.hides, Timers.copy_of(self.timers), scenes, SavedObjects(cluster))
@@ -66,7 +66,7 @@ class LookAheads:
         take a whole slice."""
         playback, approach = sandbox.playback, sandbox.playback.approach
         assert approach is not None, "no turning point is approached"
-        if sandbox.look_ahead is None:
+        if sandbox.look_ahead is None or sandbox.look_ahead.has_failed:  # in the step of another sandbox
             sandbox.absorb()
             sandbox.look_ahead = self._begin(sandbox, is_for_class=approach.is_for_class)
             sandbox.spare = None
@@ -92,7 +92,7 @@ class LookAheads:
             return LookAhead(sandbox.timeline, named)
         history = orjson.dumps(tape.spec.plain()), tape.lines, sandbox.cluster.digest, sandbox.now
         key = (history, named, sandbox.hides, is_for_class)
-        if (ahead := self._running.get(key)) is not None:
+        if (ahead := self._running.get(key)) is not None and not ahead.has_failed:
             ahead.is_shared = True
             if (sampler := self._samplers.get(key)) is not None:
                 sampler.add_scenes_of(sandbox)
@@ -125,19 +125,20 @@ def may_play(sandbox: Sandbox) -> bool:
 
 
 def start_playing(sandbox: Sandbox) -> bool:
-    """Play the recording from here on, if that saves work. Returns whether the sandbox does."""
+    """Play the recording from here on, if that saves work. Returns whether the sandbox does. It starts only
+    once on each way: a page that has needed the cluster, such as one with an open record, will again."""
     stretch, approach = recorded_stretch(sandbox), sandbox.playback.approach
-    if stretch is None or approach is None or approach.to is None or not may_play(sandbox):
+    if stretch is None or approach is None or approach.to is None or approach.has_played:
         return False
-    cluster = sandbox.cluster
+    cluster, scenes = sandbox.cluster, sandbox.output.scenes
     snapshot = stretch.shortcut(cluster, approach.to - SHOWN_SLOWLY)
-    if (
-        snapshot is None
-        or not stretch.samples
-        or not stretch.samples[-1].fits(sandbox.output.scenes, sandbox.hides)
-    ):
+    if snapshot is None or not may_play(sandbox):
         return False
+    if not all(each.fits(scenes, sandbox.hides) for each in stretch.samples if each.at > cluster.now):
+        return False
+    approach.has_played = True
     sandbox.absorb()
+    sandbox.output.timers.detach()
     sample = PageSampler(sandbox)(cluster, sandbox.projection)
     sandbox.timeline.player = Player(stretch, cluster.now, cluster.world.journal.count, sample, snapshot.at)
     return True
@@ -146,7 +147,7 @@ def start_playing(sandbox: Sandbox) -> bool:
 def must_catch_up(sandbox: Sandbox) -> bool:
     """Whether the sandbox has played a recording, and needs its cluster again."""
     player = sandbox.timeline.player
-    return player is not None and (player.is_stopped or not may_play(sandbox))
+    return player is not None and (player.is_finished or not may_play(sandbox))
 
 
 def play(sandbox: Sandbox, ends: float) -> None:

@@ -22,7 +22,7 @@ Message = dict[str, Any]
 def projection_of(sandbox: Sandbox) -> Message:
     """Everything that may be shown, for a connection that has nothing yet."""
     timeline, output, hides = sandbox.timeline, sandbox.output, sandbox.hides
-    if output.timers.cluster is not timeline.cluster and not sandbox.stopped:
+    if not output.timers.are_of(timeline.cluster) and not sandbox.stopped:
         output.timers.look(timeline.cluster, timeline.projection, hides)
     return {
         "kind": "projection",

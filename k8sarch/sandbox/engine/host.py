@@ -105,18 +105,23 @@ class Host:
         if network and sandbox_id not in self.worker.sandboxes and not self._is_running:
             await self.lifecycle.unload_surplus()  # nothing else checks the memory while the clocks stand
         async with self.lifecycle.locked(sandbox_id, since, network) as sandbox:
+            await self._catch_up(sandbox)
             return sandbox
 
     async def turn(self, sandbox: Sandbox) -> None:
         """Wait until a request may compute for this sandbox: after its rest, when its account has time, and
         when its cluster has caught up with a recording."""
-        while sandbox.timeline.player is not None and self.worker.has(sandbox) and not sandbox.stopped:
-            self.worker.run_guarded(sandbox, sandbox.timeline.catch_up, time.perf_counter() + SLICE)
-            await asyncio.sleep(0)
         if (rest := sandbox.rests_until - time.perf_counter()) > 0:
             await asyncio.sleep(rest)
         await self.worker.cpu.turn(sandbox.account)
         self.wake()
+        await self._catch_up(sandbox)
+
+    async def _catch_up(self, sandbox: Sandbox) -> None:
+        """If the sandbox plays a recording, compute its cluster in slices. Reading it would do so at once."""
+        while sandbox.timeline.player is not None and self.worker.has(sandbox) and not sandbox.stopped:
+            self.worker.run_guarded(sandbox, sandbox.timeline.catch_up, time.perf_counter() + SLICE)
+            await asyncio.sleep(0)
 
     # Connections
 
@@ -155,7 +160,7 @@ class Host:
             sandbox.viewers = len(others)
             self.views.close(sandbox, connection)
             if not others:
-                sandbox.spare = None
+                sandbox.drop_copies()
                 self.lifecycle.unwatched_since[sandbox_id] = time.monotonic()
         if not others:
             self.failover.release_if_moved(sandbox_id, shard)

@@ -242,6 +242,10 @@ class Lifecycle:
 
     async def unload_surplus(self) -> None:
         """Close the sandboxes of visitors that are beyond the limits on memory, and tell their pages."""
+        if memory.surplus(self._worker.sandboxes.values()):
+            for sandbox in self._worker.sandboxes.values():
+                if sandbox.network:
+                    sandbox.drop_copies()
         for sandbox in memory.surplus(self._worker.sandboxes.values()):
             async with self.lock(sandbox.id):
                 if not self._worker.has(sandbox):

@@ -66,6 +66,7 @@ class Approach:
     clear_until: int = 0
     to: int | None = None
     spent: float = 0.0  # real seconds since `to` is known
+    has_played: bool = False  # a recording of the way; see approaches.py
 
     def speed(self, now: int) -> float:
         if self.to is None or not self.seconds:
@@ -209,7 +210,9 @@ class Playback:
         """A command has changed what will happen."""
         self.is_over = False
         if self.approach is not None:
-            self.approach = replace(self.approach, begun=now, clear_until=now, to=None, spent=0.0)
+            self.approach = replace(
+                self.approach, begun=now, clear_until=now, to=None, spent=0.0, has_played=False
+            )
 
     def let_answer(self, now: int) -> None:
         """If the clock is paused, let a few milliseconds pass in which kubectl can print its output. Without

@@ -214,6 +214,12 @@ class Sandbox:
             self.fault = fault
             self.playback.reserve(fault.at)
 
+    def drop_copies(self) -> None:
+        """Free what look-aheads have left, except for one that is still needed."""
+        self.spare = None
+        if self.playback.approach is None:
+            self.look_ahead = None
+
     def absorb(self) -> bool:
         """Apply the new changes to the projection and the evidence. Returns whether the condition of a search
         was met."""

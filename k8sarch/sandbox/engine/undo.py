@@ -36,7 +36,7 @@ async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
     async with host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
             raise RequestError(_(sandbox.stopped))
-        if not sandbox.cluster.spec.arrival <= at <= scheduled_faults.end_of(sandbox):
+        if not sandbox.tape.spec.arrival <= at <= scheduled_faults.end_of(sandbox):
             raise RequestError(_("The cluster has no history at that instant. Nothing was changed."))
         await _continue_from_before(host, sandbox, at, gives_up=True)
 

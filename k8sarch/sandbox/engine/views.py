@@ -141,5 +141,5 @@ class Views:
         if stamp == view.stamp:
             return None
         view.stamp = stamp
-        self._note_scenes(sandbox)  # it is a new object if it has started over
+        self._note_scenes(sandbox)  # the sandbox is a new object if it has started over
         return view.feed.renew(self._worker, sandbox)

@@ -80,7 +80,7 @@ class Worker:
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
-        self.look_aheads = approaches.LookAheads()
+        self._look_aheads = approaches.LookAheads()
 
     # Opening and closing
 
@@ -146,14 +146,14 @@ class Worker:
         """Let a sandbox from `opening` run. It is first played up to the change `since`, which a page has
         shown already. Raises StepFailed."""
         if since is not None and not sandbox.is_past:
-            self.compute(sandbox, self._catch_up, sandbox, since)
+            self.compute(sandbox, self._run_to_change, sandbox, since)
         sandbox.playback.jump(sandbox.now)
         sandbox.projection.take_patch()
         self.sandboxes[sandbox.id] = sandbox
         return sandbox
 
     @staticmethod
-    def _catch_up(sandbox: Sandbox, since: int) -> None:
+    def _run_to_change(sandbox: Sandbox, since: int) -> None:
         """Run up to the change `since`, within limits, because any page can send that number."""
         cluster, ends = sandbox.cluster, time.thread_time() + CATCH_UP_SPENT
         last = cluster.now + CATCH_UP_MAX
@@ -337,6 +337,7 @@ class Worker:
             sandbox.absorb()  # the next changes belong to another history
         sandbox.output.timers.cluster = sandbox.cluster  # so that they notice when it is replaced
         sandbox.playback.jump(sandbox.now)
+        sandbox.drop_copies()
         if sandbox.timeline.depart(branch, at):
             self.arrived(sandbox)
 
@@ -642,7 +643,7 @@ class Worker:
             branch = timeline.comparison.branch
             self.run_guarded(sandbox, timeline.follow, ends, lambda: self._beginning(branch, sandbox.now))
         elif self._looks_ahead(sandbox) and (self.turn % 2 or not sandbox.playback.has_time(timeline.now)):
-            self.run_guarded(sandbox, self.look_aheads.run, sandbox, ends)
+            self.run_guarded(sandbox, self.look_ahead, sandbox, ends)
         elif self.wants_snapshot(sandbox):
             self.run_guarded(sandbox, self._take_snapshot, sandbox)
         else:
@@ -665,6 +666,13 @@ class Worker:
                 collector.freeze()
         if has_arrived:
             self.arrived(sandbox)
+
+    def look_ahead(self, sandbox: Sandbox, ends: float) -> None:
+        """Look for the next turning point until the deadline `ends`."""
+        taken = sandbox.branch.snapshots.taken
+        self._look_aheads.run(sandbox, ends)
+        if sandbox.branch.snapshots.taken != taken:
+            self.bound_snapshots()
 
     def _take_snapshot(self, sandbox: Sandbox) -> None:
         sandbox.absorb()
@@ -703,7 +711,7 @@ class Worker:
             approaches.play(sandbox, ends)
             return
         if playback.approach is None:
-            sandbox.look_ahead = sandbox.spare = None
+            sandbox.drop_copies()
         cluster, branch = timeline.cluster, timeline.branch
         has_condition = playback.search is not None and playback.search.condition is not None
         events = 1 if has_condition or self.is_busy(sandbox) else EVENTS_A_CHECK  # its events may be long

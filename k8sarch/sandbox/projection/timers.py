@@ -73,6 +73,10 @@ class Timers:
         """Let go of the cluster. The next update may be from another one with the same history."""
         self.cluster = self.watcher = None
 
+    def are_of(self, cluster: Cluster) -> bool:
+        """Whether the rows were read in the history of that cluster."""
+        return self.at >= 0 and self.cluster in (None, cluster)
+
     def patch(
         self,
         cluster: Cluster,
@@ -90,7 +94,7 @@ class Timers:
 
     def look(self, cluster: Cluster, projection: Projection, hides: bool = False) -> Patch:
         """Update the rows; returns what changed. `hides`: only the timers that the cluster can know."""
-        if self.cluster not in (None, cluster) or cluster.now < self.at:
+        if not self.are_of(cluster) or cluster.now < self.at:
             self.seen, self.ended, self.acts = {}, {}, {}
         self.cluster, self.at = cluster, cluster.now
         return self._replace_rows(self._folded(cluster, projection, hides))

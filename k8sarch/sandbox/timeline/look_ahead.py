@@ -60,7 +60,7 @@ class LookAhead:
         self.named = named
         self.forecast = forecast
         # Keeps the changes for the forecast, within its limits.
-        self.ahead = Evidence({}, 0, scope=timeline.projection.scope)
+        self.evidence = Evidence({}, 0, scope=timeline.projection.scope)
         self.begun = self.clear_until = cluster.now
         self.after = cluster.world.journal.count
         rows = timeline.projection.turning_points.rows
@@ -70,6 +70,7 @@ class LookAhead:
         self.found: int | None = None
         self.is_over = False
         self.is_shared = False
+        self.has_failed = False  # the copy may be in the middle of an event
         self.copy: tuple[Cluster, Projection] | None = None
         self._start: tuple[WorldSnapshot, tuple[Change, ...]] | None = None  # until the copy is restored
         self._finishing: Iterator[None] = iter(())
@@ -85,13 +86,14 @@ class LookAhead:
         self._note(passed)
         self._candidate = self._first_new(self.copy[1]) if self.copy else None
 
-    @property
-    def is_done(self) -> bool:
-        return self.found is not None or self.is_over
-
     def run(self, ends: float) -> None:
         """Continue until the turning point is found, at most up to the deadline `ends`. Restoring the copy
-        takes a whole call."""
+        takes a whole call. After an exception, `has_failed` stays set."""
+        self.has_failed = True
+        self._run(ends)
+        self.has_failed = False
+
+    def _run(self, ends: float) -> None:
         if self._start is not None:
             world, recent = self._start
             cluster, projection = restore(world)
@@ -126,7 +128,7 @@ class LookAhead:
         # More can happen at the last instant of the copy.
         self.clear_until = max(self.begun, (cluster.now if found is None else found) - 1)
         if found is None and has_arrived:
-            found = self.forecast(self.ahead.changes, cluster, projection) if self.forecast else None
+            found = self.forecast(self.evidence.changes, cluster, projection) if self.forecast else None
             self.is_over, self.copy = found is None, None
         elif found is not None and self.stretch is None:
             self.copy = None
@@ -143,17 +145,21 @@ class LookAhead:
         for change in changes:
             projection.fold(change)
         self._note(changes)
-        if stretch is not None and not stretch.follow(cluster, projection, spent):
-            self.stretch = None
-        elif stretch is not None and has_stopped and stop < until:
-            stretch.sample(cluster, projection)
+        if stretch is not None:
+            stretch.cost += spent
+            if stretch.is_too_large:
+                self.stretch = None
+            elif has_stopped and stop < until:
+                stretch.take_sample(cluster, projection)
+            elif stretch.snapshots.wants(cluster):
+                stretch.take_snapshot(cluster, projection)
         return has_stopped and stop == until
 
     def _note(self, changes: list[Change]) -> None:
         for change in changes:
             if change.number > self.after:  # a spare may not have finished the instant of its turning point
                 if self.forecast is not None:
-                    self.ahead.take(change)
+                    self.evidence.take(change)
                 if self.stretch is not None:
                     self.stretch.add(change)
 

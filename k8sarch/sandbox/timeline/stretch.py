@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from operator import attrgetter
 
-from k8sarch.cluster import Change, Cluster, cost
+from k8sarch.cluster import Change, Cluster
 from k8sarch.sandbox.limits import (
     RESTORE_WORK,
     SAMPLE_SPACING,
@@ -37,38 +37,33 @@ class Stretch:
         self.samples: list[Sample] = []
         self.snapshots = Snapshots((before,) if before else ())
         self.size = 0  # bytes, roughly
-        self._cost = 0  # units of the cost meter since the last snapshot
+        self.cost = 0  # units of the cost meter since the last snapshot
         self._sampler = sampler
         self.sample_due = self.begun + SAMPLE_SPACING  # the instant of the next sample
+
+    @property
+    def is_too_large(self) -> bool:
+        """Whether it takes too much memory, or computing the cluster of an instant in it would keep the
+        server waiting."""
+        kept = self.snapshots.kept
+        is_large = bool(kept) and kept[-1].pickled > 2 * SNAPSHOT_USUAL_BYTES
+        return is_large or self.size > STRETCH_BYTES_MAX or self.cost > STRETCH_REPLAY_COST_MAX
 
     def add(self, change: Change) -> None:
         self.changes.append(change)
         self.size += change.size
 
-    def sample(self, cluster: Cluster, projection: Projection) -> None:
-        """Take the sample that is due."""
+    def take_sample(self, cluster: Cluster, projection: Projection) -> None:
         self.samples.append(self._sampler(cluster, projection))
         self.size += self.samples[-1].size
         # The longer the stretch, the faster it is played, and the fewer samples it needs.
         spacing = max(SAMPLE_SPACING, (cluster.now - self.begun) // SAMPLES_OF_A_STRETCH)
         self.sample_due = cluster.now + spacing
 
-    def follow(self, cluster: Cluster, projection: Projection, spent: cost.Cost) -> bool:
-        """Take a snapshot if one is due. `spent`: by the cluster, since the last call.
-
-        Returns False if the stretch cannot be used: it takes too much memory, or getting the cluster of an
-        instant in it would keep the server waiting.
-        """
-        self._cost += spent
-        kept = self.snapshots.kept
-        is_large = bool(kept) and kept[-1].pickled > 2 * SNAPSHOT_USUAL_BYTES
-        if is_large or self.size > STRETCH_BYTES_MAX or self._cost > STRETCH_REPLAY_COST_MAX:
-            return False
-        if self.snapshots.wants(cluster):
-            projection.take_patch()
-            self.size += self.snapshots.take(cluster, projection).pickled
-            self._cost = 0
-        return True
+    def take_snapshot(self, cluster: Cluster, projection: Projection) -> None:
+        projection.take_patch()
+        self.size += self.snapshots.take(cluster, projection).pickled
+        self.cost = 0
 
     def between(self, after: int, last: int) -> list[Change]:
         """Return the changes after the number `after`, up to the number `last`."""
@@ -84,14 +79,15 @@ class Stretch:
 @dataclass(slots=True)
 class Player:
     """A position in a stretch: the instant `now`, after the change `number`, and the latest sample. It plays
-    up to the instant `end`. `is_stopped`: it waits for the cluster to catch up."""
+    up to the instant `end`. `is_finished`: it waits for the cluster to catch up."""
 
     stretch: Stretch
     now: int
     number: int
     sample: Sample
     end: int
-    is_stopped: bool = False
+    is_finished: bool = False
+    has_failed: bool = False  # the cluster did not get there
 
     def play(self, until: int) -> list[Change]:
         """Move towards the instant `until`, and return the few changes on the way. It never stops between two
@@ -106,5 +102,5 @@ class Player:
         sampled = bisect_right(samples, self.now, key=instant_of)
         if sampled and samples[sampled - 1].at > self.sample.at:
             self.sample = samples[sampled - 1]
-        self.is_stopped = self.now == self.end
+        self.is_finished = self.now == self.end
         return passed

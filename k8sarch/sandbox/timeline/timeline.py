@@ -91,7 +91,7 @@ class Timeline:
     def cluster(self) -> Cluster:
         """The cluster at the instant that is shown. This ends a player, which can take a tenth of a second.
         So read it only in the event loop, and not in work that is repeated for each tick."""
-        if self.player is not None:
+        if self.player is not None and not self.player.has_failed:
             self.catch_up(inf)
         return self.computed
 
@@ -214,21 +214,25 @@ class Timeline:
 
     def catch_up(self, ends: float) -> None:
         """Stop the player, and bring the cluster to its position, until the deadline `ends`. The player is
-        removed when the cluster is there. Raises OtherHistory."""
+        removed when the cluster is there. Raises OtherHistory, also after an earlier call has failed, so that
+        the next tick stops the sandbox."""
         player = self.player
         assert player is not None, "the cluster is behind only while there is a player"
-        player.is_stopped = True
+        if player.has_failed:
+            raise OtherHistory(f"the cluster did not follow its recording up to {self.now}")
+        player.is_finished = player.has_failed = True
         # The look-ahead has done this work within all limits. Those of the caller must not cut it short.
         with watchdog.exempt(), cost.unmetered():
             if (snapshot := player.stretch.shortcut(self.computed, player.now)) is not None:
                 self._skip_to(snapshot, player.stretch)
             while not play(self.computed, self.branch, player.now, EVENTS_A_CHECK):
                 if time.perf_counter() >= ends:
+                    player.has_failed = False
                     return
+        if (count := self.computed.world.journal.count) != player.number:
+            raise OtherHistory(f"{count} changes up to {self.now}, recorded {player.number}")
         self.computed.take_changes()  # the projection has them
         self.player = None
-        if self.number != player.number:
-            raise OtherHistory(f"{self.number} changes up to {self.now}, recorded {player.number}")
 
     def _skip_to(self, snapshot: Snapshot, stretch: Stretch) -> None:
         """Replace the cluster by that of a snapshot. It takes over what snapshots leave out."""

@@ -364,7 +364,7 @@ async def hosted_page() -> Page:
 async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
     page = await hosted_page()
     page.approach()
-    page.run_until(lambda: page.sandbox.now - page.timeline.computed.now > seconds(90))
+    page.run_until(lambda: page.sandbox.now - page.timeline.computed.now > seconds(30))
     sandbox, shown = page.sandbox, page.sandbox.now
 
     await host.act(sandbox.id, command_from("heal power_off machine=worker-2"))

@@ -17,7 +17,7 @@ from tests.bench.classroom.lesson import APPROACH, DURATION, LessonLearner
 from tests.bench.classroom.server import cpu_of, memory_of
 
 FIRST, CLASS_SIZE = 16, 30  # learners
-SETTLES, MEASURES, LAST_STEP_AFTER = 3.0, 25.0, 190.0  # real seconds
+SETTLES, MEASURES, MEASURES_MAX, LAST_STEP_AFTER = 3.0, 25.0, 50.0, 215.0  # real seconds
 # The next step aims at this share of a core, but grows by a factor within these limits.
 AIM, GROWTH_MIN, GROWTH_MAX = 0.75, 1.25, 3.0
 PRECISION = 1.06  # the search ends at this ratio of the failed number to the held one
@@ -51,6 +51,11 @@ class Step:
         )
 
 
+def is_undecided(clicks: list[float]) -> bool:
+    """Whether there are so few clicks that a single slow one is their p99."""
+    return len(clicks) <= 100 and sum(each >= CLICK_P99 for each in clicks) == 1
+
+
 def next_size(held: Step, failed: Step | None) -> int | None:
     """The next number of learners, after the largest step that held and the smallest that failed, or None."""
     if failed is None:
@@ -82,11 +87,16 @@ class Ramp:
         ends = time.monotonic() + LAST_STEP_AFTER
         async with self.tasks:
             while size and time.monotonic() < ends:
-                await self.resize(size)
+                try:
+                    await asyncio.wait_for(self.resize(size), ends - time.monotonic())
+                except TimeoutError:
+                    break
                 step = await self.measure()
                 held, failed = (step, failed) if step.holds else (held, step)
                 size = next_size(held, failed)
             await self.resize(0)
+        if not held.learners and failed is None:
+            raise BenchError("The time was over before the first step. Is this machine busy?")
         if not self.seen.lessons:
             raise BenchError("No learner has finished the lesson.")
         if failed is None:
@@ -127,14 +137,16 @@ class Ramp:
         await asyncio.sleep(SETTLES)
         begun, own, before = time.monotonic(), time.process_time(), {pid: cpu_of(pid) for pid in self.pids}
         await asyncio.sleep(MEASURES)
-        clicks = taken(self.seen.clicks, begun)
+        while is_undecided(taken(self.seen.clicks, begun)) and time.monotonic() < begun + MEASURES_MAX:
+            await asyncio.sleep(1)
+        clicks, took = taken(self.seen.clicks, begun), time.monotonic() - begun
         step = Step(
             learners=len(self.seats),
             clicks=len(clicks),
             click=percentile(clicks, 0.99),
             approach=percentile(taken(self.seen.approaches, begun), 0.95),
-            share=max(cpu_of(pid) - spent for pid, spent in before.items()) / MEASURES,
+            share=max(cpu_of(pid) - spent for pid, spent in before.items()) / took,
             memory=max(map(memory_of, self.pids)),
         )
-        self.report(f"{step} (the learners use {(time.process_time() - own) / MEASURES:.0%} of a core)")
+        self.report(f"{step} (the learners use {(time.process_time() - own) / took:.0%} of a core)")
         return step

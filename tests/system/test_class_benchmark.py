@@ -1,0 +1,66 @@
+"""`manage.py bench class`: its learners can still do the lesson, and its arithmetic is right."""
+
+import math
+import sys
+
+import pytest
+
+from tests.bench import command
+from tests.bench.classroom.class_run import LOADS
+from tests.bench.classroom.figures import BenchError, Row, comparison
+from tests.bench.classroom.learners import Instructor, Seen
+from tests.bench.classroom.lesson import LessonLearner
+from tests.bench.classroom.ramp import FIRST, PRECISION, Step, next_size
+from tests.bench.classroom.server import ROOT, serve
+from tests.support.servers import fill
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
+async def test_learner_completes_the_lesson_on_a_real_server(tmp_path):
+    fill(tmp_path)
+    async with serve(ROOT, tmp_path, "--no-warm-up") as served, Instructor(served.address) as instructor:
+        await instructor.sign_in(served.instructor, served.password)
+        _, code = await instructor.open_class()
+        seen, spent = Seen(), served.cpu()
+
+        await LessonLearner(served.address, 1, seen, head_start=math.inf).attend(code)
+
+        assert (seen.lessons, seen.slider_moves) == (1, 3)
+        assert served.cpu() > spent and served.memory() > 0
+        instructor.check_sockets()
+
+
+async def test_refused_request_ends_the_run():
+    learner = LessonLearner("http://127.0.0.1", 1, Seen())
+    await learner.stage.apply({"kind": "error", "message": "Not now."})
+
+    with pytest.raises(BenchError, match="Not now"):
+        await learner.until_stopped(0)
+
+
+def test_command_offers_every_load():
+    assert tuple(LOADS) == command.LOADS
+
+
+def test_ratios_are_taken_within_each_run():
+    runs = [[[Row("lesson", value, "s")] for value in run] for run in ((1, 4), (2, 10), (3, 5))]
+
+    (line,) = comparison(["new", "old"], runs)
+
+    assert " ".join(line.split()) == "lesson 2 s | old 5, ratio 0.25 (0.20 to 0.60)"
+
+
+@pytest.mark.parametrize("limit", [0, 5, 37, 400])
+def test_ramp_ends_just_below_the_limit(limit):
+    held, failed, size = Step(), None, FIRST
+    while size:
+        step = Step(size, click=0.1 if size <= limit else 0.4, approach=6, share=size / (limit + 1))
+        held, failed = (step, failed) if step.holds else (held, step)
+        size = next_size(held, failed)
+
+    assert limit / PRECISION <= held.learners <= limit
+
+
+def test_step_does_not_hold_with_slow_clocks_or_without_clicks():
+    assert not Step(10, click=0.1, approach=9).holds
+    assert not Step(10).holds

@@ -521,10 +521,9 @@ def drop_branch(sandbox_id: UUID, letter: str) -> None:
 
 def remember_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
-    row = {"speed": speed, "paused": paused, "id": sandbox_id}
-    _update_each(SandboxRecord, ("speed", "paused"), ("id",), [row], speed=SPEED_UNLESS_HELD)
-    if not paused:
-        SandboxRecord.objects.filter(id=sandbox_id).exclude(undone="").update(undone="")
+    row = {"speed": speed, "paused": paused, "undone": "", "id": sandbox_id}
+    values = ("speed", "paused") if paused else ("speed", "paused", "undone")
+    _update_each(SandboxRecord, values, ("id",), [row], speed=SPEED_UNLESS_HELD)
 
 
 def hold_clocks(

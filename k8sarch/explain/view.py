@@ -39,6 +39,9 @@ class StoredObjects(ABC):
         prefix = folder_named(resource) if "." in resource else FOLDERS[resource]
         if namespace is not None:
             prefix += f"{namespace}/"
+        return self._in_folder(prefix)
+
+    def _in_folder(self, prefix: str) -> list[Document]:
         live = self.entries() or {}
         return [live[key].value for key in sorted([key for key in live if key.startswith(prefix)])]
 
@@ -107,6 +110,13 @@ class ClusterView(StoredObjects):
     def entries(self) -> dict[str, KeyValue] | None:
         store = self.store()
         return None if store is None else store.live
+
+    def _in_folder(self, prefix: str) -> list[Document]:
+        store = self.store()
+        if store is None:
+            return []
+        end = prefix[:-1] + chr(ord(prefix[-1]) + 1)
+        return [store.live[key].value for key in store.keys_between(prefix, end)]
 
     def last_heartbeat(self, node: str) -> int | None:
         """Return the instant of the last renewal that the Lease of a node states."""

@@ -32,20 +32,23 @@ class View:
     def is_due(self, sandbox: Sandbox, now: float) -> bool:
         """Whether to compute it again. After a stop or a jump it does not wait for its period, so that it
         shows the same instant as the projection."""
-        if all(each.level == HIDDEN for each in self.connections):
-            return False
-        stamp = _stamp_of(sandbox)
-        has_jumped = stamp[:1] != self.stamp[:1]
-        is_still = sandbox.playback.stands and sandbox.playback.search is None
-        return now - self.renewed_at >= VIEW_PERIOD or has_jumped or (is_still and stamp != self.stamp)
+        playback = sandbox.playback
+        return (
+            now - self.renewed_at >= VIEW_PERIOD
+            or self.stamp[:1] != (_history_of(sandbox),)
+            or (playback.stands and playback.search is None and self.stamp != _stamp_of(sandbox))
+        ) and any(each.level != HIDDEN for each in self.connections)
+
+
+def _history_of(sandbox: Sandbox) -> tuple[int, str]:
+    return id(sandbox.timeline.computed), sandbox.timeline.branch.letter
 
 
 def _stamp_of(sandbox: Sandbox) -> tuple[object, ...]:
     timeline, messages = sandbox.timeline, sandbox.output.messages
-    history = (id(timeline.computed), sandbox.branch.letter)
     player = timeline.player
     progress = player.sample.at if player else (timeline.now, timeline.computed.given, timeline.number)
-    return (history, progress, messages and messages.since, sandbox.hides)
+    return (_history_of(sandbox), progress, messages and messages.since, sandbox.hides)
 
 
 class Views:
@@ -99,14 +102,17 @@ class Views:
         one starts with the views that did not fit."""
         began = time.perf_counter()
         in_memory = filter(None, map(self._worker.sandboxes.get, self.opened))
-        sandboxes = [each for each in in_memory if self._may_have_news(each) and not self._worker.rests(each)]
-        for each in sorted(sandboxes, key=lambda each: bool(each.network)):
+        sandboxes = [each for each in in_memory if self._may_have_news(each)]
+        recording = [
+            each for each in sandboxes if each.output.messages is not None and not self._worker.rests(each)
+        ]
+        for each in sorted(recording, key=lambda each: bool(each.network)):
             self._fill(each, began + VIEWS_BUDGET / 2)
         waiting = [
             (sandbox, view)
             for sandbox in sandboxes
             for view in self.opened[sandbox.id].values()
-            if view.is_due(sandbox, began)
+            if view.is_due(sandbox, began) and not self._worker.rests(sandbox)
         ]
         news = []
         for sandbox, view in sorted(waiting, key=lambda each: each[1].renewed_at):

@@ -1,0 +1,24 @@
+"""Queries on the true state of a cluster."""
+
+from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster.apiserver.storage import FOLDERS
+from k8sarch.explain import ClusterView, SavedObjects
+
+
+def test_the_index_of_etcd_finds_the_same_objects_as_a_scan():
+    cluster = Cluster(ClusterSpec(control_planes=1, workers=2))
+    cluster.run(seconds(30))
+    for line in (
+        "create namespace shop0",
+        "create configmap a -n shop0",
+        "create configmap a -n shop",
+        "delete configmap a -n shop",
+        "create configmap a -n shop",
+    ):
+        cluster.execute(command_from(f"kubectl {line}"))
+        cluster.run(cluster.now + seconds(1))
+        view, scanned = ClusterView(cluster), SavedObjects(cluster)
+        for resource in FOLDERS:
+            for namespace in (None, "shop"):
+                assert view.objects(resource, namespace) == scanned.objects(resource, namespace)
+    assert view.objects("configmaps", "shop0")

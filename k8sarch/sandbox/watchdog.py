@@ -12,6 +12,7 @@ that.
 No Django, no asyncio.
 """
 
+import atexit
 import gc
 import mmap
 import os
@@ -222,3 +223,5 @@ def _place_of(mark: bytes) -> Place | None:
 
 
 watchdog = Watchdog()
+# Python removes its signal handlers while it exits. After that, SIGPROF would kill the process.
+atexit.register(_wake_after, 0)

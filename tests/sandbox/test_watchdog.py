@@ -115,3 +115,15 @@ def test_step_reported_as_stuck_is_undone_unless_it_finished(is_saved_later):
     store.undo_stuck_command(record.id)
 
     assert len(store.load(record.id).tape.lines) == (1 if is_saved_later else 0)
+
+
+def test_the_timer_stops_before_python_exits(tmp_path):
+    script = """
+import atexit, pathlib, signal, sys, uuid
+atexit.register(lambda: print(signal.getitimer(signal.ITIMER_PROF)[0]))
+from k8sarch.sandbox.watchdog import watchdog
+watchdog.open(pathlib.Path(sys.argv[1]))
+with watchdog.step(uuid.uuid4(), "A", 0, 0):
+    pass
+"""
+    assert float(subprocess.check_output([sys.executable, "-c", script, tmp_path])) == 0

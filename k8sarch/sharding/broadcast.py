@@ -11,7 +11,6 @@ from contextlib import suppress
 from typing import Any
 
 from channels.layers import BaseChannelLayer, get_channel_layer
-from redis import RedisError
 
 from k8sarch.sharding.limits import BROADCASTS_WAITING_MAX, POLL_PERIOD
 from k8sarch.sharding.process import process
@@ -49,6 +48,8 @@ async def run() -> None:
 
 
 async def _send_loop(layer: BaseChannelLayer) -> None:
+    from redis import RedisError  # slow to import, and a single server does not need it
+
     while True:
         message = await outbox.get()
         for is_last_try in (False, True):  # after a restart of Redis, the first try finds the old connection
@@ -62,6 +63,8 @@ async def _send_loop(layer: BaseChannelLayer) -> None:
 
 async def _receive_loop(layer: BaseChannelLayer) -> None:
     """Subscribe, and call the handlers. Once it has subscribed, the layer reconnects by itself."""
+    from redis import RedisError
+
     while True:
         try:
             channel = await layer.new_channel()

@@ -6,7 +6,6 @@ It has the functions of `checkpoint_files.py`.
 from contextlib import suppress
 from uuid import UUID
 
-import psycopg
 from django.db import IntegrityError, connection, transaction
 from django.db.models import Sum, Window
 
@@ -25,6 +24,8 @@ def read(sandbox_id: UUID) -> bytes:
 
 
 def save(sandbox_id: UUID, content: bytes) -> None:
+    import psycopg  # slow to import, and a server on SQLite does not need it
+
     # IntegrityError: the sandbox was deleted in the meantime
     with suppress(IntegrityError), transaction.atomic(), connection.wrap_database_errors:
         # Django's cursor would put the content into the statement, as hexadecimal text.

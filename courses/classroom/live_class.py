@@ -31,7 +31,7 @@ T = TypeVar("T")
 
 
 class LiveClass:
-    """One class with open pages. All times are monotonic."""
+    """One class with open pages in one language. All times are monotonic."""
 
     classroom: Classroom
 
@@ -64,7 +64,7 @@ class LiveClass:
         """Return what the database has about the clusters to read."""
         # The row of the class is an argument of most followed functions, so they cannot see it change.
         row_version = changes.version_of(Classroom._meta.db_table)
-        key = (row_version, notices.count_received(self.class_id), get_language())
+        key = (row_version, notices.count_received(self.class_id))
         if key != self.memo_key or now >= self.memo_expires:
             self.classroom = Classroom.objects.get(pk=self.class_id)
             self.memo, self.memo_key, self.memo_expires = Memo(), key, now + LIVE_CLASS_SECONDS
@@ -73,9 +73,10 @@ class LiveClass:
             return tiles.saved_summaries_of(self.classroom), class_faults.open_curves(self.class_id)
 
 
-_classes: WeakValueDictionary[tuple[asyncio.AbstractEventLoop, int], LiveClass] = WeakValueDictionary()
+_classes: WeakValueDictionary[tuple[asyncio.AbstractEventLoop, int, str], LiveClass] = WeakValueDictionary()
 
 
 def live_class(class_id: int) -> LiveClass:
-    """Return the model of a class in this event loop. It exists as long as a caller keeps it."""
-    return _classes.setdefault((asyncio.get_running_loop(), class_id), LiveClass(class_id))
+    """Return the model of a class for this event loop and the active language. It exists as long as a
+    caller keeps it."""
+    return _classes.setdefault((asyncio.get_running_loop(), class_id, get_language()), LiveClass(class_id))

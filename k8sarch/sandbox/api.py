@@ -595,7 +595,8 @@ async def recovery(sandbox_id: UUID, attempt: int, branch: str, at: int, before:
     last = scheduled_faults.end_of_branch(sandbox, found) if sandbox and found else None
     if sandbox is None or found is None or last is None:
         return None
-    sandbox.absorb()  # between two frames, the projection is behind the clock
+    if not sandbox.stopped:  # between two frames, the projection is behind the clock
+        host.worker.run_guarded(sandbox, sandbox.absorb)
     end, projection = last
     affected = affected_nodes(line for instant, line in found.tape.lines if instant == at)
     curve, marks = projection.recovery.since(at, before, affected)

@@ -110,10 +110,11 @@ class ConsoleConsumer(LiveClassConsumer):
 
     def changed_html(self, classroom: Classroom) -> str:
         presence.mark_present(self.class_id)
-        wall, chosen = wall_of(classroom), member_of(classroom, self.learner_id)
+        learner_id = self.learner_id  # read once, because the event loop may change it
+        wall, chosen = wall_of(classroom), member_of(classroom, learner_id)
         state = parts.ConsoleState(classroom, self.user, chosen)
         changed = super().changed_html(classroom)
-        selections = self.take_changed_selections(classroom)
+        selections = self.take_changed_selections(classroom, learner_id)
         replaced = [
             parts.render_replacement(part, state, self.csrf_token)
             for part in PARTS
@@ -123,11 +124,11 @@ class ConsoleConsumer(LiveClassConsumer):
             [*replaced, changed, *self.tiles(classroom, wall, chosen.learner_id if chosen else "")]
         )
 
-    def take_changed_selections(self, classroom: Classroom) -> set[parts.Selection]:
+    def take_changed_selections(self, classroom: Classroom, learner_id: str) -> set[parts.Selection]:
         """Return the selections that changed since the last call."""
         changed = set()
-        if self.shown_learner_id != self.learner_id:
-            self.shown_learner_id = self.learner_id
+        if self.shown_learner_id != learner_id:
+            self.shown_learner_id = learner_id
             changed.add(parts.Selection.LEARNER)
         if self.lesson not in (None, classroom.lesson):
             changed.add(parts.Selection.LESSON)

@@ -9,7 +9,7 @@ from asgiref.sync import sync_to_async
 from django.db import connection
 from django.test.signals import template_rendered
 from django.test.utils import CaptureQueriesContext
-from django.utils import timezone
+from django.utils import timezone, translation
 
 from courses.classroom import classes, live_class, pace, presence
 from courses.classroom.console import notes
@@ -17,6 +17,7 @@ from courses.classroom.console.consumers import ConsoleConsumer
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.forms import build_fault
 from courses.classroom.help import hands, offers
+from courses.classroom.memo import followed
 from courses.classroom.predictions import boards
 from courses.classroom.projector import spotlight
 from courses.classroom.projector.consumers import render_update
@@ -154,6 +155,7 @@ async def test_model_follows_clusters_after_a_fault(pages, room, instructor, num
     )
     await until(lambda: is_over() and has_arrived(room, 1))
     await host.task
+    await sync_to_async(class_faults.update_curves)(class_id=room.pk)  # the clock may have run on
     await pages.check()
     assert await pages.work_of_update() == (0, [])
 
@@ -166,6 +168,12 @@ async def test_model_follows_clusters_after_a_fault(pages, room, instructor, num
     assert pages.shown["projector"] != before["projector"]
     await pages.after(presence.expect_learner, owner=AMARA, seconds=0)
 
+    sandbox.cluster.run(sandbox.now + 10 * SECOND)
+    sandbox.stopped, folded = "Stopped in the middle of an event.", sandbox.projection.number
+    pages.model.curves_due = 0
+    await pages.update()
+    assert sandbox.projection.number == folded
+
 
 async def test_only_what_changed_is_read_and_rendered(pages, room, instructor):
     assert await pages.work_of_update() == (0, [])
@@ -177,6 +185,32 @@ async def test_only_what_changed_is_read_and_rendered(pages, room, instructor):
 
 async def test_pages_of_a_class_share_one_wall(pages, room):
     assert await live_class.live_class(room.pk).read(wall_of) is pages.shown["wall"]
+
+
+async def test_each_page_keeps_its_language(room):
+    language_of, models = followed(lambda classroom: translation.get_language()), {}
+    for language in ("en", "de"):
+        with translation.override(language):
+            models[language] = live_class.live_class(room.pk)
+            assert await models[language].read(language_of, since=0) == language
+
+
+async def test_learner_who_is_selected_during_an_update_gets_their_own_forms(pages, room):
+    console = pages.new_console()
+    console.class_id, console.lesson, console.sent_tiles, console.sent_order = room.pk, None, None, []
+    console.learner_id = console.shown_learner_id = ""
+
+    def select(**kwargs) -> None:
+        console.select_learner(AMARA)
+
+    template_rendered.connect(select)
+    try:
+        html = await pages.model.read(console.changed_html)
+    finally:
+        template_rendered.disconnect(select)
+
+    assert 'id="part-side_notes"' not in html
+    assert 'id="part-side_notes"' in await pages.model.read(console.changed_html)
 
 
 @pytest.mark.parametrize("has_notice", [True, False])

@@ -34,7 +34,7 @@ CUT = "fault power_off machine=worker-2"
 LATER = (Named(TIME, seconds=150),)
 PARTS = (
     Part("node_unknown", {"machine": "worker-2"}, status=("pods/shop/web-*",)),
-    Part("pods_replaced_elsewhere", {"machine": "worker-2"}),
+    Part("pods_replaced_elsewhere", {"machine": "worker-2"}, answer=("run 360s",)),
 )
 
 
@@ -351,6 +351,28 @@ def test_stretch_beyond_a_limit_is_not_recorded(monkeypatch, limit):
 
     assert page.sandbox.spare is None
     assert_same(page, Page(named))
+
+
+def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
+    page, named = Page(), (Named("alarm_raised"),)
+    page.worker.watch_task(page.sandbox, Asked(PARTS[:1], turning_points=named))
+    begun = page.sandbox.now
+
+    page.approach(0)
+    assert page.sandbox.look_ahead.clear_until < begun + seconds(60)
+    page.arrive()
+
+    assert verdict_of(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
+
+
+def test_turning_point_is_found_later_than_the_lesson_expects():
+    page = Page()
+    parts = (Part("pods_replaced_elsewhere", {"machine": "worker-2"}),)
+    page.worker.watch_task(page.sandbox, Asked(parts, turning_points=(Named("pod_evicted"),)))
+
+    page.approach(0)
+
+    assert page.sandbox.playback.approach.to > page.sandbox.now + seconds(300)
 
 
 async def hosted_page() -> Page:

@@ -9,6 +9,7 @@ answer takes, its state names a command and the instant to go back to; see `deto
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
+from itertools import takewhile
 from typing import Any
 
 from k8sarch.cluster import parse_duration, seconds
@@ -154,6 +155,14 @@ class Judge:
     @property
     def is_passed(self) -> bool:
         return len(self.done) == len(self.parts)
+
+    @property
+    def wait_max(self) -> int:
+        """The microseconds that may pass until the learner has to act again: in the open part, in the next
+        one, which may have begun since the last `look`, and in those after it that only wait."""
+        coming = self.parts[len(self.done) :]
+        waiting = takewhile(lambda part: not part.commands, coming[2:])
+        return sum(part.takes for part in (*coming[:2], *waiting)) + PATIENCE
 
     def _with_way_back(self, evidence: Evidence, since: int, state: PartState) -> PartState:
         """Add to the state of the open part what stands in its way, if anything does. Sets `due`."""

@@ -80,7 +80,7 @@ class OpenTask:
         } | ({"scene": list(self.asked.scenes[len(parts) - 1])} if self.asked.scenes else {})
 
     def forecast(self, cluster: Cluster) -> Forecast:
-        """Return a function that judges a future of the present history. It does not change this task."""
+        """Return what judges a future of the present history. It does not change this task."""
         asked, evidence, past = Asked(self.asked.parts), copy(self.evidence), list(self.evidence.changes)
         done = len(self.judge.done)
         last = cluster.now + (INCIDENT_FORECAST_MAX if cluster.spec.hidden else LOOK_AHEAD_MAX)
@@ -93,7 +93,7 @@ class OpenTask:
             instants = (part["at"] for part in parts if part["state"] == DONE)
             return max((at for at in instants if at <= last), default=None)
 
-        return when_done
+        return Forecast(when_done, cluster.now + self.judge.wait_max)
 
     def due(self, cluster: Cluster, projection: Projection) -> int | None:
         """Return the coming instant by which the open part should be done without another command, if any."""

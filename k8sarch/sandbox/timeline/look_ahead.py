@@ -20,8 +20,14 @@ from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 from k8sarch.sandbox.timeline.stretch import Sampler, Stretch
 from k8sarch.sandbox.timeline.timeline import Timeline
 
-# From the changes that lie ahead and the cluster after them: when the open part of a task is done, or None
-Forecast = Callable[[list[Change], Cluster, Projection], int | None]
+
+@dataclass(frozen=True, slots=True)
+class Forecast:
+    """From the changes that lie ahead and the cluster after them, `when_done` returns the instant at which
+    the open part of a task is done, or None. The lesson expects nothing after the instant `expected_by`."""
+
+    when_done: Callable[[list[Change], Cluster, Projection], int | None]
+    expected_by: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,8 +46,8 @@ class LookAhead:
     share it.
 
     `found` is the instant of the turning point once it is known. Until then, the cluster can run up to
-    `clear_until` without missing it. If there is none within LOOK_AHEAD_MAX, the instant that `forecast`
-    returns takes its place. Without either, `is_over` is set.
+    `clear_until` without missing it. If none has come when the `forecast` expects it, the instant at which
+    the task is done takes its place. Without either within LOOK_AHEAD_MAX, `is_over` is set.
 
     With a `sampler`, the way is recorded in `stretch`, unless that becomes too large.
     """
@@ -67,6 +73,9 @@ class LookAhead:
         self.known = set(rows)
         coming = (row["at"] for row in timed(rows, named).values() if row["at"] > self.begun)
         self.last = min(coming, default=None)  # a turning point in time
+        self._until = self.last or self.begun + LOOK_AHEAD_MAX
+        if forecast is not None and self.last is None:
+            self._until = min(self._until, forecast.expected_by)
         self.found: int | None = None
         self.is_over = False
         self.is_shared = False
@@ -118,23 +127,31 @@ class LookAhead:
     def _search(self, ends: float) -> None:
         assert self.copy is not None, "the copy is kept until the search has ended"
         cluster, projection = self.copy
-        until = self.last or self.begun + LOOK_AHEAD_MAX
         found, has_arrived = None, False
         while found is None and not has_arrived and time.perf_counter() < ends:
-            has_arrived = self._step(cluster, projection, until)
+            has_arrived = self._step(cluster, projection, self._until)
             found = self._first_new(projection)
         if found is None and has_arrived:
             found = self.last
         # More can happen at the last instant of the copy.
         self.clear_until = max(self.begun, (cluster.now if found is None else found) - 1)
         if found is None and has_arrived:
-            found = self.forecast(self.evidence.changes, cluster, projection) if self.forecast else None
-            self.is_over, self.copy = found is None, None
+            found = self._without_turning_point(cluster, projection)
         elif found is not None and self.stretch is None:
             self.copy = None
         elif found is not None and self.stretch and self.is_shared and found - self.begun >= SHARED_FROM:
             self._finishing = _adding_snapshot(self.stretch.snapshots, self.branch, found - SHOWN_SLOWLY)
         self._candidate = found
+
+    def _without_turning_point(self, cluster: Cluster, projection: Projection) -> int | None:
+        """Return the instant of the forecast. If there is none, extend the search or end it."""
+        forecast, last = self.forecast, self.begun + LOOK_AHEAD_MAX
+        found = forecast.when_done(self.evidence.changes, cluster, projection) if forecast else None
+        if found is None and self._until < last:
+            self._until, self.stretch = last, None  # it will hardly find anything, so it does not record
+        else:
+            self.is_over, self.copy = found is None, None
+        return found
 
     def _step(self, cluster: Cluster, projection: Projection, until: int) -> bool:
         """Run and record a few events. Returns whether the copy has reached the instant `until`."""

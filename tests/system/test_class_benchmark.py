@@ -1,7 +1,7 @@
 """`manage.py bench class`: its learners can still do the lesson, and its arithmetic is right."""
 
-import math
 import sys
+from itertools import pairwise
 
 import pytest
 
@@ -10,7 +10,7 @@ from tests.bench.classroom.class_run import LOADS
 from tests.bench.classroom.figures import BenchError, Row, comparison
 from tests.bench.classroom.learners import Instructor, Seen
 from tests.bench.classroom.lesson import LessonLearner
-from tests.bench.classroom.ramp import FIRST, PRECISION, Step, next_size
+from tests.bench.classroom.ramp import Sample, largest_held
 from tests.bench.classroom.server import ROOT, serve
 from tests.support.servers import fill
 
@@ -23,7 +23,7 @@ async def test_learner_completes_the_lesson_on_a_real_server(tmp_path):
         _, code = await instructor.open_class()
         seen, spent = Seen(), served.cpu()
 
-        await LessonLearner(served.address, 1, seen, head_start=math.inf).attend(code)
+        await LessonLearner(served.address, 1, seen, hurries=True).attend(code)
 
         assert (seen.lessons, seen.slider_moves) == (1, 3)
         assert served.cpu() > spent and served.memory() > 0
@@ -50,17 +50,17 @@ def test_ratios_are_taken_within_each_run():
     assert " ".join(line.split()) == "lesson 2 s | old 5, ratio 0.25 (0.20 to 0.60)"
 
 
-@pytest.mark.parametrize("limit", [0, 5, 37, 400])
-def test_ramp_ends_just_below_the_limit(limit):
-    held, failed, size = Step(), None, FIRST
-    while size:
-        step = Step(size, click=0.1 if size <= limit else 0.4, approach=6, share=size / (limit + 1))
-        held, failed = (step, failed) if step.holds else (held, step)
-        size = next_size(held, failed)
+@pytest.mark.parametrize(
+    ("clicks", "approaches", "learners"),
+    [
+        pytest.param((0.1, 0.1, 0.4), (6, 6, 6), 15, id="slow clicks"),
+        pytest.param((0.1, 0.1, 0.1), (6, 9, 9), 5, id="slow clocks"),
+        pytest.param((0.1, 0.4, 0.1), (6, 6, 6), 25, id="one stall"),
+        pytest.param((), (), 0, id="no answers"),
+    ],
+)
+def test_capacity_is_the_largest_window_that_holds(clicks, approaches, learners):
+    samples = [Sample(at, learners=10 * at, cpu=0, memory=0) for at in range(4)]
+    seen = Seen(clicks=list(enumerate(clicks)), approaches=list(enumerate(approaches)))
 
-    assert limit / PRECISION <= held.learners <= limit
-
-
-def test_step_does_not_hold_with_slow_clocks_or_without_clicks():
-    assert not Step(10, click=0.1, approach=9).holds
-    assert not Step(10).holds
+    assert largest_held(list(pairwise(samples)), seen).learners == learners

@@ -3,6 +3,7 @@
 import os
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from math import inf
 from statistics import median
 
 CLICK_P99 = 0.3  # real seconds
@@ -38,9 +39,9 @@ def percentile(values: Iterable[float], share: float) -> float:
     return ordered[min(len(ordered) - 1, int(share * len(ordered)))] if ordered else 0.0
 
 
-def taken(pairs: list[tuple[float, float]], since: float = 0.0) -> list[float]:
-    """The values of the (real time, value) pairs that began after `since`."""
-    return [value for begun, value in pairs if begun >= since]
+def taken(pairs: list[tuple[float, float]], since: float = 0.0, until: float = inf) -> list[float]:
+    """The values of the (real time, value) pairs that began in that period."""
+    return [value for begun, value in pairs if since <= begun < until]
 
 
 def comparison(names: Sequence[str], runs: Sequence[Sequence[Sequence[Row]]]) -> Iterator[str]:

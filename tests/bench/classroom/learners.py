@@ -52,10 +52,12 @@ class Seen:
 
 @contextmanager
 def timed(pairs: list[tuple[float, float]]) -> Iterator[None]:
-    """Append when the block began and how long it took, unless it raises an exception."""
+    """Append when the block began and how long it took, even if it is cancelled."""
     begun = time.monotonic()
-    yield
-    pairs.append((begun, time.monotonic() - begun))
+    try:
+        yield
+    finally:
+        pairs.append((begun, time.monotonic() - begun))
 
 
 async def open_sockets(browser: Browser, page: Page) -> list[HtmxSocket]:

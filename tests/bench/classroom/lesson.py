@@ -1,7 +1,6 @@
 """A learner who does lesson 6.1 from the prediction to the last quiz, with the requests of the real page."""
 
 import asyncio
-import math
 import re
 import time
 from collections.abc import Callable, Mapping
@@ -14,7 +13,6 @@ from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor, Le
 
 # The learner's pace, in real seconds. Each wait varies by half of its length.
 READING, THINKING = 20.0, 5.0
-DURATION = 135.0  # of the whole lesson at that pace
 PACE = f"{READING:g} s of reading, then {THINKING:g} s before each click"
 # As on the page: static/js/sandbox/state/playback.js, panels/index.js, lesson/main.js and lesson/slider.js
 APPROACH, WHY_AGAIN, REFRESH_AFTER, SLIDER_AGAIN = 4, 1.0, 0.4, 0.3
@@ -28,13 +26,11 @@ MARKS = 3
 
 
 class LessonLearner(Learner):
-    """Skips the first `head_start` seconds of the lesson: does those steps without waiting, and jumps from
-    event to event. `is_at_pace` is set after that."""
+    """A learner who `hurries` does not stop to think, and jumps from event to event."""
 
-    def __init__(self, address: str, number: int, seen: Seen, head_start: float = 0.0) -> None:
+    def __init__(self, address: str, number: int, seen: Seen, *, hurries: bool = False) -> None:
         super().__init__(address, number, seen)
-        self.head_start = head_start
-        self.is_at_pace = asyncio.Event()
+        self.hurries = hurries
         self.strip = ""  # the HTML of the lesson's steps
 
     async def attend(self, code: str) -> None:
@@ -66,20 +62,11 @@ class LessonLearner(Learner):
         if (earned := self.strip.count('class="mark is-earned"')) != MARKS:
             raise BenchError(f"Learner {self.number} has earned {earned} of {MARKS} marks.")
         self.seen.lessons += 1
-        self.is_at_pace.set()
 
     # Waiting
 
-    def skip(self, seconds: float) -> float:
-        """Return what is left of `seconds` after the head start."""
-        skipped = min(seconds, self.head_start)
-        self.head_start -= skipped
-        if not self.head_start:
-            self.is_at_pace.set()
-        return seconds - skipped
-
     async def think(self, seconds: float = THINKING) -> None:
-        await asyncio.sleep(self.skip(seconds * self.rng.uniform(0.5, 1.5)))
+        await asyncio.sleep(0 if self.hurries else seconds * self.rng.uniform(0.5, 1.5))
 
     async def read(self) -> None:
         """Read while the clock runs, so that each learner acts at another instant."""
@@ -120,7 +107,7 @@ class LessonLearner(Learner):
                 if had_power:
                     await self.stage.send({"do": "attend", "level": "closer"})
                 await self.until(lambda: self.machine["power"] != had_power, "the command")
-            await asyncio.sleep(self.skip(WHY_AGAIN))
+            await asyncio.sleep(0 if self.hurries else WHY_AGAIN)
             await self.ask_why(unasked=True)
             if had_power:
                 await self.refresh()
@@ -144,7 +131,7 @@ class LessonLearner(Learner):
             await self.until_stopped(known)
 
     async def approach(self) -> None:
-        seconds = APPROACH if self.skip(APPROACH) else 0
+        seconds = 0 if self.hurries else APPROACH
         await self.stage.send({"do": "approach", "seconds": seconds, "slower": False})
 
     async def until_stopped(self, known: int) -> None:
@@ -216,4 +203,4 @@ async def fill_caches(address: str, instructor: Instructor) -> None:
     such as the results of the slider."""
     number, code = await instructor.new_class("First learner")
     await instructor.choose(number, LESSON_NUMBER)
-    await LessonLearner(address, 0, Seen(), head_start=math.inf).attend(code)
+    await LessonLearner(address, 0, Seen(), hurries=True).attend(code)

@@ -65,4 +65,4 @@ class ProcessesRun:
             begun, before = time.monotonic(), used(self.site)
             for row in await Ramp(servers, instructor, self.report).run():
                 self.report(str(row))
-            self.report(f"over all steps, {cores(self.site, before, time.monotonic() - begun)}")
+            self.report(f"over the whole ramp, {cores(self.site, before, time.monotonic() - begun)}")

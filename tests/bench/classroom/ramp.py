@@ -1,38 +1,48 @@
 """Finds how many learners who do lesson 6.1 a site holds.
 
-Each step keeps a number of learners at work, in classes with console and projector. They are spread evenly
-over the lesson, and a new learner replaces each one who finishes. The number grows until a step fails, and is
-then bisected until the time is over.
+Learners arrive at a growing rate, do the lesson and leave. They are in classes with console and projector.
+The ramp ends when the site has been too slow for a while, so that a single stall does not decide the result.
 """
 
 import asyncio
+import math
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import count
+from statistics import mean
 
-from tests.bench.classroom.figures import CLICK_P99, BenchError, Row, percentile, taken
+from tests.bench.classroom.figures import CLICK_P99, Row, percentile, taken
 from tests.bench.classroom.learners import Instructor, Seen
-from tests.bench.classroom.lesson import APPROACH, DURATION, LessonLearner
+from tests.bench.classroom.lesson import APPROACH, LessonLearner
 from tests.bench.classroom.server import cpu_of, memory_of
 
-FIRST, CLASS_SIZE = 16, 30  # learners
-SETTLES, MEASURES, MEASURES_MAX, LAST_STEP_AFTER = 3.0, 25.0, 50.0, 215.0  # real seconds
-# The next step aims at this share of a core, but grows by a factor within these limits.
-AIM, GROWTH_MIN, GROWTH_MAX = 0.75, 1.25, 3.0
-PRECISION = 1.06  # the search ends at this ratio of the failed number to the held one
-# Clocks keep up if a run to the next event takes less, in real seconds. An idle server needs up to 6 s.
+CLASS_SIZE = 40
+FIRST = 5  # learners for each server, in the first DOUBLES_AFTER
+# All times are real seconds.
+DOUBLES_AFTER = 60.0  # the rate of arrivals
+SAMPLE_EACH, WINDOW, ENDS_AFTER = 2.0, 40.0, 46.0  # a stall affects the windows for less than ENDS_AFTER
+REPORT_EACH = 5  # samples
+# Clocks keep up if a run to the next event takes less than this. An idle server needs about 6 s.
 APPROACH_P95 = 2.0 * APPROACH
-JOINING_AT_ONCE = 8
-GOLDEN_RATIO = 0.618034  # its multiples, modulo 1, are evenly spread however many there are
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
-    """`click` (p99) and `approach` (p95) are in seconds. `share` of a core and `memory` in MiB are those of
-    the busiest and the largest server."""
+class Sample:
+    """The site at a real time. `cpu` (seconds so far) and `memory` (MiB) are means over its servers."""
 
-    learners: int = 0
+    at: float
+    learners: int
+    cpu: float
+    memory: float
+
+
+@dataclass(frozen=True, slots=True)
+class Window:
+    """The figures of some consecutive samples: the mean number of `learners` at work, the p99 of a `click`
+    and the p95 of an `approach` in seconds, and a server's `share` of a core and `memory` in MiB."""
+
+    learners: float = 0.0
     clicks: int = 0
     click: float = 0.0
     approach: float = 0.0
@@ -45,24 +55,30 @@ class Step:
 
     def __str__(self) -> str:
         return (
-            f"{self.learners:>4} learners: p99 of {self.clicks} clicks {self.click * 1e3:.0f} ms; next event "
-            f"p95 {self.approach:.1f} s; {self.share:.0%} of a core; {self.memory:.0f} MiB; "
-            f"{'holds' if self.holds else 'too slow'}"
+            f"{self.learners:>4.0f} learners: p99 of {self.clicks} clicks {self.click * 1e3:.0f} ms; "
+            f"next event p95 {self.approach:.1f} s; {self.share:.0%} of a core; {self.memory:.0f} MiB"
+            f"{'' if self.holds else '; too slow'}"
         )
 
 
-def is_undecided(clicks: list[float]) -> bool:
-    """Whether there are so few clicks that a single slow one is their p99."""
-    return len(clicks) <= 100 and sum(each >= CLICK_P99 for each in clicks) == 1
+def window_of(samples: Sequence[Sample], seen: Seen) -> Window:
+    """Count the clicks and approaches that began between the first sample and the last."""
+    first, last = samples[0], samples[-1]
+    clicks = taken(seen.clicks, first.at, last.at)
+    return Window(
+        learners=mean(each.learners for each in samples),
+        clicks=len(clicks),
+        click=percentile(clicks, 0.99),
+        approach=percentile(taken(seen.approaches, first.at, last.at), 0.95),
+        share=(last.cpu - first.cpu) / (last.at - first.at),
+        memory=last.memory,
+    )
 
 
-def next_size(held: Step, failed: Step | None) -> int | None:
-    """The next number of learners, after the largest step that held and the smallest that failed, or None."""
-    if failed is None:
-        return round(held.learners * min(max(AIM / held.share, GROWTH_MIN), GROWTH_MAX))
-    if failed.learners <= max(held.learners * PRECISION, held.learners + 1):
-        return None
-    return (held.learners + failed.learners) // 2
+def largest_held(candidates: Sequence[Sequence[Sample]], seen: Seen) -> Window:
+    """The window with the most learners that holds, or an empty one."""
+    windows = (window_of(samples, seen) for samples in candidates)
+    return max((each for each in windows if each.holds), key=lambda each: each.learners, default=Window())
 
 
 class Ramp:
@@ -73,80 +89,58 @@ class Ramp:
     ) -> None:
         self.addresses, self.pids = zip(*servers, strict=True)
         self.instructor, self.report = instructor, report
-        self.seen, self.numbers = Seen(), count(1)
-        self.codes: list[str] = []
-        self.seats: list[asyncio.Task[None]] = []
-        self.tasks = asyncio.TaskGroup()
-        self.joining = asyncio.Semaphore(JOINING_AT_ONCE)
+        self.seen = Seen()
+        self.at_work: set[asyncio.Task[None]] = set()
 
     async def run(self) -> list[Row]:
-        """Report each step, and return the figures of the largest that held. Raises an ExceptionGroup if a
-        learner cannot do the lesson, and BenchError if nobody has finished it."""
-        held, failed = Step(), None
-        size: int | None = FIRST * len(self.pids)
-        ends = time.monotonic() + LAST_STEP_AFTER
-        async with self.tasks:
-            while size and time.monotonic() < ends:
-                try:
-                    await asyncio.wait_for(self.resize(size), ends - time.monotonic())
-                except TimeoutError:
-                    break
-                step = await self.measure()
-                held, failed = (step, failed) if step.holds else (held, step)
-                size = next_size(held, failed)
-            await self.resize(0)
-        if not held.learners and failed is None:
-            raise BenchError("The time was over before the first step. Is this machine busy?")
-        if not self.seen.lessons:
-            raise BenchError("No learner has finished the lesson.")
-        if failed is None:
-            self.report("The time is over and no step has failed, so the site may hold more.")
+        """Return the figures of the most learners that were held. Raises an ExceptionGroup if a learner
+        cannot do the lesson."""
+        async with asyncio.TaskGroup() as tasks:
+            arrivals = tasks.create_task(self.admit(tasks))
+            candidates = await self.watch()
+            for task in (arrivals, *self.at_work):
+                task.cancel()
+        # Judge them again, with the requests that were still unanswered at the time.
+        held = largest_held(candidates, self.seen)
         return [
-            Row("capacity: learners held", held.learners, "learners"),
-            Row("  the fewest that were too many", failed.learners if failed else 0, "learners"),
+            Row("capacity: learners held", round(held.learners), "learners"),
             Row("  a click, p99", held.click * 1e3, "ms"),
+            Row("  a run to the next event, p95", held.approach, "s"),
             Row("  CPU of the server", held.share * 100, "% of a core"),
             Row("  memory of the server", held.memory, "MiB"),
+            Row("  lessons completed in the whole ramp", self.seen.lessons, ""),
         ]
 
-    async def resize(self, size: int) -> None:
-        """Return when so many learners work at their normal pace."""
-        while len(self.seats) > size:
-            self.seats.pop().cancel()
-        while len(self.codes) * CLASS_SIZE < size:
-            _, code = await self.instructor.open_class()
-            self.codes.append(code)
-        await asyncio.gather(*map(self.add_seat, range(len(self.seats), size)))
+    async def admit(self, tasks: asyncio.TaskGroup) -> None:
+        begun, servers = time.monotonic(), len(self.addresses)
+        for number in count():
+            if number % CLASS_SIZE == 0:
+                _, code = await self.instructor.open_class()
+            due = begun + DOUBLES_AFTER * math.log2(1 + number / (FIRST * servers))
+            await asyncio.sleep(due - time.monotonic())
+            learner = LessonLearner(self.addresses[number % servers], number, self.seen)
+            task = tasks.create_task(learner.attend(code))
+            self.at_work.add(task)
+            task.add_done_callback(self.at_work.discard)
 
-    async def add_seat(self, seat: int) -> None:
-        async with self.joining:
-            learner = self.new_learner(head_start=DURATION * (seat * GOLDEN_RATIO % 1))
-            self.seats.append(self.tasks.create_task(self.occupy(learner, self.codes[seat // CLASS_SIZE])))
-            await learner.is_at_pace.wait()
+    async def watch(self) -> list[list[Sample]]:
+        """Take samples until somebody has completed the lesson, and no window has held for ENDS_AFTER.
+        Returns the samples of each window that held."""
+        samples, candidates = [self.sample()], []
+        held_at, size = samples[0].at, round(WINDOW / SAMPLE_EACH) + 1
+        while not self.seen.lessons or samples[-1].at < held_at + ENDS_AFTER:
+            await asyncio.sleep(SAMPLE_EACH)
+            samples.append(self.sample())
+            if len(samples) < size:
+                continue
+            window = window_of(samples[-size:], self.seen)
+            if window.holds:
+                held_at = samples[-1].at
+                candidates.append(samples[-size:])
+            if len(samples) % REPORT_EACH == 0:
+                self.report(str(window))
+        return candidates
 
-    def new_learner(self, head_start: float = 0.0) -> LessonLearner:
-        number = next(self.numbers)
-        return LessonLearner(self.addresses[number % len(self.addresses)], number, self.seen, head_start)
-
-    async def occupy(self, learner: LessonLearner, code: str) -> None:
-        while True:
-            await learner.attend(code)
-            learner = self.new_learner()
-
-    async def measure(self) -> Step:
-        await asyncio.sleep(SETTLES)
-        begun, own, before = time.monotonic(), time.process_time(), {pid: cpu_of(pid) for pid in self.pids}
-        await asyncio.sleep(MEASURES)
-        while is_undecided(taken(self.seen.clicks, begun)) and time.monotonic() < begun + MEASURES_MAX:
-            await asyncio.sleep(1)
-        clicks, took = taken(self.seen.clicks, begun), time.monotonic() - begun
-        step = Step(
-            learners=len(self.seats),
-            clicks=len(clicks),
-            click=percentile(clicks, 0.99),
-            approach=percentile(taken(self.seen.approaches, begun), 0.95),
-            share=max(cpu_of(pid) - spent for pid, spent in before.items()) / took,
-            memory=max(map(memory_of, self.pids)),
-        )
-        self.report(f"{step} (the learners use {(time.process_time() - own) / took:.0%} of a core)")
-        return step
+    def sample(self) -> Sample:
+        cpu, memory = mean(map(cpu_of, self.pids)), mean(map(memory_of, self.pids))
+        return Sample(time.monotonic(), len(self.at_work), cpu, memory)

@@ -1,6 +1,7 @@
 """Read-only queries on the true state of a cluster, for checks, stories and tests."""
 
 from abc import ABC, abstractmethod
+from bisect import bisect_left
 from copy import copy
 from typing import Any
 
@@ -115,8 +116,11 @@ class ClusterView(StoredObjects):
         store = self.store()
         if store is None:
             return []
-        end = prefix[:-1] + chr(ord(prefix[-1]) + 1)
-        return [store.live[key].value for key in store.keys_between(prefix, end)]
+        # Not `Store.keys_between`: it sorts new keys into the index, and a view must change nothing.
+        keys, end = store.keys, prefix[:-1] + chr(ord(prefix[-1]) + 1)
+        found = set(keys[bisect_left(keys, prefix) : bisect_left(keys, end)])
+        found.update(key for key in store.newcomers if key.startswith(prefix))
+        return [store.live[key].value for key in sorted(found) if key in store.live]
 
     def last_heartbeat(self, node: str) -> int | None:
         """Return the instant of the last renewal that the Lease of a node states."""

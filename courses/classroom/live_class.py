@@ -1,7 +1,7 @@
 """The model of a class that its consoles, its projectors and its recorder share.
 
-It keeps what was read and rendered in a `Memo`. Each round reads changed rows in the render thread, and then
-the running clusters in the event loop, where they cannot change meanwhile.
+It keeps what was read and rendered in a `Memo`. Each round rereads changed tables in the render thread, and
+then the running clusters in the event loop, where they cannot change meanwhile.
 
 The memo sees only the writes of this process. So it is replaced when another process sends a notice about the
 class, and after LIVE_CLASS_SECONDS, because such a notice may be lost or never sent.

@@ -1,4 +1,4 @@
-"""Compute a value again only when something that it was computed from has changed.
+"""Recompute a value only when one of its inputs has changed.
 
 While a `Memo` is active, it keeps the result of each `@followed` function, and records what the function has
 read: database tables, and the results of other decorated functions. Anything else that can change, such as

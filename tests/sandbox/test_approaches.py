@@ -12,7 +12,7 @@ from asgiref.sync import sync_to_async
 from k8sarch.cluster import ClusterSpec, Tape, command_from, cost, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine import memory, travel_requests
+from k8sarch.sandbox.engine import approaches, memory, travel_requests
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.frames import projection_of, summary_of, verdict_of
@@ -276,6 +276,16 @@ def test_class_with_one_history_computes_only_the_last_second_for_each_learner(s
     for page in (first, second):
         page.arrive()
         assert_same(page, plain)
+
+
+def test_late_clock_skips_the_rest_of_the_recording():
+    page = playing(seconds(5))
+    end = page.timeline.player.end
+
+    page.sandbox.playback.approach.spent = 1000.0  # real seconds
+    approaches.play(page.sandbox, inf)
+
+    assert page.sandbox.now == end
 
 
 def test_late_cluster_passes_several_turning_points():

@@ -1,4 +1,4 @@
-"""Takes a sandbox to its next turning point, and computes each stretch of the way only once.
+"""Takes a sandbox to its next turning point, without computing long stretches of history twice.
 
 A look-ahead finds the turning point and records the way. Where the clock runs too fast to show messages, the
 sandbox plays that recording, and then takes its cluster from a snapshot in it. It runs the rest of the way
@@ -62,8 +62,8 @@ class LookAheads:
         self._samplers: WeakValueDictionary[tuple[object, ...], PageSampler] = WeakValueDictionary()
 
     def run(self, sandbox: Sandbox, ends: float) -> None:
-        """Look for the next turning point until the deadline `ends`. The first call only begins, which may
-        take a whole slice."""
+        """Look for the next turning point until the deadline `ends`. The first call only creates the
+        look-ahead, which may take a whole slice."""
         playback, approach = sandbox.playback, sandbox.playback.approach
         assert approach is not None, "no turning point is approached"
         if sandbox.look_ahead is None or sandbox.look_ahead.has_failed:  # in the step of another sandbox
@@ -125,8 +125,10 @@ def may_play(sandbox: Sandbox) -> bool:
 
 
 def start_playing(sandbox: Sandbox) -> bool:
-    """Play the recording from here on, if that saves work. Returns whether the sandbox does. It starts only
-    once on each way: a page that has needed the cluster, such as one with an open record, will again."""
+    """Play the recording from here on, if that saves work. Returns whether playing has started.
+
+    It starts at most once in an approach, because a page that polls the cluster would keep interrupting it.
+    """
     stretch, approach = recorded_stretch(sandbox), sandbox.playback.approach
     if stretch is None or approach is None or approach.to is None or approach.has_played:
         return False

@@ -148,7 +148,7 @@ class LookAhead:
         forecast, last = self.forecast, self.begun + LOOK_AHEAD_MAX
         found = forecast.when_done(self.evidence.changes, cluster, projection) if forecast else None
         if found is None and self._until < last:
-            self._until, self.stretch = last, None  # it will hardly find anything, so it does not record
+            self._until, self.stretch = last, None  # a recording would probably go unused
         else:
             self.is_over, self.copy = found is None, None
         return found

@@ -10,6 +10,7 @@ import pytest
 from django.conf import settings
 from django.utils import translation
 
+from k8sarch.cli.test import SLOW_FOLDERS
 from k8sarch.sandbox.engine.host import Host, host
 from k8sarch.sandbox.engine.replays import plays
 from k8sarch.sandbox.limits import GC_THRESHOLDS
@@ -50,8 +51,8 @@ def pytest_ignore_collect(collection_path: Path) -> bool | None:
 def pytest_collection_modifyitems(
     config: pytest.Config, items: list[pytest.Item]
 ) -> Generator[None, None, None]:
-    """Mark the tests that need a browser, a server or the database. Put the longest files first, so that no
-    worker is still busy with one when the others have finished."""
+    """Mark the tests that need a browser, a server or the database, and those that are left to `test --all`.
+    Put the longest files first, so that no worker is still busy with one when the others have finished."""
     items[:] = filter(applies_to_its_lesson, items)
     for item in items:
         folder = item.path.relative_to(TESTS).parts[0]
@@ -62,6 +63,8 @@ def pytest_collection_modifyitems(
             item.add_marker(pytest.mark.server)
         if "lms" in item.fixturenames:
             item.add_marker(pytest.mark.needs("Open edX"))
+        has_own_server = item.get_closest_marker("server") and folder != "journeys"
+        if folder in SLOW_FOLDERS or has_own_server or item.get_closest_marker("needs"):
             item.add_marker(pytest.mark.slow)
         has_fixture = not {"db", "transactional_db"}.isdisjoint(item.fixturenames)
         if folder == "postgresql" or has_fixture or item.get_closest_marker("django_db"):

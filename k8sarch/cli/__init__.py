@@ -41,7 +41,7 @@ SITE_COMMANDS = {
     ),
 }
 DEVELOPMENT_COMMANDS = {
-    "test": Command("k8sarch.cli.test", WITH_TESTS, "run lint and all tests; --fast, or the tests of a PATH"),
+    "test": Command("k8sarch.cli.test", WITH_TESTS, "run the quick tests; --all, or the tests of a PATH"),
     "lint": Command("k8sarch.cli.lint", WITH_TESTS, "check style, imports, types and documentation; --fix"),
     "bench": Command("tests.bench.command", WITH_BUILD, "measure this installation; class, failover"),
     "runsite": Command("tests.support.runsite", WITH_BUILD, "run several servers with PostgreSQL and Valkey"),

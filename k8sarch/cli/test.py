@@ -1,19 +1,23 @@
-"""`test`: everything that CI runs, its fast part, or the tests of some files.
+"""`test`: the quick tests, all tests, or the tests of some files.
 
-    python3 manage.py test                               lint and all tests, on all cores
-    python3 manage.py test --exhaustive                  the same, with all cases instead of fixed samples
-    python3 manage.py test --fast                        no browser, no server process, no long simulation
+    python3 manage.py test                               the quick tests, which need only Python
+    python3 manage.py test --all                         also the slow tests, lint and PostgreSQL
+    python3 manage.py test --slow                        only what --all adds
+    python3 manage.py test --exhaustive                  like --all, with all cases instead of fixed samples
     python3 manage.py test --postgresql                  the tests that depend on the database, on PostgreSQL
     python3 manage.py test k8sarch/cluster/etcd/raft.py  the tests of a source file or folder
 
-All other arguments go to pytest. Without arguments, missing programs are installed first, as far as this user
-may. Tests that need a program which is still missing are skipped, and the last line says how to install it.
+All other arguments go to pytest; with any of them, lint and the second run on PostgreSQL are left out.
+`--all`, `--slow` and `--exhaustive` first install missing programs, as far as this user may. Tests that need
+a program which is still missing are skipped, and the last line says how to install it.
 """
 
+import argparse
 import ast
 import os
 import subprocess
 import sys
+import time
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryFile
@@ -22,17 +26,15 @@ import pytest
 
 from k8sarch import frontend
 from k8sarch.cli import programs
-from k8sarch.paths import ROOT
+from k8sarch.paths import PROGRAM, ROOT
 
 MISSING = "not installed: "  # the reason for a skip starts with this, and lists the programs
-# Tests of servers and pages often wait, so one more process than cores keeps all cores busy.
-ALL_CORES = [
-    f"--numprocesses={(os.cpu_count() or 1) + 1}",
-    "--dist=loadfile",
-    "--no-loadscope-reorder",  # tests/conftest.py puts the longest files first
-    "--quiet",
-]
-FAST = ["-m", "not (server or slow)", "--ignore=tests/browser", "--ignore=tests/system", "--nomigrations"]
+CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+WORKERS_MAX = 8  # each worker collects all tests, and some start a browser and servers
+PARALLEL = ["--dist=loadfile", "--no-loadscope-reorder", "--quiet"]  # tests/conftest.py orders the files
+SLOW_FOLDERS = ("browser", "fuzz", "system")
+QUICK = ["-m", "not slow", *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS)]
+SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}
 POSTGRESQL_OPTIONS = [
     "--ds=tests.postgresql_settings",
     "--reuse-db",  # the whole server is removed at the end
@@ -79,32 +81,72 @@ class NotRun:
 
 
 def run(arguments: list[str]) -> int:
-    """Return the exit code."""
+    """Run the tests that `arguments` select, and return the exit code."""
+    parser = argparse.ArgumentParser(prog=f"{PROGRAM} test", add_help=False, allow_abbrev=False)
+    group = parser.add_mutually_exclusive_group()
+    for name in SELECTIONS:
+        group.add_argument(f"--{name}", dest="selection", action="store_const", const=name)
+    parser.add_argument("--postgresql", action="store_true")
+    options, pytest_arguments = parser.parse_known_args(arguments)
+    if {"-h", "--help"}.intersection(pytest_arguments):
+        print(__doc__)
     os.chdir(ROOT)
     # Tests start dozens of processes. Without compiled files, each of them would compile the project again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     frontend.install_packages()  # now, because several test servers start at the same time
-    if arguments in ([], ["--exhaustive"]):
-        frontend.install_packages(frontend.OIDC_PROVIDER)
-        return run_everything(arguments)
-    if "--postgresql" in arguments:
-        others = [each for each in arguments if each != "--postgresql"]
-        has_paths = any("/" in each for each in others)
-        arguments = [*POSTGRESQL_OPTIONS, *([] if has_paths else [*POSTGRESQL_TESTS, *ALL_CORES]), *others]
-    if "--fast" in arguments:
-        arguments = [*FAST, *ALL_CORES, *(each for each in arguments if each != "--fast")]
+    selection = SELECTIONS.get(options.selection, [])
+    database = POSTGRESQL_OPTIONS if options.postgresql else []
+    if any(is_path(argument) for argument in pytest_arguments):
+        expanded = [test for argument in pytest_arguments for test in with_tests_of(argument)]
+        return run_pytest([*database, *selection, *expanded])
+    if options.postgresql:
+        return run_pytest([*database, *POSTGRESQL_TESTS, *parallel(CORES), *pytest_arguments])
+    if options.selection is None:
+        return run_quick_tests(pytest_arguments)
+    frontend.install_packages(frontend.OIDC_PROVIDER)
+    missing = programs.install(programs.PROGRAMS.values())
+    # Tests of servers and pages often wait, so one more process than cores keeps all cores busy.
+    selection = [*selection, *parallel(CORES + 1), "--durations=10"]
+    if pytest_arguments:
+        return run_pytest([*selection, *pytest_arguments])
+    return run_everything(selection, has_postgresql=programs.POSTGRESQL not in missing)
+
+
+def is_path(argument: str) -> bool:
+    """Whether an argument names files, such as `tests/js` or `tests/test_x.py::test_y`."""
+    return not argument.startswith("-") and ("/" in argument or argument.endswith(".py"))
+
+
+def parallel(workers: int) -> list[str]:
+    """Return the options with which pytest runs in that many processes."""
+    return [f"--numprocesses={min(workers, WORKERS_MAX)}", *PARALLEL]
+
+
+def run_pytest(arguments: list[str]) -> int:
+    """Run pytest in this process, say what it has skipped, and return its exit code."""
     not_run = NotRun()
-    code = pytest.main([found for each in arguments for found in with_tests_of(each)], plugins=[not_run])
+    code = pytest.main(arguments, plugins=[not_run])
     not_run.print_summary()
     return int(code)
 
 
-def run_everything(options: list[str]) -> int:
+def run_quick_tests(arguments: list[str]) -> int:
+    """Run the tests that are not marked `slow`, and return the exit code."""
+    print("Running the quick tests, which take up to five minutes on two cores …", flush=True)
+    code = run_pytest([*QUICK, *parallel(CORES), "--durations=5", *arguments])
+    print(
+        f"For browsers, PostgreSQL, every lesson and lint: {PROGRAM} test --all. "
+        f"Before a release: {PROGRAM} test --exhaustive"
+    )
+    return code
+
+
+def run_everything(arguments: list[str], *, has_postgresql: bool) -> int:
     """Run the tests on SQLite, and then lint beside the tests on PostgreSQL. Returns the exit code."""
-    has_postgresql = programs.POSTGRESQL not in programs.install(programs.PROGRAMS.values())
+    started_at = time.monotonic()
     environment = dict(os.environ)  # before the settings of the tests change it
     not_run = NotRun()
-    code = pytest.main([*ALL_CORES, "--durations=10", *options], plugins=[not_run])
+    code = pytest.main(arguments, plugins=[not_run])
     if code == pytest.ExitCode.INTERRUPTED:
         return int(code)
     codes = {"the tests on SQLite": int(code)}
@@ -113,13 +155,14 @@ def run_everything(options: list[str]) -> int:
         if has_postgresql:
             print("── Tests on PostgreSQL", flush=True)
             # A process can load only one settings module.
-            command = [sys.executable, "-m", "pytest", *POSTGRESQL_OPTIONS, *POSTGRESQL_TESTS, *ALL_CORES]
+            command = [sys.executable, "manage.py", "test", "--postgresql"]
             codes["the tests on PostgreSQL"] = subprocess.run(command, env=environment).returncode
         codes["lint"] = lint.wait()
         output.seek(0)
         print(output.read(), end="")
-    failed = [name for name, each in codes.items() if each]
-    print(f"Failed: {', '.join(failed)}." if failed else "Passed.")
+    failed = [name for name, code in codes.items() if code]
+    minutes = (time.monotonic() - started_at) / 60
+    print(f"Failed: {', '.join(failed)}." if failed else f"Passed in {minutes:.1f} minutes.")
     not_run.print_summary("" if has_postgresql else " and the second run on PostgreSQL")
     return int(bool(failed))
 

@@ -29,16 +29,19 @@ def build(target: Path) -> None:
         sys.exit("The static files could not be built (see the error above).")
 
 
-def install_packages(project: Path = ROOT) -> None:
-    """Run `npm ci` in `project`, unless the locked packages are installed. Exits if that fails."""
-    if has_packages(project):
+def install_packages(project: Path = ROOT, *, with_linters: bool = False) -> None:
+    """Run `npm ci` in `project`, unless the locked packages are installed. Exits if that fails. The
+    `devDependencies` are installed only `with_linters`."""
+    if has_packages(project, with_linters=with_linters):
         return
-    print("Installing the packages of package-lock.json …", file=sys.stderr, flush=True)
-    command = npm("ci", "--ignore-scripts", "--include=dev", "--include=optional", "--no-audit", "--no-fund")
+    lock = os.path.relpath(project / LOCK.name, ROOT)
+    print(f"Installing the packages of {lock} …", file=sys.stderr, flush=True)
+    options = ["--include=dev" if with_linters else "--omit=dev", "--include=optional"]
+    command = npm("ci", "--ignore-scripts", *options, "--no-audit", "--no-fund")
     result = subprocess.run(
         command, cwd=project, env=environment(), capture_output=True, encoding="utf-8", errors="replace"
     )
-    if result.returncode == 0 and has_packages(project):
+    if result.returncode == 0 and has_packages(project, with_linters=with_linters):
         return
     code = re.search(r"^npm error code (\w+)", result.stderr, re.MULTILINE)
     if code and code[1] in ("EUSAGE", "EINTEGRITY", "EACCES", "EROFS", "ENOSPC"):  # not the network
@@ -49,7 +52,7 @@ def install_packages(project: Path = ROOT) -> None:
     )
 
 
-def has_packages(project: Path = ROOT) -> bool:
+def has_packages(project: Path = ROOT, *, with_linters: bool = False) -> bool:
     """Whether `node_modules` matches the lock file, according to the record that npm keeps there."""
     try:
         installed = json.loads((project / "node_modules" / ".package-lock.json").read_bytes())["packages"]
@@ -61,7 +64,7 @@ def has_packages(project: Path = ROOT) -> bool:
     return (has_binary or "node_modules/esbuild" not in locked) and all(
         installed[path]["version"] == package["version"] if path in installed else package.get("optional")
         for path, package in locked.items()
-        if path  # "" is the project itself
+        if path and (with_linters or not package.get("dev"))  # "" is the project itself
     )
 
 

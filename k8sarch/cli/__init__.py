@@ -46,7 +46,7 @@ DEVELOPMENT_COMMANDS = {
     "bench": Command("tests.bench.command", WITH_BUILD, "measure this installation; class, failover"),
     "runsite": Command("tests.support.runsite", WITH_BUILD, "run several servers with PostgreSQL and Valkey"),
     "fresh": Command("k8sarch.cli.fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),
-    "lock": Command("k8sarch.cli.lock", (), "update the lock files from requirements*.in (needs uv)"),
+    "lock": Command("k8sarch.cli.lock", (), "update the lock files from requirements*.in"),
 }
 COMMANDS = SITE_COMMANDS if IS_INSTALLED else SITE_COMMANDS | DEVELOPMENT_COMMANDS
 

@@ -59,27 +59,27 @@ def unpack(packages: Sequence[str], target: Path, *, release: str = "") -> bool:
     """Unpack `packages` into `target`, without their dependencies, and return whether that succeeded.
 
     This needs no root, and changes neither the packages nor the sources of the system. `release` is the code
-    name of a Debian release; the default is that of this system.
+    name of another release of Debian; by default the sources of this system are used.
     """
-    mirror = _find_mirror()
-    if not mirror:
+    mirror = _find_mirror() if release else ""
+    if not has_apt() or (release and not mirror):
         return False
     print(f"Downloading {' '.join(packages)} …", flush=True)
     with tempfile.TemporaryDirectory(prefix="k8sarch-apt-") as name:
         folder = Path(name)
         (folder / "lists" / "partial").mkdir(parents=True)
-        release = release or os_release()["VERSION_CODENAME"]
-        (folder / "sources.list").write_text(f"deb [signed-by={KEYRING}] {mirror} {release} main\n")
         options = {
-            "Dir::Etc::SourceList": folder / "sources.list",
-            "Dir::Etc::SourceParts": "-",
             "Dir::State::Lists": folder / "lists",
             "Dir::State::Status": os.devnull,
             "Dir::Cache": folder,
             "Acquire::Languages": "none",
         }
+        if release:
+            (folder / "sources.list").write_text(f"deb [signed-by={KEYRING}] {mirror} {release} main\n")
+            options |= {"Dir::Etc::SourceList": folder / "sources.list", "Dir::Etc::SourceParts": "-"}
         apt = ["apt-get", *(f"--option={option}={value}" for option, value in options.items())]
-        if not (_run([*apt, "update"]) and _run([*apt, "download", *packages], cwd=folder)):
+        _run([*apt, "update"])  # as in `install`, one unreachable source does not matter
+        if not _run([*apt, "download", *packages], cwd=folder):
             return False
         target.mkdir(parents=True, exist_ok=True)
         return all(_run(["dpkg", "--extract", str(path), str(target)]) for path in folder.glob("*.deb"))

@@ -51,7 +51,7 @@ def run(arguments: list[str]) -> int:
     options = parser.parse_args(arguments)
     if unknown := [name for name in options.names if name not in checks("")]:
         parser.error(f"there is no check {unknown[0]!r}")
-    frontend.install_packages()
+    frontend.install_packages(with_linters=True)
     if options.fix:
         for command in FIXES:
             subprocess.run(command, cwd=ROOT)

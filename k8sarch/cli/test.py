@@ -93,7 +93,8 @@ def run(arguments: list[str]) -> int:
     os.chdir(ROOT)
     # Tests start dozens of processes. Without compiled files, each of them would compile the project again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-    frontend.install_packages()  # now, because several test servers start at the same time
+    # Now, because several test servers start at the same time, and later lint runs beside them.
+    frontend.install_packages(with_linters=options.selection is not None)
     selection = SELECTIONS.get(options.selection, [])
     database = POSTGRESQL_OPTIONS if options.postgresql else []
     if any(is_path(argument) for argument in pytest_arguments):

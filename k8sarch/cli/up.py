@@ -17,6 +17,7 @@ import sqlite3
 import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from hashlib import sha256
 from ipaddress import IPv4Address
@@ -25,6 +26,7 @@ from typing import Any
 
 from k8sarch import frontend, paths
 from k8sarch.cli import addresses, backup, programs, running
+from k8sarch.cli.progress import step
 from k8sarch.site import env
 
 # Real seconds after which a computing thread (a page, a wall) yields to the event loop of the clusters. With
@@ -77,10 +79,14 @@ def run(arguments: list[str]) -> int:
         shared_site.check_services()
     else:
         check_database(settings.DATA_DIR)
-        migrate()
-    collect_static_files()
-    prepare_release(settings.DATA_DIR)
-    demo = None if settings.IS_SHARDED else seed_demo_class()
+    # Most of the work for the front end is done by other processes, so it runs beside the rest.
+    with ThreadPoolExecutor(1) as pool:
+        static_files = pool.submit(collect_static_files)
+        if not settings.IS_SHARDED:
+            migrate()
+        prepare_release(settings.DATA_DIR)
+        demo = None if settings.IS_SHARDED else seed_demo_class()
+        static_files.result()
 
     from twisted.internet.task import LoopingCall
 
@@ -284,8 +290,8 @@ def collect_static_files() -> None:
     stamp = settings.DATA_DIR / "static-stamp"
     if not stamp.exists() or stamp.read_text() != digest:
         stamp.unlink(missing_ok=True)
-        print("Preparing the front end …", flush=True)
-        call_command("collectstatic", verbosity=0, interactive=False, clear=True)
+        with step("Building the front end"):
+            call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         stamp.write_text(digest)
 
 

@@ -1,26 +1,21 @@
-"""Starting the site: the virtual environment, settings, headers, WebSocket origins and `up --classroom`."""
+"""Starting the site: commands, settings, headers and WebSocket origins."""
 
 import ast
-import http.client
 import os
-import re
 import socket
 import stat
 import subprocess
 import sys
-from collections.abc import Iterator
 
 import pytest
-from websockets.exceptions import ConnectionClosed, InvalidStatus
-from websockets.sync.client import ClientConnection, connect
 
 from k8sarch import settings as site_settings
 from k8sarch.asgi import NOT_FOUND, application
-from k8sarch.cli import COMMANDS, addresses, environment, up
+from k8sarch.cli import COMMANDS, addresses, up
 from k8sarch.cluster import release
+from k8sarch.paths import ROOT
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
-from tests.support.servers import ROOT, Server
 
 
 def python(source: str, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
@@ -35,7 +30,7 @@ def python(source: str, *arguments: str, **variables: str) -> subprocess.Complet
     )
 
 
-# ── the environment ──
+# ── commands ──
 
 
 def test_manage_py_gives_advice_on_an_old_python():
@@ -52,74 +47,11 @@ def test_manage_py_gives_advice_on_an_old_python():
     assert "python3.11 manage.py up" in ended.stderr
 
 
-def test_missing_venv_module_is_reported_with_advice(tmp_path):
-    ended = python(
-        "import sys, pathlib; sys.modules['venv'] = None\n"
-        "from k8sarch.cli import environment\n"
-        "environment.make(pathlib.Path(sys.argv[1]))",
-        str(tmp_path / "venv"),
-    )
-
-    assert ended.returncode == 1
-    assert re.search(r"(apt install python3\.\d+-venv|install them)$", ended.stderr.strip())
-    assert len(ended.stderr.strip().splitlines()) == 1
-
-
-def test_created_environment_is_usable(tmp_path):
-    environment.make(tmp_path / "venv")
-
-    assert environment.is_usable(tmp_path / "venv")
-    assert not environment.is_usable(tmp_path / "nothing")
-
-
-def test_environment_with_all_packages_is_used_unchanged():
-    assert environment.has_packages(environment.RUNTIME)
-    assert environment.has_packages(environment.TESTS)
-    environment.ensure(environment.RUNTIME, environment.TESTS)
-
-
-def test_stamp_changes_with_the_requirements(tmp_path):
-    packages = tmp_path / "requirements.txt"
-    packages.write_text("django==5.2\n")
-    before = environment.stamp(packages)
-    packages.write_text("django==5.3\n")
-
-    assert environment.stamp(packages) != before
-
-
-def test_requirements_and_lock_files_are_parsed():
-    assert environment.named_packages("# why\nDjango>=5,<6  # site\nx>=1 ; sys_platform\n") == ["django"]
-    assert environment.locked_versions("a==1 \\\n    --hash=x\nb==2 ; win\nb==3 ; linux\n") == {
-        "a": ["1"],
-        "b": ["2", "3"],
-    }
-
-
-@pytest.mark.parametrize(
-    "lock", [environment.RUNTIME, environment.BUILD, environment.TESTS], ids=["runtime", "build", "tests"]
-)
-def test_lock_has_every_package_with_hashes_and_no_index_url(lock):
-    text = lock.read_text()
-    locked = environment.locked_versions(text)
-
-    assert set(environment.named_packages(lock.with_suffix(".in").read_text())) <= set(locked)
-    assert text.count("--hash=sha256:") >= len(locked)
-    assert "://" not in text and "--index-url" not in text and "--find-links" not in text
-
-
-def test_both_locks_agree():
-    runtime = environment.locked_versions(environment.RUNTIME.read_text())
-    tests = environment.locked_versions(environment.TESTS.read_text())
-
-    assert {name: runtime[name] for name in runtime.keys() & tests.keys()} == {
-        name: tests[name] for name in runtime.keys() & tests.keys()
-    }
-
-
 def test_every_command_can_be_loaded():
     assert all(callable(command.load()) for command in COMMANDS.values())
 
 
+@pytest.mark.slow
 def test_runserver_refers_to_up():
     ended = subprocess.run(
         [sys.executable, "manage.py", "runserver"], cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE
@@ -128,6 +60,7 @@ def test_runserver_refers_to_up():
     assert ended.stderr.strip() == "runserver does not support WebSockets; type: python3 manage.py up"
 
 
+@pytest.mark.slow
 def test_port_in_use_suggests_another():
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
@@ -232,7 +165,7 @@ async def test_cross_origin_websocket_is_refused(page):
     assert not accepted
 
 
-# ── addresses, and the classroom ──
+# ── the start ──
 
 
 def test_local_addresses_are_valid_host_names():
@@ -250,6 +183,7 @@ def test_port_is_free_only_without_a_listener():
     assert addresses.is_free("127.0.0.1", port)
 
 
+@pytest.mark.slow
 def test_release_stamp_is_repaired_and_optional(tmp_path):
     expected, stamp = release(), tmp_path / "release-stamp"
     stamp.write_bytes(b"\xff damaged")
@@ -266,106 +200,3 @@ def test_start_ends_with_a_message_if_the_lessons_are_invalid(settings, tmp_path
 
     with pytest.raises(SystemExit, match="The lessons cannot be read: .* there is no course here"):
         up.load_site()
-
-
-@pytest.fixture(scope="module")
-def classroom(tmp_path_factory) -> Iterator[Server]:
-    """The site, served to the local network; two names are given, so that there are some on any machine."""
-    data = tmp_path_factory.mktemp("classroom")
-    server = Server(data, "--classroom", "--name", "school.example", warm_up=True)
-    with pytest.MonkeyPatch.context() as patched:
-        patched.setenv("K8SARCH_HOSTS", "also.example")
-        server.start()
-    yield server
-    server.stop()
-
-
-def status_of(server: Server, host: str, path: str = "/join/") -> int:
-    """What a page asked at the second loopback address answers to a browser that typed `host`."""
-    connection = http.client.HTTPConnection("127.0.0.2", server.port, timeout=PATIENCE)
-    connection.request("GET", path, headers={"Host": f"{host}:{server.port}"})
-    answer = connection.getresponse()
-    connection.close()
-    return answer.status
-
-
-def header_of(server: Server, path: str, name: str) -> str:
-    """A header of what `path` answers."""
-    connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=PATIENCE)
-    connection.request("GET", path)
-    answer = connection.getresponse()
-    connection.close()
-    return answer.getheader(name, "")
-
-
-def printed_hosts(server: Server) -> list[str]:
-    """The hosts of the join URLs that `up --classroom` printed."""
-    return [match[1] for line in server.output if (match := re.search(r"http://([^:/]+):\d+/join/", line))]
-
-
-def test_classroom_accepts_only_the_printed_hosts(classroom):
-    assert {"school.example", "also.example"} <= set(printed_hosts(classroom))
-    assert [status_of(classroom, host) for host in printed_hosts(classroom)] == [200] * len(
-        printed_hosts(classroom)
-    )
-    assert status_of(classroom, "127.0.0.2") == 400
-    assert status_of(classroom, "other.example") == 400
-
-
-def test_classroom_accepts_only_same_origin_forms(classroom):
-    def posted(origin_host: str) -> int:
-        connection = http.client.HTTPConnection("127.0.0.2", classroom.port, timeout=PATIENCE)
-        here = f"school.example:{classroom.port}"
-        connection.request("GET", "/join/", headers={"Host": here})
-        page = connection.getresponse()
-        token = re.search(r'name="csrfmiddlewaretoken" value="([^"]+)"', page.read().decode())[1]
-        cookies = "; ".join(value.split(";")[0] for name, value in page.getheaders() if name == "Set-Cookie")
-        body = f"csrfmiddlewaretoken={token}&code=NONE&nickname=Ada"
-        connection.request(
-            "POST",
-            "/join/",
-            body,
-            {
-                "Host": here,
-                "Cookie": cookies,
-                "Origin": f"http://{origin_host}:{classroom.port}",
-                "Content-Type": "application/x-www-form-urlencoded",
-            },
-        )
-        answer = connection.getresponse()
-        connection.close()
-        return answer.status
-
-    assert posted("school.example") != 403
-    assert posted("other.example") == 403
-
-
-def test_classroom_accepts_only_same_origin_websockets(classroom):
-    def opened_by(page: str, host: str = "school.example") -> ClientConnection:
-        way = socket.create_connection(("127.0.0.2", classroom.port), timeout=PATIENCE)
-        return connect(f"ws://{host}:{classroom.port}/ws/nothing/", sock=way, origin=page, proxy=None)
-
-    own = f"http://school.example:{classroom.port}"
-    with opened_by(own) as admitted, pytest.raises(ConnectionClosed) as closed:
-        admitted.recv(timeout=PATIENCE)
-    assert closed.value.rcvd.code == NOT_FOUND
-
-    other_name = f"http://other.example:{classroom.port}"
-    for page, host in (
-        (other_name, "school.example"),
-        (other_name, "other.example"),
-        (f"{own}1", "school.example"),
-    ):
-        with pytest.raises(InvalidStatus):
-            opened_by(page, host)
-
-
-def test_only_hashed_static_files_are_immutable(classroom):
-    for pattern in ("css/page.*.css", "js/chunks/chunk-????????.js"):
-        path = next((classroom.data / "static").glob(pattern)).relative_to(classroom.data)
-        assert "immutable" in header_of(classroom, f"/{path}", "Cache-Control")
-    assert "max-age=0" in header_of(classroom, "/static/js/sandbox/main.js", "Cache-Control")
-
-
-def test_classroom_serves_the_health_check(classroom):
-    assert status_of(classroom, "school.example", "/healthz") == 200

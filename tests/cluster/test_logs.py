@@ -3,7 +3,6 @@
 import json
 import re
 from dataclasses import fields
-from functools import cache
 
 import pytest
 
@@ -14,20 +13,19 @@ from k8sarch.cluster.logs.entry import Entry, formatted
 from k8sarch.cluster.logs.tables import TABLES, VARIANTS
 from k8sarch.cluster.runtime.log import LOG_BYTES_MAX
 from k8sarch.cluster.snapshot import WorldSnapshot
+from tests.support.clusters import started_cluster
 
 LOGS = "kubectl logs -n kube-system"
 
 
-@cache
-def checkpoint(control_planes: int) -> bytes:
-    cluster = Cluster(ClusterSpec(control_planes=control_planes, workers=1, zones=1, app="none"))
-    cluster.run(seconds(10))
-    return cluster.checkpoint()
+def small_cluster(control_planes: int) -> Cluster:
+    spec = ClusterSpec(control_planes=control_planes, workers=1, zones=1, app="none")
+    return started_cluster(spec, seconds(10))
 
 
 @pytest.fixture
 def cluster() -> Cluster:
-    return Cluster.from_checkpoint(checkpoint(1))
+    return small_cluster(1)
 
 
 def run(cluster: Cluster, line: str, wait: int = 1) -> str:
@@ -128,7 +126,7 @@ def test_a_log_names_the_problem(cluster, action, wait, line, expected):
 
 
 def test_etcd_names_the_members_that_it_cannot_reach():
-    cluster = Cluster.from_checkpoint(checkpoint(3))
+    cluster = small_cluster(3)
     run(cluster, "fault power_off machine=cp-2")
     run(cluster, "ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /root", 10)
     log = run(cluster, "ssh cp-1 'crictl logs $(crictl ps -q --name etcd)'")

@@ -1,7 +1,5 @@
 """The flags and files of the components have effects, and mistakes in them give the real errors."""
 
-from functools import cache
-
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
@@ -9,22 +7,21 @@ from k8sarch.cluster.binaries.known_flags import ADMISSION_PLUGINS
 from k8sarch.cluster.commands import command_typed
 from k8sarch.cluster.installation.node_files import CONTAINERD_CONFIG, KUBELET_CONFIG
 from k8sarch.cluster.runtime.images import why_refused
+from tests.support.clusters import started_cluster
 
 API, MANAGER, SCHEDULER = "kube-apiserver", "kube-controller-manager", "kube-scheduler"
 
 
-@cache
-def started(control_planes: int) -> bytes:
-    cluster = Cluster(ClusterSpec(control_planes=control_planes, workers=1, zones=1, app="none"))
-    cluster.run(seconds(10))
-    return cluster.checkpoint()
+def small_cluster(control_planes: int) -> Cluster:
+    spec = ClusterSpec(control_planes=control_planes, workers=1, zones=1, app="none")
+    return started_cluster(spec, seconds(10))
 
 
 class Administrator:
     """Edits the files of a cluster. Each method returns the descriptions of what follows."""
 
     def __init__(self, control_planes: int = 1) -> None:
-        self.cluster = Cluster.from_checkpoint(started(control_planes))
+        self.cluster = small_cluster(control_planes)
         self.machines = self.cluster.world.machines
 
     def wait(self, count: int) -> str:

@@ -2,13 +2,12 @@
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from
 from k8sarch.explain.components import messages
+from tests.support.clusters import started_cluster
 
 
 def healthy() -> Cluster:
     """A cluster whose shop runs."""
-    cluster = Cluster(ClusterSpec(seed=7))
-    cluster.run(30_000_000)
-    return cluster
+    return started_cluster(ClusterSpec(seed=7), 30_000_000)
 
 
 def do(cluster: Cluster, line: str) -> None:

@@ -3,6 +3,7 @@
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, CommandError, command_from, seconds
+from tests.support.clusters import started_cluster
 
 
 def running(cluster: Cluster, process: str) -> list[str]:
@@ -11,9 +12,7 @@ def running(cluster: Cluster, process: str) -> list[str]:
 
 @pytest.fixture
 def cluster() -> Cluster:
-    cluster = Cluster(ClusterSpec(seed=7))
-    cluster.run(seconds(35))
-    return cluster
+    return started_cluster(ClusterSpec(seed=7, workers=2, app="none"), seconds(35))
 
 
 @pytest.mark.parametrize(

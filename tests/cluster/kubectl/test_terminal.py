@@ -19,6 +19,7 @@ from k8sarch.cluster import (
 from k8sarch.cluster.kernel.clock import ms
 from k8sarch.cluster.kubectl import script
 from k8sarch.cluster.kubectl.host import PROGRAMS
+from tests.support.clusters import started_cluster
 
 SMALL = ClusterSpec(control_planes=1, workers=1, zones=1, seed=5, app="none")
 MANIFEST = """kubectl apply -f - <<'EOF'
@@ -32,9 +33,7 @@ EOF"""
 
 @pytest.fixture
 def cluster() -> Cluster:
-    cluster = Cluster(SMALL)
-    cluster.run(seconds(20))
-    return cluster
+    return started_cluster(SMALL, seconds(20))
 
 
 def run(cluster: Cluster, typed: str, wait: int = 3) -> tuple[str, int]:

@@ -332,6 +332,20 @@ def test_two_pods_cannot_have_the_same_port_of_a_node():
     assert isinstance(decide(with_port("two"), [node("a")], placed), Choice)
 
 
+@pytest.mark.parametrize(
+    ("taken", "wanted", "fits"),
+    [("0.0.0.0", "10.0.0.1", False), ("10.0.0.1", "0.0.0.0", False), ("10.0.0.1", "10.0.0.2", True)],
+)
+def test_host_port_on_every_address_conflicts_with_that_on_one_address(taken, wanted, fits):
+    def on_address(name, address):
+        port = {"containerPort": 80, "hostPort": 8080, "hostIP": address}
+        return pod(name, containers=[{"name": "c", "ports": [port]}])
+
+    decision = decide(on_address("two", wanted), [node("a")], [(on_address("one", taken), "a")])
+
+    assert isinstance(decision, Choice) == fits
+
+
 def test_other_resources_are_counted():
     gpu = {"resources": {"requests": {"nvidia.com/gpu": 1}}}
     there = node("a")

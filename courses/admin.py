@@ -40,8 +40,8 @@ class MembershipInline(admin.TabularInline):
 
     model = Membership
     extra = 0
-    fields = ("nickname", "joined")
-    readonly_fields = ("joined",)
+    fields = ("nickname", "joined_at")
+    readonly_fields = ("joined_at",)
 
     def has_add_permission(self, request: HttpRequest, obj: object = None) -> bool:
         return False
@@ -49,14 +49,14 @@ class MembershipInline(admin.TabularInline):
 
 @admin.register(Classroom)
 class ClassroomAdmin(admin.ModelAdmin):
-    list_display = ("name", "join_code_shown", "is_open", "created")
+    list_display = ("name", "join_code_shown", "is_open", "created_at")
     filter_horizontal = ("instructors",)
     inlines = [MembershipInline]
 
 
 @admin.register(Learner)
 class LearnerAdmin(admin.ModelAdmin):
-    list_display = ("nickname", "user", "created")
+    list_display = ("nickname", "user", "created_at")
     search_fields = ("nickname",)
 
 

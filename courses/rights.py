@@ -39,7 +39,7 @@ def may_see_answers(user: User | AnonymousUser) -> bool:
 
 def classrooms_of(user: User | AnonymousUser) -> QuerySet[Classroom]:
     """The classes that this user teaches, newest first, annotated with `learner_count`."""
-    return taught_by(user).annotate(learner_count=Count("memberships", distinct=True)).order_by("-created")
+    return taught_by(user).annotate(learner_count=Count("memberships", distinct=True)).order_by("-created_at")
 
 
 def taught_membership(user: User | AnonymousUser, learner_id: str) -> Membership | None:
@@ -47,7 +47,7 @@ def taught_membership(user: User | AnonymousUser, learner_id: str) -> Membership
     return (
         Membership.objects.filter(learner_id=learner_id, classroom__in=taught_by(user).values("id"))
         .select_related("classroom", "learner")
-        .order_by("-joined")
+        .order_by("-joined_at")
         .first()
     )
 

@@ -1,137 +1,210 @@
-"""Data of earlier releases is still there after an upgrade."""
+"""A database of commit 05e1644a keeps its data, and one that this release cannot use stays unchanged."""
 
+import json
+import os
+import sqlite3
+import subprocess
+import sys
 import zlib
-from uuid import uuid4
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
 
-import orjson
 import pytest
 from django.core.management import call_command
 from django.db import connection
-from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.recorder import MigrationRecorder
 
-from courses.learning.chain_cards import first_mistake, solution
+from k8sarch import paths
+from k8sarch.cli.backup import DATABASE
+from k8sarch.database import schema
 
-OLD = [("sandbox", "0009_moment_size"), ("courses", "0015_removed_learners")]
-NEW = [("sandbox", "0010_branches_and_attempts"), ("courses", "0016_branches_attempts_and_class_faults")]
+OLD_SCHEMA = Path(__file__).parent / "database" / "schema_05e1644a.sql"
+RENAMED_TABLES = {"courses_deed": "courses_learneraction", "courses_mockexam": "courses_sitting"}
+# By type of column. All keys of a type are equal, so every foreign key finds its row.
+VALUES = {
+    "char": "a" * 32,
+    "varchar": "a" * 32,
+    "text": "{}",
+    "blob": b"x",
+    "datetime": "2026-01-01 09:00:00",
+}
+OLD_JSON = [
+    ("courses_certificate", "content"),
+    ("courses_chainattempt", "cards"),
+    ("courses_mastery", "judged"),
+    ("courses_prediction", "measured"),
+    ("courses_taskpass", "judged"),
+    ("sandbox_branchrecord", "bands"),
+    ("sandbox_moment", "outcome"),
+]
+OLD_MOMENT = zlib.compress(b'{"projection": {"tables": {"price": {"a": {"says": "x"}}}}}')
+OLD_BLOCKS = {
+    "tour": {"is_done": True},
+    "point-a": {"is_done": False},
+    "challenge-a": {"is_done": True, "best": {"score": 80}},
+    "challenge-b": {"is_done": True, "done_at": "then", "records": [["then", 70]]},
+}
+OLD_VALUES = {
+    **dict.fromkeys(OLD_JSON, '{"z": [{"says": "says"}], "a": 1}'),
+    ("courses_chainattempt", "finished"): None,
+    ("courses_lessonprogress", "blocks"): json.dumps(OLD_BLOCKS),
+    ("courses_lessonprogress", "finished"): "2026-02-02 09:00:00",
+    ("courses_taskpass", "passed"): "2026-03-03 09:00:00",
+    ("django_content_type", "app_label"): "homes",
+    ("sandbox_moment", "shown"): OLD_MOMENT,
+    ("sandbox_moment", "size"): len(OLD_MOMENT) + 5,
+}
+DIE_WHILE_RECORDING = """
+import os
+from django.core.management import call_command
+from django.db import connection
+
+def die(execute, sql, values, *rest):
+    if "0020_changed_predictions" in (values or ()):
+        os._exit(9)
+    return execute(sql, values, *rest)
+
+with connection.execute_wrapper(die):
+    call_command("migrate")
+"""
 
 
-@pytest.fixture
-def database(transactional_db):
-    """The test database, which has its newest form again afterwards."""
-    yield
-    migrated(MigrationExecutor(connection).loader.graph.leaf_nodes())
+def manage(data: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+    environment = {
+        "K8SARCH_DATA": str(data),
+        "K8SARCH_NO_VENV": "1",
+        "DJANGO_SETTINGS_MODULE": "k8sarch.settings",
+    }
+    command = [sys.executable, paths.ROOT / "manage.py", *arguments]
+    return subprocess.run(command, env=os.environ | environment, capture_output=True, text=True)
 
 
-def migrated(to):
-    """Migrate the database and return the models as they were then."""
-    executor = MigrationExecutor(connection)
-    executor.migrate(to)
-    return MigrationExecutor(connection).loader.project_state(to).apps
+def list_tables(database: sqlite3.Connection) -> list[str]:
+    query = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
+    return [name for (name,) in database.execute(query)]
+
+
+def create_old_database(database: sqlite3.Connection) -> dict[str, dict[str, object]]:
+    """Create the tables of commit 05e1644a with one row in each. Return these rows by table."""
+    database.executescript(f"BEGIN; {OLD_SCHEMA.read_text()}")
+    rows = {}
+    for table in list_tables(database):
+        if table == "django_migrations" or table.startswith("homes_"):
+            continue
+        row = {}
+        for column, kind in database.execute("SELECT name, lower(type) FROM pragma_table_info(?)", [table]):
+            row[column] = OLD_VALUES.get((table, column), VALUES.get(kind.partition("(")[0], 1))
+        database.execute(f"INSERT INTO {table} VALUES ({', '.join('?' * len(row))})", list(row.values()))
+        rows[table] = row
+    database.commit()
+    return rows
+
+
+@pytest.fixture(scope="module")
+def upgrade(tmp_path_factory) -> Iterator[tuple[dict[str, dict[str, object]], sqlite3.Connection]]:
+    """The rows of a database of commit 05e1644a, and that database after `migrate`."""
+    data = tmp_path_factory.mktemp("upgrade")
+    with closing(sqlite3.connect(data / DATABASE)) as database:
+        rows = create_old_database(database)
+    result = manage(data, "migrate", "--skip-checks")
+    assert result.returncode == 0, result.stderr
+    with closing(sqlite3.connect(data / DATABASE)) as database:
+        yield rows, database
+
+
+def read(database: sqlite3.Connection, table: str, column: str):
+    return database.execute(f"SELECT {column} FROM {table} ORDER BY rowid").fetchone()[0]
 
 
 @pytest.mark.slow
-def test_missing_step_question_migrates_to_cards(database):
-    before = migrated(NEW)
-    learner = before.get_model("courses", "Learner").objects.create(id="a" * 32)
+class TestUpgrade:
+    @pytest.mark.django_db
+    def test_columns_are_those_of_a_new_database(self, upgrade):
+        _rows, database = upgrade
 
-    def option(*steps, wrong=None):
-        lines = [{"says": says, "at": at * 1_000_000} for at, says in enumerate(steps, start=30)]
-        return {"lines": lines, "wrong": wrong, "because": wrong and "No.", "go": 31_000_000}
+        assert set(list_tables(database)) == set(connection.introspection.table_names())
+        for table in list_tables(database):
+            query = f"SELECT * FROM {table} LIMIT 0"
+            with connection.cursor() as cursor:
+                cursor.execute(query)
+                expected = {column[0] for column in cursor.description}
+            assert {column[0] for column in database.execute(query).description} == expected
 
-    options = [option("a", "x", "c", wrong=1), option("a", "b", "c"), option("a", "y", "c", wrong=1)]
-    before.get_model("courses", "ChainAttempt").objects.create(
-        learner=learner, lesson="6.1", options=options, right=1, picked=0, tries=2
-    )
+    def test_other_values_stay(self, upgrade):
+        rows, database = upgrade
 
-    row = migrated([("courses", "0019_cards_of_causes")]).get_model("courses", "ChainAttempt").objects.get()
+        for table, old in rows.items():
+            new = database.execute(
+                f"SELECT * FROM {RENAMED_TABLES.get(table, table)} ORDER BY rowid"
+            ).fetchone()
+            for (column, before), after in zip(old.items(), new, strict=True):
+                assert before == after or (table, column) in OLD_VALUES, (table, column)
 
-    assert row.tries == 2 and {card["says"] for card in row.cards} == set("abcxy")
-    assert [card["says"] for card in solution(row.cards)] == ["a", "b", "c"]
-    assert first_mistake(row.cards, [row.cards.index(card) for card in solution(row.cards)]) is None
-    wrong = next(card for card in row.cards if card["says"] == "x")
-    assert wrong["because"] == ["No. ", {"at": 31_000_000, "after": 1_000_000}]
+    def test_json_keys_are_renamed(self, upgrade):
+        _rows, database = upgrade
+
+        for table, column in OLD_JSON:
+            assert read(database, table, column) == '{"z": [{"message": "says"}], "a": 1}', table
+
+    def test_moment_gets_the_current_form(self, upgrade):
+        _rows, database = upgrade
+        shown = read(database, "sandbox_moment", "shown")
+
+        assert json.loads(zlib.decompress(shown)) == {
+            "projection": {"tables": {"metrics": {"a": {"message": "x"}}}},
+            "scene": ["cluster", ""],
+            "scenes": {},
+            "picture": "",
+        }
+        assert read(database, "sandbox_moment", "size") == len(shown) + 5
+
+    def test_finished_work_gets_a_time(self, upgrade):
+        _rows, database = upgrade
+        finished = "2026-02-02T09:00:00+00:00"
+
+        assert read(database, "courses_chainattempt", "finished_at") == "2026-03-03 09:00:00"
+        assert json.loads(read(database, "courses_lessonprogress", "blocks")) == OLD_BLOCKS | {
+            "tour": {"is_done": True, "done_at": finished},
+            "challenge-a": OLD_BLOCKS["challenge-a"] | {"done_at": finished, "records": [[finished, 80]]},
+        }
+
+    def test_content_types_follow_the_label_of_their_app(self, upgrade):
+        _rows, database = upgrade
+
+        assert read(database, "django_content_type", "app_label") == "sharding"
 
 
 @pytest.mark.slow
-def test_lanes_takes_and_strikes_migrate_in_both_directions(database):
-    before = migrated(OLD)
-    sandbox = before.get_model("sandbox", "SandboxRecord").objects.create(
-        id=uuid4(), owner="a", kind="home", name="Home", spec={}, release="x", take=2, lane="B"
-    )
-    lane = before.get_model("sandbox", "LaneRecord").objects.create(sandbox=sandbox, take=2, letter="B")
-    before.get_model("sandbox", "TapeLine").objects.create(lane=lane, place=0, at=5, line="start_over")
-    before.get_model("sandbox", "Appointment").objects.create(
-        sandbox=sandbox, name="strike/7", at=9, lines=[]
-    )
-    shown = {"picture": {"kind": "picture", "lane": "B", "tables": {}}, "of": None}
-    before.get_model("sandbox", "Moment").objects.create(
-        id=uuid4(),
-        owner="a",
-        sandbox=sandbox.id,
-        name="Home",
-        lane="B",
-        spec={},
-        lines=[],
-        at=5,
-        release="x",
-        digest="x",
-        changes=1,
-        shown=zlib.compress(orjson.dumps(shown)),
-        prints=b"",
-    )
-    classroom = before.get_model("courses", "Classroom").objects.create(
-        name="Monday course", join_code="4WD33K8Q"
-    )
-    learner = before.get_model("courses", "Learner").objects.create(id="a" * 32)
-    member = before.get_model("courses", "Membership").objects.create(
-        classroom=classroom, learner=learner, nickname="Amara"
-    )
-    before.get_model("courses", "Offer").objects.create(
-        classroom=classroom,
-        kind="pointer",
-        content={"sandbox": "", "take": 2, "lane": "B", "at": 5, "of": ""},
-    )
-    measured = {"number": {"value": 1, "take": 2, "lane": "B"}}
-    before.get_model("courses", "Prediction").objects.create(
-        learner=learner, lesson="6.1", choice="x", measured=measured
-    )
-    strike = before.get_model("courses", "Strike").objects.create(
-        classroom=classroom, lesson="6.1", lines=[], label="x", at=5
-    )
-    before.get_model("courses", "Struck").objects.create(
-        strike=strike, membership=member, sandbox=sandbox.id, take=2, lane="B", state="struck"
-    )
+def test_interrupted_first_migration_leaves_no_tables(tmp_path):
+    result = manage(tmp_path, "shell", "--no-imports", "-c", DIE_WHILE_RECORDING)
 
-    after = migrated(NEW)
+    assert result.returncode == 9, result.stderr
+    with closing(sqlite3.connect(tmp_path / DATABASE)) as database:
+        assert list_tables(database) == []
 
-    record = after.get_model("sandbox", "SandboxRecord").objects.get()
-    line = after.get_model("sandbox", "TapeLine").objects.get()
-    moment = after.get_model("sandbox", "Moment").objects.get()
-    outcome = after.get_model("courses", "FaultOutcome").objects.get()
-    assert (record.attempt, record.branch) == (2, "B")
-    assert (line.line, line.branch.attempt, line.branch.letter) == ("start_over", 2, "B")
-    assert after.get_model("sandbox", "ScheduledFaultRecord").objects.get().name == "class_fault/7"
-    assert orjson.loads(zlib.decompress(moment.shown)) == {
-        "projection": {"kind": "projection", "branch": "B", "tables": {}},
-        "of": None,
-    }
-    assert after.get_model("courses", "Offer").objects.get().content == {
-        "sandbox": "",
-        "attempt": 2,
-        "branch": "B",
-        "at": 5,
-        "of": "",
-    }
-    assert after.get_model("courses", "Prediction").objects.get().measured == {
-        "number": {"value": 1, "attempt": 2, "branch": "B"}
-    }
-    assert (outcome.fault.label, outcome.attempt, outcome.branch, outcome.state) == ("x", 2, "B", "done")
 
-    again = migrated(OLD)
+@pytest.mark.django_db
+@pytest.mark.parametrize("migrate", [schema.migrate, lambda: call_command("migrate")], ids=["up", "migrate"])
+def test_older_database_is_refused(migrate):
+    MigrationRecorder(connection).record_unapplied("courses", "0044_reopenings")
+    applied = schema.load_applied_migrations()
 
-    assert orjson.loads(zlib.decompress(again.get_model("sandbox", "Moment").objects.get().shown)) == shown
-    assert again.get_model("courses", "Prediction").objects.get().measured == measured
-    assert again.get_model("courses", "Struck").objects.get().state == "struck"
+    with pytest.raises(SystemExit, match="Nothing was changed. Upgrade it with commit 05e1644a first"):
+        migrate()
+
+    assert schema.load_applied_migrations() == applied
+
+
+@pytest.mark.django_db
+def test_pending_migration_is_noticed():
+    assert not schema.has_pending_migrations()
+    assert schema.is_current(schema.load_applied_migrations())
+
+    MigrationRecorder(connection).record_unapplied("gateway", "0002_convert_old_tables")
+
+    assert schema.has_pending_migrations()
+    assert not schema.is_current(schema.load_applied_migrations())
 
 
 @pytest.mark.django_db

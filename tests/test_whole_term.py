@@ -102,7 +102,7 @@ class Student:
             results = self.do_lesson(catalogue.current().numbered(assignment.lesson)) or [True]
         else:
             row, results = attempts.saved(attempts.find(self.mind.owner, assignment.exercise)), [True]
-            row.passed = row.solved = timezone.now()
+            row.passed_at = row.solved_at = timezone.now()
             row.save()
         self.points[assignment] = assignment.points * kept * (0.3 + 0.7 * sum(results) / len(results))
 
@@ -162,7 +162,7 @@ class Term:
         text = "\r\n".join(["Name;E-mail;Student number;Group", *lines])
         self.post("people_import", file=SimpleUploadedFile("roster.csv", text.encode("utf-8-sig")), save="1")
         rules = {"points": 10, "participation_percent": 30, "late_penalty": 10}
-        self.post("term_plan", time_zone="Europe/Berlin", starts=typed(FIRST_CLASS), **rules)
+        self.post("term_plan", time_zone="Europe/Berlin", starts_at=typed(FIRST_CLASS), **rules)
         for week in self.room.weeks.all():
             *others, last = week.assignments.filter(exercise="").order_by("is_in_class", "pk")
             self.link(last)
@@ -198,7 +198,7 @@ class Term:
     def send_scores(self) -> None:
         """One turn of the sender is limited in time, so repeat it until it tries nothing more."""
         begun = None
-        while begun is None or ScoreDelivery.objects.filter(timestamp__gt=begun, state="sent").exists():
+        while begun is None or ScoreDelivery.objects.filter(attempted_at__gt=begun, state="sent").exists():
             begun = Clock.shown = Clock.shown + HOUR / 60
             scores.reconcile(LmsCourse.objects.get())
 
@@ -211,18 +211,18 @@ class Term:
                 for assignment in assigned:
                     student.do(assignment, kept)
 
-        Clock.shown = week.due - 3 * DAY
+        Clock.shown = week.due_at - 3 * DAY
         work("steady")
         if week.number < GONE_WEEK:
             work("gone")
         if not is_ill:
             work("ill")
-        Clock.shown = week.due + HOUR
+        Clock.shown = week.due_at + HOUR
         self.lms.fail(500 if week.number == OUTAGE_WEEK else None)
         self.send_scores()  # those who are late have 0 points for now
         assert ScoreDelivery.objects.exclude(state="sent").exists() == (week.number == OUTAGE_WEEK)
         self.lms.fail(None)
-        Clock.shown = week.due + 30 * HOUR
+        Clock.shown = week.due_at + 30 * HOUR
         work("late", 0.8)
         if is_ill:
             work("ill")
@@ -231,7 +231,7 @@ class Term:
                     "extensions",
                     membership=each.member.pk,
                     rows=week.plan_slug,
-                    due=typed(week.due + 2 * DAY),
+                    due_at=typed(week.due_at + 2 * DAY),
                 )
 
     def set_exam(self) -> None:
@@ -240,7 +240,7 @@ class Term:
             own = AuthoredExercise.objects.create(author=self.room.lead)
             own.versions.create(number=1, text=f"{EXERCISE}wrong: [kubectl create namespace other]")
             pool = [own.slug]
-        window = {"starts": typed(Clock.shown), "due": typed(Clock.shown + 3 * HOUR), "minutes": 90}
+        window = {"starts_at": typed(Clock.shown), "due_at": typed(Clock.shown + 3 * HOUR), "minutes": 90}
         self.post("exam_new", title="Final", pool=pool, tasks=1, attempts=1, points=100, **window)
         self.exam = ClassExam.objects.select_related("assignment").get()
         self.link(self.exam.assignment)

@@ -20,7 +20,7 @@ from courses.limits import LINK_DAYS
 from courses.models import Learner, LinkKind, Membership, OneTimeLink
 from courses.people import links, personal_codes
 
-UNCLAIMED = Membership.objects.filter(last_visit=None, learner__user=None)
+UNCLAIMED = Membership.objects.filter(last_visited_at=None, learner__user=None)
 
 
 def entries_for(user: User | AnonymousUser) -> QuerySet[Membership]:
@@ -70,7 +70,7 @@ def link_for(membership: Membership, by: User) -> OneTimeLink:
     if refusal := link_refusal(membership, by):
         raise Refused(refusal)
     own = links.valid().filter(membership=membership, made_by=by)
-    own.update(expires=timezone.now() + timedelta(days=LINK_DAYS))
+    own.update(expires_at=timezone.now() + timedelta(days=LINK_DAYS))
     return own.first() or links.create(
         kind=LinkKind.LEARNER, made_by=by, classroom=membership.classroom, membership=membership
     )

@@ -17,9 +17,9 @@ def carry_over_mistakes(*, source: Learner, target: Learner) -> None:
         theirs = {"learner": source, "lesson": other.lesson, "tries__gt": 0}
         ours = {"learner": target, "lesson": other.lesson, **first_try}
         missed = QuizAnswer.objects.filter(**theirs).exclude(**first_try).values("quiz")
-        QuizAnswer.objects.filter(**ours, quiz__in=missed, answered__gt=other.opened).update(tries=2)
+        QuizAnswer.objects.filter(**ours, quiz__in=missed, answered_at__gt=other.opened_at).update(tries=2)
         if ChainAttempt.objects.filter(**theirs).exclude(**first_try).exists():
-            ChainAttempt.objects.filter(**ours, finished__gt=other.opened).update(tries=2)
+            ChainAttempt.objects.filter(**ours, finished_at__gt=other.opened_at).update(tries=2)
         _carry_over_picks(other, own[other.lesson])
 
 
@@ -27,7 +27,7 @@ def _carry_over_picks(other: LessonProgress, own: LessonProgress) -> None:
     for key, theirs in other.blocks.items():
         ours = own.blocks.get(key, {})
         was_wrong = "picked" in theirs and (theirs["tries"] > 1 or not theirs["is_done"])
-        is_earlier = "done_at" in ours and datetime.fromisoformat(ours["done_at"]) < other.opened
+        is_earlier = "done_at" in ours and datetime.fromisoformat(ours["done_at"]) < other.opened_at
         if was_wrong and ours and not is_earlier:
             ours["tries"] = max(2, ours.get("tries", 0))
             own.save(update_fields=["blocks"])

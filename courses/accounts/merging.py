@@ -47,14 +47,14 @@ from k8sarch.sandbox.web import open_sockets
 Rank = Callable[[Any], Any]  # takes a row of its model, and returns a sort key
 BEST_ROWS: tuple[tuple[type[models.Model], tuple[str, ...], Rank], ...] = (
     # (model, fields that are unique for a learner, rank: the row with the higher one stays)
-    (TaskPass, ("lesson", "task"), lambda row: -row.passed.timestamp()),
-    (QuizAnswer, ("lesson", "quiz"), lambda row: (row.is_right, -row.answered.timestamp())),
-    (Prediction, ("lesson",), lambda row: -row.made.timestamp()),
-    (ChainAttempt, ("lesson",), lambda row: (row.is_right, row.tries > 0, -row.made.timestamp())),
-    (Mark, ("lesson", "kind"), lambda row: -row.earned.timestamp()),
-    (Review, ("lesson", "question"), lambda row: row.reviewed.timestamp()),
-    (KnownModule, ("module",), lambda row: -row.tested.timestamp()),
-    (Mastery, ("lesson",), lambda row: (row.passed is not None, -row.begun.timestamp())),
+    (TaskPass, ("lesson", "task"), lambda row: -row.passed_at.timestamp()),
+    (QuizAnswer, ("lesson", "quiz"), lambda row: (row.is_right, -row.answered_at.timestamp())),
+    (Prediction, ("lesson",), lambda row: -row.created_at.timestamp()),
+    (ChainAttempt, ("lesson",), lambda row: (row.is_right, row.tries > 0, -row.created_at.timestamp())),
+    (Mark, ("lesson", "kind"), lambda row: -row.earned_at.timestamp()),
+    (Review, ("lesson", "question"), lambda row: row.reviewed_at.timestamp()),
+    (KnownModule, ("module",), lambda row: -row.tested_at.timestamp()),
+    (Mastery, ("lesson",), lambda row: (row.passed_at is not None, -row.started_at.timestamp())),
 )
 
 
@@ -189,18 +189,18 @@ def merge_progress(progress: LessonProgress, new: Learner) -> None:
     other.prediction_excused |= progress.prediction_excused
     other.step = max(other.step, progress.step)
     if progress.hints > other.hints:
-        other.hints, other.hint_opened = progress.hints, progress.hint_opened
+        other.hints, other.hint_opened_at = progress.hints, progress.hint_opened_at
     other.looked = [*other.looked, *(target for target in progress.looked if target not in other.looked)]
     for key, state in progress.blocks.items():
         kept = other.blocks[key] = merge_block(other.blocks.get(key, state), state)
         if "token" in kept:  # it names the row, and that of `progress` is deleted
             kept["token"] = challenges.token_of(other)
     other.active_seconds += progress.active_seconds
-    other.progressed = max(other.progressed, progress.progressed)
-    finished = [each for each in (other.finished, progress.finished) if each is not None]
-    other.finished = min(finished, default=None)
+    other.progressed_at = max(other.progressed_at, progress.progressed_at)
+    finished = [each for each in (other.finished_at, progress.finished_at) if each is not None]
+    other.finished_at = min(finished, default=None)
     other.save()
-    LessonProgress.objects.filter(pk=other.pk).update(opened=min(other.opened, progress.opened))
+    LessonProgress.objects.filter(pk=other.pk).update(opened_at=min(other.opened_at, progress.opened_at))
 
 
 def merge_block(*states: dict[str, Any]) -> dict[str, Any]:
@@ -225,13 +225,13 @@ def move_membership(membership: Membership, new: Learner) -> None:
     if existing is None:
         Membership.objects.filter(pk=membership.pk).update(learner=new)
         return
-    joined = min(existing.joined, membership.joined)
-    last_visit = max(filter(None, (existing.last_visit, membership.last_visit)), default=None)
+    joined = min(existing.joined_at, membership.joined_at)
+    last_visit = max(filter(None, (existing.last_visited_at, membership.last_visited_at)), default=None)
     entry = {field: getattr(existing, field) or getattr(membership, field) for field in roster.FIELDS}
-    Membership.objects.filter(pk=existing.pk).update(joined=joined, last_visit=last_visit, **entry)
+    Membership.objects.filter(pk=existing.pk).update(joined_at=joined, last_visited_at=last_visit, **entry)
     for given in membership.extensions.all():
         if kept := existing.extensions.filter(assignment=given.assignment_id).first():
-            kept.due = max(filter(None, (kept.due, given.due)), default=None)
+            kept.due_at = max(filter(None, (kept.due_at, given.due_at)), default=None)
             kept.extra_minutes = max(kept.extra_minutes, given.extra_minutes)
             kept.save()
     for model, name, rows in related_rows(membership):

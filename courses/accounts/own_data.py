@@ -52,7 +52,7 @@ def export_data(*, owner: str, user: Person) -> dict[str, Any]:
 
 
 def memberships(learner: Learner) -> list[Membership]:
-    return list(learner.memberships.select_related("classroom").order_by("joined"))
+    return list(learner.memberships.select_related("classroom").order_by("joined_at"))
 
 
 def account_data(user: Person) -> dict[str, Any] | None:
@@ -81,8 +81,8 @@ def membership_data(membership: Membership) -> dict[str, Any]:
         "class": membership.classroom.name,
         "nickname": membership.nickname,
         **roster.values_of(membership),
-        "last_visit": membership.last_visit,
-        "joined": membership.joined,
+        "last_visit": membership.last_visited_at,
+        "joined": membership.joined_at,
         **related_data(membership),
         "on the wall": wall_data(membership),
     }
@@ -92,8 +92,10 @@ def wall_data(membership: Membership) -> list[dict[str, Any]]:
     """The member's tile on the wall of the class, each time it changed."""
     changes: list[dict[str, Any]] = []
     last: tuple[frames.MemberState, ...] | None = None
-    saved_frames = SessionFrame.objects.filter(session__classroom=membership.classroom_id).order_by("at")
-    for at, packed in saved_frames.values_list("at", "shown").iterator():
+    saved_frames = SessionFrame.objects.filter(session__classroom=membership.classroom_id).order_by(
+        "recorded_at"
+    )
+    for at, packed in saved_frames.values_list("recorded_at", "shown").iterator():
         tile = frames.find_member(bytes(packed), membership.pk)
         if tile is not None and (without_clock := frames.without_cluster_times((tile,))) != last:
             last = without_clock
@@ -108,7 +110,9 @@ def related_data(
     data: dict[str, list[dict[str, Any]]] = {}
     for model, name, rows in related_rows(row):
         if model in (ScoreChange, ScoreComment, ScoreDelivery):  # not before an exam is released
-            rows = rows.exclude(assignment__in=ClassExam.objects.filter(released=None).values("assignment"))
+            rows = rows.exclude(
+                assignment__in=ClassExam.objects.filter(released_at=None).values("assignment")
+            )
         if model not in without:
             data[str(model._meta.verbose_name_plural)] = [row_data(each, without=name) for each in rows]
     if isinstance(row, Learner):
@@ -134,7 +138,7 @@ def _add_exams(data: dict[str, list[dict[str, Any]]], learner: Learner) -> None:
         if sitting["id"] in withheld:
             sitting["share"] = "withheld until the results are released"
     tapes = Submission.objects.filter(
-        attempt__learner=learner, attempt__exam__class_exam__released__isnull=False
+        attempt__learner=learner, attempt__exam__class_exam__released_at__isnull=False
     )
     data["submissions"] = [row_data(each) for each in tapes]
 
@@ -150,7 +154,7 @@ def counts_of(owner: str) -> dict[str, int]:
 
 def deletion_refusal(user: Person, owner: str = "") -> str:
     """Why this account or this learner cannot be deleted now, as a sentence, or ""."""
-    for membership in Membership.objects.filter(learner=owner).exclude(last_visit=None):
+    for membership in Membership.objects.filter(learner=owner).exclude(last_visited_at=None):
         if not membership.may_leave:
             message = _("%(classroom)s keeps your grades. Ask its instructor to remove you first.")
             return message % {"classroom": membership.classroom}

@@ -143,11 +143,14 @@ def terms_since(before: datetime) -> QuerySet[Classroom]:
     """
     before = min(before, timezone.now() - timedelta(days=TERM_GRACE_DAYS))
     assigned = Assignment.objects.filter(classroom=OuterRef("pk"))
-    visits = Membership.objects.filter(classroom=OuterRef("pk"), last_visit__gte=before)
+    visits = Membership.objects.filter(classroom=OuterRef("pk"), last_visited_at__gte=before)
     is_later = (
-        Q(made__gte=before) | Q(starts__gte=before) | Q(due__gte=before) | Q(extensions__due__gte=before)
+        Q(created_at__gte=before)
+        | Q(starts_at__gte=before)
+        | Q(due_at__gte=before)
+        | Q(extensions__due_at__gte=before)
     )
-    has_no_end = Exists(assigned) & ~Exists(assigned.exclude(due=None))
+    has_no_end = Exists(assigned) & ~Exists(assigned.exclude(due_at=None))
     return Classroom.objects.filter(Exists(assigned.filter(is_later)) | (has_no_end & Exists(visits)))
 
 
@@ -160,7 +163,7 @@ def old_sandboxes(before: datetime) -> Iterator[Expired]:
     for record in sandboxes.unused_since(before):
         if record.owner in graded and record.kind in (record.LESSON, record.AGAIN, record.EXERCISE):
             continue
-        message = f"{record.name} of {record.owner}, last used {record.used:%Y-%m-%d}"
+        message = f"{record.name} of {record.owner}, last used {record.used_at:%Y-%m-%d}"
         yield Expired(message, partial(sandboxes.remove, [record.id]))
 
 
@@ -210,8 +213,8 @@ def find_surplus_visitors(count_max: int, bytes_max: int, links_max: int) -> lis
     sizes: Counter[str] = Counter()
     latest: dict[str, datetime] = {}
     rows: list[tuple[str, datetime, int]] = [
-        *clusters.annotate(latest=Max("used"), kept=Sum(Length("branches__lines__line"), default=0)),
-        *links.annotate(latest=Max("created"), kept=Sum("size")),
+        *clusters.annotate(latest=Max("used_at"), kept=Sum(Length("branches__lines__line"), default=0)),
+        *links.annotate(latest=Max("created_at"), kept=Sum("size")),
         *((pk, used, 0) for pk, used in learners.values_list("pk", "latest")),
     ]
     for owner, used, kept in rows:
@@ -231,12 +234,14 @@ def latest_activity() -> Greatest:
     """When a learner last made progress, reviewed a question or practised; for learners who did none of
     these, when they arrived.
     """
-    reviews = Review.objects.filter(learner=OuterRef("pk")).order_by("-reviewed")
-    attempts = ExerciseAttempt.objects.filter(learner=OuterRef("pk")).values(at=Coalesce("solved", "begun"))
-    progressed = Coalesce(Max("progress__progressed"), "created")
+    reviews = Review.objects.filter(learner=OuterRef("pk")).order_by("-reviewed_at")
+    attempts = ExerciseAttempt.objects.filter(learner=OuterRef("pk")).values(
+        at=Coalesce("solved_at", "started_at")
+    )
+    progressed = Coalesce(Max("progress__progressed_at"), "created_at")
     return Greatest(
         progressed,
-        Coalesce(Subquery(reviews.values("reviewed")[:1]), progressed),
+        Coalesce(Subquery(reviews.values("reviewed_at")[:1]), progressed),
         Coalesce(Subquery(attempts.order_by("-at")[:1]), progressed),
     )
 
@@ -249,20 +254,24 @@ def inactive_learners(before: datetime) -> QuerySet[Learner]:
         if relation.related_model is not LessonProgress
     ]
     made_progress = LessonProgress.objects.filter(learner=OuterRef("pk")).filter(
-        Q(acted=True) | Q(hints__gt=0) | ~Q(blocks={}) | Q(finished__isnull=False) | Q(progressed__gte=before)
+        Q(acted=True)
+        | Q(hints__gt=0)
+        | ~Q(blocks={})
+        | Q(finished_at__isnull=False)
+        | Q(progressed_at__gte=before)
     )
     return Learner.objects.filter(~Exists(made_progress), *(~each for each in has_rows), user=None)
 
 
 def old_moments(before: datetime) -> Iterator[Expired]:
     for moment in sandboxes.moments_before(before):
-        message = f"{moment.name} at {moment.seconds} s of {moment.owner}, made {moment.created:%Y-%m-%d}"
+        message = f"{moment.name} at {moment.seconds} s of {moment.owner}, made {moment.created_at:%Y-%m-%d}"
         yield Expired(message, partial(sandboxes.remove_moment, moment))
 
 
 def old_actions(before: datetime) -> Iterator[Expired]:
     """One entry for each learner, because there are many actions."""
-    found = LearnerAction.objects.filter(done__lt=before).exclude(learner__in=graded_since(before))
+    found = LearnerAction.objects.filter(done_at__lt=before).exclude(learner__in=graded_since(before))
     for learner in Learner.objects.filter(Exists(found.filter(learner=OuterRef("pk")))):
         yield Expired(f"what {learner} did, step by step", found.filter(learner=learner).delete)
 
@@ -270,12 +279,12 @@ def old_actions(before: datetime) -> Iterator[Expired]:
 # Events of a class, which session replays read: (table, path to the class, time). The age of a class fault
 # counts from when it was last shown.
 CLASS_EVENTS = (
-    (Hand, "membership__classroom", "raised"),
-    (Offer, "classroom", "made"),
-    (Board, "classroom", "shown"),
-    (ClassFault, "classroom", "shown"),
-    (Spotlight, "membership__classroom", "asked"),
-    (Help, "membership__classroom", "made"),
+    (Hand, "membership__classroom", "raised_at"),
+    (Offer, "classroom", "created_at"),
+    (Board, "classroom", "shown_at"),
+    (ClassFault, "classroom", "shown_at"),
+    (Spotlight, "membership__classroom", "asked_at"),
+    (Help, "membership__classroom", "created_at"),
 )
 
 
@@ -284,7 +293,7 @@ def old_class_events(before: datetime) -> Iterator[Expired]:
 
     A session without an end was running when the server stopped, so its start counts.
     """
-    is_old = Q(ended__lt=before) | Q(ended=None, begun__lt=before)
+    is_old = Q(ended_at__lt=before) | Q(ended_at=None, started_at__lt=before)
     found = ClassSession.objects.filter(is_old).exclude(classroom__in=terms_since(before))
     for session in found.select_related("classroom"):
         yield Expired(str(session), session.delete)
@@ -293,7 +302,7 @@ def old_class_events(before: datetime) -> Iterator[Expired]:
 
 
 def old_notes(before: datetime) -> Iterator[Expired]:
-    yield from old_rows(before, Note, "classroom", "written")
+    yield from old_rows(before, Note, "classroom", "written_at")
 
 
 def old_rows(before: datetime, model: type[Model], class_path: str, time_field: str) -> Iterator[Expired]:
@@ -318,11 +327,13 @@ def remove_rows(rows: QuerySet[Any]) -> None:
 
 def old_memberships(before: datetime) -> Iterator[Expired]:
     """Memberships of learners who neither came nor made progress since, and expired one-time links."""
-    for link in OneTimeLink.objects.filter(expires__lt=timezone.now()):
+    for link in OneTimeLink.objects.filter(expires_at__lt=timezone.now()):
         yield Expired(str(link), link.delete)
-    recent = LessonProgress.objects.filter(learner=OuterRef("learner"), progressed__gte=before)
-    found = Membership.objects.filter(joined__lt=before).exclude(Exists(recent)).select_related("classroom")
-    for membership in found.exclude(last_visit__gte=before).exclude(classroom__in=terms_since(before)):
+    recent = LessonProgress.objects.filter(learner=OuterRef("learner"), progressed_at__gte=before)
+    found = (
+        Membership.objects.filter(joined_at__lt=before).exclude(Exists(recent)).select_related("classroom")
+    )
+    for membership in found.exclude(last_visited_at__gte=before).exclude(classroom__in=terms_since(before)):
         leave = partial(classes.leave, owner=membership.learner_id, classroom_id=membership.classroom_id)
         yield Expired(str(membership), leave)
 
@@ -331,15 +342,15 @@ def old_classes(before: datetime) -> Iterator[Expired]:
     """Classes in which nobody joined, came, was taught or made progress since."""
     of_class = {"classroom": OuterRef("pk")}
     recent = (
-        Membership.objects.filter(**of_class, joined__gte=before),
-        Membership.objects.filter(**of_class, learner__progress__progressed__gte=before),
-        Membership.objects.filter(**of_class, last_visit__gte=before),
-        ClassSession.objects.filter(**of_class, begun__gte=before),
+        Membership.objects.filter(**of_class, joined_at__gte=before),
+        Membership.objects.filter(**of_class, learner__progress__progressed_at__gte=before),
+        Membership.objects.filter(**of_class, last_visited_at__gte=before),
+        ClassSession.objects.filter(**of_class, started_at__gte=before),
     )
-    found = Classroom.objects.filter(created__lt=before).exclude(pk__in=terms_since(before))
+    found = Classroom.objects.filter(created_at__lt=before).exclude(pk__in=terms_since(before))
     for classroom in found.filter(*(~Exists(rows) for rows in recent)):
         yield Expired(
-            f"class {classroom}, made {classroom.created:%Y-%m-%d}", partial(team.end, classroom=classroom)
+            f"class {classroom}, made {classroom.created_at:%Y-%m-%d}", partial(team.end, classroom=classroom)
         )
 
 
@@ -361,12 +372,12 @@ def old_accounts(before: datetime) -> Iterator[Expired]:
 
     Operators' accounts stay, and so does the demo instructor, because the next start would create it again.
     """
-    practised = ExerciseAttempt.objects.filter(Q(begun__gte=before) | Q(solved__gte=before))
+    practised = ExerciseAttempt.objects.filter(Q(started_at__gte=before) | Q(solved_at__gte=before))
     used = (
         Q(last_login__gte=before)
         | Q(date_joined__gte=before)
-        | Q(learner__progress__progressed__gte=before)
-        | Q(learner__reviews__reviewed__gte=before)
+        | Q(learner__progress__progressed_at__gte=before)
+        | Q(learner__reviews__reviewed_at__gte=before)
         | Q(learner__in=practised.values("learner"))
     )
     stays = Q(is_staff=True) | Q(is_superuser=True) | Q(username=users.DEMO_INSTRUCTOR)
@@ -390,7 +401,7 @@ def remove_person(learner: Learner | None, user: own_data.Person | None = None) 
 
 
 def old_certificates(before: datetime) -> Iterator[Expired]:
-    for certificate in Certificate.objects.filter(issued__lt=before):
+    for certificate in Certificate.objects.filter(issued_at__lt=before):
         yield Expired(f"certificate of {certificate}", certificate.delete)
 
 
@@ -403,7 +414,7 @@ def old_sign_ins(before: datetime) -> Iterator[Expired]:
             yield Expired(f"{row.username} from {row.ip_address}, {row.attempt_time:%Y-%m-%d}", row.delete)
     for entry in LogEntry.objects.filter(action_time__lt=before):
         yield Expired(f"what an operator did on {entry.action_time:%Y-%m-%d}: {entry}", entry.delete)
-    if (nonces := UsedNonce.objects.filter(used__lt=before)).exists():
+    if (nonces := UsedNonce.objects.filter(used_at__lt=before)).exists():
         yield Expired("nonces of launches from an LMS", nonces.delete)
     ended = Session.objects.filter(expire_date__lt=timezone.now())
     count = ended.count()

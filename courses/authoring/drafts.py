@@ -40,7 +40,7 @@ def create(author: User, text: str = "") -> AuthoredExercise:
 def save(row: AuthoredExercise, text: str) -> None:
     """Replace the draft. Learners keep the latest version until it is proved. Raises Refused, LessonError."""
     _set_draft(row, text, row.versions.last())
-    row.save(update_fields=["title", "draft", "proofs", "changed"])
+    row.save(update_fields=["title", "draft", "proofs", "changed_at"])
 
 
 def _set_draft(row: AuthoredExercise, text: str, latest: ExerciseVersion | None) -> None:
@@ -74,7 +74,7 @@ async def _prove_all(author_id: int) -> None:
 
 
 def _next_variant(author_id: int) -> tuple[AuthoredExercise, Variant, str] | None:
-    for row in AuthoredExercise.objects.filter(author=author_id).exclude(draft="").order_by("-changed"):
+    for row in AuthoredExercise.objects.filter(author=author_id).exclude(draft="").order_by("-changed_at"):
         if row.is_being_proved:
             exercise = exercises.parse(row.draft)
             number = next(each["variant"] for each in row.proofs if "problem" not in each)

@@ -46,7 +46,7 @@ def overview(request: HtmxRequest) -> HttpResponse:
     pages = Paginator(listed.select_related("author").order_by("title", "pk"), LIBRARY_PAGE)
     context = {
         "form": form,
-        "own": author.exercises.annotate(version=Max("versions__number")).order_by("-changed"),
+        "own": author.exercises.annotate(version=Max("versions__number")).order_by("-changed_at"),
         "library": pages.get_page(request.GET.get("page")),
     }
     return render(request, "courses/authoring/list.html", context, status=400 if form.errors else 200)
@@ -60,7 +60,7 @@ def page(request: HtmxRequest, authored: str) -> HttpResponse:
     is_own, latest = row.author_id == request.user.pk, attempts.exercise_of(row.slug)
     shown = exercises.parse(row.draft) if is_own and row.draft else latest
     assigned = dict(Assignment.objects.filter(exercise=row.slug).values_list("classroom", "pk"))
-    classrooms = rights.managed_by(request.user).order_by("-created").prefetch_related("weeks")
+    classrooms = rights.managed_by(request.user).order_by("-created_at").prefetch_related("weeks")
     context = {
         "row": row,
         "is_own": is_own,

@@ -26,7 +26,7 @@ def expected_lessons() -> list[Lesson]:
     numbers = (
         Classroom.objects.filter(lesson__in=current.by_number)
         .values("lesson")
-        .annotate(visited=Max(Coalesce("memberships__last_visit", "created")))
+        .annotate(visited=Max(Coalesce("memberships__last_visited_at", "created_at")))
         .filter(visited__gt=timezone.now() - ACTIVE_WITHIN)
         .order_by("-visited")
         .values_list("lesson", flat=True)[:CLASS_LESSONS_MAX]

@@ -60,8 +60,8 @@ def create(*, instructor: User, name: str) -> Classroom:
 def set_open(*, classroom: Classroom, is_open: bool, hours: int | None = None) -> None:
     """Let learners join, for `hours` or without a limit, or stop that. Members stay."""
     classroom.is_open = is_open
-    classroom.open_until = timezone.now() + timedelta(hours=hours) if is_open and hours else None
-    classroom.save(update_fields=["is_open", "open_until"])
+    classroom.closes_at = timezone.now() + timedelta(hours=hours) if is_open and hours else None
+    classroom.save(update_fields=["is_open", "closes_at"])
     notices.refresh_class(classroom.id)
 
 
@@ -101,7 +101,9 @@ def _add_member(classroom: Classroom, owner: str, nickname: str) -> Membership:
         id=owner, defaults={"nickname": nickname, "removed_from": ""}
     )
     membership, is_new = Membership.objects.update_or_create(
-        classroom=classroom, learner=learner, defaults={"nickname": nickname, "last_visit": timezone.now()}
+        classroom=classroom,
+        learner=learner,
+        defaults={"nickname": nickname, "last_visited_at": timezone.now()},
     )
     return membership
 
@@ -110,8 +112,8 @@ def unlock(*, classroom: Classroom) -> None:
     """Accept the codes of this class for UNLOCKED_HOURS, however many wrong ones are sent. Resetting the
     counts would not help: a script fills them again within seconds.
     """
-    classroom.unlocked_until = timezone.now() + timedelta(hours=UNLOCKED_HOURS)
-    classroom.save(update_fields=["unlocked_until"])
+    classroom.unlock_expires_at = timezone.now() + timedelta(hours=UNLOCKED_HOURS)
+    classroom.save(update_fields=["unlock_expires_at"])
 
 
 def rename(*, membership: Membership, nickname: str) -> None:
@@ -160,8 +162,8 @@ def copies_for_help(memberships: QuerySet[Membership]) -> list[UUID]:
 
 def show_join_code(*, classroom: Classroom) -> None:
     """Show on the projector how to join."""
-    classroom.joining_shown = timezone.now()
-    classroom.save(update_fields=["joining_shown"])
+    classroom.joining_shown_at = timezone.now()
+    classroom.save(update_fields=["joining_shown_at"])
     transaction.on_commit(lambda: notices.refresh_class(classroom.id))
 
 

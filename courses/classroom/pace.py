@@ -25,11 +25,11 @@ from courses.models import Classroom, Membership, Pace, Step
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 
-HOLDS = Q(pace=Pace.LOCKED) | Q(is_paused=True) | Q(held_before=Step.BREAK)
+HOLDS = Q(pace=Pace.LOCKED) | Q(is_paused=True) | Q(held_before=Step.ACT)
 HOLDING = Prepared(
     lambda owner: Classroom.objects.filter(HOLDS, memberships__learner=owner).exclude(lesson="")
 )
-FIELDS = ("lesson", "pace", "is_paused", "held_before", "called", "plan", "plan_step")
+FIELDS = ("lesson", "pace", "is_paused", "held_before", "called_at", "plan", "plan_step")
 """The fields that this module writes. Another instructor may have changed them since the row was read."""
 
 moved_on = Signal()
@@ -54,7 +54,7 @@ def choose_lesson(*, classroom: Classroom, lesson: Lesson | None) -> None:
         if lesson is None:
             classroom.pace, classroom.is_paused, classroom.held_before = Pace.FREE, False, None
         elif classroom.pace != Pace.FREE:
-            classroom.called = timezone.now()
+            classroom.called_at = timezone.now()
         plan = plans.find(classroom, classroom.plan)
         if is_other and plan is not None:
             steps = (index for index, step in enumerate(plan.steps) if lesson and step.lesson is lesson)
@@ -84,8 +84,8 @@ def start_step(*, classroom: Classroom, plan: Plan, index: int) -> None:
         classroom.plan, classroom.plan_step = plan.slug, index
         classroom.pace, classroom.is_paused, classroom.held_before = pace, False, None
         if lesson is not None:
-            classroom.lesson, classroom.called = lesson.number, timezone.now()
-            classroom.held_before = Step.BREAK if lesson.predict else None
+            classroom.lesson, classroom.called_at = lesson.number, timezone.now()
+            classroom.held_before = Step.ACT if lesson.predict else None
     sessions.record(classroom_id=classroom.pk, kind=events.PACE, message=classroom.pace)
     _move_on(classroom, lesson)
     apply(classroom)
@@ -116,7 +116,7 @@ def set_pace(*, classroom: Classroom, pace: str) -> None:
         if pace != Pace.FREE:
             if not classroom.lesson:
                 raise Refused(_("Choose the lesson of the class first."))
-            classroom.called = timezone.now()
+            classroom.called_at = timezone.now()
         classroom.pace = Pace(pace)
     sessions.record(classroom_id=classroom.pk, kind=events.PACE, message=pace)
     apply(classroom)
@@ -198,7 +198,7 @@ def is_holding(classroom: Classroom) -> bool:
 
 def is_locked(classroom: Classroom) -> bool:
     """Whether the instructor moves the clusters from event to event."""
-    return classroom.pace == Pace.LOCKED or classroom.held_before == Step.BREAK
+    return classroom.pace == Pace.LOCKED or classroom.held_before == Step.ACT
 
 
 def hold_clocks(classroom: Classroom, owners: list[str]) -> None:
@@ -209,7 +209,7 @@ def hold_clocks(classroom: Classroom, owners: list[str]) -> None:
         paused=classroom.is_paused,
         speed=1 if is_locked(classroom) else None,
         is_live=is_locked(classroom),
-        read_only=classroom.held_before == Step.BREAK,
+        read_only=classroom.held_before == Step.ACT,
     )
 
 

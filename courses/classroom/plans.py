@@ -28,7 +28,7 @@ def current_week(classroom: Classroom) -> Week | None:
     """The last week that starts today or has started. Before the term, the first one."""
     weeks, zone = list(classroom.weeks.all()), classroom.zone
     today = timezone.localdate(timezone=zone)
-    begun = [week for week in weeks if week.starts and week.starts.astimezone(zone).date() <= today]
+    begun = [week for week in weeks if week.starts_at and week.starts_at.astimezone(zone).date() <= today]
     return begun[-1] if begun else next(iter(weeks), None)
 
 

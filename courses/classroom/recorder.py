@@ -129,7 +129,7 @@ class Recorder:
             attended.has_new_page = False
         if session is None:
             return
-        if timezone.now() - session.begun > timedelta(seconds=SESSION_SECONDS_MAX):
+        if timezone.now() - session.started_at > timedelta(seconds=SESSION_SECONDS_MAX):
             sessions.end(session=session)
             return
         if session.pk != attended.session_id:

@@ -158,7 +158,7 @@ def _add(classroom: Classroom, entry: Entry, members: Sequence[Membership]) -> M
         classroom=classroom,
         learner=Learner.objects.get_or_create(id=entry.learner_id or new_owner())[0],
         nickname=next(each for each in nicknames if each.lower() not in taken),
-        last_visit=None,
+        last_visited_at=None,
     )
 
 
@@ -180,10 +180,12 @@ def _save(member: Membership, entry: Entry) -> None:
 def record_visit(membership: Membership) -> None:
     """Note that the member is here. Like work, it counts in all classes that the learner attends."""
     now = timezone.now()
-    if membership.last_visit is None:
-        Membership.objects.filter(pk=membership.pk).update(last_visit=now, joined=now)
+    if membership.last_visited_at is None:
+        Membership.objects.filter(pk=membership.pk).update(last_visited_at=now, joined_at=now)
         transaction.on_commit(lambda: notices.refresh_consoles([membership.classroom_id]))
-    elif now - membership.last_visit < timedelta(seconds=VISIT_SECONDS):
+    elif now - membership.last_visited_at < timedelta(seconds=VISIT_SECONDS):
         return
-    Membership.objects.filter(learner=membership.learner_id, last_visit__isnull=False).update(last_visit=now)
-    membership.last_visit = now
+    Membership.objects.filter(learner=membership.learner_id, last_visited_at__isnull=False).update(
+        last_visited_at=now
+    )
+    membership.last_visited_at = now

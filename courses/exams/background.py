@@ -21,7 +21,7 @@ _tasks: dict[Job, asyncio.Task[None]] = {}
 
 
 async def collect_all() -> None:
-    over = Sitting.objects.filter(class_exam__isnull=False, is_collected=False, deadline__lte=timezone.now())
+    over = Sitting.objects.filter(class_exam__isnull=False, is_collected=False, ends_at__lte=timezone.now())
     async for sitting in over.order_by("?"):  # so that one that fails does not block the others for good
         await submissions.collect(sitting)
 
@@ -34,11 +34,11 @@ async def judge_all() -> None:
 
 async def prove_all() -> None:
     """Prove new exams, and after an update also those that are not closed. The earliest comes first."""
-    is_needed = Q(proved_under="") | Q(assignment__due=None) | Q(assignment__due__gt=timezone.now())
-    exams = ClassExam.objects.filter(is_needed, released=None)
+    is_needed = Q(proved_under="") | Q(assignment__due_at=None) | Q(assignment__due_at__gt=timezone.now())
+    exams = ClassExam.objects.filter(is_needed, released_at=None)
     if not await exams.aexists():
         return
-    order = ("proved_under", F("assignment__starts").asc(nulls_first=True), "pk")
+    order = ("proved_under", F("assignment__starts_at").asc(nulls_first=True), "pk")
     while exam := await exams.exclude(proved_under=release()).order_by(*order).afirst():
         await variants.prove_next(exam)
 

@@ -17,7 +17,7 @@ from courses.practice import attempts, authored
 from courses.term import assignments
 from courses.term.forms import DeadlineField, LocalTimeField
 
-OF_ASSIGNMENT = ("title", "week", "starts", "due", "points")
+OF_ASSIGNMENT = ("title", "week", "starts_at", "due_at", "points")
 OF_EXAM = ("tasks", "minutes", "attempts")
 
 
@@ -26,8 +26,8 @@ class ExamForm(forms.Form):
 
     title = forms.CharField(label=_("Title"), max_length=120)
     week = forms.ModelChoiceField(Week.objects.none(), label=_("Week"), required=False, empty_label=_("None"))
-    starts = LocalTimeField(label=_("Opens"))
-    due = DeadlineField(label=_("Closes"))
+    starts_at = LocalTimeField(label=_("Opens"))
+    due_at = DeadlineField(label=_("Closes"))
     minutes = forms.IntegerField(
         label=_("Time limit in minutes"), min_value=1, max_value=EXAM_MINUTES_MAX, initial=60
     )
@@ -77,8 +77,8 @@ class ExamForm(forms.Form):
 
     def clean(self) -> None:
         data = self.cleaned_data
-        if "starts" in data and "due" in data and data["due"] <= data["starts"]:
-            self.add_error("due", _("The exam must close after it opens."))
+        if "starts_at" in data and "due_at" in data and data["due_at"] <= data["starts_at"]:
+            self.add_error("due_at", _("The exam must close after it opens."))
         if self.exam and "attempts" in data and self.is_fixed and data["attempts"] < self.exam.attempts:
             self.add_error("attempts", _("Somebody has begun, so you can only add attempts."))
         least = data.get("tasks", 1)

@@ -62,16 +62,16 @@ def context_of(exam: ClassExam) -> dict[str, object]:
     judged = [attempt for row in rows for attempt, _title in row.tasks]
     verdicts = [[each.is_passed for each in judged if each.exercise == entry.exercise.slug] for entry in pool]
     learners = [
-        (row.member.pk, row.state, row.solved, row.dates, row.last and row.last.deadline) for row in rows
+        (row.member.pk, row.state, row.solved, row.dates, row.last and row.last.ends_at) for row in rows
     ]
     failed = submissions.failed(exam).count()
     now = timezone.now()
     unused = sum(
-        len(row.sittings) < exam.attempts for row in rows if not row.dates.due or now < row.dates.due
+        len(row.sittings) < exam.attempts for row in rows if not row.dates.due_at or now < row.dates.due_at
     )
     return {
         "digest": str(
-            crc32(repr((exam.released, exam.proved_under, exam.proofs, failed, unused, learners)).encode())
+            crc32(repr((exam.released_at, exam.proved_under, exam.proofs, failed, unused, learners)).encode())
         ),
         "failed": failed,
         "unused": unused,

@@ -16,7 +16,7 @@ class Result:
     """`share` of the tasks were solved; it is None until they are judged."""
 
     share: float | None
-    finished: datetime | None
+    finished_at: datetime | None
     membership: Membership
     assignment_id: int
 
@@ -46,6 +46,6 @@ def results_of(
     results = {}
     for (owner, assignment_id, allowed), sittings in grouped.items():
         best, member = counting(sittings, allowed), members[owner]
-        finished = best.deadline if best.is_over else None
+        finished = best.ends_at if best.is_over else None
         results[member.pk, assignment_id] = Result(best.share, finished, member, assignment_id)
     return results

@@ -21,17 +21,17 @@ from k8sarch.sandbox import api as sandboxes
 def deadline_for(exam: ClassExam, dates: Dates, begun: datetime) -> datetime:
     """Extra time also goes beyond the end of the window. Otherwise a tight window would cancel it."""
     limit = begun + timedelta(minutes=exam.minutes)
-    return min(limit, dates.due or limit) + timedelta(minutes=dates.extra_minutes)
+    return min(limit, dates.due_at or limit) + timedelta(minutes=dates.extra_minutes)
 
 
 def running(exam: ClassExam, owner: str) -> Sitting | None:
-    return exam.sittings.filter(learner=owner, deadline__gt=timezone.now()).first()
+    return exam.sittings.filter(learner=owner, ends_at__gt=timezone.now()).first()
 
 
 def refusal(exam: ClassExam, membership: Membership, dates: Dates) -> str:
     """Why the learner cannot begin now, or ""."""
     now = timezone.now()
-    if exam.is_released or (dates.due and dates.due <= now):
+    if exam.is_released or (dates.due_at and dates.due_at <= now):
         return _("The exam is closed.")
     if exam.sittings.filter(learner=membership.learner_id).count() >= exam.attempts:
         return _("You have no attempt left.")
@@ -54,7 +54,7 @@ def begin(exam: ClassExam, membership: Membership) -> Sitting:
     if reason := refusal(exam, membership, dates):
         raise Refused(reason)
     drawn, now = variants.draw(exam, variants.pool_of(exam), owner), timezone.now()
-    sitting = exam.sittings.create(learner_id=owner, begun=now, deadline=deadline_for(exam, dates, now))
+    sitting = exam.sittings.create(learner_id=owner, started_at=now, ends_at=deadline_for(exam, dates, now))
     for exercise, number in drawn:
         sitting.attempts.create(
             learner_id=owner, exercise=exercise.slug, version=exercise.version, variant=number
@@ -71,13 +71,13 @@ def extend_running(instance: Assignment | Extension, raw: bool = False, **kwargs
     assignment = instance if isinstance(instance, Assignment) else instance.assignment
     if assignment.kind != Assignment.EXAM:
         return
-    rows = Sitting.objects.filter(class_exam__assignment=assignment, deadline__gt=timezone.now())
+    rows = Sitting.objects.filter(class_exam__assignment=assignment, ends_at__gt=timezone.now())
     members = {each.learner_id: each for each in assignment.classroom.memberships.all()}
     for each in rows.select_related("class_exam"):
-        if each.class_exam and each.begun and (member := members.get(each.learner_id)):
-            deadline = deadline_for(each.class_exam, dates_for(assignment, member), each.begun)
-            unchanged = Sitting.objects.filter(pk=each.pk, deadline=each.deadline, is_collected=False)
-            unchanged.update(deadline=max(deadline, each.deadline))
+        if each.class_exam and each.started_at and (member := members.get(each.learner_id)):
+            deadline = deadline_for(each.class_exam, dates_for(assignment, member), each.started_at)
+            unchanged = Sitting.objects.filter(pk=each.pk, ends_at=each.ends_at, is_collected=False)
+            unchanged.update(ends_at=max(deadline, each.ends_at))
 
 
 @transaction.atomic
@@ -93,12 +93,12 @@ def reopen(exam: ClassExam, *, by: User, minutes: int, owner: str = "") -> int:
     if not all(map(sandboxes.record_of, tapes.values_list("sandbox", flat=True))):  # after an earlier release
         raise Refused(_("Some of the clusters no longer exist. Nothing was reopened."))
     for task in ExerciseAttempt.objects.filter(exam__in=over).select_for_update().order_by("pk"):
-        times = {"handed_in": last[task.learner_id].deadline.isoformat(), "reopened": now.isoformat()}
+        times = {"handed_in": last[task.learner_id].ends_at.isoformat(), "reopened": now.isoformat()}
         task.reopenings = [*(task.reopenings or ()), {**times, "by": by.pk, "result": task.result}]
         task.result = {}
         task.save(update_fields=["reopenings", "result"])
     deadline = now + timedelta(minutes=minutes)
-    exam.sittings.filter(pk__in=over).update(deadline=deadline, is_collected=False, share=None)
+    exam.sittings.filter(pk__in=over).update(ends_at=deadline, is_collected=False, share=None)
     tapes.delete()
     return len(over)
 
@@ -109,8 +109,8 @@ def set_released(exam: ClassExam, *, is_released: bool) -> None:
     exam = ClassExam.objects.select_for_update().get(pk=exam.pk)
     if is_released and exam.sittings.filter(share=None).exists():
         raise Refused(_("Somebody is still writing, or some work is not checked yet. Nothing was released."))
-    exam.released = timezone.now() if is_released else None
-    exam.save(update_fields=["released"])
+    exam.released_at = timezone.now() if is_released else None
+    exam.save(update_fields=["released_at"])
 
 
 @transaction.atomic

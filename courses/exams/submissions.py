@@ -47,7 +47,7 @@ async def collect(sitting: Sitting) -> None:
 
 @transaction.atomic
 def _store(sitting: Sitting, found: dict[ExerciseAttempt, tuple[UUID, Tape]]) -> None:
-    unchanged = Sitting.objects.filter(pk=sitting.pk, deadline=sitting.deadline, is_collected=False)
+    unchanged = Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at, is_collected=False)
     if not unchanged.update(is_collected=True):
         return
     sitting.attempts.update(result={})  # a verdict may have been stored just as it was reopened
@@ -57,9 +57,7 @@ def _store(sitting: Sitting, found: dict[ExerciseAttempt, tuple[UUID, Tape]]) ->
 
 @transaction.atomic
 def _store_tape(sitting: Sitting, attempt: ExerciseAttempt, sandbox: UUID, tape: Tape) -> None:
-    is_unchanged = (
-        Sitting.objects.select_for_update().filter(pk=sitting.pk, deadline=sitting.deadline).exists()
-    )
+    is_unchanged = Sitting.objects.select_for_update().filter(pk=sitting.pk, ends_at=sitting.ends_at).exists()
     if is_unchanged and not Submission.objects.filter(attempt=attempt).exists():
         data = {"spec": tape.spec.plain(), "lines": tape.lines, "release": tape.release, "end": tape.end}
         record = sandboxes.record_of(sandbox)
@@ -69,7 +67,7 @@ def _store_tape(sitting: Sitting, attempt: ExerciseAttempt, sandbox: UUID, tape:
 
 async def judge(sitting: Sitting) -> None:
     """Judge the tasks of a collected sitting, and store its share. Raises CannotPlay."""
-    unchanged = sitting.attempts.filter(exam__deadline=sitting.deadline)  # none once it is reopened
+    unchanged = sitting.attempts.filter(exam__ends_at=sitting.ends_at)  # none once it is reopened
     while waiting := [each async for each in unchanged.filter(result={})]:
         attempt = choice(waiting)
         submission = await Submission.objects.filter(attempt=attempt).afirst()
@@ -88,7 +86,7 @@ def _store_share(sitting: Sitting) -> None:
     tasks = list(sitting.attempts.select_for_update().order_by("pk"))
     if all(each.result for each in tasks):
         share = sum(each.is_passed for each in tasks) / (len(tasks) or 1)
-        Sitting.objects.filter(pk=sitting.pk, deadline=sitting.deadline).update(share=share)
+        Sitting.objects.filter(pk=sitting.pk, ends_at=sitting.ends_at).update(share=share)
 
 
 def failed(exam: ClassExam) -> QuerySet[ExerciseAttempt]:

@@ -64,7 +64,7 @@ def entrance(request: HtmxRequest, assignment_id: int) -> HttpResponse:
         "left": ceil((sittings.deadline_for(exam, dates, now) - now).total_seconds() / 60),
         "running": sittings.running(exam, owner),
         "refusal": sittings.refusal(exam, member, dates),
-        "sittings": exam.sittings.filter(learner=owner, deadline__lte=now).order_by("pk"),
+        "sittings": exam.sittings.filter(learner=owner, ends_at__lte=now).order_by("pk"),
     }
     return render_exam(request, exam, "entrance", context)
 
@@ -78,7 +78,7 @@ def edit(request: HtmxRequest, class_id: int, assignment_id: int | None = None) 
     classroom = own_class_or_404(request, class_id)
     exam = None if assignment_id is None else own_exam_or_404(request, class_id, assignment_id)
     week = next((each for each in classroom.weeks.all() if str(each.pk) == request.GET.get("week")), None)
-    initial = {"week": week, "starts": week.starts, "due": week.due} if week else {}
+    initial = {"week": week, "starts_at": week.starts_at, "due_at": week.due_at} if week else {}
     data = request.POST if request.method == "POST" else None
     with timezone.override(classroom.zone):
         form = ExamForm(data, initial=initial, classroom=classroom, user=request.user, exam=exam)
@@ -114,7 +114,7 @@ def act(request: HtmxRequest, class_id: int, assignment_id: int) -> HttpResponse
             case "release" | "withhold" as action:
                 sittings.set_released(exam, is_released=action == "release")
             case "end":
-                exam.sittings.filter(deadline__gt=now).update(deadline=now)
+                exam.sittings.filter(ends_at__gt=now).update(ends_at=now)
                 messages.success(request, _("The work of everybody who was writing is handed in."))
             case "reopen":
                 _reopen(request, exam)

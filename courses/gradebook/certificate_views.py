@@ -110,5 +110,5 @@ def certificate(request: HtmxRequest, token: str) -> HttpResponse:
         "qr": qr_svg(url),
         "is_own": issued.learner_id == known_owner(request.session),
     }
-    status = 410 if issued.revoked else 200
+    status = 410 if issued.revoked_at else 200
     return render(request, "courses/gradebook/certificate.html", context, status=status)

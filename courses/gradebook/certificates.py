@@ -33,7 +33,7 @@ class LessonResult:
     marks: frozenset[str]
     mastered: bool
     is_closed: bool
-    finished: datetime | None
+    finished_at: datetime | None
 
     @property
     def missing(self) -> tuple[str, ...]:
@@ -71,7 +71,7 @@ class Standing:
 def standings_of(owner: str) -> list[Standing]:
     """The learner's standing in each of their classes, the latest class first."""
     memberships = list(
-        Membership.objects.filter(learner_id=owner).select_related("classroom").order_by("-joined")
+        Membership.objects.filter(learner_id=owner).select_related("classroom").order_by("-joined_at")
     )
     if not memberships:
         return []
@@ -90,7 +90,7 @@ def _standing(membership: Membership, records: Records) -> Standing:
             if lesson.number in numbers
         ),
         certificate=Certificate.objects.filter(learner_id=owner, classroom=membership.classroom)
-        .order_by("-issued")
+        .order_by("-issued_at")
         .first(),
     )
 
@@ -101,9 +101,9 @@ def _lesson_result(owner: str, lesson: Lesson, records: Records) -> LessonResult
     return LessonResult(
         lesson=lesson,
         marks=frozenset(records.marks.get(key, {})),
-        mastered=mastery is not None and mastery.passed is not None,
+        mastered=mastery is not None and mastery.passed_at is not None,
         is_closed=progress is not None and progress.closed,
-        finished=progress.finished if progress else None,
+        finished_at=progress.finished_at if progress else None,
     )
 
 
@@ -121,7 +121,7 @@ def issue(*, owner: str, classroom_id: int, holder: str) -> Certificate:
         raise Refused(_("You are not in this class. Nothing was changed."))
     standing = _standing(membership, records_of([owner]))
     if standing.certificate is not None:
-        if standing.certificate.revoked:
+        if standing.certificate.revoked_at:
             raise Refused(_("The certificate of this class was revoked. Ask your instructor."))
         return standing.certificate
     if not standing.lessons:
@@ -154,7 +154,7 @@ def _content(classroom: Classroom, lessons: Iterable[LessonResult]) -> dict[str,
                 "title": each.lesson.title,
                 "marks": [kind.value for kind in MarkKind if kind in each.marks],
                 "mastered": each.mastered,
-                "finished": formats.format_day(each.finished) if each.finished else "",
+                "finished": formats.format_day(each.finished_at) if each.finished_at else "",
             }
             for each in lessons
         ],
@@ -165,24 +165,24 @@ def delete(*, owner: str, certificate_id: UUID) -> None:
     """Delete a learner's own certificate, so that its link stops working. A revoked one stays, so that the
     learner cannot request it again.
     """
-    Certificate.objects.filter(pk=certificate_id, learner_id=owner, revoked=None).delete()
+    Certificate.objects.filter(pk=certificate_id, learner_id=owner, revoked_at=None).delete()
 
 
 def revoke(*, classroom: Classroom, certificate_id: UUID) -> None:
     """Revoke a certificate of the class. Its page then says so."""
-    Certificate.objects.filter(pk=certificate_id, classroom=classroom, revoked=None).update(
-        revoked=timezone.now()
+    Certificate.objects.filter(pk=certificate_id, classroom=classroom, revoked_at=None).update(
+        revoked_at=timezone.now()
     )
 
 
 def of_class(classroom: Classroom) -> QuerySet[Certificate]:
     """The certificates of a class, the latest first."""
-    return classroom.certificates.order_by("-issued")
+    return classroom.certificates.order_by("-issued_at")
 
 
 def of_owner(owner: str) -> QuerySet[Certificate]:
     """The certificates of this browser's learner, the latest first."""
-    return Certificate.objects.filter(learner_id=owner).order_by("-issued")
+    return Certificate.objects.filter(learner_id=owner).order_by("-issued_at")
 
 
 # Links

@@ -87,23 +87,23 @@ def _content(score: Score) -> dict[str, Any]:
     return {
         "scoreGiven": float(score.points),
         "scoreMaximum": score.assignment.points,
-        "activityProgress": "Completed" if score.finished or score.change else "InProgress",
+        "activityProgress": "Completed" if score.finished_at or score.change else "InProgress",
         "gradingProgress": "FullyGraded",  # an LMS may ignore the points otherwise
     }
 
 
 def send_soon(classroom: Classroom) -> None:
     """Compare the scores of the class with those in its LMS without the usual pause."""
-    ScoreSync.objects.filter(course__classroom=classroom).update(due=timezone.now())
+    ScoreSync.objects.filter(course__classroom=classroom).update(due_at=timezone.now())
 
 
 def compare_all_soon(class_id: int) -> None:
     """Like `send_soon`, after a change that `digests.py` may not notice."""
-    ScoreSync.objects.filter(course__classroom=class_id).update(due=timezone.now(), digests={})
+    ScoreSync.objects.filter(course__classroom=class_id).update(due_at=timezone.now(), digests={})
 
 
 @transaction.atomic
 def retry_now(classroom: Classroom) -> None:
     failed = ScoreDelivery.objects.filter(membership__classroom=classroom).exclude(state=ScoreDelivery.SENT)
-    failed.update(retry=timezone.now())
+    failed.update(retry_at=timezone.now())
     compare_all_soon(classroom.pk)

@@ -9,9 +9,9 @@ from django.utils import timezone
 from courses.models import Classroom, Extension, LineItem, ScoreChange
 
 SUMMARIES = (  # one query for each table, because joins would multiply the rows
-    (Max("learner__progress__progressed"), Count("learner__progress"), Sum("learner__progress__step")),
+    (Max("learner__progress__progressed_at"), Count("learner__progress"), Sum("learner__progress__step")),
     (Count("learner__predictions__is_right"),),
-    (Max("learner__exercise_attempts__passed"), Max("learner__exercise_attempts__solved")),
+    (Max("learner__exercise_attempts__passed_at"), Max("learner__exercise_attempts__solved_at")),
     (Count("learner__sittings"), Count("learner__sittings__share"), Sum("learner__sittings__share")),
 )
 
@@ -27,8 +27,8 @@ def digests_of(classroom: Classroom) -> dict[str, str]:
     common = [
         now.date(),
         classroom.grades_predictions,
-        *((each, each["due"] and each["due"] < now) for each in assigned.values()),
-        *assigned.values_list("exam__released", "exam__attempts"),
+        *((each, each["due_at"] and each["due_at"] < now) for each in assigned.values()),
+        *assigned.values_list("exam__released_at", "exam__attempts"),
         *LineItem.objects.filter(**in_class).order_by("pk").values_list(),
     ]
     own: dict[int, list[object]] = defaultdict(list)
@@ -38,6 +38,6 @@ def digests_of(classroom: Classroom) -> dict[str, str]:
     for pk, latest in ScoreChange.objects.filter(**in_class).values_list("membership").annotate(Max("pk")):
         own[pk].append(latest)
     for each in Extension.objects.filter(**in_class).order_by("pk"):
-        own[each.membership_id].append((each.assignment_id, each.due, each.due and each.due < now))
+        own[each.membership_id].append((each.assignment_id, each.due_at, each.due_at and each.due_at < now))
     shared = repr(common)
     return {str(pk): sha256(f"{shared}{facts}".encode()).hexdigest()[:16] for pk, facts in own.items()}

@@ -44,18 +44,18 @@ class Part:
     kind: str
     title: str
     is_earned: bool | None
-    earned: datetime | None
+    earned_at: datetime | None
     facts: tuple[Fact, ...]
 
     @property
     def message(self) -> str:
         """The whole text, for a cell of a spreadsheet."""
-        when = [f"{self.earned_text}."] if self.earned else []
+        when = [f"{self.earned_text}."] if self.earned_at else []
         return " ".join([*when, *(fact.message for fact in self.facts)])
 
     @property
     def earned_text(self) -> str:
-        return formats.format_time(self.earned) if self.earned else ""
+        return formats.format_time(self.earned_at) if self.earned_at else ""
 
 
 def marks_of(owner: str, lesson: Lesson, records: Records) -> tuple[Part, ...]:
@@ -75,8 +75,8 @@ def marks_of(owner: str, lesson: Lesson, records: Records) -> tuple[Part, ...]:
         Part(
             MASTERED,
             _("again, in a different cluster"),
-            mastery is not None and mastery.passed is not None,
-            mastery.passed if mastery else None,
+            mastery is not None and mastery.passed_at is not None,
+            mastery.passed_at if mastery else None,
             tuple(_mastered(key, records)),
         ),
     )
@@ -103,9 +103,9 @@ def parts_of_exercise(owner: str, slug: str) -> tuple[Part, ...]:
     if attempt is None:
         return ()
     times = (
-        (attempt.begun, _("First opened %(when)s.")),
-        (attempt.solution_seen, _("A solution was opened %(when)s.")),
-        (attempt.solved, _("A variant was solved without its solution %(when)s.")),
+        (attempt.started_at, _("First opened %(when)s.")),
+        (attempt.solution_seen_at, _("A solution was opened %(when)s.")),
+        (attempt.solved_at, _("A variant was solved without its solution %(when)s.")),
     )
     facts = [Fact(text % {"when": formats.format_time(when)}) for when, text in times if when]
     sandbox = practice.sandbox_of(attempt)
@@ -125,7 +125,7 @@ def _predicted(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
         yield Fact(_("No prediction was submitted."))
     else:
         faulted = records.faulted.get(key)
-        if faulted is not None and faulted < prediction.made:
+        if faulted is not None and faulted < prediction.created_at:
             yield Fact(_("Submitted after a fault for the whole class, before the learner's first action."))
         else:
             yield Fact(_("Submitted before the first action."))
@@ -152,7 +152,7 @@ def _predicted(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
 
 
 def _where_measured(measured: dict[str, Any]) -> dict[str, Any]:
-    """Where a prediction was decided. Empty for old rows, which did not store it."""
+    """Where a prediction was decided. Empty if that is not known, as for invented learners."""
     return {name: measured[name] for name in ("sandbox", "attempt", "branch", "at") if "attempt" in measured}
 
 
@@ -256,7 +256,7 @@ def _mastered(key: Key, records: Records) -> Iterator[Fact]:
         )
         % begun
     )
-    if mastery.passed is None:
+    if mastery.passed_at is None:
         yield Fact(_("Not passed yet."))
     elif mastery.sandbox:
         yield _where_passed(str(mastery.sandbox), mastery)
@@ -282,11 +282,11 @@ def _time(key: Key, records: Records) -> Iterator[Fact]:
         return
     spent = {
         "span": formats.format_duration(progress.active_seconds),
-        "opened": formats.format_time(progress.opened),
+        "opened": formats.format_time(progress.opened_at),
     }
     yield Fact(_("%(span)s active on the lesson's page; first opened %(opened)s.") % spent)
-    if progress.finished:
-        yield Fact(_("Finished %(when)s.") % {"when": formats.format_time(progress.finished)})
+    if progress.finished_at:
+        yield Fact(_("Finished %(when)s.") % {"when": formats.format_time(progress.finished_at)})
 
 
 def _attempts(key: Key, records: Records) -> Iterator[Fact]:

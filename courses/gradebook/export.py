@@ -103,7 +103,7 @@ def _changes(book: Gradebook) -> Sheet:
     )
     rows = [
         [
-            *(*_person(each.membership), title_of(each.assignment), each.made, each.author),
+            *(*_person(each.membership), title_of(each.assignment), each.created_at, each.author),
             *(
                 _number(each.before),
                 _("computed") if each.points is None else float(each.points),
@@ -133,7 +133,7 @@ def _details(book: Gradebook) -> Iterator[list[Value]]:
                     score.assignment.points,
                 ),
                 *(_percent(score.participation), _percent(score.correctness)),
-                *(score.finished, score.due, describe_delay(score.due, score.last_done)),
+                *(score.finished_at, score.due_at, describe_delay(score.due_at, score.last_done)),
                 *(float(score.late_deduction), _number(score.computed)),
                 *((score.change.author, score.change.reason) if score.change else (None, None)),
                 *(status.state, status.reason, *_lesson_details(score, records)),

@@ -204,7 +204,7 @@ def _back(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
 @require_safe
 def my_grades(request: HtmxRequest) -> HttpResponse:
     own = Membership.objects.filter(learner=known_owner(request.session) or "-").select_related("classroom")
-    classes = [_own_grades(each) for each in own.order_by("-joined")[:GRADED_CLASSES_SHOWN]]
+    classes = [_own_grades(each) for each in own.order_by("-joined_at")[:GRADED_CLASSES_SHOWN]]
     return render(request, "courses/gradebook/my_grades.html", {"classes": classes})
 
 

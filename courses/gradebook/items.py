@@ -13,7 +13,7 @@ from django.db.models import Min
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
-from courses.catalogue.challenges import PASS_SCORE, Challenge
+from courses.catalogue.challenges import Challenge
 from courses.catalogue.lesson import Block, Explain, Lesson, Predict, Quiz, Task
 from courses.catalogue.point import Point
 from courses.models import ChainAttempt, ExerciseAttempt, LessonProgress, Prediction, QuizAnswer, TaskPass
@@ -69,12 +69,12 @@ class Answer(NamedTuple):
 class LessonWork:
     """What one learner did in one lesson."""
 
-    progressed: datetime | None = None
-    finished: datetime | None = None
+    progressed_at: datetime | None = None
+    finished_at: datetime | None = None
     blocks: dict[str, dict[str, Any]] = field(default_factory=dict)
     prediction: tuple[datetime, bool | None] | None = None
     prediction_excused: bool = False
-    passed: datetime | None = None
+    passed_at: datetime | None = None
     with_class: bool = False
     quizzes: dict[str, Answer] = field(default_factory=dict)
     chain: Answer | None = None
@@ -89,31 +89,28 @@ def lesson_work(owners: Collection[str], lessons: Collection[str]) -> dict[tuple
         chosen = model.objects.filter(learner__in=owners, lesson__in=lessons)
         return ((found[row[:2]], row[2:]) for row in chosen.values_list("learner", "lesson", *names))
 
-    for work, row in rows(LessonProgress, "progressed", "finished", "blocks", "prediction_excused"):
-        work.progressed, work.finished, work.blocks, work.prediction_excused = row
-    for work, row in rows(Prediction, "made", "is_right"):
+    for work, row in rows(LessonProgress, "progressed_at", "finished_at", "blocks", "prediction_excused"):
+        work.progressed_at, work.finished_at, work.blocks, work.prediction_excused = row
+    for work, row in rows(Prediction, "created_at", "is_right"):
         work.prediction = row
-    for work, (passed, with_class) in rows(TaskPass, "passed", "with_class"):
-        if work.passed is None or passed < work.passed:
-            work.passed, work.with_class = passed, with_class
-    for work, (quiz, at, is_right, tries) in rows(QuizAnswer, "quiz", "answered", "is_right", "tries"):
+    for work, (passed, with_class) in rows(TaskPass, "passed_at", "with_class"):
+        if work.passed_at is None or passed < work.passed_at:
+            work.passed_at, work.with_class = passed, with_class
+    for work, (quiz, at, is_right, tries) in rows(QuizAnswer, "quiz", "answered_at", "is_right", "tries"):
         work.quizzes[quiz] = Answer(at if is_right else None, tries)
-    for work, (at, is_right, is_shown, tries, made) in rows(
-        ChainAttempt, "finished", "is_right", "is_shown", "tries", "made"
-    ):
+    for work, (at, tries, made) in rows(ChainAttempt, "finished_at", "tries", "created_at"):
         work.chain_made = made
-        # Rows of earlier releases have no time.
-        work.chain = Answer((at or work.passed) if is_right or is_shown else None, tries)
+        work.chain = Answer(at, tries)
     return dict(found)
 
 
 def lesson_items(lesson: Lesson, work: LessonWork, *, grades_predictions: bool) -> tuple[Item, ...]:
     """The items in the order of the lesson. What its author adds later does not lower a finished lesson."""
     items = _lesson_items(lesson, work, grades_predictions=grades_predictions)
-    if not work.finished:
+    if not work.finished_at:
         return tuple(items)
     # Who answers the quizzes before the cluster opens can finish without the cards.
-    had_cards = work.chain_made is not None and work.chain_made <= work.finished
+    had_cards = work.chain_made is not None and work.chain_made <= work.finished_at
     cards = lesson.explain.ask if lesson.explain and had_cards else None
     return tuple(item for item in items if item.at or item.title is PREDICTION or item.title is cards)
 
@@ -124,10 +121,10 @@ def _lesson_items(lesson: Lesson, work: LessonWork, *, grades_predictions: bool)
             if work.prediction or not (work.prediction_excused or work.with_class):
                 yield _prediction(work, is_graded=grades_predictions)
         elif isinstance(part, Task):
-            yield _task(work.passed, WITH_CLASS if work.with_class else SOLVED)
+            yield _task(work.passed_at, WITH_CLASS if work.with_class else SOLVED)
         elif isinstance(part, Quiz):
             yield _question(part.ask, work.quizzes.get(part.name))
-        elif isinstance(part, Explain) and (work.chain or not work.passed):  # some histories have no chain
+        elif isinstance(part, Explain) and (work.chain or not work.passed_at):  # some histories have no chain
             yield _question(part.ask, work.chain)
         elif isinstance(part, Block):
             yield from _block(part, work)
@@ -158,24 +155,19 @@ def _question(ask: str, answer: Answer | None) -> Item:
 
 
 def _block(block: Block, work: LessonWork) -> Iterator[Item]:
-    state, at = work.blocks.get(block.key, {}), None
-    if "done_at" in state:
-        at = datetime.fromisoformat(state["done_at"])
-    elif state.get("is_done"):  # by an earlier release
-        at = work.finished or work.progressed
+    state = work.blocks.get(block.key, {})
+    at = datetime.fromisoformat(state["done_at"]) if "done_at" in state else None
     if isinstance(block, Challenge):
-        yield Item(DESIGN, SOLVED if at else OPEN, TASK_WEIGHT, at, tuple(_improvements(state, at)))
+        yield Item(DESIGN, SOLVED if at else OPEN, TASK_WEIGHT, at, tuple(_improvements(state)))
     elif not isinstance(block, Point):
         yield Item(TOUR, DONE if at else OPEN, 0, at)
     elif at is None or "tries" in state:  # otherwise the learner's solution led past the question
         yield _question(block.ask, Answer(at, state.get("tries", 0)))
 
 
-def _improvements(state: dict[str, Any], done: datetime | None) -> Iterator[tuple[datetime, float]]:
+def _improvements(state: dict[str, Any]) -> Iterator[tuple[datetime, float]]:
     """What each better design added. One that misses a goal earns nothing."""
     records = [(datetime.fromisoformat(at), score) for at, score in state.get("records", ())]
-    if done and not records:  # by an earlier release
-        records = [(done, max(PASS_SCORE, state.get("best", {}).get("score", 0)))]
     best = 0
     for at, score in records:
         if (counted := min(score, 100)) > best:
@@ -188,7 +180,7 @@ def exercise_items(owners: Collection[str], slugs: Collection[str]) -> dict[tupl
     rows = (
         ExerciseAttempt.objects.filter(learner__in=owners, exercise__in=slugs, exam=None)
         .values_list("learner", "exercise")
-        .annotate(Min("passed"), Min("solved"), Min("solution_seen"))
+        .annotate(Min("passed_at"), Min("solved_at"), Min("solution_seen_at"))
     )
     return {(owner, slug): exercise_item(passed, solved, seen) for owner, slug, passed, solved, seen in rows}
 

@@ -60,10 +60,10 @@ def records_of(owners: Sequence[str], lesson: str = "") -> Records:
     for progress in LessonProgress.objects.filter(**filters):
         records.progress[progress.learner_id, progress.lesson] = progress
     for mark in Mark.objects.filter(**filters):
-        records.marks[mark.learner_id, mark.lesson][mark.kind] = mark.earned
+        records.marks[mark.learner_id, mark.lesson][mark.kind] = mark.earned_at
     for prediction in Prediction.objects.filter(**filters):
         records.predictions[prediction.learner_id, prediction.lesson] = prediction
-    for passed in TaskPass.objects.filter(**filters).order_by("-passed"):
+    for passed in TaskPass.objects.filter(**filters).order_by("-passed_at"):
         records.passes[passed.learner_id, passed.lesson] = passed
     for answer in QuizAnswer.objects.filter(**filters).order_by("pk"):
         records.answers[answer.learner_id, answer.lesson].append(answer)
@@ -72,8 +72,8 @@ def records_of(owners: Sequence[str], lesson: str = "") -> Records:
     for mastery in Mastery.objects.filter(**filters):
         records.masteries[mastery.learner_id, mastery.lesson] = mastery
     outcomes = FaultOutcome.objects.filter(membership__learner__in=list(owners), state=FaultOutcome.DONE)
-    for owner, number, made in outcomes.order_by("-fault__made").values_list(
-        "membership__learner", "fault__lesson", "fault__made"
+    for owner, number, made in outcomes.order_by("-fault__created_at").values_list(
+        "membership__learner", "fault__lesson", "fault__created_at"
     ):
         records.faulted[owner, number] = made
     records.helped = sandboxes.instructor_commands(owners)

@@ -38,7 +38,7 @@ class Score:
     change: ScoreChange | None
     items: tuple[Item, ...] = ()
     is_begun: bool = False
-    finished: datetime | None = None
+    finished_at: datetime | None = None
     participation: float = 0
     correctness: float | None = None
     earned: Decimal | None = None
@@ -56,8 +56,8 @@ class Score:
         return _rounded(float(self.change.points) * possible / (self.change.possible or possible or 1))
 
     @property
-    def due(self) -> datetime | None:
-        return self.dates.due
+    def due_at(self) -> datetime | None:
+        return self.dates.due_at
 
     @property
     def last_done(self) -> datetime | None:
@@ -65,7 +65,7 @@ class Score:
 
     @property
     def is_late(self) -> bool:
-        due = self.due
+        due = self.due_at
         return due is not None and any(item.at and item.at > due for item in self.items)
 
     @property
@@ -108,7 +108,7 @@ class Scores:
 
 def is_released(assignment: Assignment) -> bool:
     """Whether learners may know their results at this moment."""
-    released = ClassExam.objects.filter(assignment=assignment).exclude(released=None)
+    released = ClassExam.objects.filter(assignment=assignment).exclude(released_at=None)
     return assignment.kind != Assignment.EXAM or released.exists()
 
 
@@ -128,7 +128,7 @@ def scores_of(
     results = results_of(exams, members)
     released = set(
         ClassExam.objects.filter(assignment__in=exams)
-        .exclude(released=None)
+        .exclude(released_at=None)
         .values_list("assignment", flat=True)
     )
     extensions = extensions_of(classroom)
@@ -142,13 +142,13 @@ def scores_of(
         score = Score(member, assignment, effective(assignment, extensions.get(key)), changes.get(key))
         if lesson := lessons.get(assignment.lesson):
             done = work.get((member.learner_id, lesson.number)) or LessonWork()
-            score.is_begun, score.finished = done.progressed is not None, done.finished
+            score.is_begun, score.finished_at = done.progressed_at is not None, done.finished_at
             _score_items(
                 score, items.lesson_items(lesson, done, grades_predictions=classroom.grades_predictions), now
             )
         elif assignment.exercise:
             item = exercises.get((member.learner_id, assignment.exercise))
-            score.is_begun, score.finished = item is not None, item.at if item else None
+            score.is_begun, score.finished_at = item is not None, item.at if item else None
             _score_items(score, (item or items.exercise_item(),), now)
         elif assignment.kind == Assignment.EXAM:
             score.is_released = assignment.pk in released
@@ -160,7 +160,7 @@ def scores_of(
 
 def _score_items(score: Score, found: tuple[Item, ...], now: datetime) -> None:
     score.items = found
-    score.is_overdue = score.finished is None and score.due is not None and score.due < now
+    score.is_overdue = score.finished_at is None and score.due_at is not None and score.due_at < now
     score.participation, score.correctness = _shares(found, lambda at: 1)
     if score.participation or score.is_overdue:
         score.earned = score.computed = _points(score, score.participation, score.correctness)
@@ -170,11 +170,11 @@ def _score_items(score: Score, found: tuple[Item, ...], now: datetime) -> None:
 
 def _score_exam(score: Score, result: Result | None, now: datetime) -> None:
     if result is None:
-        score.is_overdue = score.due is not None and score.due < now
+        score.is_overdue = score.due_at is not None and score.due_at < now
         score.correctness = 0
     else:
         score.exam, score.is_begun, score.participation = result, True, 1
-        score.finished, score.correctness = result.finished, result.share
+        score.finished_at, score.correctness = result.finished_at, result.share
     if score.correctness is not None and (result or score.is_overdue):
         score.earned = score.computed = _rounded(score.assignment.points * score.correctness)
 

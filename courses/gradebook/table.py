@@ -58,7 +58,7 @@ class Table:
         for assignment in scores.assignments:
             column = scores.of_assignment(assignment)
             self.columns.append(
-                Column(assignment, total_of(column), sum(bool(one.finished) for one in column))
+                Column(assignment, total_of(column), sum(bool(one.finished_at) for one in column))
             )
         self.rows = [
             Row(member, total_of(row), mark_safe("".join(map(self._cell, row))))
@@ -89,7 +89,7 @@ class Table:
             "is-sent": state == ScoreDelivery.SENT,
             "is-waiting": state == ScoreDelivery.WAITING,
             "is-refused": state == ScoreDelivery.REFUSED,
-            "is-low": share is not None and share < LOW_SHARE and score.finished is not None,
+            "is-low": share is not None and share < LOW_SHARE and score.finished_at is not None,
         }
         classes = [name for name, is_set in flags.items() if is_set]
         facts = [self._no_score] if score.points is None else []

@@ -44,7 +44,7 @@ def behind_in(work: ClassWork, now: datetime) -> list[Behind]:
     found = [
         Behind(each, reasons[each.learner_id])
         for each in work.scores.memberships
-        if each.last_visit and each.learner_id in reasons
+        if each.last_visited_at and each.learner_id in reasons
     ]
     return sorted(found, key=lambda each: -sum(reason.weight for reason in each.reasons))
 
@@ -52,9 +52,9 @@ def behind_in(work: ClassWork, now: datetime) -> list[Behind]:
 def _overdue(work: ClassWork, now: datetime) -> Found:
     for member in work.scores.memberships:
         overdue = [each for each in work.scores.of_learner(member) if state_of(each) == "overdue"]
-        if not overdue or member.last_visit is None:
+        if not overdue or member.last_visited_at is None:
             continue
-        if (days := (now - member.last_visit).days) >= AWAY_DAYS:
+        if (days := (now - member.last_visited_at).days) >= AWAY_DAYS:
             message = _("Last here %(days)d days ago") % {"days": days}
             yield member.learner_id, Reason("away", _("Away"), message)
         message = title_of(overdue[-1].assignment)
@@ -67,8 +67,8 @@ def _stuck(work: ClassWork) -> Found:
     """Only the last such item of each learner."""
     found = {}
     for subject in work.subjects:
-        settled = {owner for owner, effort in subject.efforts.items() if effort.finished}
-        settled |= {each.membership.learner_id for each in subject.scores if each.finished or each.change}
+        settled = {owner for owner, effort in subject.efforts.items() if effort.finished_at}
+        settled |= {each.membership.learner_id for each in subject.scores if each.finished_at or each.change}
         for item in subject.all_items:
             for owner, count in item.failures.items():
                 if count >= STUCK_FAILURES and owner not in item.solved and owner not in settled:
@@ -94,7 +94,7 @@ def _often_wrong(work: ClassWork) -> Found:
 def _low_in_exams(work: ClassWork) -> Found:
     for exam in (each for each in work.scores.assignments if each.kind == Assignment.EXAM):
         for score in work.scores.of_assignment(exam):
-            if score.finished and score.points is not None and score.points < EXAM_SHARE_MIN * exam.points:
+            if score.finished_at and score.points is not None and score.points < EXAM_SHARE_MIN * exam.points:
                 values = {"percent": 100 * score.points / exam.points, "title": exam.title}
                 message = _("%(percent)d%% of the points in %(title)s") % values
                 yield score.membership.learner_id, Reason("low", _("Exam"), message)

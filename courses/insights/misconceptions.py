@@ -24,7 +24,7 @@ ONCE, AGAIN, REVIEWED, LEARNED = "once", "again", "reviewed", "learned"
 
 class Period(NamedTuple):
     label: str
-    starts: datetime
+    starts_at: datetime
 
 
 @dataclass(slots=True)
@@ -52,26 +52,26 @@ class Misconception:
 
 def periods_of(work: ClassWork, now: datetime) -> list[Period]:
     """The weeks of the term, or else calendar weeks since the first try, in the current time zone."""
-    periods = [Period(str(each.number), each.starts) for each in work.weeks if each.starts]
+    periods = [Period(str(each.number), each.starts_at) for each in work.weeks if each.starts_at]
     if not periods and work.tries:
         today = timezone.localtime(now).replace(hour=0, minute=0, second=0, microsecond=0)
         mondays = [today - timedelta(days=today.weekday(), weeks=back) for back in range(PERIODS_SHOWN)]
-        first = min(now, work.tries[0].made) - timedelta(weeks=1)
+        first = min(now, work.tries[0].created_at) - timedelta(weeks=1)
         periods = [
             Period(date_format(each, "j M"), each) for each in mondays if each > first or each is mondays[0]
         ]
-    return sorted(periods, key=lambda each: each.starts)[-PERIODS_SHOWN:]
+    return sorted(periods, key=lambda each: each.starts_at)[-PERIODS_SHOWN:]
 
 
 def misconceptions_in(work: ClassWork, periods: Sequence[Period]) -> list[Misconception]:
     """Those that most learners still have come first. One who was wrong again counts twice."""
     found: dict[str, Misconception] = {}
-    ends = [each.starts for each in periods[1:]]
+    ends = [each.starts_at for each in periods[1:]]
     for tried in work.tries:
         item, owner = work.items[tried.subject, tried.question], tried.learner
         if not tried.is_review and item.first[owner] is not tried:
             continue
-        period = bisect_right(ends, tried.made)
+        period = bisect_right(ends, tried.created_at)
         if tried.is_right:
             for tag in item.misconceptions:
                 if tag in found and found[tag].is_held_by(owner):

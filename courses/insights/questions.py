@@ -36,7 +36,7 @@ class Tried(NamedTuple):
     answer: str
     misconception: str
     seconds: int | None
-    made: datetime
+    created_at: datetime
 
 
 class WrongAnswer(NamedTuple):
@@ -164,7 +164,7 @@ def _ranges(question: Question, wrong: Iterable[Tried]) -> Iterator[WrongAnswer]
 
 def tries_of(owners: Collection[str]) -> list[Tried]:
     """All tries of these learners, the oldest first."""
-    rows = Try.objects.filter(learner__in=owners).order_by("made", "pk")
+    rows = Try.objects.filter(learner__in=owners).order_by("created_at", "pk")
     return list(map(Tried._make, rows.values_list(*Tried._fields)))
 
 

@@ -34,8 +34,8 @@ class Effort(NamedTuple):
 
     hints: int
     seconds: int = 0
-    opened: datetime | None = None
-    finished: datetime | None = None
+    opened_at: datetime | None = None
+    finished_at: datetime | None = None
 
 
 class Segment(NamedTuple):
@@ -76,12 +76,16 @@ class Subject:
     def percent(self) -> int | None:
         if self.key:
             return questions.percent_right(self.tested)
-        shares = [each.correctness for each in self.scores if each.finished and each.correctness is not None]
+        shares = [
+            each.correctness for each in self.scores if each.finished_at and each.correctness is not None
+        ]
         return round(100 * mean(shares)) if shares else None
 
     @property
     def time(self) -> str:
-        return questions.median_time(each.seconds or None for each in self.efforts.values() if each.finished)
+        return questions.median_time(
+            each.seconds or None for each in self.efforts.values() if each.finished_at
+        )
 
     @property
     def hinted(self) -> int:
@@ -91,7 +95,7 @@ class Subject:
     def states(self) -> Counter[str]:
         if self.assignment:
             return Counter(map(state_of, self.scores))
-        done = sum(each.finished is not None for each in self.efforts.values())
+        done = sum(each.finished_at is not None for each in self.efforts.values())
         return Counter(done=done, open=self.learners - done)
 
     @property
@@ -105,7 +109,7 @@ class Subject:
 
 def state_of(score: Score) -> str:
     """A key of STATES. Work is no longer overdue once an instructor has set its score."""
-    if score.finished or score.change:
+    if score.finished_at or score.change:
         return "late" if score.is_late else "done"
     return "overdue" if score.is_overdue else "open"
 
@@ -140,8 +144,10 @@ class ClassWork:
 def work_of(classroom: Classroom, members: Sequence[Membership], now: datetime, only: str = "") -> ClassWork:
     """With `only`, that subject is always included, and no other one gets scores and efforts."""
     owners, planned = [each.learner_id for each in members], list(classroom.weeks.all())
-    weeks = [each for each in planned if not each.starts or each.starts <= now]
-    started = [each for each in assignments.of_class(classroom) if not each.starts or each.starts <= now]
+    weeks = [each for each in planned if not each.starts_at or each.starts_at <= now]
+    started = [
+        each for each in assignments.of_class(classroom) if not each.starts_at or each.starts_at <= now
+    ]
     scores = scores_of(
         classroom, members, [each for each in started if only in ("", each.lesson or each.exercise)]
     )
@@ -163,7 +169,7 @@ def work_of(classroom: Classroom, members: Sequence[Membership], now: datetime, 
     for tried in tries:
         if not tried.is_review:
             items[tried.subject, tried.question].add(tried)
-    needed = max(1, UNASSIGNED_SHARE_MIN * sum(each.last_visit is not None for each in members))
+    needed = max(1, UNASSIGNED_SHARE_MIN * sum(each.last_visited_at is not None for each in members))
     subjects += [
         each
         for each in lessons.values()
@@ -196,7 +202,9 @@ def _assigned(assignment: Assignment, lessons: dict[str, Subject], scores: Score
 
 def _add_efforts(subjects: dict[str, Subject], owners: Sequence[str]) -> None:
     progress = LessonProgress.objects.filter(learner__in=owners, lesson__in=subjects)
-    for row in progress.values_list("lesson", "learner", "hints", "active_seconds", "opened", "finished"):
+    for row in progress.values_list(
+        "lesson", "learner", "hints", "active_seconds", "opened_at", "finished_at"
+    ):
         subjects[row[0]].efforts[row[1]] = Effort(*row[2:])
     attempts = ExerciseAttempt.objects.filter(learner__in=owners, exercise__in=subjects, exam=None)
     for slug, owner, hints in attempts.values_list("exercise", "learner").annotate(Max("hints")):
@@ -205,9 +213,9 @@ def _add_efforts(subjects: dict[str, Subject], owners: Sequence[str]) -> None:
 
 def _week_of(subject: Subject, weeks: Sequence[Week], now: datetime) -> Week | None:
     """The week for a subject that has none: that in which the class worked on it."""
-    opened = sorted(each.opened for each in subject.efforts.values() if each.opened)
-    when = opened[len(opened) // 2] if opened else (subject.assignment and subject.assignment.due) or now
-    return next((each for each in reversed(weeks) if not each.starts or each.starts <= when), None)
+    opened = sorted(each.opened_at for each in subject.efforts.values() if each.opened_at)
+    when = opened[len(opened) // 2] if opened else (subject.assignment and subject.assignment.due_at) or now
+    return next((each for each in reversed(weeks) if not each.starts_at or each.starts_at <= when), None)
 
 
 def to_repeat(subjects: Iterable[Subject]) -> list[tuple[Subject, Item]]:

@@ -56,7 +56,7 @@ def overview(request: HttpRequest, class_id: int) -> HttpResponse:
         "repeats": subjects.to_repeat(shown),
         "behind": learners[:LEARNERS_SHOWN],
         "more_behind": learners[LEARNERS_SHOWN:],
-        "absent": [each for each in work.scores.memberships if each.last_visit is None],
+        "absent": [each for each in work.scores.memberships if each.last_visited_at is None],
         "week_rows": [_week_row(work, week) for week in work.weeks],
         "states": subjects.STATES,
     }
@@ -85,7 +85,7 @@ def subject_page(request: HttpRequest, class_id: int, subject: str) -> HttpRespo
 def ask_again(request: HttpRequest, class_id: int) -> HttpResponse:
     """Put a quiz at the beginning of the next week's plan."""
     classroom = own_class_or_404(request, class_id)
-    week = classroom.weeks.filter(starts__gt=timezone.now()).first()
+    week = classroom.weeks.filter(starts_at__gt=timezone.now()).first()
     lesson = catalogue.current().numbered(request.POST.get("lesson", ""))
     items = {each.key: each for each in questions.items_in(lesson) if each.is_askable} if lesson else {}
     item = items.get(request.POST.get("item", ""))

@@ -126,5 +126,8 @@ def _need(progress: LessonProgress, actions: Iterable[LearnerAction]) -> needs.N
     """Actions since the learner's last progress count as new."""
     of_lesson = [action for action in actions if action.lesson == progress.lesson]
     return needs.find_need(
-        [needs.Action(action.kind, action.of, action.done > progress.progressed) for action in of_lesson]
+        [
+            needs.Action(action.kind, action.of, action.done_at > progress.progressed_at)
+            for action in of_lesson
+        ]
     )

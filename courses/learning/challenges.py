@@ -109,7 +109,7 @@ def save_test(
         if score >= PASS_SCORE and all(best > other for _at, other in records):
             new["records"] = [*records, (timezone.now().isoformat(), best)]
     unmet = next(iter(new["broken"]), "The design reaches all goals.")
-    tries.add(owner, lesson.number, challenge.key, Choice(unmet, new["is_done"]), since=row.opened)
+    tries.add(owner, lesson.number, challenge.key, Choice(unmet, new["is_done"]), since=row.opened_at)
     progress.save_block(owner=owner, lesson=lesson, block=challenge, **new)
 
 

@@ -72,7 +72,7 @@ def solved(owner: str, lesson: Lesson, *, is_again: bool = False) -> Solved | No
     """
     if lesson.incident is None:
         return None
-    rows = Mastery.objects.exclude(passed=None) if is_again else TaskPass.objects.all()
+    rows = Mastery.objects.exclude(passed_at=None) if is_again else TaskPass.objects.all()
     return rows.filter(learner_id=owner, lesson=lesson.number).exclude(at=None).first()
 
 

@@ -32,6 +32,6 @@ def grade_test(*, owner: str, module: Module, answers: Sequence[tuple[Lesson, Ch
     if not wrong:
         learner, _is_new = Learner.objects.get_or_create(id=owner)
         KnownModule.objects.get_or_create(
-            learner=learner, module=module.slug, defaults={"tested": timezone.now()}
+            learner=learner, module=module.slug, defaults={"tested_at": timezone.now()}
         )
     return [lesson for lesson in module.lessons if lesson.number in wrong]

@@ -35,7 +35,7 @@ class Standing:
 
     @property
     def is_passed(self) -> bool:
-        return self.mastery is not None and self.mastery.passed is not None
+        return self.mastery is not None and self.mastery.passed_at is not None
 
 
 def standing_of(owner: str, lesson: Lesson) -> Standing:
@@ -61,7 +61,7 @@ def begin(*, owner: str, lesson: Lesson) -> Mastery:
         )
     learner = Learner.objects.select_for_update().get(pk=owner)
     mastery = mastery_of(owner, lesson)
-    if mastery is not None and mastery.passed is not None:
+    if mastery is not None and mastery.passed_at is not None:
         return mastery
     attempts = mastery.attempts + 1 if mastery else 1
     if attempts > MASTERY_ATTEMPTS_MAX:
@@ -88,8 +88,8 @@ def record_pass(*, owner: str, lesson: Lesson, sandbox: UUID, position: Position
     once.
     """
     changed = Mastery.objects.filter(
-        learner_id=owner, lesson=lesson.number, sandbox=sandbox, passed=None
-    ).update(passed=timezone.now(), **(asdict(position) if position else {}))
+        learner_id=owner, lesson=lesson.number, sandbox=sandbox, passed_at=None
+    ).update(passed_at=timezone.now(), **(asdict(position) if position else {}))
     if changed:
         classrooms = list(Learner.objects.get(pk=owner).memberships.values_list("classroom_id", flat=True))
         transaction.on_commit(lambda: notices.refresh_consoles(classrooms))

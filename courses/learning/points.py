@@ -41,7 +41,7 @@ def answer(*, owner: str, lesson: Lesson, point: Point, shape: str) -> None:
     if saved.get("is_done") or shape not in saved.get("among", ()) or shape == saved.get("picked"):
         return
     is_right, count = shape in saved["right"], saved.get("tries", 0) + 1
-    since = progress.open_lesson(owner=owner, lesson=lesson).progressed
+    since = progress.open_lesson(owner=owner, lesson=lesson).progressed_at
     tries.add(owner, lesson.number, point.key, Choice(shapes.name_of(shape), is_right), since=since)
     outcome = "right" if is_right else "wrong"
     activity.add(learner_id=owner, lesson=lesson.number, kind="answer", of=f"{point.name} {outcome}")

@@ -117,7 +117,7 @@ def open_lesson(*, owner: str, lesson: Lesson) -> LessonProgress:
     progress, is_new = LessonProgress.objects.get_or_create(
         learner=learner,
         lesson=lesson.number,
-        defaults={"progressed": timezone.now(), "step": _facts(lesson).step},
+        defaults={"progressed_at": timezone.now(), "step": _facts(lesson).step},
     )
     if is_new:
         _notify_classes(owner)
@@ -295,16 +295,16 @@ def block_data(owner: str, lesson: Lesson, block: Block) -> dict[str, Any]:
 def save_tour_step(*, owner: str, lesson: Lesson, tour: Block, step: int) -> None:
     """Remember where the learner is in a tour. A tour has no socket, so its steps also measure the time."""
     progress, now = open_lesson(owner=owner, lesson=lesson), timezone.now()
-    spent = min(round((now - progress.progressed).total_seconds()), TOUR_STEP_SECONDS_MAX)
+    spent = min(round((now - progress.progressed_at).total_seconds()), TOUR_STEP_SECONDS_MAX)
     LessonProgress.objects.filter(pk=progress.pk).update(
-        progressed=now, active_seconds=F("active_seconds") + max(spent, 0)
+        progressed_at=now, active_seconds=F("active_seconds") + max(spent, 0)
     )
     save_block(owner=owner, lesson=lesson, block=tour, is_done=False, step=step)
 
 
 def _are_done(progress: LessonProgress, blocks: Sequence[Block]) -> bool:
     """A finished lesson stays finished if its author adds a block."""
-    return progress.finished is not None or all(
+    return progress.finished_at is not None or all(
         progress.blocks.get(block.key, {}).get("is_done") for block in blocks
     )
 
@@ -338,11 +338,11 @@ def check_cards(*, owner: str, lesson: Lesson, question: int, order: Sequence[in
     mistake = first_mistake(attempt.cards, order)
     attempt.is_right = mistake is None
     if attempt.is_right:
-        attempt.finished = attempt.finished or timezone.now()
+        attempt.finished_at = attempt.finished_at or timezone.now()
     attempt.save()
     progress = open_lesson(owner=owner, lesson=lesson)
     given = Choice("" if mistake is None else attempt.cards[mistake]["message"], attempt.is_right)
-    tries.add(owner, lesson.number, tries.CARDS, given, since=progress.progressed)
+    tries.add(owner, lesson.number, tries.CARDS, given, since=progress.progressed_at)
     _record_try(progress, lesson, is_progress=attempt.is_right or attempt.tries == 1)
     return Recorded(attempt, is_new=True)
 
@@ -353,7 +353,7 @@ def show_solution(*, owner: str, lesson: Lesson) -> bool:
     attempt = ChainAttempt.objects.filter(learner_id=owner, lesson=lesson.number).first()
     if attempt is None or attempt.tries < TRIES_BEFORE_SOLUTION or attempt.is_right or attempt.is_shown:
         return False
-    attempt.is_shown, attempt.finished = True, timezone.now()
+    attempt.is_shown, attempt.finished_at = True, timezone.now()
     attempt.save()
     _advance(open_lesson(owner=owner, lesson=lesson), lesson)
     return True
@@ -386,19 +386,19 @@ def open_hint(*, owner: str, lesson: Lesson) -> bool:
     if progress.hints >= len(hints) or seconds_until_hint(progress, hints) > 0:
         return False
     progress.hints += 1
-    progress.hint_opened = timezone.now()
+    progress.hint_opened_at = timezone.now()
     progress.save()
     return True
 
 
 def seconds_until_hint(progress: LessonProgress | None, hints: tuple[Hint, ...]) -> int:
     """Seconds until the next hint opens by itself; 0 if it can be opened now."""
-    if progress is None or progress.hints == 0 or progress.hint_opened is None:
+    if progress is None or progress.hints == 0 or progress.hint_opened_at is None:
         return 0
     last = hints[min(progress.hints, len(hints)) - 1]
     if not last.look or last.look in progress.looked:
         return 0
-    opens = progress.hint_opened + timedelta(seconds=HINT_WAIT_SECONDS)
+    opens = progress.hint_opened_at + timedelta(seconds=HINT_WAIT_SECONDS)
     return max(0, round((opens - timezone.now()).total_seconds()))
 
 
@@ -411,7 +411,7 @@ def answer_quiz(*, owner: str, lesson: Lesson, quiz: Quiz, choice: int) -> Recor
         "choice": chosen.text,
         "is_right": chosen.is_right,
         "misconception": chosen.misconception,
-        "answered": timezone.now(),
+        "answered_at": timezone.now(),
     }
     answer, is_new = QuizAnswer.objects.get_or_create(
         learner_id=progress.learner_id, lesson=lesson.number, quiz=quiz.name, defaults=fields
@@ -423,7 +423,7 @@ def answer_quiz(*, owner: str, lesson: Lesson, quiz: Quiz, choice: int) -> Recor
         answer.save()
         is_new = True
     if is_new:
-        tries.add(owner, lesson.number, tries.quiz_key(quiz), chosen, since=progress.progressed)
+        tries.add(owner, lesson.number, tries.quiz_key(quiz), chosen, since=progress.progressed_at)
         outcome = "right" if chosen.is_right else "wrong"
         activity.add(learner_id=owner, lesson=lesson.number, kind="answer", of=f"{quiz.name} {outcome}")
         _record_try(progress, lesson, is_progress=chosen.is_right or answer.tries == 1)
@@ -495,10 +495,10 @@ def _advance(progress: LessonProgress, lesson: Lesson) -> None:
     for kind, is_earned in facts.marks.items():
         if is_earned and kind not in rows.marks:
             Mark.objects.get_or_create(learner_id=progress.learner_id, lesson=lesson.number, kind=kind)
-    progress.progressed = timezone.now()
+    progress.progressed_at = timezone.now()
     progress.step = facts.step
-    if progress.step == Step.DONE and progress.finished is None:
-        progress.finished = progress.progressed
+    if progress.step == Step.DONE and progress.finished_at is None:
+        progress.finished_at = progress.progressed_at
     progress.need = activity.need_of(progress)
     progress.save()
     _notify_classes(progress.learner_id)
@@ -564,7 +564,7 @@ def _facts(
     """A step that the lesson does not have counts as done."""
     done = {
         Step.PREDICT: predicted or closed or lesson.predict is None,
-        Step.BREAK: checked or acted or not lesson.has_act,
+        Step.ACT: checked or acted or not lesson.has_act,
         Step.WATCH: checked or not lesson.has_act,
         Step.EXPLAIN: explained or shown or not lesson.has_questions,
     }

@@ -36,7 +36,7 @@ from courses.models import (
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 
-STRIP = (Step.PREDICT, Step.BREAK, Step.WATCH, Step.EXPLAIN, Step.CHECK)
+STRIP = (Step.PREDICT, Step.ACT, Step.WATCH, Step.EXPLAIN, Step.CHECK)
 
 
 @dataclass(frozen=True, slots=True)
@@ -284,13 +284,13 @@ class RaisedHand:
     at: int
     of: str
     message: str
-    raised: datetime
+    raised_at: datetime
 
 
 @dataclass(frozen=True, slots=True)
 class LearnerRow:
-    """One learner of a class. `lesson` is the latest one; `progressed` is None before the first. `need` says
-    what help the latest actions suggest. `misconceptions` are tags, the most telling first.
+    """One learner of a class. `lesson` is the latest one; `progressed_at` is None before the first. `need`
+    says what help the latest actions suggest. `misconceptions` are tags, the most telling first.
 
     `nickname` is the real name if the roster has one, so rows are not for the projector.
     """
@@ -300,7 +300,7 @@ class LearnerRow:
     nickname: str
     lesson: Lesson | None
     step: Step | None
-    progressed: datetime | None
+    progressed_at: datetime | None
     misconceptions: tuple[str, ...]
     prediction: str
     hand: RaisedHand | None = None
@@ -336,7 +336,7 @@ class _Latest:
 
     number: str
     step: int
-    progressed: datetime
+    progressed_at: datetime
     need: dict[str, Any]
 
 
@@ -354,12 +354,14 @@ class _Answers:
 
 
 def memberships_of(owner: str) -> list[Membership]:
-    return list(Membership.objects.filter(learner_id=owner).select_related("classroom").order_by("-joined"))
+    return list(
+        Membership.objects.filter(learner_id=owner).select_related("classroom").order_by("-joined_at")
+    )
 
 
 def steps_of(owner: str) -> dict[str, Step]:
     """The step of this browser's learner in each lesson, by number, the latest lesson first."""
-    rows = LessonProgress.objects.filter(learner_id=owner).order_by("-progressed")
+    rows = LessonProgress.objects.filter(learner_id=owner).order_by("-progressed_at")
     return {lesson: Step(step) for lesson, step in rows.values_list("lesson", "step")}
 
 
@@ -418,7 +420,7 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
     return StripState(
         is_new=not is_begun,
         step=facts.step,
-        done=frozenset(step for step in STRIP if facts.done[step] and (step != Step.BREAK or is_finished)),
+        done=frozenset(step for step in STRIP if facts.done[step] and (step != Step.ACT or is_finished)),
         prediction=prediction,
         scores=tuple(
             score_of(question, prediction)
@@ -529,19 +531,19 @@ def class_rows(classroom: Classroom) -> list[LearnerRow]:
 
 def _latest(classroom: Classroom) -> dict[str, _Latest]:
     """The latest lesson of each learner."""
-    own = LessonProgress.objects.filter(learner=OuterRef("learner")).order_by("-progressed", "-pk")
+    own = LessonProgress.objects.filter(learner=OuterRef("learner")).order_by("-progressed_at", "-pk")
     last = classroom.memberships.values(last=Subquery(own.values("pk")[:1]))
     rows = LessonProgress.objects.filter(pk__in=last)
-    values = rows.values_list("learner_id", "lesson", "step", "progressed", "need")
+    values = rows.values_list("learner_id", "lesson", "step", "progressed_at", "need")
     return {learner_id: _Latest(*fields) for learner_id, *fields in values}
 
 
 def _hands(classroom: Classroom) -> dict[int, RaisedHand]:
     """The raised hands, by membership."""
-    raised = Hand.objects.filter(membership__classroom=classroom, lowered=None)
+    raised = Hand.objects.filter(membership__classroom=classroom, lowered_at=None)
     return {
         hand.membership_id: RaisedHand(
-            hand.pk, str(hand.sandbox), hand.branch, hand.at, hand.of, hand.message, hand.raised
+            hand.pk, str(hand.sandbox), hand.branch, hand.at, hand.of, hand.message, hand.raised_at
         )
         for hand in raised
     }
@@ -551,7 +553,7 @@ def _answers(classroom: Classroom, latest: dict[str, _Latest]) -> _Answers:
     result = _Answers()
     numbers = {each.number for each in latest.values()}
     here = {"learner__memberships__classroom": classroom, "lesson__in": numbers}
-    answers = QuizAnswer.objects.filter(**here, is_right=False).order_by("answered")
+    answers = QuizAnswer.objects.filter(**here, is_right=False).order_by("answered_at")
     for owner, number, misconception in answers.values_list("learner_id", "lesson", "misconception"):
         if owner in latest and latest[owner].number == number:
             result.answers[owner] = misconception
@@ -588,7 +590,7 @@ def _row(
         nickname=nickname,
         lesson=lesson,
         step=Step(latest.step).shown if latest and lesson else None,
-        progressed=latest.progressed if latest and lesson else None,
+        progressed_at=latest.progressed_at if latest and lesson else None,
         misconceptions=misconceptions,
         prediction=prediction,
         hand=hand,
@@ -597,9 +599,9 @@ def _row(
 
 
 def _by_need(row: LearnerRow) -> tuple[int, float, str]:
-    if row.progressed is None:
+    if row.progressed_at is None:
         return (1, 0.0, row.nickname.casefold())
-    return (2 if row.is_done else 0, row.progressed.timestamp(), row.nickname.casefold())
+    return (2 if row.is_done else 0, row.progressed_at.timestamp(), row.nickname.casefold())
 
 
 def aggregates(rows: list[LearnerRow]) -> Aggregates:

@@ -40,7 +40,7 @@ def due_questions(owner: str, now: datetime) -> list[Asked]:
     due = sorted(
         (asked for asked in _questions_of(owner) if asked.card.due <= now), key=lambda asked: asked.card.due
     )
-    answered = Review.objects.filter(learner_id=owner, reviewed__gt=now - NEW_DAY).count() if due else 0
+    answered = Review.objects.filter(learner_id=owner, reviewed_at__gt=now - NEW_DAY).count() if due else 0
     return due[: max(0, REVIEWS_PER_DAY - answered)]
 
 
@@ -68,8 +68,8 @@ def record_answer(*, owner: str, asked: Asked, chosen: Choice, now: datetime) ->
         defaults={
             "stability": card.stability,
             "difficulty": card.difficulty,
-            "reviewed": now,
-            "due": card.due,
+            "reviewed_at": now,
+            "due_at": card.due,
         },
     )
 
@@ -98,7 +98,7 @@ def _as_quiz(predict: Predict) -> Quiz | None:
 def _questions_of(owner: str) -> Iterator[Asked]:
     """All questions of the lessons that the learner has finished."""
     progress = LessonProgress.objects.filter(learner_id=owner)
-    finished = {row.lesson: row.finished for row in progress if row.finished is not None}
+    finished = {row.lesson: row.finished_at for row in progress if row.finished_at is not None}
     if not finished:
         return
     reviews = {(row.lesson, row.question): row for row in Review.objects.filter(learner_id=owner)}
@@ -112,7 +112,7 @@ def _questions_of(owner: str) -> Iterator[Asked]:
             key = (lesson.number, quiz.name)
             row = reviews.get(key)
             if row is not None:
-                card = Card(0, State.Review, None, row.stability, row.difficulty, row.due, row.reviewed)
+                card = Card(0, State.Review, None, row.stability, row.difficulty, row.due_at, row.reviewed_at)
             else:
                 knew = key not in missed and not (quiz.kind == "predict" and lesson.number in misjudged)
                 begun = finished[lesson.number]

@@ -38,7 +38,7 @@ def add(owner: str, subject: str, question: str, given: Choice, *, since: dateti
     if any(same) or (len(same) >= TRIES_KEPT and not given.is_right):
         return
     now = timezone.now()
-    begun = max([since, *(each.made for each in earlier)]) if since else None
+    begun = max([since, *(each.created_at for each in earlier)]) if since else None
     build(owner, subject, question, given, begun, now).save()
 
 
@@ -55,14 +55,14 @@ def build(
         answer="" if given.is_right else given.text[:TRY_CHARACTERS_MAX],
         misconception=given.misconception,
         seconds=seconds if 0 <= seconds <= TRY_SECONDS_MAX else None,
-        made=made,
+        created_at=made,
     )
 
 
 def add_prediction(prediction: Prediction, kind: str, given: Choice) -> None:
     """Record one answer of a prediction, once the cluster has decided it."""
     owner, lesson = prediction.learner_id, prediction.lesson
-    build(owner, lesson, prediction_key(kind), given, _opened(owner, lesson), prediction.made).save()
+    build(owner, lesson, prediction_key(kind), given, _opened(owner, lesson), prediction.created_at).save()
 
 
 def add_review(owner: str, lesson: Lesson, quiz: Quiz, given: Choice, now: datetime) -> None:
@@ -74,7 +74,7 @@ def add_review(owner: str, lesson: Lesson, quiz: Quiz, given: Choice, now: datet
     row.is_review = True
     row.save()
     same = Try.objects.filter(learner_id=owner, subject=lesson.number, question=question, is_review=True)
-    same.filter(pk__in=list(same.order_by("-made").values_list("pk", flat=True)[TRIES_KEPT:])).delete()
+    same.filter(pk__in=list(same.order_by("-created_at").values_list("pk", flat=True)[TRIES_KEPT:])).delete()
 
 
 def add_check(owner: str, subject: str, result: Assessment, *, since: datetime | None = None) -> None:
@@ -101,7 +101,7 @@ def add_parts(owner: str, lesson: Lesson, parts: Sequence[Mapping[str, Any]]) ->
     if opened is None:  # the learner was deleted or merged
         return
     prediction = Prediction.objects.filter(learner_id=owner, lesson=lesson.number).first()
-    since: datetime | None = prediction.made if prediction else opened
+    since: datetime | None = prediction.created_at if prediction else opened
     right = Try.objects.filter(learner_id=owner, subject=lesson.number, is_right=True)
     saved = set(right.values_list("question", flat=True))
     for index, is_done in enumerate(decided(parts)):
@@ -112,4 +112,4 @@ def add_parts(owner: str, lesson: Lesson, parts: Sequence[Mapping[str, Any]]) ->
 
 def _opened(owner: str, lesson: str) -> datetime | None:
     rows = LessonProgress.objects.filter(learner_id=owner, lesson=lesson)
-    return rows.values_list("opened", flat=True).first()
+    return rows.values_list("opened_at", flat=True).first()

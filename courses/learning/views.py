@@ -163,15 +163,15 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
         "finished_path": finished_path,
         "spec": catalogue.current().clusters[lesson.cluster],
         "step_names": [(step, _step_name(lesson, step)) for step in reports.steps_in(lesson)],
-        "act_name": _step_name(lesson, Step.BREAK),
+        "act_name": _step_name(lesson, Step.ACT),
     }
 
 
 def _step_name(lesson: Lesson, step: Step) -> str:
     names = {
-        ("incident", Step.BREAK): _("Repair"),
-        ("tour", Step.BREAK): _("Tour"),
-        ("challenge", Step.BREAK): _("Design"),
+        ("incident", Step.ACT): _("Repair"),
+        ("tour", Step.ACT): _("Tour"),
+        ("challenge", Step.ACT): _("Design"),
     }
     return names.get((lesson.form, step), str(step.label))
 

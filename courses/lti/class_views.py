@@ -50,7 +50,7 @@ def move(request: HttpRequest, class_id: int) -> HttpResponse:
     classroom = Classroom.objects.select_for_update().get(pk=led_class_or_403(request, class_id).pk)
     other = {str(each.pk): each for each in _replacements(request, classroom)}.get(request.POST.get("to", ""))
     if other is None or not LmsCourse.objects.filter(classroom=classroom).update(
-        classroom=other, roster_tried=None
+        classroom=other, roster_tried_at=None
     ):
         messages.error(request, _("The course cannot be moved to that class. Nothing was changed."))
         return redirect("courses:lms", class_id)
@@ -62,7 +62,9 @@ def move(request: HttpRequest, class_id: int) -> HttpResponse:
 
 def _replacements(request: HttpRequest, classroom: Classroom) -> QuerySet[Classroom]:
     """Only classes that the user leads, because the course's instructors get access to them."""
-    has_begun = classroom.memberships.filter(lms_member__isnull=False, last_visit__isnull=False).exists()
+    has_begun = classroom.memberships.filter(lms_member__isnull=False, last_visited_at__isnull=False).exists()
     if has_begun or not classroom.is_led_by(request.user):
         return Classroom.objects.none()
-    return rights.managed_by(request.user).filter(lead=request.user.pk, lms_course=None).order_by("-created")
+    return (
+        rights.managed_by(request.user).filter(lead=request.user.pk, lms_course=None).order_by("-created_at")
+    )

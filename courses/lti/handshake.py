@@ -133,7 +133,7 @@ def verify(request: HttpRequest) -> Launch:
 
 def use_once(nonce: str) -> bool:
     """Return true to the first caller with this value, on whichever server."""
-    UsedNonce.objects.filter(used__lt=timezone.now() - 2 * timedelta(seconds=LMS_TICKET_SECONDS)).delete()
+    UsedNonce.objects.filter(used_at__lt=timezone.now() - 2 * timedelta(seconds=LMS_TICKET_SECONDS)).delete()
     return UsedNonce.objects.get_or_create(value=nonce)[1]
 
 

@@ -22,12 +22,12 @@ def is_due(course: LmsCourse) -> bool:
     """An unused class is left alone. Otherwise its roster would bring back what `remove_old` has deleted."""
     if not (course.roster_url or course.line_items_url):
         return False
-    if course.roster_tried is None:
+    if course.roster_tried_at is None:
         return True
-    if timezone.now() - course.roster_tried < timedelta(seconds=LMS_ROSTER_SECONDS):
+    if timezone.now() - course.roster_tried_at < timedelta(seconds=LMS_ROSTER_SECONDS):
         return False
     classroom, since = course.classroom, timezone.now() - timedelta(days=LMS_IDLE_DAYS)
-    return classroom.created > since or classroom.memberships.filter(last_visit__gt=since).exists()
+    return classroom.created_at > since or classroom.memberships.filter(last_visited_at__gt=since).exists()
 
 
 def refresh(course: LmsCourse) -> None:
@@ -46,7 +46,7 @@ def refresh(course: LmsCourse) -> None:
                     save(course, rows)
         except Refused as error:
             failure = str(error)
-    LmsCourse.objects.filter(pk=course.pk).update(roster_tried=timezone.now(), roster_error=failure)
+    LmsCourse.objects.filter(pk=course.pk).update(roster_tried_at=timezone.now(), roster_error=failure)
 
 
 def _save_roster(course: LmsCourse, members: list[dict[str, Any]]) -> None:

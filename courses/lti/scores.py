@@ -38,7 +38,7 @@ TURN_SECONDS = 60  # then the other classes of the LMS get their turn
 
 def due_courses() -> QuerySet[LmsCourse]:
     now = timezone.now()
-    is_due = Q(score_sync=None) | Q(score_sync__due__lte=now, score_sync__leased_until__lte=now)
+    is_due = Q(score_sync=None) | Q(score_sync__due_at__lte=now, score_sync__lease_expires_at__lte=now)
     return LmsCourse.objects.filter(is_due)
 
 
@@ -46,18 +46,18 @@ class Lease:
     """The right to send the scores of a class. If its process dies, it ends by itself."""
 
     def __init__(self, sync: ScoreSync) -> None:
-        self.pk, self.until = sync.pk, sync.leased_until
+        self.pk, self.until = sync.pk, sync.lease_expires_at
 
     @property
     def row(self) -> QuerySet[ScoreSync]:
         """Empty once another process has the lease."""
-        return ScoreSync.objects.filter(pk=self.pk, leased_until=self.until)
+        return ScoreSync.objects.filter(pk=self.pk, lease_expires_at=self.until)
 
     @transaction.atomic
     def renew(self) -> bool:
         """Hold it for longer than the requests for a token and a score take."""
         until = timezone.now() + (60 + 6 * settings.LMS_TIMEOUT) * SECOND
-        is_held = bool(self.row.update(leased_until=until))
+        is_held = bool(self.row.update(lease_expires_at=until))
         if is_held:
             self.until = until
         return is_held
@@ -67,7 +67,7 @@ def reconcile(course: LmsCourse) -> None:
     """Send what the LMS lacks, unless another process does. This blocks; see `http.py`."""
     sync, _is_new = ScoreSync.objects.get_or_create(course=course)
     lease = Lease(sync)
-    if sync.leased_until > timezone.now() or not lease.renew():
+    if sync.lease_expires_at > timezone.now() or not lease.renew():
         return
     if refresh.is_due(course):
         refresh.refresh(course)
@@ -80,18 +80,20 @@ def reconcile(course: LmsCourse) -> None:
     for wanted in pending[tried:]:
         digests.pop(str(wanted.score.membership.pk), None)
     now = timezone.now()
-    active, failures = now if pending else sync.active, sync.failures + 1 if error else 0
+    active, failures = now if pending else sync.active_at, sync.failures + 1 if error else 0
     pause = min(PAUSE_MAX, max(PAUSE_MIN, (now - active) / 10))
     due = _retry_time(ScoreDelivery.WAITING, failures) if error else now + pause
     with transaction.atomic():
-        lease.row.filter(due=sync.due).update(due=due, digests=digests)  # unless it is due again already
-        lease.row.update(leased_until=now, active=active, failures=failures, error=error)
+        lease.row.filter(due_at=sync.due_at).update(
+            due_at=due, digests=digests
+        )  # unless it is due again already
+        lease.row.update(lease_expires_at=now, active_at=active, failures=failures, error=error)
 
 
 def _pending(course: LmsCourse, changed: list[int]) -> list[Wanted]:
     """What to send now. Scores that failed least come first, so that one bad score holds up no others."""
     classroom, now = course.classroom, timezone.now()
-    to_retry = ScoreDelivery.objects.filter(membership__classroom=classroom, retry__lte=now)
+    to_retry = ScoreDelivery.objects.filter(membership__classroom=classroom, retry_at__lte=now)
     chosen = Q(pk__in=changed) | Q(pk__in=to_retry.exclude(assignment__line_item=None).values("membership"))
     members = list(classroom.memberships.filter(chosen, lms_member__is_enrolled=True).order_by("pk"))
     if not members:
@@ -102,7 +104,7 @@ def _pending(course: LmsCourse, changed: list[int]) -> list[Wanted]:
     pending = [
         wanted
         for wanted in filter(None, map(deliveries.wanted, scores))
-        if (attempt := wanted.attempt) is None or (attempt.retry is not None and attempt.retry <= now)
+        if (attempt := wanted.attempt) is None or (attempt.retry_at is not None and attempt.retry_at <= now)
     ]
     return sorted(pending, key=lambda each: each.attempt.failures if each.attempt else 0)
 
@@ -135,9 +137,9 @@ def _begin(wanted: Wanted, lease: Lease) -> ScoreDelivery | None:
         "target": wanted.target,
         "state": ScoreDelivery.WAITING,
         # The clocks of servers differ, and an LMS may compare whole seconds.
-        "timestamp": max(now, wanted.last.timestamp + SECOND) if wanted.last else now,
+        "attempted_at": max(now, wanted.last.attempted_at + SECOND) if wanted.last else now,
         "failures": wanted.attempt.failures if wanted.attempt else 0,
-        "retry": now,
+        "retry_at": now,
         "error": "",
     }
     return ScoreDelivery.objects.update_or_create(
@@ -148,7 +150,7 @@ def _begin(wanted: Wanted, lease: Lease) -> ScoreDelivery | None:
 def _send(wanted: Wanted, attempt: ScoreDelivery, client: Services) -> tuple[str, str]:
     """Send a score and save the outcome. Returns the state and the error."""
     state, message, failures, retry = ScoreDelivery.SENT, "", 0, None
-    timestamp = attempt.timestamp.isoformat(timespec="milliseconds")
+    timestamp = attempt.attempted_at.isoformat(timespec="milliseconds")
     try:
         client.post_score(
             wanted.line_item.url, {**wanted.content, "userId": wanted.subject, "timestamp": timestamp}
@@ -160,8 +162,8 @@ def _send(wanted: Wanted, attempt: ScoreDelivery, client: Services) -> tuple[str
         message, failures = " ".join(f"{error} {detail}".split())[:300], attempt.failures + 1
         retry = _retry_time(state, failures)
     with transaction.atomic():
-        same = ScoreDelivery.objects.filter(pk=attempt.pk, timestamp=attempt.timestamp)
-        same.update(state=state, error=message, failures=failures, retry=retry)
+        same = ScoreDelivery.objects.filter(pk=attempt.pk, attempted_at=attempt.attempted_at)
+        same.update(state=state, error=message, failures=failures, retry_at=retry)
     return state, message
 
 

@@ -56,7 +56,7 @@ class Worker:
 
 def _serve(issuer: str) -> None:
     """After an error, the lease of that class stays for a while, so the others come first."""
-    for course in scores.due_courses().filter(**{ISSUER: issuer}).order_by("score_sync__due"):
+    for course in scores.due_courses().filter(**{ISSUER: issuer}).order_by("score_sync__due_at"):
         scores.reconcile(course)
 
 

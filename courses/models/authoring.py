@@ -42,7 +42,7 @@ class AuthoredExercise(models.Model):
     recording = models.JSONField(default=dict, blank=True)
     draft = models.TextField(blank=True)
     proofs = models.JSONField(default=list, blank=True)
-    changed = models.DateTimeField(auto_now=True)
+    changed_at = models.DateTimeField(auto_now=True)
 
     def __str__(self) -> str:
         return self.title or str(_("New exercise"))
@@ -67,7 +67,7 @@ class ExerciseVersion(models.Model):
     exercise = models.ForeignKey(AuthoredExercise, on_delete=models.CASCADE, related_name="versions")
     number = models.PositiveIntegerField()
     text = models.TextField()
-    created = models.DateTimeField(auto_now_add=True)
+    created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["number"]

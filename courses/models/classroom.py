@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy as _
 from courses.models.learning import Step
 from courses.models.people import Learner
 
-HOLD_STEPS = (Step.BREAK, Step.EXPLAIN)
+HOLD_STEPS = (Step.ACT, Step.EXPLAIN)
 """The steps that learners begin by themselves, so that a class can be held before them."""
 
 
@@ -32,10 +32,10 @@ class Pace(models.TextChoices):
 class Classroom(models.Model):
     """A class that learns together.
 
-    Learners can join with the code while `is_open` is true and `open_until` has not passed; `is_joinable`
+    Learners can join with the code while `is_open` is true and `closes_at` has not passed; `is_joinable`
     checks both.
 
-    Until `unlocked_until`, its codes are accepted although too many wrong ones were sent.
+    Until `unlock_expires_at`, its codes are accepted although too many wrong ones were sent.
 
     All `instructors` teach the class. Only its `lead` can add and remove instructors or delete the class.
     `assistants` are those of them who cannot change the term, the grades or the roster.
@@ -53,9 +53,9 @@ class Classroom(models.Model):
     `plan` is the slug of the plan that the console shows, or "". `plan_step` is the index of the step of it
     that was started last, or None.
 
-    `called` is when the instructor last brought everybody to the lesson. Each page follows a call once.
+    `called_at` is when the instructor last brought everybody to the lesson. Each page follows a call once.
 
-    `joining_shown` is when the projector was last asked to show how to join.
+    `joining_shown_at` is when the projector was last asked to show how to join.
     """
 
     name = models.CharField(max_length=60)
@@ -74,8 +74,8 @@ class Classroom(models.Model):
     is_open = models.BooleanField(default=True)
     grades_predictions = models.BooleanField(default=True, db_default=True)
     requires_sign_in = models.BooleanField(default=False, db_default=False)
-    open_until = models.DateTimeField(null=True, blank=True)
-    unlocked_until = models.DateTimeField(null=True, blank=True)
+    closes_at = models.DateTimeField(null=True, blank=True)
+    unlock_expires_at = models.DateTimeField(null=True, blank=True)
     lesson = models.CharField(max_length=8, blank=True)
     pace = models.CharField(max_length=8, choices=Pace, default=Pace.FREE)
     is_paused = models.BooleanField(default=False)
@@ -85,9 +85,9 @@ class Classroom(models.Model):
     plan = models.CharField(max_length=60, blank=True, default="", db_default="")
     time_zone = models.CharField(max_length=60, blank=True, default="", db_default="")
     plan_step = models.PositiveSmallIntegerField(null=True, blank=True)
-    called = models.DateTimeField(null=True, blank=True)
-    joining_shown = models.DateTimeField(null=True, blank=True, db_column="door_shown")
-    created = models.DateTimeField(auto_now_add=True)
+    called_at = models.DateTimeField(null=True, blank=True)
+    joining_shown_at = models.DateTimeField(null=True, blank=True)
+    created_at = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
         return self.name
@@ -103,7 +103,7 @@ class Classroom(models.Model):
     @property
     def attendees(self) -> "models.QuerySet[Membership]":
         """The members, without the roster entries of those who never came."""
-        return self.memberships.filter(last_visit__isnull=False)
+        return self.memberships.filter(last_visited_at__isnull=False)
 
     @property
     def zone(self) -> ZoneInfo:
@@ -113,12 +113,12 @@ class Classroom(models.Model):
     @property
     def is_joinable(self) -> bool:
         """Whether learners with the code can join now."""
-        return self.is_open and (self.open_until is None or timezone.now() < self.open_until)
+        return self.is_open and (self.closes_at is None or timezone.now() < self.closes_at)
 
     @property
     def is_unlocked(self) -> bool:
         """Whether an instructor has lifted the limits on wrong codes for this class."""
-        return self.unlocked_until is not None and timezone.now() < self.unlocked_until
+        return self.unlock_expires_at is not None and timezone.now() < self.unlock_expires_at
 
     @property
     def join_code_shown(self) -> str:
@@ -130,7 +130,7 @@ class Membership(models.Model):
     """A learner in a class, under a nickname that is unique there. `is_rehearsal`: a simulated learner.
 
     `name`, `email`, `student_number` and `group` come from the roster. Other learners and the projector see
-    only the nickname. `last_visit` is None for somebody who never came.
+    only the nickname. `last_visited_at` is None for somebody who never came.
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="memberships")
@@ -140,9 +140,9 @@ class Membership(models.Model):
     email = models.EmailField(max_length=254, blank=True, default="", db_default="")
     student_number = models.CharField(max_length=40, blank=True, default="", db_default="")
     group = models.CharField(max_length=60, blank=True, default="", db_default="")
-    last_visit = models.DateTimeField(null=True, blank=True, default=timezone.now, db_default=Now())
+    last_visited_at = models.DateTimeField(null=True, blank=True, default=timezone.now, db_default=Now())
     is_rehearsal = models.BooleanField(default=False)
-    joined = models.DateTimeField(auto_now_add=True)
+    joined_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         constraints = [
@@ -171,7 +171,7 @@ class Membership(models.Model):
     @property
     def is_unclaimed(self) -> bool:
         """Whether this is a roster entry that belongs to no browser and no account yet."""
-        return self.last_visit is None and self.learner.user_id is None
+        return self.last_visited_at is None and self.learner.user_id is None
 
 
 class ClassSession(models.Model):
@@ -179,34 +179,34 @@ class ClassSession(models.Model):
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="sessions")
     name = models.CharField(max_length=60, blank=True)
-    begun = models.DateTimeField(auto_now_add=True)
-    ended = models.DateTimeField(null=True, blank=True)
+    started_at = models.DateTimeField(auto_now_add=True)
+    ended_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         constraints = [
             models.UniqueConstraint(
                 fields=["classroom"],
-                condition=models.Q(ended__isnull=True),
+                condition=models.Q(ended_at__isnull=True),
                 name="one_running_session_a_class",
             )
         ]
 
     def __str__(self) -> str:
-        return f"{self.classroom} on {self.begun:%Y-%m-%d %H:%M}"
+        return f"{self.classroom} on {self.started_at:%Y-%m-%d %H:%M}"
 
 
 class SessionFrame(models.Model):
     """The wall at one moment of a session, as compressed JSON. A frame is stored when the wall changes."""
 
     session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="frames")
-    at = models.DateTimeField()
+    recorded_at = models.DateTimeField()
     shown = models.BinaryField()
 
     class Meta:
-        indexes = [models.Index(fields=["session", "at"], name="frames_in_order")]
+        indexes = [models.Index(fields=["session", "recorded_at"], name="frames_in_order")]
 
     def __str__(self) -> str:
-        return f"{self.session} at {self.at:%H:%M:%S}"
+        return f"{self.session} at {self.recorded_at:%H:%M:%S}"
 
 
 class SessionEvent(models.Model):
@@ -215,24 +215,24 @@ class SessionEvent(models.Model):
     """
 
     session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="events")
-    at = models.DateTimeField(default=timezone.now)
+    occurred_at = models.DateTimeField(default=timezone.now)
     kind = models.CharField(max_length=16)
-    message = models.CharField(max_length=200, db_column="says")
+    message = models.CharField(max_length=200)
     membership = models.ForeignKey(
         Membership, null=True, blank=True, on_delete=models.CASCADE, related_name="+"
     )
     is_mark = models.BooleanField(default=False)
 
     class Meta:
-        indexes = [models.Index(fields=["session", "at"], name="events_in_order")]
+        indexes = [models.Index(fields=["session", "occurred_at"], name="events_in_order")]
 
     def __str__(self) -> str:
-        return f"{self.at:%H:%M:%S} {self.message}"
+        return f"{self.occurred_at:%H:%M:%S} {self.message}"
 
 
 class Hand(models.Model):
-    """A raised hand, with the moment of the learner's cluster that it is about. `lowered` is None while it is
-    up.
+    """A raised hand, with the moment of the learner's cluster that it is about. `lowered_at` is None while it
+    is up.
     """
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="hands")
@@ -242,15 +242,15 @@ class Hand(models.Model):
     branch = models.CharField(max_length=1)
     at = models.BigIntegerField()
     of = models.CharField(max_length=300, blank=True)
-    message = models.CharField(max_length=200, blank=True, db_column="says")
-    raised = models.DateTimeField(auto_now_add=True)
-    lowered = models.DateTimeField(null=True, blank=True)
+    message = models.CharField(max_length=200, blank=True)
+    raised_at = models.DateTimeField(auto_now_add=True)
+    lowered_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         constraints = [
             models.UniqueConstraint(
                 fields=["membership"],
-                condition=models.Q(lowered__isnull=True),
+                condition=models.Q(lowered_at__isnull=True),
                 name="one_raised_hand_a_member",
             )
         ]
@@ -284,7 +284,7 @@ class Offer(models.Model):
 
     An offer that answers a raised hand also has "is_reply".
 
-    `revealed`: when the distribution of a question was shown to everybody.
+    `revealed_at`: when the distribution of a question was shown to everybody.
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="offers")
@@ -294,11 +294,11 @@ class Offer(models.Model):
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     kind = models.CharField(max_length=10, choices=OfferKind)
     lesson = models.CharField(max_length=8, blank=True)
-    message = models.CharField(max_length=500, blank=True, db_column="says")
+    message = models.CharField(max_length=500, blank=True)
     content = models.JSONField(default=dict, blank=True)
-    made = models.DateTimeField(auto_now_add=True)
-    revealed = models.DateTimeField(null=True, blank=True)
-    withdrawn = models.DateTimeField(null=True, blank=True)
+    created_at = models.DateTimeField(auto_now_add=True)
+    revealed_at = models.DateTimeField(null=True, blank=True)
+    withdrawn_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         indexes = [models.Index(fields=["classroom", "kind", "id"], name="offers_of_a_class")]
@@ -317,7 +317,7 @@ class OfferAnswer(models.Model):
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="answers")
     answer = models.CharField(max_length=8)
     choice = models.PositiveSmallIntegerField(null=True, blank=True)
-    answered = models.DateTimeField(db_default=Now())
+    answered_at = models.DateTimeField(db_default=Now())
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["offer", "membership"], name="one_answer_an_offer")]
@@ -329,16 +329,17 @@ class OfferAnswer(models.Model):
 class Board(models.Model):
     """The class's predictions for one lesson on the projector.
 
-    The board starts with the question. `votes_shown` is when the instructor showed the votes, `revealed` when
-    the measured result was shown to everybody, and `closed` when the board left the projector.
+    The board starts with the question. `votes_shown_at` is when the instructor showed the votes,
+    `revealed_at` when the measured result was shown to everybody, and `closed_at` when the board left the
+    projector.
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="boards")
     lesson = models.CharField(max_length=8)
-    shown = models.DateTimeField(auto_now_add=True)
-    votes_shown = models.DateTimeField(null=True, blank=True)
-    revealed = models.DateTimeField(null=True, blank=True)
-    closed = models.DateTimeField(null=True, blank=True)
+    shown_at = models.DateTimeField(auto_now_add=True)
+    votes_shown_at = models.DateTimeField(null=True, blank=True)
+    revealed_at = models.DateTimeField(null=True, blank=True)
+    closed_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
         return f"Predictions of {self.classroom} in {self.lesson}"
@@ -348,9 +349,9 @@ class ClassFault(models.Model):
     """A fault for the whole class: the same `lines` of a tape in every sandbox of its lesson, at the same
     cluster time `at`.
 
-    `event`: the number of the event after it to which the class has gone. `shown`: when it was last put on
-    the projector, and `shows_curves` whether that shows the curves instead of a cluster. `closed`: when the
-    class went on to another lesson, or its session ended.
+    `event`: the number of the event after it to which the class has gone. `shown_at`: when it was last put on
+    the projector, and `shows_curves` whether that shows the curves instead of a cluster. `closed_at`: when
+    the class went on to another lesson, or its session ended.
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="class_faults")
@@ -360,10 +361,10 @@ class ClassFault(models.Model):
     at = models.BigIntegerField()
     event = models.PositiveSmallIntegerField(default=1)
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
-    made = models.DateTimeField(auto_now_add=True)
-    shown = models.DateTimeField(db_default=Now())
+    created_at = models.DateTimeField(auto_now_add=True)
+    shown_at = models.DateTimeField(db_default=Now())
     shows_curves = models.BooleanField(default=False, db_default=False)
-    closed = models.DateTimeField(null=True, blank=True)
+    closed_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
         return f"{self.label} at {self.at / 1_000_000:.1f} s for {self.classroom}"
@@ -385,7 +386,7 @@ class FaultOutcome(models.Model):
     attempt = models.PositiveIntegerField(default=0)
     branch = models.CharField(max_length=1, blank=True)
     state = models.CharField(max_length=8, default=WAITING)
-    message = models.CharField(max_length=200, blank=True, db_column="says")
+    message = models.CharField(max_length=200, blank=True)
     prepared = models.JSONField(default=list, blank=True)
     curve = models.JSONField(default=list, blank=True)
     reached = models.BigIntegerField(default=0)
@@ -405,7 +406,7 @@ class FaultOutcome(models.Model):
 
 class Help(models.Model):
     """An instructor's copy (`sandbox`) of a learner's cluster at one moment. The learner's cluster does not
-    change. `sent`: when the fork was sent back as a branch of the learner's cluster.
+    change. `sent_at`: when the fork was sent back as a branch of the learner's cluster.
     """
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="helps")
@@ -416,8 +417,8 @@ class Help(models.Model):
     at = models.BigIntegerField()
     sandbox = models.UUIDField(null=True, blank=True)
     is_fork = models.BooleanField(default=False)
-    made = models.DateTimeField(auto_now_add=True)
-    sent = models.DateTimeField(null=True, blank=True)
+    created_at = models.DateTimeField(auto_now_add=True)
+    sent_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
         return f"{self.membership} at {self.at / 1_000_000:.1f} s, by {self.by}"
@@ -431,10 +432,10 @@ class Spotlight(models.Model):
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="spotlights")
     sandbox = models.UUIDField()
     is_named = models.BooleanField(default=False)
-    asked = models.DateTimeField(auto_now_add=True)
-    agreed = models.DateTimeField(null=True, blank=True)
-    declined = models.DateTimeField(null=True, blank=True)
-    ended = models.DateTimeField(null=True, blank=True)
+    asked_at = models.DateTimeField(auto_now_add=True)
+    agreed_at = models.DateTimeField(null=True, blank=True)
+    declined_at = models.DateTimeField(null=True, blank=True)
+    ended_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
         return f"{self.membership}"
@@ -451,7 +452,7 @@ class Note(models.Model):
     )
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     text = models.CharField(max_length=1000)
-    written = models.DateTimeField(auto_now_add=True)
+    written_at = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
         return self.text[:60]

@@ -32,7 +32,7 @@ class ClassExam(models.Model):
     secret = models.CharField(max_length=64, default=new_secret)
     proofs = models.JSONField(default=dict, blank=True)
     proved_under = models.CharField(max_length=32, blank=True)
-    released = models.DateTimeField(null=True, blank=True)
+    released_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
         return self.assignment.title
@@ -47,12 +47,12 @@ class ClassExam(models.Model):
 
     @property
     def is_released(self) -> bool:
-        return self.released is not None
+        return self.released_at is not None
 
 
 class Sitting(models.Model):
     """A learner takes the exam of a class, or else a mock of the exam `name`, such as CKA. Ending it early
-    moves the `deadline`.
+    moves `ends_at`.
 
     Only for a class: `is_collected` once its tapes are stored, and the `share` of solved tasks once all are
     judged.
@@ -63,13 +63,10 @@ class Sitting(models.Model):
     class_exam = models.ForeignKey(
         ClassExam, null=True, blank=True, on_delete=models.CASCADE, related_name="sittings"
     )
-    begun = models.DateTimeField(null=True, blank=True)
-    deadline = models.DateTimeField()
+    started_at = models.DateTimeField(null=True, blank=True)
+    ends_at = models.DateTimeField()
     is_collected = models.BooleanField(default=False, db_default=False)
     share = models.FloatField(null=True, blank=True)
-
-    class Meta:
-        db_table = "courses_mockexam"  # the last release uses it during an update
 
     def __str__(self) -> str:
         return f"{self.learner}: {self.title}"
@@ -84,7 +81,7 @@ class Sitting(models.Model):
 
     @property
     def seconds_left(self) -> int:
-        return ceil((self.deadline - timezone.now()).total_seconds())
+        return ceil((self.ends_at - timezone.now()).total_seconds())
 
     @property
     def is_over(self) -> bool:

@@ -12,7 +12,7 @@ EXAM = "exam-"
 class ExerciseAttempt(models.Model):
     """A learner works on a variant of an exercise, which is named by its slug.
 
-    `hints`: how many are open. `result`: the last Assessment of this variant, or {}. `solved`: when any
+    `hints`: how many are open. `result`: the last Assessment of this variant, or {}. `solved_at`: when any
     variant was first solved without its solution.
     """
 
@@ -25,13 +25,13 @@ class ExerciseAttempt(models.Model):
     result = models.JSONField(default=dict, blank=True)
     # Each time that its sitting was reopened: {handed_in, reopened, by (the ID of an account), result}.
     reopenings = models.JSONField(null=True, blank=True)
-    solved = models.DateTimeField(null=True, blank=True)
-    passed = models.DateTimeField(null=True, blank=True)  # the first time, with or without the solution
-    solution_seen = models.DateTimeField(null=True, blank=True)  # the first time, of any variant
+    solved_at = models.DateTimeField(null=True, blank=True)
+    passed_at = models.DateTimeField(null=True, blank=True)  # the first time, with or without the solution
+    solution_seen_at = models.DateTimeField(null=True, blank=True)  # the first time, of any variant
     exam = models.ForeignKey(
         Sitting, null=True, blank=True, on_delete=models.CASCADE, related_name="attempts"
     )
-    begun = models.DateTimeField(auto_now_add=True)
+    started_at = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
         return f"{self.learner} on {self.exercise}"

@@ -8,14 +8,13 @@ from django.db import models
 
 from courses.models.classroom import Classroom
 from courses.models.people import Learner
-from k8sarch.database.fields import RenamedKeysJSONField
 
 
 class Mastery(models.Model):
     """A learner does a lesson's task again, in a cluster with another seed and without hints.
 
-    `passed` is None until the task is passed. Then `sandbox`, `attempt`, `branch` and `at` (microseconds of
-    cluster time) say where. `attempts` counts the starts. `judged` is the same as in TaskPass.
+    `passed_at` is None until the task is passed. Then `sandbox`, `attempt`, `branch` and `at` (microseconds
+    of cluster time) say where. `attempts` counts the starts. `judged` is the same as in TaskPass.
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="masteries")
@@ -23,19 +22,19 @@ class Mastery(models.Model):
     seed = models.PositiveIntegerField()
     sandbox = models.UUIDField(null=True, blank=True)
     attempts = models.PositiveSmallIntegerField(default=1)
-    begun = models.DateTimeField(auto_now_add=True)
-    passed = models.DateTimeField(null=True, blank=True)
+    started_at = models.DateTimeField(auto_now_add=True)
+    passed_at = models.DateTimeField(null=True, blank=True)
     attempt = models.PositiveIntegerField(null=True, blank=True)
     branch = models.CharField(max_length=1, blank=True)
     at = models.BigIntegerField(null=True, blank=True)
-    judged = RenamedKeysJSONField(default=dict, blank=True)
+    judged = models.JSONField(default=dict, blank=True)
 
     class Meta:
         verbose_name_plural = "masteries"
         constraints = [models.UniqueConstraint(fields=["learner", "lesson"], name="one_mastery_a_lesson")]
 
     def __str__(self) -> str:
-        return f"{self.learner} masters {self.lesson}: {'yes' if self.passed else 'not yet'}"
+        return f"{self.learner} masters {self.lesson}: {'yes' if self.passed_at else 'not yet'}"
 
 
 class Certificate(models.Model):
@@ -52,9 +51,9 @@ class Certificate(models.Model):
         Classroom, null=True, on_delete=models.SET_NULL, related_name="certificates"
     )
     holder = models.CharField(max_length=60)
-    content = RenamedKeysJSONField()
-    issued = models.DateTimeField(auto_now_add=True)
-    revoked = models.DateTimeField(null=True, blank=True)
+    content = models.JSONField()
+    issued_at = models.DateTimeField(auto_now_add=True)
+    revoked_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
-        return f"{self.holder}, {self.issued:%Y-%m-%d}"
+        return f"{self.holder}, {self.issued_at:%Y-%m-%d}"

@@ -7,14 +7,13 @@ from django.utils.translation import gettext_lazy as _
 
 from courses.limits import TRY_CHARACTERS_MAX
 from courses.models.people import Learner
-from k8sarch.database.fields import RenamedKeysJSONField
 
 
 class Step(models.IntegerChoices):
     """A step of a lesson. The learner's current step is the first one that is not done."""
 
     PREDICT = 1, _("Predict")
-    BREAK = 2, _("Act")
+    ACT = 2, _("Act")
     WATCH = 3, _("Result")
     EXPLAIN = 4, _("Explain")
     CHECK = 5, _("Complete")
@@ -23,7 +22,7 @@ class Step(models.IntegerChoices):
     @property
     def shown(self) -> "Step":
         """The step that pages name. The learner acts until the task is passed."""
-        return Step.BREAK if self == Step.WATCH else self
+        return Step.ACT if self == Step.WATCH else self
 
 
 class MarkKind(models.TextChoices):
@@ -39,7 +38,7 @@ class LessonProgress(models.Model):
 
     `acted`: the learner, or a fault for the whole class, changed the cluster. `closed`: the learner changed
     it before predicting, so no prediction counts any more. `hints`: how many are open, the last one since
-    `hint_opened`. `looked`: what hints asked the learner to look at, and the learner did look at.
+    `hint_opened_at`. `looked`: what hints asked the learner to look at, and the learner did look at.
     `active_seconds`: how long the lesson's page was open and in use. `need`: the help that the latest actions
     suggest, found by `learning/needs.py`; {} for none. `blocks`: the state of each `Block` by its key,
     such as {"is_done": true}.
@@ -53,14 +52,14 @@ class LessonProgress(models.Model):
     # A fault for the whole class came before the learner's first change, so skipping costs no points.
     prediction_excused = models.BooleanField(default=False, db_default=False)
     hints = models.PositiveSmallIntegerField(default=0)
-    hint_opened = models.DateTimeField(null=True, blank=True)
+    hint_opened_at = models.DateTimeField(null=True, blank=True)
     looked = models.JSONField(default=list)
     active_seconds = models.PositiveIntegerField(default=0)
     need = models.JSONField(default=dict, blank=True)
     blocks = models.JSONField(default=dict, db_default={}, blank=True)
-    opened = models.DateTimeField(auto_now_add=True)
-    progressed = models.DateTimeField()
-    finished = models.DateTimeField(null=True, blank=True)
+    opened_at = models.DateTimeField(auto_now_add=True)
+    progressed_at = models.DateTimeField()
+    finished_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         verbose_name_plural = "lesson progress"
@@ -73,7 +72,7 @@ class LessonProgress(models.Model):
 class TaskPass(models.Model):
     """A learner passed a task, according to the history of the learner's own cluster.
 
-    `sandbox`, `attempt`, `branch` and `at` (microseconds of cluster time) say where. Old rows have no `at`.
+    `sandbox`, `attempt`, `branch` and `at` (microseconds of cluster time) say where, if that is known.
     `judged` is how an incident was handled, from `learning/incidents.py`; {} for other tasks. `with_class`:
     a fault for the whole class is in that history.
     """
@@ -85,9 +84,9 @@ class TaskPass(models.Model):
     attempt = models.PositiveIntegerField(null=True, blank=True)
     branch = models.CharField(max_length=1, blank=True)
     at = models.BigIntegerField(null=True, blank=True)
-    judged = RenamedKeysJSONField(default=dict, blank=True)
+    judged = models.JSONField(default=dict, blank=True)
     with_class = models.BooleanField(default=False, db_default=False)
-    passed = models.DateTimeField(auto_now_add=True)
+    passed_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         verbose_name_plural = "task passes"
@@ -107,7 +106,7 @@ class QuizAnswer(models.Model):
     is_right = models.BooleanField()
     misconception = models.CharField(max_length=60, blank=True)
     tries = models.PositiveSmallIntegerField(default=1)
-    answered = models.DateTimeField()
+    answered_at = models.DateTimeField()
 
     class Meta:
         constraints = [
@@ -136,8 +135,8 @@ class Prediction(models.Model):
     is_right = models.BooleanField(null=True)
     misconception = models.CharField(max_length=60, blank=True)
     changed = models.JSONField(default=dict, blank=True)
-    measured = RenamedKeysJSONField(default=dict, blank=True)
-    made = models.DateTimeField(auto_now_add=True)
+    measured = models.JSONField(default=dict, blank=True)
+    created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         constraints = [
@@ -157,20 +156,20 @@ class ChainAttempt(models.Model):
 
     The cards are stored, so that neither a reload nor a new text of the lesson changes the question. They
     come from `k8sarch.sandbox.checks.question`. `order` is how the learner had put them at the last check, by
-    index; the first ones form the answer. `is_shown`: the learner has seen the solution. `finished`: when
+    index; the first ones form the answer. `is_shown`: the learner has seen the solution. `finished_at`: when
     the order was right or shown, whichever came first.
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="chains")
     lesson = models.CharField(max_length=8)
-    cards = RenamedKeysJSONField()
+    cards = models.JSONField()
     order = models.JSONField(default=list, blank=True)
     is_right = models.BooleanField(default=False)
     is_shown = models.BooleanField(default=False)
-    finished = models.DateTimeField(null=True, blank=True)
+    finished_at = models.DateTimeField(null=True, blank=True)
     tries = models.PositiveSmallIntegerField(default=0)
     sandbox = models.CharField(max_length=36, blank=True)
-    made = models.DateTimeField(auto_now_add=True)
+    created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["learner", "lesson"], name="one_chain_a_lesson")]
@@ -194,7 +193,7 @@ class Try(models.Model):
     answer = models.CharField(max_length=TRY_CHARACTERS_MAX, blank=True)
     misconception = models.CharField(max_length=60, blank=True)
     seconds = models.PositiveIntegerField(null=True, blank=True)
-    made = models.DateTimeField()
+    created_at = models.DateTimeField()
 
     class Meta:
         verbose_name_plural = "tries"
@@ -208,7 +207,7 @@ class Mark(models.Model):
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="marks")
     lesson = models.CharField(max_length=8)
     kind = models.CharField(max_length=12, choices=MarkKind)
-    earned = models.DateTimeField(auto_now_add=True)
+    earned_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         constraints = [
@@ -231,8 +230,8 @@ class Review(models.Model):
     question = models.CharField(max_length=80)
     stability = models.FloatField()
     difficulty = models.FloatField()
-    reviewed = models.DateTimeField()
-    due = models.DateTimeField()
+    reviewed_at = models.DateTimeField()
+    due_at = models.DateTimeField()
 
     class Meta:
         constraints = [
@@ -240,7 +239,7 @@ class Review(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.learner} on {self.question} of {self.lesson}, due {self.due:%Y-%m-%d}"
+        return f"{self.learner} on {self.question} of {self.lesson}, due {self.due_at:%Y-%m-%d}"
 
 
 class KnownModule(models.Model):
@@ -248,7 +247,7 @@ class KnownModule(models.Model):
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="known_modules")
     module = models.CharField(max_length=60)
-    tested = models.DateTimeField()
+    tested_at = models.DateTimeField()
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["learner", "module"], name="each_module_known_once")]
@@ -268,11 +267,10 @@ class LearnerAction(models.Model):
     lesson = models.CharField(max_length=8)
     kind = models.CharField(max_length=8)
     of = models.CharField(max_length=160, blank=True)
-    done = models.DateTimeField(auto_now_add=True)
+    done_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
-        indexes = [models.Index(fields=["learner", "id"], name="latest_deeds")]
-        db_table = "courses_deed"
+        indexes = [models.Index(fields=["learner", "id"], name="latest_actions")]
 
     def __str__(self) -> str:
         return f"{self.learner} in {self.lesson}: {self.kind} {self.of}"

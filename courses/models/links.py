@@ -32,7 +32,7 @@ class OneTimeLink(models.Model):
     )
     note = models.CharField(max_length=254, blank=True)
     made_by = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
-    expires = models.DateTimeField()
+    expires_at = models.DateTimeField()
 
     def __str__(self) -> str:
-        return f"{self.kind} link, valid until {self.expires:%Y-%m-%d}"
+        return f"{self.kind} link, valid until {self.expires_at:%Y-%m-%d}"

@@ -32,7 +32,8 @@ class LmsCourse(models.Model):
     """The course in an LMS to which a class belongs.
 
     Both URLs are those of `deployment`. `roster_url` is "" if the LMS offers no roster, and `line_items_url`
-    if we may not manage line items. `roster_error` says why the attempt at `roster_tried` failed, or is "".
+    if we may not manage line items. `roster_error` says why the attempt at `roster_tried_at` failed, or is
+    "".
     """
 
     classroom = models.OneToOneField(Classroom, on_delete=models.CASCADE, related_name="lms_course")
@@ -40,7 +41,7 @@ class LmsCourse(models.Model):
     context_id = models.CharField(max_length=255)
     roster_url = models.TextField(blank=True)
     line_items_url = models.TextField(blank=True)
-    roster_tried = models.DateTimeField(null=True, blank=True)
+    roster_tried_at = models.DateTimeField(null=True, blank=True)
     roster_error = models.TextField(blank=True)
 
     class Meta:
@@ -83,7 +84,7 @@ class UsedNonce(models.Model):
     """A random value of a launch that must not be accepted again, by any server."""
 
     value = models.CharField(primary_key=True, max_length=64)
-    used = models.DateTimeField(auto_now_add=True, db_index=True)
+    used_at = models.DateTimeField(auto_now_add=True, db_index=True)
 
     def __str__(self) -> str:
         return self.value

@@ -16,7 +16,7 @@ class Learner(models.Model):
     nickname = models.CharField(max_length=24, blank=True)
     user = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL)
     removed_from = models.CharField(max_length=60, blank=True)
-    created = models.DateTimeField(auto_now_add=True)
+    created_at = models.DateTimeField(auto_now_add=True)
     code_number = models.PositiveIntegerField(default=0)
     own_access = models.CharField(max_length=32, blank=True, default="", db_default="")
 
@@ -38,7 +38,7 @@ class MergedLearner(models.Model):
 
     id = models.CharField(primary_key=True, max_length=32)
     into = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="merged")
-    merged = models.DateTimeField(auto_now_add=True)
+    merged_at = models.DateTimeField(auto_now_add=True)
     code_number = models.PositiveIntegerField(null=True, default=0)
     own_access = models.CharField(max_length=32, blank=True, default="", db_default="")
 

@@ -18,7 +18,7 @@ class Feedback(models.Model):
     assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="+")
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     author = models.CharField(max_length=150)
-    made = models.DateTimeField(auto_now_add=True)
+    created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         abstract = True
@@ -53,8 +53,8 @@ class ScoreComment(Feedback):
 class ScoreDelivery(models.Model):
     """The latest attempt to send a score to an LMS.
 
-    `content` is what was sent, and `target` a digest of where and for whom. `timestamp` grows with every
-    attempt, so that the LMS can ignore one that arrives late. `retry` is when to try again. `error` is for
+    `content` is what was sent, and `target` a digest of where and for whom. `attempted_at` grows with every
+    attempt, so that the LMS can ignore one that arrives late. `retry_at` is when to try again. `error` is for
     the instructor.
     """
 
@@ -65,9 +65,9 @@ class ScoreDelivery(models.Model):
     content = models.JSONField(default=dict)
     target = models.CharField(max_length=16)
     state = models.CharField(max_length=8, default=WAITING)
-    timestamp = models.DateTimeField()
+    attempted_at = models.DateTimeField()
     failures = models.PositiveIntegerField(default=0)
-    retry = models.DateTimeField(null=True, blank=True)
+    retry_at = models.DateTimeField(null=True, blank=True)
     error = models.CharField(max_length=300, blank=True)
 
     class Meta:
@@ -81,18 +81,18 @@ class ScoreDelivery(models.Model):
 
 
 class ScoreSync(models.Model):
-    """When the scores of a class are next compared with those in its LMS (`due`), and until when one process
-    may send them.
+    """When the scores of a class are next compared with those in its LMS (`due_at`), and until when one
+    process may send them.
 
-    `digests` are those of the members whose scores were all tried. `active`: when there was last something
+    `digests` are those of the members whose scores were all tried. `active_at`: when there was last something
     to send. `failures` counts the comparisons in a row that found the LMS down, and `error` says how.
     """
 
     course = models.OneToOneField(LmsCourse, on_delete=models.CASCADE, related_name="score_sync")
-    due = models.DateTimeField(default=timezone.now)
-    leased_until = models.DateTimeField(default=timezone.now)
+    due_at = models.DateTimeField(default=timezone.now)
+    lease_expires_at = models.DateTimeField(default=timezone.now)
     digests = models.JSONField(default=dict, blank=True)
-    active = models.DateTimeField(default=timezone.now)
+    active_at = models.DateTimeField(default=timezone.now)
     failures = models.PositiveIntegerField(default=0)
     error = models.CharField(max_length=300, blank=True)
 

@@ -8,7 +8,7 @@ from django.db import models
 from courses.models.classroom import Classroom, Membership
 
 DEFAULT_POINTS = 10
-RULE_FIELDS = ("starts", "due", "points", "participation_percent", "late_penalty", "late_days")
+RULE_FIELDS = ("starts_at", "due_at", "points", "participation_percent", "late_penalty", "late_days")
 
 
 class Rules(models.Model):
@@ -19,8 +19,8 @@ class Rules(models.Model):
     is more than `late_days` days late; None sets no such limit.
     """
 
-    starts = models.DateTimeField(null=True, blank=True)
-    due = models.DateTimeField(null=True, blank=True)
+    starts_at = models.DateTimeField(null=True, blank=True)
+    due_at = models.DateTimeField(null=True, blank=True)
     points = models.PositiveSmallIntegerField(default=DEFAULT_POINTS, db_default=DEFAULT_POINTS)
     participation_percent = models.PositiveSmallIntegerField(default=30, db_default=30)
     late_penalty = models.PositiveSmallIntegerField(default=0, db_default=0)
@@ -71,7 +71,7 @@ class Assignment(Rules):
     title = models.CharField(max_length=120, blank=True, default="", db_default="")
     is_in_class = models.BooleanField(default=False, db_default=False)
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
-    made = models.DateTimeField(auto_now_add=True)
+    created_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         constraints = [
@@ -95,11 +95,11 @@ class Extension(models.Model):
 
     assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="extensions")
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="extensions")
-    due = models.DateTimeField(null=True, blank=True)
+    due_at = models.DateTimeField(null=True, blank=True)
     extra_minutes = models.PositiveSmallIntegerField(default=0)
     reason = models.CharField(max_length=200, blank=True)
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
-    made = models.DateTimeField(auto_now=True)
+    granted_at = models.DateTimeField(auto_now=True)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["assignment", "membership"], name="extended_once")]

@@ -52,15 +52,15 @@ def registered() -> list[Machine]:
     people = dict(shards.filter(of_person).values_list("process").annotate(Count("key")))
     clusters = dict(SandboxLock.objects.values_list("process").annotate(Count("sandbox")))
     # A full machine shows its latest classes, so that one that has just moved there can be seen.
-    rank = Window(RowNumber(), partition_by="process", order_by=("-claimed", "key"))
+    rank = Window(RowNumber(), partition_by="process", order_by=("-claimed_at", "key"))
     latest = shards.filter(of_class).annotate(place=rank).filter(place__lte=CLASSES_DRAWN_MAX)
     owners: dict[int, UUID] = {
-        int(shard.key.removeprefix(CLASS)): shard.process_id for shard in latest.order_by("claimed", "key")
+        int(shard.key.removeprefix(CLASS)): shard.process_id for shard in latest.order_by("claimed_at", "key")
     }
     classes = describe_classes(list(owners))
     machines = []
     for row in rows:
-        left = max((row.until - row.now).total_seconds(), 0)
+        left = max((row.expires_at - row.now).total_seconds(), 0)
         machines.append(
             Machine(
                 id=str(row.id),
@@ -72,7 +72,7 @@ def registered() -> list[Machine]:
                 people=people.get(row.id, 0),
                 classes=[each for each in classes if owners[each["id"]] == row.id],
                 state="late" if left < LATE else "leaving" if row.is_leaving else "ready",
-                age=(row.now - row.started).total_seconds(),
+                age=(row.now - row.started_at).total_seconds(),
                 lease_left=left,
                 cpu=row.cpu,
                 sockets=row.sockets,

@@ -47,7 +47,7 @@ def seconds_to_wait(request: HttpRequest) -> int:
 def is_unlocked(code: str) -> bool:
     """Whether this is the join code of a class for which the limits are lifted, or the personal code of one
     of its members."""
-    unlocked = Classroom.objects.filter(unlocked_until__gt=timezone.now())
+    unlocked = Classroom.objects.filter(unlock_expires_at__gt=timezone.now())
     if not unlocked.exists():
         return False
     learner = personal_codes.find_learner(code)

@@ -28,7 +28,7 @@ def create(
 ) -> OneTimeLink:
     expires = timezone.now() + timedelta(days=days)
     return OneTimeLink.objects.create(
-        kind=kind, made_by=made_by, classroom=classroom, membership=membership, note=note, expires=expires
+        kind=kind, made_by=made_by, classroom=classroom, membership=membership, note=note, expires_at=expires
     )
 
 
@@ -37,7 +37,7 @@ def token_of(link: OneTimeLink) -> str:
 
 
 def valid() -> QuerySet[OneTimeLink]:
-    return OneTimeLink.objects.filter(expires__gt=timezone.now(), made_by__is_active=True)
+    return OneTimeLink.objects.filter(expires_at__gt=timezone.now(), made_by__is_active=True)
 
 
 def find(token: str, *kinds: LinkKind) -> OneTimeLink | None:

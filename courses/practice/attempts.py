@@ -87,7 +87,7 @@ def begin(*, exam: Sitting, exercise: Exercise) -> ExerciseAttempt:
 
 def solved(owner: str) -> set[str]:
     """The slugs of the exercises that the learner has solved."""
-    rows = ExerciseAttempt.objects.filter(learner_id=owner).exclude(solved=None)
+    rows = ExerciseAttempt.objects.filter(learner_id=owner).exclude(solved_at=None)
     return set(rows.values_list("exercise", flat=True))
 
 
@@ -97,8 +97,8 @@ def help_with(attempt: ExerciseAttempt) -> None:
         attempt.hints += 1
     else:
         attempt.is_solution_shown = True
-        attempt.solution_seen = attempt.solution_seen or timezone.now()
-    attempt.save(update_fields=["hints", "is_solution_shown", "solution_seen"])
+        attempt.solution_seen_at = attempt.solution_seen_at or timezone.now()
+    attempt.save(update_fields=["hints", "is_solution_shown", "solution_seen_at"])
 
 
 @transaction.atomic
@@ -186,11 +186,13 @@ async def assess(attempt: ExerciseAttempt, network: str) -> None:
     else:
         variant = await sync_to_async(variant_of)(attempt)
         found = await sandboxes.assess(sandbox, variant.criteria, attempt.learner_id, network)
-    await sync_to_async(tries.add_check)(attempt.learner_id, attempt.exercise, found, since=attempt.begun)
+    await sync_to_async(tries.add_check)(
+        attempt.learner_id, attempt.exercise, found, since=attempt.started_at
+    )
     attempt.result = asdict(found)
     if found.is_passed:
-        attempt.passed = attempt.passed or asked
+        attempt.passed_at = attempt.passed_at or asked
     if found.is_passed and not attempt.is_solution_shown:
-        attempt.solved = attempt.solved or asked
+        attempt.solved_at = attempt.solved_at or asked
     same = ExerciseAttempt.objects.filter(pk=attempt.pk, variant=attempt.variant)
-    await same.aupdate(result=attempt.result, solved=attempt.solved, passed=attempt.passed)
+    await same.aupdate(result=attempt.result, solved_at=attempt.solved_at, passed_at=attempt.passed_at)

@@ -45,7 +45,7 @@ def readable_by(user: User | AnonymousUser) -> QuerySet[AuthoredExercise]:
 def is_assigned(owner: str, slug: str) -> bool:
     """Whether a class of the learner has assigned an exercise, and that has started."""
     assigned = Assignment.objects.filter(exercise=slug, classroom__memberships__learner=owner)
-    return assigned.exclude(starts__gt=timezone.now()).exists()
+    return assigned.exclude(starts_at__gt=timezone.now()).exists()
 
 
 def may_practise(owner: str, slug: str) -> bool:

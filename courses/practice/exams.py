@@ -60,13 +60,13 @@ class Score:
 
 def unfinished(owner: str) -> Sitting | None:
     """The learner's exam that runs, or a mock exam that has no score yet."""
-    is_open = Q(deadline__gt=timezone.now()) | Q(class_exam=None, attempts__result={})
+    is_open = Q(ends_at__gt=timezone.now()) | Q(class_exam=None, attempts__result={})
     return Sitting.objects.filter(is_open, learner_id=owner).last()
 
 
 def withheld(owner: str) -> QuerySet[Sitting]:
     """The learner's sittings whose results are not released."""
-    return Sitting.objects.filter(learner_id=owner, class_exam__isnull=False, class_exam__released=None)
+    return Sitting.objects.filter(learner_id=owner, class_exam__isnull=False, class_exam__released_at=None)
 
 
 @transaction.atomic
@@ -76,7 +76,7 @@ def begin(*, owner: str, exam: Exam) -> Sitting:
     if earlier := unfinished(owner):
         return earlier
     seen = set(learner.exercise_attempts.values_list("exercise", flat=True))
-    mock = learner.sittings.create(name=exam.name, deadline=timezone.now() + DURATION)
+    mock = learner.sittings.create(name=exam.name, ends_at=timezone.now() + DURATION)
     for exercise in domains.draw(exam, seen, Random()):
         attempts.begin(exam=mock, exercise=exercise)
     for old in learner.sittings.filter(class_exam=None).order_by("-pk")[EXAMS_KEPT:]:
@@ -88,7 +88,7 @@ def begin(*, owner: str, exam: Exam) -> Sitting:
 def end(sitting: Sitting) -> None:
     """End an exam before its time is over."""
     now = timezone.now()
-    Sitting.objects.filter(pk=sitting.pk, deadline__gt=now).update(deadline=now)
+    Sitting.objects.filter(pk=sitting.pk, ends_at__gt=now).update(ends_at=now)
 
 
 def tasks_in(sitting: Sitting) -> list[ExamTask]:

@@ -13,9 +13,9 @@ def obstacle(attempt: ExerciseAttempt) -> tuple[Sitting, str] | None:
     own = attempt.exam
     if own and own.class_exam_id and not own.is_over:
         return None
-    withheld = exams.withheld(attempt.learner_id).order_by("-deadline")
+    withheld = exams.withheld(attempt.learner_id).order_by("-ends_at")
     if found := withheld.filter(
-        Q(deadline__gt=timezone.now()) | Q(attempts__exercise=attempt.exercise)
+        Q(ends_at__gt=timezone.now()) | Q(attempts__exercise=attempt.exercise)
     ).first():
         if not found.is_over:
             return found, _("Finish this exam before you return to other tasks.")

@@ -52,11 +52,11 @@ def give_up(attempt: ExerciseAttempt, reason: str = "") -> None:
 
 def _store(attempt: ExerciseAttempt, found: Assessment, **more: str) -> None:
     assert attempt.exam is not None, "only the tasks of exams get verdicts"
-    # The list of practice tasks shows `solved`, which would tell the result of a class's exam.
+    # The list of practice tasks shows `solved_at`, which would tell the result of a class's exam.
     is_mock = attempt.exam.class_exam_id is None
     solved = timezone.now() if found.is_passed and is_mock else None
     message = found.message.removeprefix("Not yet. ")
     result = {**asdict(found), "message": message, "release": release(), **more}
-    unchanged = Sitting.objects.filter(pk=attempt.exam.pk, deadline=attempt.exam.deadline)  # not reopened
+    unchanged = Sitting.objects.filter(pk=attempt.exam.pk, ends_at=attempt.exam.ends_at)  # not reopened
     waiting = ExerciseAttempt.objects.filter(pk=attempt.pk, result={}, exam__in=unchanged)
-    waiting.update(result=result, solved=solved)
+    waiting.update(result=result, solved_at=solved)

@@ -40,9 +40,14 @@ def create(*, instructor: User, learners: int) -> Classroom:
     starts -= timedelta(days=DAYS_PAST)
     due = starts.replace(hour=23, minute=59) + timedelta(days=6)
     weeks.apply_plan(
-        classroom=classroom, plan=term_plan.current(), by=instructor, starts=starts, due=due, late_penalty=10
+        classroom=classroom,
+        plan=term_plan.current(),
+        by=instructor,
+        starts_at=starts,
+        due_at=due,
+        late_penalty=10,
     )
-    started = [each for each in assignments.of_class(classroom) if each.starts and each.starts <= now]
+    started = [each for each in assignments.of_class(classroom) if each.starts_at and each.starts_at <= now]
     members = roster.update(classroom=classroom, entries=[entry_of(index) for index in range(learners)])
     # The work ends yesterday evening, so that the class is the same at any time of day.
     for index, member in enumerate(members):
@@ -57,16 +62,16 @@ def _invent_work(member: Membership, index: int, started: list[Assignment], now:
     until = now - timedelta(days=18 if habit == GONE else 0)
     does_reviews, visits = rng.random() < 0.6, []
     for assignment in started:
-        assert assignment.starts and assignment.due, "the plan has dates"
-        is_recent = assignment.due > now - timedelta(days=7)
+        assert assignment.starts_at and assignment.due_at, "the plan has dates"
+        is_recent = assignment.due_at > now - timedelta(days=7)
         is_late = rng.random() < (0.7 if habit == LATE else 0.04)
         if habit == EXTENDED and is_recent:
             is_late = True
             member.extensions.create(
-                assignment=assignment, due=assignment.due + timedelta(days=7), reason="Sick leave"
+                assignment=assignment, due_at=assignment.due_at + timedelta(days=7), reason="Sick leave"
             )
         share = rng.uniform(1, 1.6) if is_late else rng.random() * (0.01 if assignment.is_in_class else 0.98)
-        learner.now = assignment.starts + (assignment.due - assignment.starts) * share
+        learner.now = assignment.starts_at + (assignment.due_at - assignment.starts_at) * share
         if learner.now > until:
             continue
         gives_up = habit == STUCK and is_recent
@@ -79,5 +84,5 @@ def _invent_work(member: Membership, index: int, started: list[Assignment], now:
         if lesson and does_reviews and not gives_up and learner.now < until:
             learner.review(lesson)
     learner.save()
-    member.joined, member.last_visit = min(visits, default=now), max(visits, default=None)
+    member.joined_at, member.last_visited_at = min(visits, default=now), max(visits, default=None)
     member.save()

@@ -74,7 +74,7 @@ class InventedLearner:
 
     def do_lesson(self, lesson: Lesson, *, gives_up: bool) -> None:
         own = {"learner_id": self.owner, "lesson": lesson.number}
-        row = LessonProgress(**own, opened=self.now, acted=True, step=Step.BREAK)
+        row = LessonProgress(**own, opened_at=self.now, acted=True, step=Step.ACT)
         if lesson.predict:
             self._predict(lesson, lesson.predict)
         if lesson.task:
@@ -91,16 +91,18 @@ class InventedLearner:
                     row.blocks[block.key]["records"] = [
                         (self.now.isoformat(), self.rng.randint(PASS_SCORE, 100))
                     ]
-            row.step, row.finished = Step.DONE, self.now
-        row.progressed, row.active_seconds = self.now, (self.now - row.opened).seconds
+            row.step, row.finished_at = Step.DONE, self.now
+        row.progressed_at, row.active_seconds = self.now, (self.now - row.opened_at).seconds
         marks = [kind for kind in lesson.marks if not gives_up or kind == "predicted"]
-        self.rows += [row, *(Mark(**own, kind=kind, earned=self.now) for kind in marks)]
+        self.rows += [row, *(Mark(**own, kind=kind, earned_at=self.now) for kind in marks)]
 
     def do_exercise(self, slug: str, variant: Variant, *, gives_up: bool) -> None:
-        row = ExerciseAttempt(learner_id=self.owner, exercise=slug, variant=variant.number, begun=self.now)
+        row = ExerciseAttempt(
+            learner_id=self.owner, exercise=slug, variant=variant.number, started_at=self.now
+        )
         self._check(slug, variant, gives_up=gives_up)
         row.hints = int(bool(variant.hints) and not self.knows(slug))
-        row.solved = row.passed = None if gives_up else self.now
+        row.solved_at = row.passed_at = None if gives_up else self.now
         self.rows.append(row)
 
     def review(self, lesson: Lesson) -> None:
@@ -115,7 +117,7 @@ class InventedLearner:
         self.rows.append(tries.build(self.owner, subject, question, given, begun, self.now))
 
     def _predict(self, lesson: Lesson, predict: Predict) -> None:
-        row = Prediction(learner_id=self.owner, lesson=lesson.number, made=self.now, is_right=True)
+        row = Prediction(learner_id=self.owner, lesson=lesson.number, created_at=self.now, is_right=True)
         for question in predict.questions:
             answer, value = self.guess(lesson, question)
             is_right, tag = progress.grade(question, answer, value)
@@ -140,7 +142,7 @@ class InventedLearner:
                 self._try(lesson.number, tries.part_key(index), Choice("", True), 80)
         if not gives_up:
             self.rows.append(
-                TaskPass(learner_id=self.owner, lesson=lesson.number, task=task.name, passed=self.now)
+                TaskPass(learner_id=self.owner, lesson=lesson.number, task=task.name, passed_at=self.now)
             )
 
     def _check(self, subject: str, variant: Variant, *, gives_up: bool) -> None:
@@ -160,9 +162,9 @@ class InventedLearner:
         for given in (*wrong, Choice("", True)):
             self._try(lesson.number, tries.CARDS, given, 70)
         row = ChainAttempt(
-            learner_id=self.owner, lesson=lesson.number, cards=cards, is_right=True, made=self.now
+            learner_id=self.owner, lesson=lesson.number, cards=cards, is_right=True, created_at=self.now
         )
-        row.order, row.tries, row.finished = list(range(len(cards))), len(wrong) + 1, self.now
+        row.order, row.tries, row.finished_at = list(range(len(cards))), len(wrong) + 1, self.now
         self.rows.append(row)
 
     def _answer(self, lesson: Lesson, quiz: Quiz) -> None:
@@ -171,7 +173,7 @@ class InventedLearner:
         for choice in given:
             self._try(lesson.number, tries.quiz_key(quiz), choice, 35)
         row = QuizAnswer(learner_id=self.owner, lesson=lesson.number, quiz=quiz.name, choice=right.text)
-        row.is_right, row.tries, row.answered = True, len(given), self.now
+        row.is_right, row.tries, row.answered_at = True, len(given), self.now
         self.rows.append(row)
 
     def save(self) -> None:

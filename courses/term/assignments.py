@@ -97,6 +97,6 @@ def url_of(assignment: Assignment) -> str:
 
 def of_class(classroom: Classroom) -> list[Assignment]:
     """The assignments of a class, by week and deadline, without lessons that the course no longer has."""
-    order = (F("week__number").asc(nulls_last=True), F("due").asc(nulls_last=True), "pk")
+    order = (F("week__number").asc(nulls_last=True), F("due_at").asc(nulls_last=True), "pk")
     rows, lessons = classroom.assignments.select_related("week").order_by(*order), catalogue.current()
     return [row for row in rows if not row.lesson or lessons.numbered(row.lesson)]

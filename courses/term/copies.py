@@ -17,7 +17,7 @@ Row = TypeVar("Row", bound=models.Model)
 def first_day(classroom: Classroom) -> date | None:
     """The day on which the first week starts; without weeks, the earliest date of any assignment."""
     rows: list[Rules] = [*classroom.weeks.all()] or [*classroom.assignments.all()]
-    times = [when for row in rows for when in (row.starts, row.due) if when]
+    times = [when for row in rows for when in (row.starts_at, row.due_at) if when]
     return min(times).astimezone(classroom.zone).date() if times else None
 
 
@@ -32,8 +32,8 @@ def copy_class(*, classroom: Classroom, by: User, name: str, begins: date | None
     new.save()
 
     def moved(row: Rules) -> dict[str, Any]:
-        starts, due = shifted(row.starts, days, new.zone), shifted(row.due, days, new.zone)
-        return {"classroom": new, "starts": starts, "due": due}
+        starts, due = shifted(row.starts_at, days, new.zone), shifted(row.due_at, days, new.zone)
+        return {"classroom": new, "starts_at": starts, "due_at": due}
 
     weeks = {week.pk: _copy(week, **moved(week)) for week in classroom.weeks.all()}
     for question in PreparedQuestion.objects.filter(week__classroom=classroom):

@@ -12,19 +12,19 @@ from courses.models import Assignment, Classroom, Extension, Membership
 class Dates:
     """The dates and the late rule of an assignment for one learner."""
 
-    starts: datetime | None
-    due: datetime | None
+    starts_at: datetime | None
+    due_at: datetime | None
     extra_minutes: int
     is_extended: bool
     late_penalty: int
     late_days: int | None
 
     def has_started(self, now: datetime) -> bool:
-        return self.starts is None or self.starts <= now
+        return self.starts_at is None or self.starts_at <= now
 
     def days_late(self, when: datetime) -> int:
         """The periods of 24 hours that have begun since the deadline."""
-        return max(0, ceil((when.timestamp() - self.due.timestamp()) / formats.DAY)) if self.due else 0
+        return max(0, ceil((when.timestamp() - self.due_at.timestamp()) / formats.DAY)) if self.due_at else 0
 
     def share_at(self, when: datetime) -> float:
         """The share of its points, from 0 to 1, that work done at this time keeps."""
@@ -36,12 +36,14 @@ class Dates:
 
 def effective(assignment: Assignment, extension: Extension | None = None) -> Dates:
     """Apply an extension. It never shortens the time, even if the class's deadline has moved past it."""
-    due = assignment.due
-    if due and extension and extension.due:
-        due = max(due, extension.due)
+    due = assignment.due_at
+    if due and extension and extension.due_at:
+        due = max(due, extension.due_at)
     minutes = extension.extra_minutes if extension else 0
-    is_extended = due != assignment.due
-    return Dates(assignment.starts, due, minutes, is_extended, assignment.late_penalty, assignment.late_days)
+    is_extended = due != assignment.due_at
+    return Dates(
+        assignment.starts_at, due, minutes, is_extended, assignment.late_penalty, assignment.late_days
+    )
 
 
 def dates_for(assignment: Assignment, membership: Membership) -> Dates:

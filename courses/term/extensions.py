@@ -18,18 +18,19 @@ def extend(
     membership: Membership,
     rows: Iterable[Assignment],
     by: User | None,
-    due: datetime | None = None,
+    due_at: datetime | None = None,
     extra_minutes: int = 0,
     reason: str = "",
 ) -> int:
-    """Give `due` to the assignments that are due earlier, and `extra_minutes` to the exams. What is left out
-    stays as an earlier extension set it. Returns the number of assignments. Raises Refused if there is none.
+    """Give `due_at` to the assignments that are due earlier, and `extra_minutes` to the exams. What is left
+    out stays as an earlier extension set it. Returns the number of assignments. Raises Refused if there is
+    none.
     """
     count = 0
     for row in rows:
         fields: dict[str, object] = {}
-        if due and row.due and row.due < due:
-            fields["due"] = due
+        if due_at and row.due_at and row.due_at < due_at:
+            fields["due_at"] = due_at
         if extra_minutes and row.kind == Assignment.EXAM:
             fields["extra_minutes"] = extra_minutes
         if fields:

@@ -70,8 +70,8 @@ class TextField(forms.CharField):
 
 
 class RulesForm(forms.Form):
-    starts = LocalTimeField(label=_("Start"), required=False)
-    due = DeadlineField(label=_("Deadline"), required=False)
+    starts_at = LocalTimeField(label=_("Start"), required=False)
+    due_at = DeadlineField(label=_("Deadline"), required=False)
     points = forms.IntegerField(
         label=_("Points for each assignment"), min_value=0, max_value=POINTS_MAX, initial=DEFAULT_POINTS
     )
@@ -100,16 +100,16 @@ class RulesForm(forms.Form):
     def rule_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in RULE_FIELDS]
 
-    def clean_due(self) -> datetime | None:
-        due: datetime | None = self.cleaned_data["due"]
-        if due and (starts := self.cleaned_data.get("starts")) and due <= starts:
+    def clean_due_at(self) -> datetime | None:
+        due: datetime | None = self.cleaned_data["due_at"]
+        if due and (starts := self.cleaned_data.get("starts_at")) and due <= starts:
             raise forms.ValidationError(_("The deadline must be after the start."))
         return due
 
 
 class WeekForm(RulesForm):
     title = TextField(label=_("Title"), max_length=80)
-    starts = LocalTimeField(label=_("Start"))
+    starts_at = LocalTimeField(label=_("Start"))
     about = TextField(
         label=_("Description for learners"),
         max_length=500,
@@ -157,8 +157,8 @@ class AssignForm(AssignmentForm):
                 choices=[(key, key) for key in keys], required=False
             )
 
-    def clean_due(self) -> datetime | None:
-        due = super().clean_due()
+    def clean_due_at(self) -> datetime | None:
+        due = super().clean_due_at()
         if due and due <= timezone.now():
             raise forms.ValidationError(_("This time is in the past. Choose a later one, or leave it empty."))
         return due
@@ -186,8 +186,8 @@ class ZoneForm(forms.Form):
 
 class TermPlanForm(RulesForm):
     time_zone = forms.ChoiceField(label=_("Time zone"), choices=zones)
-    starts = LocalTimeField(label=_("Start of the first class"))
-    due = DeadlineField(
+    starts_at = LocalTimeField(label=_("Start of the first class"))
+    due_at = DeadlineField(
         label=_("Deadline of the first week"),
         help_text=_("Empty: at 23:59 on the day before the next class."),
         required=False,
@@ -236,7 +236,7 @@ class QuestionForm(forms.Form):
 class ExtensionForm(forms.Form):
     """Cleans `membership` to a member of the class, and `rows` to assignments."""
 
-    due = DeadlineField(label=_("New deadline"), required=False)
+    due_at = DeadlineField(label=_("New deadline"), required=False)
     extra_minutes = forms.IntegerField(
         label=_("Extra minutes in an exam"), min_value=0, max_value=EXTRA_MINUTES_MAX, required=False
     )

@@ -24,7 +24,7 @@ NEXT_SHOWN = 6
 def describe_late_rule(rules: Rules) -> str:
     """The rule for late work, as a sentence. Empty without a deadline."""
     values = {"percent": rules.late_penalty, "days": rules.late_days}
-    if rules.due is None:
+    if rules.due_at is None:
         return ""
     if rules.late_days == 0 or rules.late_penalty == 100:
         return _("Late work earns no points.")
@@ -74,7 +74,7 @@ class Item:
     @property
     def has_own_dates(self) -> bool:
         week = self.assignment.week
-        return week is None or (week.starts, week.due) != (self.dates.starts, self.dates.due)
+        return week is None or (week.starts_at, week.due_at) != (self.dates.starts_at, self.dates.due_at)
 
     @property
     def own_late_rule(self) -> str:
@@ -94,7 +94,7 @@ class Item:
     @property
     def message(self) -> str:
         """The state for one learner, in words."""
-        due, zone = self.dates.due, self.assignment.classroom.zone
+        due, zone = self.dates.due_at, self.assignment.classroom.zone
         if self.finishes:
             late = "" if self.is_exam else describe_delay(due, self.finishes[0])
             return _("done %(late)s after it was due") % {"late": late} if late else _("done")
@@ -166,16 +166,16 @@ def _finishes(rows: list[Assignment], owners: list[str]) -> dict[int, dict[str, 
     tasks = ExerciseAttempt.objects.filter(learner__in=owners, exercise__in=ids, exam=None)
     found: dict[int, dict[str, datetime]] = defaultdict(dict)
     for key, owner, when in (
-        *lessons.values_list("lesson", "learner", "finished"),
-        *tasks.values_list("exercise", "learner").annotate(when=Min(Coalesce("passed", "solved"))),
+        *lessons.values_list("lesson", "learner", "finished_at"),
+        *tasks.values_list("exercise", "learner").annotate(when=Min(Coalesce("passed_at", "solved_at"))),
     ):
         if when:
             found[ids[key]][owner] = when
     ended = Sitting.objects.filter(
-        learner__in=owners, class_exam__assignment__in=rows, deadline__lte=timezone.now()
+        learner__in=owners, class_exam__assignment__in=rows, ends_at__lte=timezone.now()
     )
-    for pk, owner, when in ended.order_by("-deadline").values_list(
-        "class_exam__assignment", "learner", "deadline"
+    for pk, owner, when in ended.order_by("-ends_at").values_list(
+        "class_exam__assignment", "learner", "ends_at"
     ):
         found[pk][owner] = when
     return found
@@ -192,7 +192,7 @@ def sections_of(classroom: Classroom, items: list[Item]) -> list[Section]:
 
 def memberships_of(owner: str) -> list[Membership]:
     rows = Membership.objects.filter(learner_id=owner).select_related("classroom")
-    return list(rows.order_by("-joined")[:CLASSES_SHOWN])
+    return list(rows.order_by("-joined_at")[:CLASSES_SHOWN])
 
 
 @dataclass(frozen=True, slots=True)
@@ -206,7 +206,9 @@ class ToDo:
 def to_do(items: list[Item]) -> ToDo | None:
     """The open assignments: exams, and then the others by deadline. None if nothing is assigned."""
     waiting = [each for each in items if each.has_started and not each.finishes and not each.is_closed]
-    waiting.sort(key=lambda each: (not each.is_exam, each.dates.due is None, each.dates.due or each.now))
+    waiting.sort(
+        key=lambda each: (not each.is_exam, each.dates.due_at is None, each.dates.due_at or each.now)
+    )
     return ToDo(waiting[:NEXT_SHOWN], len(waiting[NEXT_SHOWN:])) if items else None
 
 

@@ -36,7 +36,7 @@ def change(week: Week, **fields: Any) -> None:
         for name in RULE_FIELDS:
             if name in fields and getattr(row, name) == getattr(week, name):
                 setattr(row, name, fields[name])
-        if row.starts and row.due and row.due <= row.starts:
+        if row.starts_at and row.due_at and row.due_at <= row.starts_at:
             message = _(
                 "%(title)s has a date of its own, and would be due before it starts. Change it first."
             )
@@ -82,16 +82,16 @@ def _move(
 ) -> None:
     extensions = list(Extension.objects.filter(assignment__in=rows))
     for extension in extensions:
-        extension.due = extension.due and moved(extension.due)
-    Extension.objects.bulk_update(extensions, ["due"], batch_size=200)
+        extension.due_at = extension.due_at and moved(extension.due_at)
+    Extension.objects.bulk_update(extensions, ["due_at"], batch_size=200)
     dated: list[Week | Assignment] = [*weeks, *rows]
     for row in dated:
-        row.starts, row.due = row.starts and moved(row.starts), row.due and moved(row.due)
-        row.save(update_fields=["starts", "due"])
+        row.starts_at, row.due_at = row.starts_at and moved(row.starts_at), row.due_at and moved(row.due_at)
+        row.save(update_fields=["starts_at", "due_at"])
 
 
 def _renumber(classroom: Classroom) -> None:
-    for number, week in enumerate(classroom.weeks.order_by("starts", "pk"), 1):
+    for number, week in enumerate(classroom.weeks.order_by("starts_at", "pk"), 1):
         if week.number != number:
             Week.objects.filter(pk=week.pk).update(number=number)
     assignments.announce(classroom)
@@ -112,11 +112,11 @@ def apply_plan(
     classroom: Classroom,
     plan: Sequence[PlannedWeek],
     by: User | None,
-    starts: datetime,
-    due: datetime | None,
+    starts_at: datetime,
+    due_at: datetime | None,
     **rules: Any,
 ) -> None:
-    """Make the weeks of a plan. `starts` and `due` are those of the first one. Raises Refused."""
+    """Make the weeks of a plan. `starts_at` and `due_at` are those of the first one. Raises Refused."""
     Classroom.objects.select_for_update().get(pk=classroom.pk)
     if classroom.weeks.exists():
         raise Refused(_("This class already has weeks. Delete them first, or use the plan in a new class."))
@@ -126,8 +126,8 @@ def apply_plan(
             title=planned.title,
             about=planned.about,
             notes=planned.notes,
-            starts=shifted(starts, 7 * index, classroom.zone),
-            due=shifted(due, 7 * index, classroom.zone),
+            starts_at=shifted(starts_at, 7 * index, classroom.zone),
+            due_at=shifted(due_at, 7 * index, classroom.zone),
             **rules,
         )
         for lessons, is_in_class in ((planned.in_class, True), (planned.at_home, False)):

@@ -65,11 +65,12 @@ def move(source: sqlite3.Connection) -> list[int]:
     """Create the tables and fill them. Returns the number of rows of each. Exits if a database is not fit."""
     from django.core.management import call_command
     from django.db import connection, transaction
-    from django.db.migrations.loader import MigrationLoader
 
-    if set(source.execute("SELECT app, name FROM django_migrations")) != set(
-        MigrationLoader(None).graph.nodes
-    ):
+    from k8sarch.database import schema
+
+    applied = set(source.execute("SELECT app, name FROM django_migrations"))
+    schema.refuse_older_database(applied)
+    if not schema.is_current(applied):
         sys.exit(f"The SQLite database is of another release. Upgrade that site first. {NOTHING}")
     refuse_data(connection)
     call_command("migrate", verbosity=0, interactive=False)

@@ -12,9 +12,9 @@ import redis
 from django.conf import settings
 from django.contrib.staticfiles.storage import staticfiles_storage
 from django.db import DatabaseError, NotSupportedError, connection
-from django.db.migrations.executor import MigrationExecutor
 
 from k8sarch.cluster import release
+from k8sarch.database import schema
 from k8sarch.paths import PROGRAM
 from k8sarch.sharding import broadcast
 from k8sarch.sharding.limits import CONNECT_SECONDS_MAX
@@ -38,10 +38,10 @@ def check_services() -> None:
         connection.ensure_connection()
         if connection.get_database_version() < (OLDEST_POSTGRESQL,):
             raise NotSupportedError(f"it is older than version {OLDEST_POSTGRESQL}")
-        executor = MigrationExecutor(connection)
+        needs_migrations = schema.has_pending_migrations()
     except DatabaseError as error:
         sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {env.NOTHING}")
-    if executor.migration_plan(executor.loader.graph.leaf_nodes()):
+    if needs_migrations:
         sys.exit(f"The database (DATABASE_URL) needs migrations; type: {PROGRAM} migrate")
     waits = {"socket_connect_timeout": CONNECT_SECONDS_MAX, "socket_timeout": CONNECT_SECONDS_MAX}
     try:

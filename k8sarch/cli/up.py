@@ -22,7 +22,6 @@ from contextlib import suppress
 from hashlib import sha256
 from ipaddress import IPv4Address
 from pathlib import Path
-from typing import Any
 
 from k8sarch import frontend, paths
 from k8sarch.cli import addresses, backup, programs, running
@@ -63,6 +62,8 @@ def run(arguments: list[str]) -> int:
     django.setup()
     from django.conf import settings
 
+    from k8sarch.database import schema
+
     check_room(settings.DATA_DIR)
     lock = running.hold(settings.DATA_DIR)
     if lock is None:
@@ -83,7 +84,7 @@ def run(arguments: list[str]) -> int:
     with ThreadPoolExecutor(1) as pool:
         static_files = pool.submit(collect_static_files)
         if not settings.IS_SHARDED:
-            migrate()
+            schema.migrate()
         prepare_release(settings.DATA_DIR)
         demo = None if settings.IS_SHARDED else seed_demo_class()
         static_files.result()
@@ -241,32 +242,6 @@ def check_database(data: Path) -> None:
         sys.exit(backup.damaged(data, error))
     for path in data.glob(f"{database.name}*"):  # also -wal and -shm
         path.chmod(0o600)
-
-
-def migrate() -> None:
-    """Migrate the database if necessary. Exits if a later release has migrated it, because this one would
-    write data that do not fit."""
-    from django.core.management import call_command
-    from django.db import connection
-    from django.db.migrations.executor import MigrationExecutor
-
-    executor = MigrationExecutor(connection)
-    later = unknown_migrations(executor.loader)
-    if later:
-        sys.exit(
-            f"The database is from a later release: it has {later[0]}. Nothing was changed. Use that release "
-            "again, or `restore` the backup that was made before the upgrade."
-        )
-    if executor.migration_plan(executor.loader.graph.leaf_nodes()):
-        print("Preparing the database …", flush=True)
-        call_command("migrate", verbosity=0, interactive=False)
-
-
-def unknown_migrations(loader: Any) -> list[str]:
-    """Return the applied migrations of our apps that this release does not know."""
-    replaced = {old for each in loader.replacements.values() for old in each.replaces}
-    done = {each for each in loader.applied_migrations if each[0] in loader.migrated_apps}
-    return [" ".join(each) for each in sorted(done - loader.disk_migrations.keys() - replaced)]
 
 
 def collect_static_files() -> None:

@@ -30,12 +30,12 @@ def new_key(sandbox_id: UUID) -> str:
     """Create a key for this sandbox and return it. Deletes its oldest keys above CLIENT_KEYS_MAX, and all
     expired keys."""
     key = secrets.token_urlsafe(32)
-    ClientKey.objects.filter(expires__lte=timezone.now()).delete()
-    others = ClientKey.objects.filter(sandbox=sandbox_id).order_by("-expires", "-pk")
+    ClientKey.objects.filter(expires_at__lte=timezone.now()).delete()
+    others = ClientKey.objects.filter(sandbox=sandbox_id).order_by("-expires_at", "-pk")
     kept = list(others.values_list("pk", flat=True)[: CLIENT_KEYS_MAX - 1])
     others.exclude(pk__in=kept).delete()
     expires = timezone.now() + timedelta(hours=CLIENT_KEY_HOURS)
-    ClientKey.objects.create(sandbox_id=sandbox_id, digest=_digest_of(sandbox_id, key), expires=expires)
+    ClientKey.objects.create(sandbox_id=sandbox_id, digest=_digest_of(sandbox_id, key), expires_at=expires)
     return key
 
 
@@ -73,7 +73,7 @@ async def authenticate(scope: Scope) -> tuple[UUID, Scope]:
 
 def _is_valid(sandbox_id: UUID, key: str) -> bool:
     digest, now = _digest_of(sandbox_id, key), timezone.now()
-    return ClientKey.objects.filter(sandbox=sandbox_id, digest=digest, expires__gt=now).exists()
+    return ClientKey.objects.filter(sandbox=sandbox_id, digest=digest, expires_at__gt=now).exists()
 
 
 def _digest_of(sandbox_id: UUID, key: str) -> str:

@@ -8,7 +8,7 @@ class ClientKey(models.Model):
 
     sandbox = models.ForeignKey("sandbox.SandboxRecord", on_delete=models.CASCADE, related_name="client_keys")
     digest = models.CharField(max_length=64, unique=True)
-    expires = models.DateTimeField(db_index=True)
+    expires_at = models.DateTimeField(db_index=True)
 
     def __str__(self) -> str:
-        return f"key of {self.sandbox_id} until {self.expires:%Y-%m-%d %H:%M}"
+        return f"key of {self.sandbox_id} until {self.expires_at:%Y-%m-%d %H:%M}"

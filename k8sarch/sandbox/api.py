@@ -167,7 +167,7 @@ def instructor_commands(owners: Sequence[str]) -> dict[str, list[Position]]:
         branch__sandbox__owner__in=list(owners),
         branch__sandbox__kind__in=kinds,
         line__startswith=f"{ByInstructor.verb} ",
-    ).order_by("at", "place")
+    ).order_by("at", "index")
     found: dict[str, dict[Position, None]] = {}
     for sandbox_id, attempt, letter, at, line in lines.values_list(
         "branch__sandbox", "branch__attempt", "branch__letter", "at", "line"
@@ -288,7 +288,7 @@ def locate_sandbox(owner: str, sandbox_id: UUID) -> SandboxPosition | None:
 
 def locate_lesson_sandbox(owner: str, lesson: str) -> SandboxPosition | None:
     """Return the position of the person's sandbox for a lesson, or else of the one that they used last."""
-    records = SandboxRecord.objects.filter(owner=owner).order_by("-used")
+    records = SandboxRecord.objects.filter(owner=owner).order_by("-used_at")
     record = records.filter(kind=SandboxRecord.LESSON, lesson=lesson).first() or records.first()
     return _located(record) if record else None
 
@@ -442,7 +442,7 @@ def get_or_create_for_exercise(owner: str, key: str, name: str, spec: dict[str, 
     """Return this person's sandbox for an exercise. Only those that were used last are kept."""
     kind = SandboxRecord.EXERCISE
     record = store.get_or_create(owner=owner, kind=kind, lesson=key, name=name, spec=spec_from(spec))
-    others = SandboxRecord.objects.filter(owner=owner, kind=kind).exclude(id=record.id).order_by("-used")
+    others = SandboxRecord.objects.filter(owner=owner, kind=kind).exclude(id=record.id).order_by("-used_at")
     remove([each.id for each in others[limits.EXERCISES_KEPT - 1 :] if not get_policy().export_refusal(each)])
     return record.id
 
@@ -762,7 +762,7 @@ def remove(sandbox_ids: list[UUID]) -> None:
 
 def unused_since(before: datetime) -> list[SandboxRecord]:
     """Return the sandboxes that nobody has used since `before`, oldest first."""
-    found = SandboxRecord.objects.filter(used__lt=before).order_by("used")
+    found = SandboxRecord.objects.filter(used_at__lt=before).order_by("used_at")
     return [each for each in found if not get_policy().export_refusal(each)]
 
 
@@ -772,9 +772,9 @@ def untouched_since(before: datetime) -> QuerySet[SandboxRecord]:
     lines = TapeLine.objects.filter(branch__sandbox=OuterRef("pk"))
     kinds = (SandboxRecord.HOME, SandboxRecord.LESSON, SandboxRecord.EXERCISE)
     found = SandboxRecord.objects.filter(
-        ~Exists(lines), kind__in=kinds, used__lt=before, scheduled_fault=None
+        ~Exists(lines), kind__in=kinds, used_at__lt=before, scheduled_fault=None
     )
-    return found.exclude(_in_memory()).order_by("used")
+    return found.exclude(_in_memory()).order_by("used_at")
 
 
 def _in_memory() -> Q:
@@ -804,12 +804,12 @@ def owners_in_memory() -> set[str]:
 
 def used_since(owner: str, instant: datetime) -> bool:
     """Whether this owner used any sandbox since `instant`."""
-    return SandboxRecord.objects.filter(owner=owner, used__gte=instant).exists()
+    return SandboxRecord.objects.filter(owner=owner, used_at__gte=instant).exists()
 
 
 def moments_before(before: datetime) -> list[Moment]:
     """Return the moments made before `before`, oldest first, without their content."""
-    return list(Moment.objects.filter(created__lt=before).defer("shown", "prints").order_by("created"))
+    return list(Moment.objects.filter(created_at__lt=before).defer("shown", "prints").order_by("created_at"))
 
 
 def remove_moment(moment: Moment) -> None:

@@ -5,8 +5,6 @@ from uuid import uuid4
 
 from django.db import models
 
-from k8sarch.database.fields import RenamedKeysJSONField
-
 
 class SandboxRecord(models.Model):
     """A learner's cluster. `spec`: plain data of a ClusterSpec. `position`: the instant reached
@@ -39,8 +37,8 @@ class SandboxRecord(models.Model):
     undone = models.TextField(blank=True, default="")
     differs = models.JSONField(null=True)
     is_revealed = models.BooleanField(default=False, db_default=False)
-    created = models.DateTimeField(auto_now_add=True)
-    used = models.DateTimeField(auto_now=True)  # no index: it would make each save of a position costly
+    created_at = models.DateTimeField(auto_now_add=True)
+    used_at = models.DateTimeField(auto_now=True)  # no index: it would make each save of a position costly
 
     class Meta:
         constraints = [
@@ -68,7 +66,7 @@ class BranchRecord(models.Model):
     end = models.BigIntegerField(default=0)
     digest = models.CharField(max_length=32, blank=True)  # of the history up to `end`, if known
     digests = models.BinaryField(default=b"", db_default=b"")  # see timeline/digests.py
-    bands = RenamedKeysJSONField(default=dict)  # of the timeline up to `end`, as far as known
+    bands = models.JSONField(default=dict)  # of the timeline up to `end`, as far as known
     dropped = models.BooleanField(default=False)
     is_sent = models.BooleanField(default=False)  # an instructor made it in a copy of the sandbox
 
@@ -87,18 +85,18 @@ class BranchRecord(models.Model):
 
 
 class TapeLine(models.Model):
-    """One acknowledged command. It is saved before it is carried out. `place` counts from the start of the
+    """One acknowledged command. It is saved before it is carried out. `index` counts from the start of the
     branch, including the shared commands."""
 
     branch = models.ForeignKey(BranchRecord, on_delete=models.CASCADE, related_name="lines")
-    place = models.PositiveIntegerField()
+    index = models.PositiveIntegerField()
     at = models.BigIntegerField()
     line = models.TextField()
 
     class Meta:
-        ordering = ["place"]
+        ordering = ["index"]
         constraints = [
-            models.UniqueConstraint(fields=["branch", "place"], name="one_line_a_place_of_a_branch")
+            models.UniqueConstraint(fields=["branch", "index"], name="one_line_a_place_of_a_branch")
         ]
 
     def __str__(self) -> str:
@@ -117,7 +115,7 @@ class ScheduledFaultRecord(models.Model):
     lines = models.JSONField()
     event = models.PositiveSmallIntegerField(default=1)
     turning_points = models.JSONField(default=list)
-    made = models.DateTimeField(auto_now_add=True)
+    created_at = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
         return f"{self.name} in {self.sandbox_id} at {self.at} us"
@@ -131,15 +129,16 @@ class CheckpointRecord(models.Model):
     )
     content = models.BinaryField()
     size = models.PositiveIntegerField()
-    written = models.DateTimeField(auto_now=True)
+    written_at = models.DateTimeField(auto_now=True)
 
     def __str__(self) -> str:
         return f"checkpoint of {self.sandbox_id}"
 
 
 class StuckStep(models.Model):
-    """A step of a sandbox that had not ended at the time `seen`, for the process that opens the sandbox next.
-    `stuck_step.py` writes the row, and only with PostgreSQL. The other fields are those of `watchdog.Place`.
+    """A step of a sandbox that had not ended at the time `seen_at`, for the process that opens the sandbox
+    next. `stuck_step.py` writes the row, and only with PostgreSQL. The other fields are those of
+    `watchdog.Place`.
     """
 
     sandbox = models.OneToOneField(
@@ -148,7 +147,7 @@ class StuckStep(models.Model):
     branch = models.CharField(max_length=1)
     commands = models.PositiveIntegerField()
     at = models.BigIntegerField()
-    seen = models.DateTimeField()
+    seen_at = models.DateTimeField()
 
     def __str__(self) -> str:
         return f"stuck step of {self.sandbox_id}"
@@ -180,8 +179,8 @@ class Moment(models.Model):
     size = models.PositiveIntegerField(default=0)  # bytes of `shown`, `prints`, `recording` and `lines`
     # The release of the last replay, and its result
     played_under = models.CharField(max_length=32, blank=True)
-    outcome = RenamedKeysJSONField(null=True)
-    created = models.DateTimeField(auto_now_add=True, db_index=True)
+    outcome = models.JSONField(null=True)
+    created_at = models.DateTimeField(auto_now_add=True, db_index=True)
 
     def __str__(self) -> str:
         return f"{self.name} at {self.at} us ({self.id})"

@@ -24,11 +24,11 @@ POLL_PERIOD = 0.5  # real seconds
 # CPU seconds, so that a frozen process blames no command. The watchdog interrupts a step in half that time,
 # and the lease of a process that hangs lasts at least twice as long.
 SAVE_AFTER = 2.0
-SAVE = """INSERT INTO sandbox_stuckstep (sandbox_id, branch, commands, at, seen)
+SAVE = """INSERT INTO sandbox_stuckstep (sandbox_id, branch, commands, at, seen_at)
     SELECT id, %s, %s, %s, to_timestamp(%s) FROM sandbox_sandboxrecord WHERE id = %s
-    ON CONFLICT (sandbox_id) DO UPDATE
-    SET branch = excluded.branch, commands = excluded.commands, at = excluded.at, seen = excluded.seen"""
-FORGET = "DELETE FROM sandbox_stuckstep WHERE sandbox_id = %s AND seen = to_timestamp(%s)"
+    ON CONFLICT (sandbox_id) DO UPDATE SET branch = excluded.branch,
+    commands = excluded.commands, at = excluded.at, seen_at = excluded.seen_at"""
+FORGET = "DELETE FROM sandbox_stuckstep WHERE sandbox_id = %s AND seen_at = to_timestamp(%s)"
 
 
 def watch(file: Path, seconds_max: float, database_url: str) -> None:

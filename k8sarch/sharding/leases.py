@@ -38,7 +38,7 @@ SET_TIMEOUT = f"SELECT set_config('idle_in_transaction_session_timeout', '{LEASE
 # find the transaction.
 FENCE = (
     f"{SET_TIMEOUT}, set_config('application_name', id::text, true) "
-    "FROM homes_process WHERE id = %s FOR KEY SHARE"
+    "FROM sharding_process WHERE id = %s FOR KEY SHARE"
 )
 END_TRANSACTIONS = (
     "SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity WHERE datname = current_database() "
@@ -46,13 +46,13 @@ END_TRANSACTIONS = (
 )
 # Takes a free lock, or else marks it as wanted if another process has it. Returns the holder.
 LOCK = (
-    "INSERT INTO homes_sandboxlock AS held (sandbox, process_id, is_wanted) VALUES (%s, %s, false) "
+    "INSERT INTO sharding_sandboxlock AS held (sandbox, process_id, is_wanted) VALUES (%s, %s, false) "
     "ON CONFLICT (sandbox) DO UPDATE "
     "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
 )
 # Classes are placed one at a time. Otherwise several routers could choose the same process for all of them.
 # The name of the lock must be the same in all releases.
-LOCK_CLASS_PLACEMENT = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.homes'))"
+LOCK_CLASS_PLACEMENT = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.sharding'))"
 OWNER = Prepared(lambda key: Process.objects.filter(shards__key=key))
 RELEASES = Prepared(lambda: Process.objects.values_list("id", "release"))
 SHARDS = Prepared(lambda me: Shard.objects.filter(process=me).values_list("key"))
@@ -97,17 +97,17 @@ def register(name: str, address: str, release: str) -> UUID:
     _end_transactions(Process.objects.filter(address=address))
     for earlier in Process.objects.select_for_update().filter(address=address):
         earlier.delete()
-    return Process.objects.create(name=name, address=address, release=release, until=from_now(LEASE)).id
+    return Process.objects.create(name=name, address=address, release=release, expires_at=from_now(LEASE)).id
 
 
 def renew(me: UUID, **fields: object) -> None:
     """Extend the lease of a process, and save other fields of its row. Raises LeaseLost through the fence."""
-    Process.objects.filter(id=me).update(until=from_now(LEASE), **fields)
+    Process.objects.filter(id=me).update(expires_at=from_now(LEASE), **fields)
 
 
 def is_any_process_late() -> bool:
     """Whether a process has missed a heartbeat, so that its lease may soon end."""
-    return Process.objects.filter(until__lt=from_now(LEASE - LEASE_IF_REFUSING)).exists()
+    return Process.objects.filter(expires_at__lt=from_now(LEASE - LEASE_IF_REFUSING)).exists()
 
 
 def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
@@ -117,8 +117,8 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
     Those in `refusing` have refused a connection. They need to miss only one heartbeat. If one of them is
     alive after all, the fence makes that mistake safe.
     """
-    is_refusing = Q(id__in=list(refusing), until__lt=from_now(LEASE - LEASE_IF_REFUSING))
-    expired = Process.objects.filter(Q(until__lt=Now()) | is_refusing)
+    is_refusing = Q(id__in=list(refusing), expires_at__lt=from_now(LEASE - LEASE_IF_REFUSING))
+    expired = Process.objects.filter(Q(expires_at__lt=Now()) | is_refusing)
     if not expired.exists():
         return []
     try:
@@ -136,7 +136,7 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
 @transaction.atomic
 def give_to_successors(owners: list[UUID]) -> None:
     for key, successor in choose_successors(owners).items():
-        Shard.objects.filter(key=key, process__in=owners).update(process=successor, claimed=Now())
+        Shard.objects.filter(key=key, process__in=owners).update(process=successor, claimed_at=Now())
 
 
 def choose_successors(owners: list[UUID]) -> dict[str, UUID]:
@@ -208,13 +208,13 @@ def claim(process_id: UUID, key: str) -> None:
 
 def _available_processes() -> QuerySet[Process]:
     """Return the processes that can take a shard: they are not leaving, and have not missed heartbeats."""
-    return Process.objects.filter(is_leaving=False, until__gt=from_now(LEASE / 2))
+    return Process.objects.filter(is_leaving=False, expires_at__gt=from_now(LEASE / 2))
 
 
 def _with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
     """Add the number of `new_classes`, whose clusters are being opened, and the `load` in people."""
     is_class = Q(shards__key__startswith=CLASS)
-    is_new = is_class & Q(shards__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
+    is_new = is_class & Q(shards__claimed_at__gt=from_now(-CLASS_OPENS_WITHIN))
     return processes.annotate(
         new_classes=Count("shards", filter=is_new),
         load=Count("shards")
@@ -240,7 +240,7 @@ def move_class(me: UUID, key: str, sockets_max: int) -> str:
     with transaction.atomic():
         _lock_class_placement()
         chosen = _with_load(others).filter(new_classes=0).order_by("sockets").first()
-        if chosen and Shard.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
+        if chosen and Shard.objects.filter(key=key, process=me).update(process=chosen, claimed_at=Now()):
             return chosen.name
     return ""
 

@@ -11,20 +11,20 @@ CLASS, PERSON = "class/", "person/"  # the keys of shards begin with one of thes
 class Process(models.Model):
     """A running server. An ID is used once: a server that starts again gets a new row.
 
-    `address`: host and port for the other processes. `until`: the end of its lease, by the database's clock.
-    `sockets` and `proxied` count the open WebSockets that it serves and that it proxies to others. `cpu` is
-    the share of one core that it used between its last two heartbeats.
+    `address`: host and port for the other processes. `expires_at`: the end of its lease, by the database's
+    clock. `sockets` and `proxied` count the open WebSockets that it serves and that it proxies to others.
+    `cpu` is the share of one core that it used between its last two heartbeats.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
     name = models.CharField(max_length=253)
     address = models.CharField(max_length=260, unique=True)
     release = models.CharField(max_length=32)
-    started = models.DateTimeField(db_default=Now())
-    until = models.DateTimeField()
+    started_at = models.DateTimeField(db_default=Now())
+    expires_at = models.DateTimeField()
     is_leaving = models.BooleanField(default=False)
     sockets = models.PositiveIntegerField(default=0)
-    proxied = models.PositiveIntegerField(default=0, db_column="piped")
+    proxied = models.PositiveIntegerField(default=0)
     cpu = models.FloatField(default=0)
 
     class Meta:
@@ -39,10 +39,7 @@ class Shard(models.Model):
 
     key = models.CharField(primary_key=True, max_length=80)
     process = models.ForeignKey(Process, on_delete=models.CASCADE, related_name="shards")
-    claimed = models.DateTimeField(db_default=Now())
-
-    class Meta:
-        db_table = "homes_home"
+    claimed_at = models.DateTimeField(db_default=Now())
 
     def __str__(self) -> str:
         return self.key

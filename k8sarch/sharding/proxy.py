@@ -17,9 +17,9 @@ from k8sarch.sharding.limits import CONNECT_SECONDS_MAX
 from k8sarch.site.asgi_types import Receive, Scope, Send
 from k8sarch.site.limits import MOVED
 
-# These keep their names from before version 1.0, because two releases run side by side during an upgrade.
+# These must be the same in all releases, because two run side by side during an upgrade.
 HEADER = b"x-k8sarch-pipe"
-SIGNER = Signer(salt="k8sarch.homes.pipe")
+SIGNER = Signer(salt="k8sarch.sharding.proxy")
 # These describe one connection (RFC 9110, section 7.6.1), or each server sets them itself.
 HOP_BY_HOP = (b"connection", b"keep-alive", b"te", b"transfer-encoding", b"upgrade", b"expect", b"server")
 CONTROL = re.compile(rb"[\x00-\x08\x0a-\x1f\x7f]")

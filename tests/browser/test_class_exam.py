@@ -31,10 +31,10 @@ def server(tmp_path) -> Iterator[Server]:
     sql(
         started,
         "INSERT INTO courses_authoredexercise "
-        "(id, slug, author_id, title, sharing, is_public, recording, draft, proofs, changed) "
-        "SELECT 1, 'own-1', lead_id, '', 'private', 0, '{}', '', '[]', created FROM courses_classroom",
+        "(id, slug, author_id, title, sharing, is_public, recording, draft, proofs, changed_at) "
+        "SELECT 1, 'own-1', lead_id, '', 'private', 0, '{}', '', '[]', created_at FROM courses_classroom",
     )
-    columns = "courses_exerciseversion (exercise_id, number, text, created)"
+    columns = "courses_exerciseversion (exercise_id, number, text, created_at)"
     sql(started, "INSERT INTO " + columns + " VALUES (1, 1, ?, '2001-01-01 09:00')", EXERCISE)
     yield started
     started.stop()
@@ -68,7 +68,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     first.locator(".lesson-title").click()
     name = first.locator(".exercise-goal code").inner_text()
     expect(Stage(first).wait_until_live().type(f"kubectl create ns {name}")).to_contain_text("created")
-    sitting = sql(server, "SELECT id, deadline FROM courses_mockexam")
+    sitting = sql(server, "SELECT id, ends_at FROM courses_sitting")
     first.reload()
     expect(Stage(first).wait_until_live().type("kubectl get ns")).to_contain_text(name)
     take_pictures(first, "class-exam-task")
@@ -86,13 +86,13 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     second.locator(".lesson-title").click()
     expect(Stage(second).wait_until_live().type("kubectl get namespaces")).to_contain_text(name)
     expect(second.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
-    assert sql(server, "SELECT id, deadline FROM courses_mockexam") == sitting
+    assert sql(server, "SELECT id, ends_at FROM courses_sitting") == sitting
     second.goto("about:blank")
 
     first.clock.install()
     first.goto(link)
     expect(first.get_by_role("timer")).to_contain_text(re.compile(r"0:\d\d:\d\d"))
-    sql(server, "UPDATE courses_mockexam SET deadline = datetime(deadline, '+2 hours')")
+    sql(server, "UPDATE courses_sitting SET ends_at = datetime(ends_at, '+2 hours')")
     first.clock.fast_forward("01:00:00")  # beyond the old deadline
     expect(first.get_by_role("timer")).to_contain_text(re.compile(r"2:\d\d:\d\d"))
     assert first.url == link
@@ -101,7 +101,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     teacher.goto(results)
     expect(teacher.get_by_text("Writing until")).to_be_visible()
     take_pictures(teacher, "class-exam-running")
-    sql(server, "UPDATE courses_mockexam SET deadline = begun")  # the time ends while she is away
+    sql(server, "UPDATE courses_sitting SET ends_at = started_at")  # the time ends while she is away
     teacher.get_by_role("button", name="Release the results").click(timeout=SLOW)
     expect(teacher.get_by_text("The results are released.")).to_be_visible()
     look_at(teacher, "results")

@@ -108,7 +108,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     learner.locator(".lesson-title").click()
     name, stage = learner.locator(".exercise-goal code").inner_text(), Stage(learner).wait_until_live()
     expect(stage.type(f"kubectl create ns {name}")).to_contain_text("created")
-    sitting = rows("select id, deadline from courses_mockexam")
+    sitting = rows("select id, ends_at from courses_sitting")
     banner = stage.root.locator("[data-part=connection]")
     assert two_servers.owner_of("class/1") is owner
 
@@ -117,7 +117,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     expect(banner).to_contain_text("The picture shows")
     expect(banner).not_to_contain_text("The picture shows", timeout=SLOW)
     expect(stage.type(f"kubectl get ns {name}")).to_contain_text("Active")
-    assert rows("select id, deadline from courses_mockexam") == sitting
+    assert rows("select id, ends_at from courses_sitting") == sitting
     sign_in(instructor, site)
     instructor.goto(site.address + results)
     instructor.get_by_label("Stop everybody").check()
@@ -126,7 +126,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     expect(learner.get_by_text("Your work is handed in.")).to_be_visible(timeout=SLOW)
     instructor.get_by_role("link", name="Iris").click()
     expect(instructor.locator(".exam-commands li")).to_have_count(2)
-    assert rows("select share from courses_mockexam") == [(1,)] and not two_servers.errors()
+    assert rows("select share from courses_sitting") == [(1,)] and not two_servers.errors()
 
     instructor.goto(site.address + results)
     instructor.locator("#id_minutes").fill("30")

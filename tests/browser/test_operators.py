@@ -17,12 +17,12 @@ from tests.support.servers import Server
 pytestmark = pytest.mark.browser
 
 TWO_SERVERS = """
-    INSERT INTO homes_process (id, name, address, release, until, is_leaving, sockets, piped, cpu)
+    INSERT INTO sharding_process (id, name, address, release, expires_at, is_leaving, sockets, proxied, cpu)
     SELECT lower(hex(randomblob(16))), column1, column1, 'abc', datetime('now', '+1 day'), 0, 0, 0, 0
     FROM (VALUES ('one'), ('<i>two'));
 """
 DEMO_CLASS_GOES_TO = """
-    REPLACE INTO homes_home (key, process_id) SELECT 'class/1', id FROM homes_process WHERE name = '{}';
+    REPLACE INTO sharding_shard (key, process_id) SELECT 'class/1', id FROM sharding_process WHERE name = '{}';
 """
 
 
@@ -33,7 +33,7 @@ def write(site: Server) -> Iterator[Callable[[str], object]]:
         database.executescript("UPDATE auth_user SET is_staff = 1")
         yield lambda sql: database.executescript(f"BEGIN IMMEDIATE; {sql}; COMMIT")
         database.executescript(
-            "UPDATE auth_user SET is_staff = 0; DELETE FROM homes_home; DELETE FROM homes_process"
+            "UPDATE auth_user SET is_staff = 0; DELETE FROM sharding_shard; DELETE FROM sharding_process"
         )
 
 
@@ -59,12 +59,12 @@ def test_page_shows_a_class_moving_from_a_dead_server(
 
     page.route("**/operators/state/", lambda route: route.abort())
     expect(summary).to_contain_text("Connection lost.")
-    write("UPDATE homes_process SET until = datetime('now') WHERE name = 'one'")
+    write("UPDATE sharding_process SET expires_at = datetime('now') WHERE name = 'one'")
     page.unroute("**/operators/state/")
     expect(summary).to_have_text("1 server is ready. one: heartbeat late.")
     expect(one.locator("[data-class].is-unknown")).to_have_count(1)
 
-    write(DEMO_CLASS_GOES_TO.format("<i>two") + "DELETE FROM homes_process WHERE name = 'one'")
+    write(DEMO_CLASS_GOES_TO.format("<i>two") + "DELETE FROM sharding_process WHERE name = 'one'")
     expect(one.locator(".host.lost")).to_contain_text("dead")
     expect(two.locator("[data-class]")).to_contain_text("was on one")
     take_pictures(page, "operators-moved")

@@ -28,7 +28,7 @@ def operator(db):
 
 def process(name: str, lease_left: float = 3600, **fields) -> Process:
     return Process.objects.create(
-        name=name, address=f"{name}:8000", release="abc", until=from_now(lease_left), **fields
+        name=name, address=f"{name}:8000", release="abc", expires_at=from_now(lease_left), **fields
     )
 
 
@@ -69,7 +69,7 @@ def test_a_large_site_costs_few_queries_and_shows_the_latest_classes(operator, d
     full, *_ = [process(f"server-{number:02}") for number in range(PROCESSES_DRAWN_MAX + 2)]
     rooms = Classroom.objects.bulk_create(Classroom(name=f"{n}", join_code=f"{n}") for n in range(100))
     Shard.objects.bulk_create(
-        Shard(key=f"class/{room.pk}", process=full, claimed=timezone.now() + timedelta(minutes=number))
+        Shard(key=f"class/{room.pk}", process=full, claimed_at=timezone.now() + timedelta(minutes=number))
         for number, room in enumerate(rooms)
     )
     Shard.objects.bulk_create(Shard(key=f"person/{number}", process=full) for number in range(3000))

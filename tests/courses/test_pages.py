@@ -135,7 +135,7 @@ def test_the_course_page_begins_with_the_progress_and_the_next_lesson(choice_les
 def test_continue_leads_to_the_lesson_that_was_left_half_done(number_lesson):
     client = Client()
     client.post("/lessons/second/a-number/hint/")
-    assert LessonProgress.objects.update(step=Step.BREAK) == 1
+    assert LessonProgress.objects.update(step=Step.ACT) == 1
 
     assert f'class="button primary" href="{number_lesson.url}"' in compact(client.get("/lessons/").text)
 

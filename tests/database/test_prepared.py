@@ -30,16 +30,16 @@ def test_objects_have_the_same_fields_as_those_of_a_queryset(records):
 
 
 def test_annotations_are_converted_like_fields(records):
-    with_time = SandboxRecord.objects.annotate(begun=F("created"), key=F("id"))
+    with_time = SandboxRecord.objects.annotate(begun=F("created_at"), key=F("id"))
     found = Prepared(lambda owner: with_time.filter(owner=owner)).first(owner="a")
 
-    assert (found.begun, found.key) == (records[0].created, records[0].id)
+    assert (found.begun, found.key) == (records[0].created_at, records[0].id)
 
 
 def test_arguments_are_values_and_can_stand_between_constants(records):
     names = Prepared(
         lambda since, owner: SandboxRecord.objects.filter(
-            created__gt=since, kind="own", owner=owner
+            created_at__gt=since, kind="own", owner=owner
         ).values_list("name")
     )
     now, minute = timezone.now(), timedelta(minutes=1)

@@ -264,7 +264,7 @@ async def test_key_works_for_one_sandbox_and_only_while_its_page_is_open():
         key = server.rpartition("/")[2]
         assert (await call("GET", others.replace(others.rpartition("/")[2], key), NAMESPACES))[0] == 401
         assert (await call("GET", f"http://testserver/clusters/{other.id}", NAMESPACES))[0] == 401
-        await sync_to_async(ClientKey.objects.filter(sandbox=other.id).update)(expires=timezone.now())
+        await sync_to_async(ClientKey.objects.filter(sandbox=other.id).update)(expires_at=timezone.now())
         assert (await call("GET", others, NAMESPACES))[0] == 401
     code, status = await call("GET", server, NAMESPACES)
     assert code == 503 and "open its page" in status["message"]

@@ -23,12 +23,12 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def living(name: str) -> UUID:
     """A process whose lease lasts longer than a test."""
     me = leases.register(name, f"{name}:8000", "release")
-    Process.objects.filter(id=me).update(until=leases.from_now(3600))
+    Process.objects.filter(id=me).update(expires_at=leases.from_now(3600))
     return me
 
 
 def expire(process: UUID) -> None:
-    Process.objects.filter(id=process).update(until=leases.from_now(-1))
+    Process.objects.filter(id=process).update(expires_at=leases.from_now(-1))
 
 
 def elsewhere(*works: Callable) -> list:
@@ -99,7 +99,7 @@ def test_leaving_or_late_process_keeps_its_shards_but_gets_no_more():
     a, b, c = living("a"), living("b"), living("c")
     leases.owner_of("class/1", a)
     Process.objects.filter(id=a).update(is_leaving=True)
-    Process.objects.filter(id=b).update(until=leases.from_now(1))
+    Process.objects.filter(id=b).update(expires_at=leases.from_now(1))
 
     assert [leases.owner_of(key, a).id for key in ("class/1", "class/2", "class/3")] == [a, c, c]
     Process.objects.filter(id=c).delete()
@@ -151,7 +151,7 @@ def test_leaving_process_does_not_close_a_moved_sandbox():
 def test_refusing_process_is_taken_over_only_after_a_missed_heartbeat():
     beating, silent, late = living("beating"), living("silent"), living("late")
     with transaction.atomic():
-        Process.objects.filter(id__in=[silent, late]).update(until=leases.from_now(3))
+        Process.objects.filter(id__in=[silent, late]).update(expires_at=leases.from_now(3))
 
         assert leases.take_over_expired(refusing=[beating, silent]) == ["silent"]
 
@@ -175,7 +175,7 @@ def test_process_opening_a_class_gets_no_other():
 
     assert leases.move_class(me, "class/1", sockets_max=100) == "idle"
     assert leases.move_class(me, "class/2", sockets_max=100) == ""
-    Shard.objects.filter(process=idle).update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
+    Shard.objects.filter(process=idle).update(claimed_at=leases.from_now(-CLASS_OPENS_WITHIN))
     assert leases.move_class(me, "class/2", sockets_max=100) == "idle"
 
 
@@ -277,7 +277,7 @@ def test_new_classes_are_shared_by_a_busy_and_an_idle_process():
     busy, idle = living("busy"), living("idle")
     for number, owner in enumerate([busy] * 4 + [idle] * 2):
         leases.claim(owner, f"class/{number}")
-    Shard.objects.update(claimed=leases.from_now(-3600))
+    Shard.objects.update(claimed_at=leases.from_now(-3600))
 
     owners = [leases.owner_of(f"class/{number}", idle).name for number in range(10, 14)]
 

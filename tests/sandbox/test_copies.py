@@ -67,7 +67,7 @@ async def travel(sandbox, *requests):
 def lines_of(sandbox_id) -> list[str]:
     return list(
         TapeLine.objects.filter(branch__sandbox=sandbox_id)
-        .order_by("branch", "place")
+        .order_by("branch", "index")
         .values_list("line", flat=True)
     )
 

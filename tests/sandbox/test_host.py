@@ -349,7 +349,7 @@ async def test_command_queued_behind_start_over_runs_in_the_new_attempt():
     )
     sandbox = host.worker.sandboxes[record.id]
     lines = [
-        (line.branch.attempt, line.place)
+        (line.branch.attempt, line.index)
         async for line in TapeLine.objects.filter(branch__sandbox=record.id).select_related("branch")
     ]
 
@@ -510,7 +510,7 @@ async def test_checkpoint_restores_the_sandbox_and_serves_as_a_snapshot():
     sandbox = await host.open(record.id)
     await host.act(record.id, command_from("fault power_off machine=worker-2"))
     sandbox.cluster.run(sandbox.cluster.now + 60_000_000)  # no frame has folded these changes
-    used = (await SandboxRecord.objects.aget(id=record.id)).used
+    used = (await SandboxRecord.objects.aget(id=record.id)).used_at
 
     await host.saver.write_checkpoint(sandbox)
     host.worker.close(record.id)
@@ -520,7 +520,7 @@ async def test_checkpoint_restores_the_sandbox_and_serves_as_a_snapshot():
     assert again.branch.snapshots.kept[-1].at == again.cluster.now == sandbox.cluster.now
     assert again.projection.tables["nodes"]["worker-2"]["ready"] == "Unknown"
     assert saving.work_since(host.saver.checkpoints[record.id], again) < saving.CHECKPOINT_WORK
-    assert (await SandboxRecord.objects.aget(id=record.id)).used == used  # a console follows that column
+    assert (await SandboxRecord.objects.aget(id=record.id)).used_at == used  # a console follows that column
 
 
 @pytest.mark.parametrize(("seconds", "has_checkpoint"), [(10, False), (120, True)])

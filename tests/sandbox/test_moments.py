@@ -289,7 +289,7 @@ async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
     await engine_moments.keep(host, moment.sandbox, "a", None)
     with pytest.raises(moments.NoMoment, match="within a day"):
         await engine_moments.keep(host, moment.sandbox, "a", None)
-    await Moment.objects.aupdate(created=timezone.now() - timedelta(days=2))
+    await Moment.objects.aupdate(created_at=timezone.now() - timedelta(days=2))
     await engine_moments.keep(host, moment.sandbox, "a", None)
     with pytest.raises(moments.NoMoment, match="the maximum"):
         await engine_moments.keep(host, moment.sandbox, "a", None)
@@ -436,17 +436,6 @@ async def test_tape_download_returns_503_on_a_full_server(monkeypatch):
     response = await client.get(f"/sandboxes/{record.id}/tape/")
 
     assert response.status_code == 503 and b"Try again later" in response.content
-
-
-async def test_moment_saved_before_version_1_is_read_with_the_new_names():
-    moment = await create_moment()
-    shown = moments.shown_of(moment)
-    old = zlib.decompress(moment.shown).replace(b'"message":', b'"says":').replace(b'"metrics":', b'"price":')
-    assert b'"says":' in old and b'"price":' in old
-
-    moment.shown = zlib.compress(old)
-
-    assert moments.shown_of(moment) == shown
 
 
 def jpeg(width: int = 960, height: int = 504, filler: bytes = b"") -> bytes:

@@ -57,7 +57,7 @@ async def until(condition) -> None:
 
 
 async def lines_of(record) -> list[tuple[int, str]]:
-    rows = TapeLine.objects.filter(branch__sandbox=record).order_by("branch", "place")
+    rows = TapeLine.objects.filter(branch__sandbox=record).order_by("branch", "index")
     return await sync_to_async(list)(rows.values_list("at", "line"))
 
 

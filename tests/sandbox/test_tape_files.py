@@ -67,10 +67,10 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
 def add_forks(record: SandboxRecord, count: int, shared: str) -> None:
     """Create `count` branches that share the command `shared` and add one command each."""
     first, _ = BranchRecord.objects.get_or_create(sandbox=record, attempt=1, letter="A")
-    TapeLine.objects.create(branch=first, place=0, at=1, line=shared)
+    TapeLine.objects.create(branch=first, index=0, at=1, line=shared)
     for _ in range(count):
         fork = first.forks.create(sandbox=record, attempt=1, letter="B", shared=1, dropped=True)
-        TapeLine.objects.create(branch=fork, place=1, at=2, line=CUT)
+        TapeLine.objects.create(branch=fork, index=1, at=2, line=CUT)
 
 
 async def test_export_does_not_repeat_large_commands_for_every_branch():

@@ -108,7 +108,7 @@ def test_normal_step_is_blamed_only_after_a_second_kill(tmp_path):
 def test_step_reported_as_stuck_is_undone_unless_it_finished(is_saved_later):
     record = store.create(owner="a", kind=SandboxRecord.OWN, name="A", spec=ClusterSpec())
     store.append(record.id, store.load(record.id).branches["A"], 7, "kubectl get pods")
-    StuckStep.objects.create(sandbox=record, branch="A", commands=1, at=7, seen=timezone.now())
+    StuckStep.objects.create(sandbox=record, branch="A", commands=1, at=7, seen_at=timezone.now())
     if is_saved_later:
         store.remember_places({record.id: store.Place(1, "A", 7, 1, True, {})})
 

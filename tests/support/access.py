@@ -128,7 +128,7 @@ FILLINGS: dict[str, Callable[[Any], Any]] = {
     "member_id": lambda world: world.room.memberships.get(learner=world.amara).pk,
     "kind": lambda world: "hint",
     "exam_id": lambda world: (
-        Sitting.objects.create(learner_id=world.amara, name="CKA", deadline=timezone.now()).pk
+        Sitting.objects.create(learner_id=world.amara, name="CKA", ends_at=timezone.now()).pk
     ),
     "offer_id": lambda world: world.offer.pk,
     "spotlight_id": lambda world: world.spotlight.pk,
@@ -142,7 +142,7 @@ def submitted(world: Any) -> Submission:
     if found := Submission.objects.first():
         return found
     exam = ClassExam.objects.create(assignment=world.room.assignments.create(title="Midterm"))
-    sitting = exam.sittings.create(learner_id=world.amara, deadline=timezone.now())
+    sitting = exam.sittings.create(learner_id=world.amara, ends_at=timezone.now())
     attempt = sitting.attempts.create(learner_id=world.amara, exercise="node-not-ready", variant=0)
     tape = {"spec": {"workers": -1}, "lines": [], "release": "", "end": 0}  # refused, so nothing is replayed
     return Submission.objects.create(attempt=attempt, sandbox=world.sandbox.id, tape=tape)
@@ -179,7 +179,7 @@ def solved(world: Any) -> Lesson:
     right = next(index for index, choice in enumerate(lesson.quizzes[0].choices) if choice.is_right)
     progress.answer_quiz(owner=world.amara, lesson=lesson, quiz=lesson.quizzes[0], choice=right)
     TaskPass.objects.get_or_create(**of_amara, task=lesson.task.name, defaults=judged)
-    Mastery.objects.get_or_create(**of_amara, defaults={**judged, "seed": 101, "passed": timezone.now()})
+    Mastery.objects.get_or_create(**of_amara, defaults={**judged, "seed": 101, "passed_at": timezone.now()})
     return lesson
 
 

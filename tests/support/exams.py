@@ -22,4 +22,4 @@ solution: [kubectl create namespace <name>]
 def window() -> dict[str, str]:
     """The times of an exam that is open in every time zone, for its form."""
     now, days = datetime.now(UTC), timedelta(days=3)
-    return {"starts": f"{now - days:%Y-%m-%d}T12:00", "due": f"{now + days:%Y-%m-%d}T12:00"}
+    return {"starts_at": f"{now - days:%Y-%m-%d}T12:00", "due_at": f"{now + days:%Y-%m-%d}T12:00"}

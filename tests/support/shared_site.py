@@ -149,12 +149,13 @@ class SharedSite:
 
     def place(self, shard: str, server: SiteServer) -> None:
         """Decide who owns a shard."""
-        insert = """insert into homes_home (key, process_id) select %s, id from homes_process where name = %s
+        insert = """insert into sharding_shard (key, process_id)
+            select %s, id from sharding_process where name = %s
             on conflict (key) do update set process_id = excluded.process_id"""
         self.postgresql.rows(insert, shard, server.name)
 
     def owner_of(self, shard: str) -> SiteServer | None:
-        query = "select name from homes_home join homes_process on id = process_id where key = %s"
+        query = "select name from sharding_shard join sharding_process on id = process_id where key = %s"
         names = [name for (name,) in self.postgresql.rows(query, shard)]
         return next((server for server in self.servers if server.name in names), None)
 

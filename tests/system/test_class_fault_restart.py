@@ -70,7 +70,7 @@ def test_pending_class_fault_survives_a_server_kill(tmp_path):
         )
         with suppress(TimeoutError):
             projector.recv(timeout=1)
-    lines = rows(server, "SELECT at, line FROM sandbox_tapeline ORDER BY branch_id, place")
+    lines = rows(server, 'SELECT at, line FROM sandbox_tapeline ORDER BY branch_id, "index"')
     left = rows(server, "SELECT count(*) FROM sandbox_scheduledfaultrecord")
     server.stop()
 

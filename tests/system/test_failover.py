@@ -45,7 +45,7 @@ pytestmark = [pytest.mark.server, pytest.mark.needs("PostgreSQL", "Redis")]
 KILLS = 2
 MOVED, TRY_AGAIN, GONE = "4012", "4013", "4404"
 NUMBERS = count(1)
-LOCKED = "select 1 from homes_sandboxlock where sandbox = %s"
+LOCKED = "select 1 from sharding_sandboxlock where sandbox = %s"
 SAVED = "select 1 from sandbox_checkpointrecord where sandbox_id = %s"
 
 
@@ -216,7 +216,7 @@ async def test_next_owner_starts_from_a_checkpoint(site):
         owner.process.send_signal(signal.SIGINT)
         assert await ended(owner) == 0
         saved = site.postgresql.rows(SAVED, learner.sandbox)
-        left = site.postgresql.rows("select name from homes_process")
+        left = site.postgresql.rows("select name from sharding_process")
         await reconnect(learner, entry)
 
     assert saved and left == [(entry.name,)]
@@ -231,7 +231,7 @@ async def test_owner_refusing_connections_is_taken_over_before_its_lease_ends(si
         learner = await room.join()
         owner.stop()
         # From now on its lease never ends, but it always lacks more than one heartbeat.
-        late = "update homes_process set until = now() + interval '3 s' where name = %s"
+        late = "update sharding_process set expires_at = now() + interval '3 s' where name = %s"
         reconnecting = asyncio.create_task(reconnect(learner, entry))
         with psycopg.connect(site.postgresql.url, autocommit=True) as database:
             await until(lambda: not database.execute(late, [owner.name]).rowcount)
@@ -333,7 +333,7 @@ async def test_no_shard_moves_while_the_database_is_down(site):
         await until(lambda: class_bar.received)
         assert await learner.click()
         living, before = (
-            site.postgresql.rows("select id from homes_process order by id"),
+            site.postgresql.rows("select id from sharding_process order by id"),
             owner.metric(failures),
         )
 
@@ -350,10 +350,12 @@ async def test_no_shard_moves_while_the_database_is_down(site):
         at = learner.stage.at
         await learner.stage.until(lambda: learner.stage.at > at)
         await asyncio.to_thread(site.postgresql.start)
-        await until(lambda: len(site.postgresql.rows("select 1 from homes_process where until > now()")) == 2)
+        await until(
+            lambda: len(site.postgresql.rows("select 1 from sharding_process where expires_at > now()")) == 2
+        )
 
         assert await learner.click()
-        assert site.postgresql.rows("select id from homes_process order by id") == living
+        assert site.postgresql.rows("select id from sharding_process order by id") == living
         assert not class_bar.closed
         assert site.owner_of(room.shard) is owner
 
@@ -557,7 +559,7 @@ async def test_locked_speed_applies_to_a_sandbox_on_another_process(site):
         await until(
             lambda: (
                 not site.postgresql.rows(
-                    "select 1 from homes_sandboxlock where sandbox = %s", learner.sandbox
+                    "select 1 from sharding_sandboxlock where sandbox = %s", learner.sandbox
                 )
             )
         )
@@ -647,11 +649,11 @@ async def test_rolling_update_waits_for_a_class_to_end(site_to_reconfigure, tmp_
     new.stop(signal.SIGINT)
     release_next(new, tmp_path)
     await site.revive()
-    assert len(site.postgresql.rows("select distinct release from homes_process")) == 2
+    assert len(site.postgresql.rows("select distinct release from sharding_process")) == 2
     async with taught(site, owner=old, entry=new) as room:
         learner = await room.join()
         old.process.terminate()
-        await until(lambda: site.postgresql.rows("select 1 from homes_process where is_leaving"))
+        await until(lambda: site.postgresql.rows("select 1 from sharding_process where is_leaving"))
 
         with pytest.raises(Refused, match="503"):
             await Browser(old.address).get("/readyz")

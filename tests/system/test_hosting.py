@@ -17,6 +17,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.http import HttpRequest, HttpResponse
 
 from k8sarch.cli import restore, running, up
+from k8sarch.database import schema
 from k8sarch.site import env
 from k8sarch.site.proxies import TrustedProxies
 from tests.support.servers import ROOT
@@ -97,11 +98,11 @@ def test_invalid_options_are_refused(options, capsys):
 
 @pytest.mark.django_db
 def test_database_of_a_later_release_is_not_migrated():
-    up.migrate()
+    schema.migrate()
     MigrationRecorder(connection).record_applied("courses", "9999_later")
 
     with pytest.raises(SystemExit, match="later release: it has courses 9999_later. Nothing was changed"):
-        up.migrate()
+        schema.migrate()
 
 
 def test_commands_report_a_data_folder_without_a_database(tmp_path):

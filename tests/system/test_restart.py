@@ -134,7 +134,7 @@ def act(socket, line: str) -> None:
 def tape_of(data) -> list[tuple[int, str]]:
     """The acknowledged commands, as the database has them."""
     with sqlite3.connect(data / "k8sarch.sqlite3") as database:
-        return database.execute("select at, line from sandbox_tapeline order by place").fetchall()
+        return database.execute('select at, line from sandbox_tapeline order by "index"').fetchall()
 
 
 def test_hello_with_an_invalid_since_gets_the_projection(tmp_path):
@@ -219,7 +219,7 @@ def digest_of(data, letter: str, at: int) -> str:
         lines = dict[int, list]()
         for branch, _, parent, shared in rows:
             own = database.execute(
-                "select at, line from sandbox_tapeline where branch_id = ? order by place", [branch]
+                'select at, line from sandbox_tapeline where branch_id = ? order by "index"', [branch]
             ).fetchall()
             lines[branch] = [*lines.get(parent, [])[:shared], *own]
     for line_at, line in lines[next(branch for branch, name, _, _ in rows if name == letter)]:

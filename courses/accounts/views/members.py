@@ -49,7 +49,7 @@ def page(request: HttpRequest, membership: Membership, **refused: object) -> Htt
         "merge": MergeForm(others=merge_candidates(membership), auto_id="merge_%s"),
         "remove": ConfirmForm(auto_id="remove_%s"),
         "has_code": membership.learner.user_id is None
-        and membership.last_visit
+        and membership.last_visited_at
         and not membership.is_rehearsal,
         **refused,
     }

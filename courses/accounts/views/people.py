@@ -30,13 +30,13 @@ from courses.people import join_limits, links
 
 FILTERS: dict[str, tuple[object, Callable[[Membership], bool]]] = {
     "all": (gettext_lazy("All"), lambda member: True),
-    "absent": (gettext_lazy("Never came"), lambda member: member.last_visit is None),
+    "absent": (gettext_lazy("Never came"), lambda member: member.last_visited_at is None),
     "unlisted": (gettext_lazy("Not on the roster"), lambda member: not member.is_on_roster),
 }
 ORDERS: dict[str, Callable[[Membership], Any]] = {
     "name": lambda member: member.display_name.casefold(),
     "group": lambda member: (member.group.casefold(), member.display_name.casefold()),
-    "visit": lambda member: member.last_visit.timestamp() if member.last_visit else 0,
+    "visit": lambda member: member.last_visited_at.timestamp() if member.last_visited_at else 0,
     "joined": lambda member: member.pk,
 }
 
@@ -54,7 +54,7 @@ def page(request: HttpRequest, classroom: Classroom, **refused: object) -> HttpR
     show = next((key for key in FILTERS if key == request.GET.get("show")), "all")
     order = next((key for key in ORDERS if key == request.GET.get("order")), "name")
     leads = classroom.is_led_by(request.user)
-    invitations = links.valid().filter(classroom=classroom, membership=None).order_by("expires")
+    invitations = links.valid().filter(classroom=classroom, membership=None).order_by("expires_at")
     context = {
         "classroom": classroom,
         "members": sorted(filter(FILTERS[show][1], members), key=ORDERS[order]),

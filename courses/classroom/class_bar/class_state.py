@@ -47,18 +47,18 @@ def read_class(class_id: int) -> ClassState | None:
     classroom = Classroom.objects.filter(pk=class_id).first()
     if classroom is None:
         return None
-    class_fault = ClassFault.objects.filter(classroom=class_id, closed=None).order_by("-id").first()
+    class_fault = ClassFault.objects.filter(classroom=class_id, closed_at=None).order_by("-id").first()
     since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
     recent_offers = Offer.objects.filter(
-        classroom=class_id, withdrawn=None, kind__in=OFFER_ORDER, made__gte=since
+        classroom=class_id, withdrawn_at=None, kind__in=OFFER_ORDER, created_at__gte=since
     )
     open_offers = tuple(recent_offers.order_by("-id")[:CLASS_OFFERS_READ_MAX])
-    hands = Hand.objects.filter(membership__classroom=class_id, lowered=None)
-    spotlights = Spotlight.objects.filter(membership__classroom=class_id, declined=None, ended=None)
+    hands = Hand.objects.filter(membership__classroom=class_id, lowered_at=None)
+    spotlights = Spotlight.objects.filter(membership__classroom=class_id, declined_at=None, ended_at=None)
     return ClassState(
         classroom=classroom,
         lesson=catalogue.current().numbered(classroom.lesson),
-        board=Board.objects.filter(classroom=class_id, closed=None).order_by("-id").first(),
+        board=Board.objects.filter(classroom=class_id, closed_at=None).order_by("-id").first(),
         class_fault=class_fault,
         outcomes=outcomes_of(class_fault) if class_fault else {},
         hands={hand.membership_id: hand for hand in hands},
@@ -67,7 +67,7 @@ def read_class(class_id: int) -> ClassState | None:
         answered={
             offer.pk: offers.distribution(offer)
             for offer in open_offers
-            if offer.kind == OfferKind.QUESTION and offer.revealed
+            if offer.kind == OfferKind.QUESTION and offer.revealed_at
         },
     )
 

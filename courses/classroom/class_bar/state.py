@@ -43,7 +43,7 @@ SLOTS = ("spotlight", "offer", "fork", "message", "pace", "board", "fault", "han
 LINKING_KINDS = (OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO)
 """Offers that lead to another page. Their sentence stays visible there until the learner closes it."""
 
-MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined")[:20])
+MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined_at")[:20])
 REMOVED_FROM = Prepared(lambda owner: Learner.objects.filter(pk=owner).values_list("removed_from"))
 
 
@@ -133,7 +133,7 @@ class ClassBarState:
         """Whether a later class fault replaced the predictions. Revealed ones stay."""
         if self.board is None or self.class_fault is None or self.outcome is None:
             return False
-        return self.board.revealed is None and self.board.shown < self.class_fault.made
+        return self.board.revealed_at is None and self.board.shown_at < self.class_fault.created_at
 
     @property
     def fault_at(self) -> str:
@@ -152,7 +152,7 @@ class ClassBarState:
     @property
     def asks(self) -> str:
         """The slot that asks for an answer now, or ""."""
-        if self.spotlight is not None and self.spotlight.agreed is None:
+        if self.spotlight is not None and self.spotlight.agreed_at is None:
             return "spotlight"
         if self.offer is None:
             return ""
@@ -182,12 +182,12 @@ class ClassBarState:
 def membership_of(owner: str | None) -> Membership | None:
     """The membership that the class bar shows: in the class that is being taught now, or else the latest."""
     memberships = MEMBERSHIPS.objects(owner=owner) if owner else []
-    memberships = [each for each in memberships if each.last_visit] or memberships
+    memberships = [each for each in memberships if each.last_visited_at] or memberships
     if len(memberships) < 2:
         return memberships[0] if memberships else None
     running = set(
         ClassSession.objects.filter(
-            ended=None, classroom__in=[membership.classroom_id for membership in memberships]
+            ended_at=None, classroom__in=[membership.classroom_id for membership in memberships]
         ).values_list("classroom_id", flat=True)
     )
     return next((each for each in memberships if each.classroom_id in running), memberships[0])
@@ -230,7 +230,7 @@ def select_offers(
     visible = [
         offer
         for offer in state.offers
-        if offer.membership_id in (None, membership.pk) and offer.made >= membership.joined
+        if offer.membership_id in (None, membership.pk) and offer.created_at >= membership.joined_at
     ][:OFFERS_READ_MAX]
     if not visible:
         return [], None, None
@@ -243,7 +243,7 @@ def select_offers(
     pending = [
         offer
         for offer in visible
-        if offer.pk not in answers and not (offer.kind == OfferKind.QUESTION and offer.revealed)
+        if offer.pk not in answers and not (offer.kind == OfferKind.QUESTION and offer.revealed_at)
     ]
     question = next((offer for offer in visible if offer.kind == OfferKind.QUESTION), None)
     settled = question is not None and question not in pending

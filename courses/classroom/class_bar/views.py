@@ -143,7 +143,7 @@ def own_fork_or_404(request: HtmxRequest, offer_id: int) -> tuple[Offer, str]:
     """A fork that was offered to this browser's learner, and the URL of its sandbox; "" if that was
     deleted.
     """
-    offers = Offer.objects.filter(kind=OfferKind.FORK, withdrawn=None).select_related("membership")
+    offers = Offer.objects.filter(kind=OfferKind.FORK, withdrawn_at=None).select_related("membership")
     offer = get_object_or_404(offers, pk=offer_id, membership__learner=known_owner(request.session) or "-")
     record = sandboxes.record_of(UUID(offer.content["sandbox"]))
     if record is None:

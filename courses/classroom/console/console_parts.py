@@ -77,7 +77,7 @@ class LearnerPart(ConsolePart):
         if state.chosen is None:
             return {}
         learner_id = state.chosen.learner_id
-        progress = LessonProgress.objects.filter(learner_id=learner_id).order_by("-progressed").first()
+        progress = LessonProgress.objects.filter(learner_id=learner_id).order_by("-progressed_at").first()
         return {
             "stands": selected_learner.describe_progress(progress, state.classroom.lesson),
             "lately": selected_learner.recent_actions(learner_id, RECENT_ACTIONS),

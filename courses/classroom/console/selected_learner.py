@@ -27,7 +27,7 @@ def describe_progress(progress: LessonProgress | None, class_lesson: str) -> str
     """
     if progress is None:
         return _("Has not started a lesson.")
-    values = {"lesson": progress.lesson, "time": time_since(progress.progressed)}
+    values = {"lesson": progress.lesson, "time": time_since(progress.progressed_at)}
     if progress.step == Step.DONE:
         return _("Finished %(lesson)s %(time)s ago.") % values
     values["step"] = str(Step(progress.step).shown.label)
@@ -58,7 +58,7 @@ def actions_by_learner(learner_ids: list[str]) -> dict[str, list[RecentAction]]:
         if learner_runs and learner_runs[-1][0] == text:
             learner_runs[-1] = (text, learner_runs[-1][1] + 1, learner_runs[-1][2])
         else:
-            learner_runs.append((text, 1, action.done))
+            learner_runs.append((text, 1, action.done_at))
     return {
         learner_id: [
             RecentAction(

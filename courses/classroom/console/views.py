@@ -66,7 +66,7 @@ class ListRow:
     membership_id: int
     learner_id: str
     nickname: str
-    joined: datetime
+    joined_at: datetime
     lesson: object
     step: Step | None
     need: str
@@ -86,7 +86,7 @@ def class_list(request: HtmxRequest, class_id: int) -> HttpResponse:
             membership_id=row.membership_id,
             learner_id=row.learner_id,
             nickname=row.nickname,
-            joined=members[row.membership_id].joined,
+            joined_at=members[row.membership_id].joined_at,
             lesson=row.lesson,
             step=row.step,
             need=row.need,

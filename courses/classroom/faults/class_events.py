@@ -90,7 +90,7 @@ def include_latecomer(*, owner: str, lesson: Lesson) -> None:
     for member in MEMBERS_WITH_FAULTS.objects(owner=owner, lesson=lesson.number):
         class_fault = current_fault(member.classroom)
         session = sessions.running(member.classroom_id)
-        if class_fault is None or session is None or class_fault.made < session.begun:
+        if class_fault is None or session is None or class_fault.created_at < session.started_at:
             continue
         if not class_fault.outcomes.filter(membership=member).exists():
             class_faults.begin_for_latecomer(member, class_fault, lesson)

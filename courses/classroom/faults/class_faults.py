@@ -337,13 +337,13 @@ def save_curves(grown: dict[int, dict[str, Any]]) -> None:
 
 def show(*, class_fault: ClassFault, curves: bool) -> None:
     """Show a fault on the projector: one of its clusters, or the curves of all."""
-    ClassFault.objects.filter(pk=class_fault.pk).update(shown=Now(), shows_curves=curves)
+    ClassFault.objects.filter(pk=class_fault.pk).update(shown_at=Now(), shows_curves=curves)
     notices.refresh_consoles([class_fault.classroom_id])
 
 
 def close_all(*, classroom: Classroom) -> None:
     """Stop showing and following the faults of a class. They stay in the clusters."""
-    if ClassFault.objects.filter(classroom=classroom, closed=None).update(closed=Now()):
+    if ClassFault.objects.filter(classroom=classroom, closed_at=None).update(closed_at=Now()):
         notices.refresh_class(classroom.pk)
 
 
@@ -352,7 +352,7 @@ def close_all(*, classroom: Classroom) -> None:
 
 def latest(classroom: Classroom) -> ClassFault | None:
     """The latest fault for the whole class, or None after the class has moved on."""
-    return ClassFault.objects.filter(classroom=classroom, closed=None).order_by("-pk").first()
+    return ClassFault.objects.filter(classroom=classroom, closed_at=None).order_by("-pk").first()
 
 
 def count_affected(classroom: Classroom, lesson: Lesson) -> dict[str, int]:

@@ -20,8 +20,8 @@ class HelpPart(ConsolePart):
         if chosen is None:
             return {}
         return {
-            "hand": Hand.objects.filter(membership=chosen, lowered=None).first(),
-            "spotlight": Spotlight.objects.filter(membership=chosen, declined=None, ended=None).last(),
+            "hand": Hand.objects.filter(membership=chosen, lowered_at=None).first(),
+            "spotlight": Spotlight.objects.filter(membership=chosen, declined_at=None, ended_at=None).last(),
             "help": Help.objects.filter(membership=chosen, by=state.user.pk, sandbox__isnull=False).last(),
         }
 

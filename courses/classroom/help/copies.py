@@ -137,7 +137,7 @@ def make_fork(*, help: Help) -> None:
 def offer_fork(*, help: Help, sent: Sent, message: str) -> Offer:
     """Offer the learner a fork that was sent, with a note."""
     with transaction.atomic():
-        Help.objects.filter(pk=help.pk).update(sent=timezone.now())
+        Help.objects.filter(pk=help.pk).update(sent_at=timezone.now())
         offer = Offer.objects.create(
             classroom=help.membership.classroom,
             membership=help.membership,

@@ -27,14 +27,14 @@ def raise_hand(
     """
     position = locate_cluster(membership, sandbox)
     hour_ago = timezone.now() - timedelta(hours=1)
-    if Hand.objects.filter(membership=membership, raised__gte=hour_ago).count() >= HANDS_PER_HOUR:
+    if Hand.objects.filter(membership=membership, raised_at__gte=hour_ago).count() >= HANDS_PER_HOUR:
         raise Refused(
             _("You raised your hand %(count)d times within an hour. Call your instructor.")
             % {"count": HANDS_PER_HOUR}
         )
     try:
         with transaction.atomic():
-            Hand.objects.filter(membership=membership, lowered=None).update(lowered=timezone.now())
+            Hand.objects.filter(membership=membership, lowered_at=None).update(lowered_at=timezone.now())
             hand = Hand.objects.create(
                 membership=membership,
                 lesson=position.lesson,
@@ -46,7 +46,7 @@ def raise_hand(
                 message=message,
             )
     except IntegrityError:  # another page of this browser was faster
-        return Hand.objects.get(membership=membership, lowered=None)
+        return Hand.objects.get(membership=membership, lowered_at=None)
     notices.refresh_members(membership.classroom_id, membership.pk)
     return hand
 
@@ -63,7 +63,9 @@ def locate_cluster(membership: Membership, sandbox: UUID | None) -> sandboxes.Sa
 
 def lower(*, membership: Membership) -> bool:
     """Lower the hand, for the member or the instructor. Returns whether it was up."""
-    was_up = bool(Hand.objects.filter(membership=membership, lowered=None).update(lowered=timezone.now()))
+    was_up = bool(
+        Hand.objects.filter(membership=membership, lowered_at=None).update(lowered_at=timezone.now())
+    )
     if was_up:
         notices.refresh_members(membership.classroom_id, membership.pk)
     return was_up
@@ -76,5 +78,7 @@ def answer(*, membership: Membership | None) -> dict[str, bool]:
 
 
 def lower_all(*, classroom: Classroom) -> None:
-    if Hand.objects.filter(membership__classroom=classroom, lowered=None).update(lowered=timezone.now()):
+    if Hand.objects.filter(membership__classroom=classroom, lowered_at=None).update(
+        lowered_at=timezone.now()
+    ):
         notices.refresh_class(classroom.pk)

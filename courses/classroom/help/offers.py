@@ -52,14 +52,14 @@ def empty_forms() -> dict[str, OfferForm]:
 def rows_of(classroom: Classroom) -> list[OfferRow]:
     """The latest offers, the newest first."""
     offers = list(
-        Offer.objects.filter(classroom=classroom, kind__in=KINDS, withdrawn=None)
+        Offer.objects.filter(classroom=classroom, kind__in=KINDS, withdrawn_at=None)
         .select_related("membership")
         .annotate(answered=Count("answers"))
         .order_by("-id")[:OFFERS_SHOWN]
     )
     if not offers:
         return []
-    joined = list(classroom.attendees.values_list("joined", flat=True))
+    joined = list(classroom.attendees.values_list("joined_at", flat=True))
     chosen: dict[int, list[int]] = {offer.pk: [] for offer in offers}
     answers = OfferAnswer.objects.filter(offer__in=offers).exclude(answer=OfferAnswer.DECLINED, choice=None)
     for offer_id, choice in answers.values_list("offer_id", "choice"):
@@ -68,7 +68,7 @@ def rows_of(classroom: Classroom) -> list[OfferRow]:
         OfferRow(
             offer=offer,
             took=len(chosen[offer.pk]),
-            among=1 if offer.membership_id else sum(each <= offer.made for each in joined),
+            among=1 if offer.membership_id else sum(each <= offer.created_at for each in joined),
             distribution=distribution(offer, chosen[offer.pk]) if offer.kind == OfferKind.QUESTION else None,
         )
         for offer in offers
@@ -80,14 +80,14 @@ def distribution(offer: Offer, answers: Iterable[int] | None = None) -> Distribu
     if answers is None:
         chosen = offer.answers.exclude(choice=None).values_list("choice", flat=True)
         answers = [choice for choice in chosen if choice is not None]
-    right = offer.content.get("right") if offer.revealed else None
+    right = offer.content.get("right") if offer.revealed_at else None
     return choice_chart(offer.content["choices"], answers, right)
 
 
 def count_asked(question: Offer) -> int:
     """How many members got a question to the whole class. Those who join later do not."""
     return Membership.objects.filter(
-        classroom=question.classroom_id, joined__lte=question.made, last_visit__isnull=False
+        classroom=question.classroom_id, joined_at__lte=question.created_at, last_visited_at__isnull=False
     ).count()
 
 
@@ -96,7 +96,7 @@ def question_to_all(classroom: Classroom) -> Offer | None:
     since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
     return (
         Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, membership=None)
-        .filter(withdrawn=None, made__gte=since)
+        .filter(withdrawn_at=None, created_at__gte=since)
         .order_by("-id")
         .first()
     )
@@ -117,7 +117,7 @@ def projector_context(classroom: Classroom, question: Offer) -> dict[str, Any]:
     if right is not None:
         of_all = {"some": right.count, "all": chart.whole}
         figures.append((_("%(some)d of %(all)d") % of_all, _("chose the right one")))
-    is_revealed = question.revealed is not None
+    is_revealed = question.revealed_at is not None
     return {"offer": question, "distribution": chart, "figures": figures, "is_revealed": is_revealed}
 
 
@@ -141,8 +141,8 @@ def ask(
     others open. Without choices, the question is for discussion.
     """
     with transaction.atomic():
-        earlier = Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, withdrawn=None)
-        (earlier.filter(membership=to) if to else earlier).update(withdrawn=timezone.now())
+        earlier = Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, withdrawn_at=None)
+        (earlier.filter(membership=to) if to else earlier).update(withdrawn_at=timezone.now())
         content = {"choices": choices, "right": right}
         return _create_offer(classroom, by, OfferKind.QUESTION, message, content, to)
 
@@ -191,7 +191,7 @@ def _create_offer(
     to: Membership | None,
 ) -> Offer:
     hour_ago = timezone.now() - timedelta(hours=1)
-    if Offer.objects.filter(classroom=classroom, made__gte=hour_ago).count() >= OFFERS_PER_HOUR:
+    if Offer.objects.filter(classroom=classroom, created_at__gte=hour_ago).count() >= OFFERS_PER_HOUR:
         raise Refused(
             _("You sent this class %(count)d messages within an hour, the maximum. Try later.")
             % {"count": OFFERS_PER_HOUR}
@@ -211,26 +211,26 @@ def _create_offer(
 
 def reveal(*, offer: Offer) -> None:
     """Show the distribution of a question to everybody, and accept no more answers."""
-    if offer.kind != OfferKind.QUESTION or offer.withdrawn is not None:
+    if offer.kind != OfferKind.QUESTION or offer.withdrawn_at is not None:
         raise Refused(_("This question is already closed. Ask it again to reveal it."))
-    if offer.revealed is None:
-        offer.revealed = timezone.now()
-        offer.save(update_fields=["revealed"])
+    if offer.revealed_at is None:
+        offer.revealed_at = timezone.now()
+        offer.save(update_fields=["revealed_at"])
         _notify(offer)
 
 
 def withdraw(*, offer: Offer) -> None:
     """Withdraw an offer."""
-    if offer.withdrawn is None:
-        offer.withdrawn = timezone.now()
-        offer.save(update_fields=["withdrawn"])
+    if offer.withdrawn_at is None:
+        offer.withdrawn_at = timezone.now()
+        offer.save(update_fields=["withdrawn_at"])
         _notify(offer)
 
 
 def withdraw_all(*, classroom: Classroom) -> None:
     """Withdraw the offers to the whole class. Those to one member stay until they are read."""
-    if Offer.objects.filter(classroom=classroom, membership=None, withdrawn=None).update(
-        withdrawn=timezone.now()
+    if Offer.objects.filter(classroom=classroom, membership=None, withdrawn_at=None).update(
+        withdrawn_at=timezone.now()
     ):
         transaction.on_commit(lambda: notices.refresh_class(classroom.pk))
 
@@ -240,7 +240,7 @@ def withdraw_all(*, classroom: Classroom) -> None:
 
 def choose(*, offer: Offer, membership: Membership, choice: int) -> None:
     """Answer a question, once. Raises Refused if it is revealed or closed, or has no such choice."""
-    if offer.withdrawn is not None or offer.revealed is not None:
+    if offer.withdrawn_at is not None or offer.revealed_at is not None:
         raise Refused(_("This question is closed. It no longer accepts answers."))
     if offer.kind != OfferKind.QUESTION or not 0 <= choice < len(offer.content["choices"]):
         raise Refused(_("Choose one of the offered answers."))
@@ -249,7 +249,7 @@ def choose(*, offer: Offer, membership: Membership, choice: int) -> None:
 
 def accept(*, offer: Offer, membership: Membership) -> None:
     """Record that the member follows the offer or has read it. Raises Refused if it was withdrawn."""
-    if offer.withdrawn is not None:
+    if offer.withdrawn_at is not None:
         raise Refused(_("Your instructor withdrew this."))
     _save_answer(offer, membership, OfferAnswer.TAKEN, None)
 

@@ -140,7 +140,7 @@ def help_page(request: HtmxRequest, class_id: int, help_id: int) -> HttpResponse
         "lesson": catalogue.current().numbered(lesson_of(copy)),
         "sandbox": record,
         "socket": f"/ws/sandboxes/{copy.sandbox}/",
-        "hand": Hand.objects.filter(membership=copy.membership, lowered=None).first(),
+        "hand": Hand.objects.filter(membership=copy.membership, lowered_at=None).first(),
     }
     return render(request, "courses/help/page.html", context)
 

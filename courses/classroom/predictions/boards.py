@@ -64,12 +64,12 @@ class BoardView:
 
     @property
     def is_revealed(self) -> bool:
-        return self.row is not None and self.row.revealed is not None
+        return self.row is not None and self.row.revealed_at is not None
 
     @property
     def shows_votes(self) -> bool:
         """Whether the projector may show the votes."""
-        return self.is_revealed or (self.row is not None and self.row.votes_shown is not None)
+        return self.is_revealed or (self.row is not None and self.row.votes_shown_at is not None)
 
 
 # Changes
@@ -80,12 +80,12 @@ def show(*, classroom: Classroom, lesson: Lesson) -> Board:
     """Show a lesson's questions on the projector, replacing a board of another lesson. Raises Refused."""
     if lesson.predict is None:
         raise Refused(_("This lesson does not ask for a prediction. Nothing was changed."))
-    open_boards = Board.objects.filter(classroom=classroom, closed=None)
+    open_boards = Board.objects.filter(classroom=classroom, closed_at=None)
     board = open_boards.filter(lesson=lesson.number).first()
     others = open_boards if board is None else open_boards.exclude(pk=board.pk)
-    others.update(closed=timezone.now())
+    others.update(closed_at=timezone.now())
     if board is not None:  # make it the latest one again
-        Board.objects.filter(pk=board.pk).update(shown=timezone.now())
+        Board.objects.filter(pk=board.pk).update(shown_at=timezone.now())
     else:
         sessions.record(classroom_id=classroom.pk, kind=BOARD, message=lesson.number)
         board = Board.objects.create(classroom=classroom, lesson=lesson.number)
@@ -98,7 +98,7 @@ def show(*, classroom: Classroom, lesson: Lesson) -> Board:
 @transaction.atomic
 def show_votes(*, classroom: Classroom, lesson: Lesson) -> Board:
     """Show the votes on the projector, but not the result. Raises Refused."""
-    return _set_time(show(classroom=classroom, lesson=lesson), "votes_shown")
+    return _set_time(show(classroom=classroom, lesson=lesson), "votes_shown_at")
 
 
 @transaction.atomic
@@ -107,7 +107,7 @@ def reveal(*, classroom: Classroom, lesson: Lesson) -> Board:
     board = board_view(classroom, lesson, None)
     if board is not None and not board.results:
         raise Refused(_("No cluster has a result yet. Nothing was revealed."))
-    return _set_time(show(classroom=classroom, lesson=lesson), "revealed")
+    return _set_time(show(classroom=classroom, lesson=lesson), "revealed_at")
 
 
 def _set_time(board: Board, field: str) -> Board:
@@ -121,7 +121,7 @@ def _set_time(board: Board, field: str) -> Board:
 @transaction.atomic
 def close(*, classroom: Classroom) -> None:
     """Remove the board from the projector and the learners' pages."""
-    if Board.objects.filter(classroom=classroom, closed=None).update(closed=timezone.now()):
+    if Board.objects.filter(classroom=classroom, closed_at=None).update(closed_at=timezone.now()):
         _notify(classroom)
 
 
@@ -134,7 +134,7 @@ def _notify(classroom: Classroom) -> None:
 
 def open_board(classroom_id: int) -> Board | None:
     """The board on the projector, or None."""
-    return Board.objects.filter(classroom_id=classroom_id, closed=None).order_by("-pk").first()
+    return Board.objects.filter(classroom_id=classroom_id, closed_at=None).order_by("-pk").first()
 
 
 def lesson_of(classroom: Classroom) -> Lesson | None:
@@ -158,7 +158,7 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
         return None
     own = Prediction.objects.filter(learner__memberships__classroom=classroom, lesson=lesson.number)
     predictions = list(own.only("choice", "number", "shape", "measured"))
-    is_revealed = row is not None and row.revealed is not None
+    is_revealed = row is not None and row.revealed_at is not None
     result = tuple(
         _question_result(question, predictions, is_revealed=is_revealed)
         for question in lesson.predict.questions
@@ -245,7 +245,9 @@ def cached_board_view(classroom: Classroom, row: Board) -> BoardView | None:
     """The board for a learner's page. Cached for a second and for each language, because all pages ask at
     once after a reveal.
     """
-    return _cached_board_view(classroom.pk, row.pk, row.shown, row.revealed, int(monotonic()), get_language())
+    return _cached_board_view(
+        classroom.pk, row.pk, row.shown_at, row.revealed_at, int(monotonic()), get_language()
+    )
 
 
 @lru_cache(maxsize=64)

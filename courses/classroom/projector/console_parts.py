@@ -30,11 +30,11 @@ class ProjectorPart(ConsolePart):
 def describe(shown: content.Content) -> str:
     """The content of the projector, as a sentence."""
     if isinstance(shown.row, Board):
-        if shown.row.revealed:
+        if shown.row.revealed_at:
             return _("It shows the predictions with the result.")
         return (
             _("It shows the votes.")
-            if shown.row.votes_shown
+            if shown.row.votes_shown_at
             else _("It shows the question without the votes.")
         )
     if shown.mode == content.CURVES and not getattr(shown.row, "shows_curves", True):

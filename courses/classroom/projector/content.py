@@ -40,27 +40,27 @@ class Content:
 @followed
 def current_content(classroom: Classroom) -> Content:
     """What the projector of this class shows now."""
-    board = Board.objects.filter(classroom=classroom, closed=None).order_by("shown").last()
-    class_faults = ClassFault.objects.filter(classroom=classroom, closed=None)
-    class_fault = class_faults.exclude(outcomes__state=FaultOutcome.UNDONE).order_by("shown").last()
+    board = Board.objects.filter(classroom=classroom, closed_at=None).order_by("shown_at").last()
+    class_faults = ClassFault.objects.filter(classroom=classroom, closed_at=None)
+    class_fault = class_faults.exclude(outcomes__state=FaultOutcome.UNDONE).order_by("shown_at").last()
     spotlight = (
-        Spotlight.objects.filter(membership__classroom=classroom, agreed__isnull=False, ended=None)
+        Spotlight.objects.filter(membership__classroom=classroom, agreed_at__isnull=False, ended_at=None)
         .select_related("membership")
-        .order_by("agreed")
+        .order_by("agreed_at")
         .last()
     )
     candidates: list[tuple[datetime, Content]] = []
     if board is not None:
-        candidates.append((board.shown, Content(BOARD, board)))
+        candidates.append((board.shown_at, Content(BOARD, board)))
     if class_fault is not None:
-        candidates.append((class_fault.shown, Content(CURVES, class_fault)))
-    if spotlight is not None and spotlight.agreed is not None:
-        candidates.append((spotlight.agreed, Content(SPOTLIGHT, spotlight)))
+        candidates.append((class_fault.shown_at, Content(CURVES, class_fault)))
+    if spotlight is not None and spotlight.agreed_at is not None:
+        candidates.append((spotlight.agreed_at, Content(SPOTLIGHT, spotlight)))
     question = offers.question_to_all(classroom)
     if question is not None:
-        candidates.append((question.revealed or question.made, Content(QUESTION, question)))
-    if classroom.joining_shown is not None:
-        candidates.append((classroom.joining_shown, Content(JOIN)))
+        candidates.append((question.revealed_at or question.created_at, Content(QUESTION, question)))
+    if classroom.joining_shown_at is not None:
+        candidates.append((classroom.joining_shown_at, Content(JOIN)))
     latest = max(candidates, key=lambda each: each[0])[1] if candidates else Content(JOIN)
     if isinstance(latest.row, ClassFault) and not latest.row.shows_curves:
         outcome = representative(latest.row)

@@ -18,15 +18,15 @@ from courses.models import Classroom, Membership, Spotlight
 def open_requests(classroom_id: int) -> QuerySet[Spotlight]:
     """Requests that were neither declined nor ended, the oldest first."""
     return (
-        Spotlight.objects.filter(membership__classroom=classroom_id, declined=None, ended=None)
+        Spotlight.objects.filter(membership__classroom=classroom_id, declined_at=None, ended_at=None)
         .select_related("membership")
-        .order_by("asked")
+        .order_by("asked_at")
     )
 
 
 def running(classroom: Classroom) -> Spotlight | None:
     """The spotlight on the projector, or None."""
-    return open_requests(classroom.pk).filter(agreed__isnull=False).order_by("agreed").last()
+    return open_requests(classroom.pk).filter(agreed_at__isnull=False).order_by("agreed_at").last()
 
 
 def ask(*, membership: Membership, is_named: bool = False) -> Spotlight:
@@ -36,8 +36,8 @@ def ask(*, membership: Membership, is_named: bool = False) -> Spotlight:
     sandbox, _position = moment_of(membership)
     with transaction.atomic():
         request = open_requests(membership.classroom_id).filter(membership=membership).last()
-        if request is not None and request.agreed is None and request.is_named != is_named:
-            Spotlight.objects.filter(pk=request.pk).update(ended=timezone.now())
+        if request is not None and request.agreed_at is None and request.is_named != is_named:
+            Spotlight.objects.filter(pk=request.pk).update(ended_at=timezone.now())
             request = None
         if request is None:
             request = Spotlight.objects.create(membership=membership, sandbox=sandbox, is_named=is_named)
@@ -51,20 +51,22 @@ def agree(*, spotlight: Spotlight) -> None:
     """
     now = timezone.now()
     with transaction.atomic():
-        agreed = open_requests(spotlight.membership.classroom_id).filter(pk=spotlight.pk, agreed=None)
-        if not Spotlight.objects.filter(pk__in=agreed.values("pk")).update(agreed=now):
+        agreed = open_requests(spotlight.membership.classroom_id).filter(pk=spotlight.pk, agreed_at=None)
+        if not Spotlight.objects.filter(pk__in=agreed.values("pk")).update(agreed_at=now):
             raise Refused(_("Your instructor no longer asks for this. Nothing was shown."))
-        others = open_requests(spotlight.membership.classroom_id).filter(agreed__isnull=False)
-        Spotlight.objects.filter(pk__in=others.exclude(pk=spotlight.pk).values("pk")).update(ended=now)
+        others = open_requests(spotlight.membership.classroom_id).filter(agreed_at__isnull=False)
+        Spotlight.objects.filter(pk__in=others.exclude(pk=spotlight.pk).values("pk")).update(ended_at=now)
     notices.refresh_class(spotlight.membership.classroom_id)  # another learner's may have ended
 
 
 def decline(*, spotlight: Spotlight) -> None:
-    Spotlight.objects.filter(pk=spotlight.pk, agreed=None, ended=None).update(declined=timezone.now())
+    Spotlight.objects.filter(pk=spotlight.pk, agreed_at=None, ended_at=None).update(
+        declined_at=timezone.now()
+    )
     notices.refresh_members(spotlight.membership.classroom_id, spotlight.membership_id)
 
 
 def end(*, spotlight: Spotlight) -> None:
     """End the spotlight or withdraw the request."""
-    Spotlight.objects.filter(pk=spotlight.pk, ended=None).update(ended=timezone.now())
+    Spotlight.objects.filter(pk=spotlight.pk, ended_at=None).update(ended_at=timezone.now())
     notices.refresh_members(spotlight.membership.classroom_id, spotlight.membership_id)

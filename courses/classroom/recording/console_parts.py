@@ -16,5 +16,7 @@ class SessionPart(ConsolePart):
 
     def get_context(self, state: ConsoleState) -> dict[str, Any]:
         session = sessions.running(state.classroom.pk)
-        bookmarks = session.events.filter(is_mark=True).order_by("-at")[:BOOKMARKS_SHOWN] if session else ()
+        bookmarks = (
+            session.events.filter(is_mark=True).order_by("-occurred_at")[:BOOKMARKS_SHOWN] if session else ()
+        )
         return {"session": session, "latest_marks": list(bookmarks)}

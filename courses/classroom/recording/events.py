@@ -58,11 +58,11 @@ def events_of(session: ClassSession) -> list[Event]:
 
 
 def _saved_events(session: ClassSession) -> Iterable[Event]:
-    for row in session.events.order_by("at")[:SESSION_EVENTS_MAX]:
+    for row in session.events.order_by("occurred_at")[:SESSION_EVENTS_MAX]:
         if row.is_mark:
-            yield Event(row.at, MARK, row.message, row.pk)
+            yield Event(row.occurred_at, MARK, row.message, row.pk)
         else:
-            yield Event(row.at, row.kind, _describe(row))
+            yield Event(row.occurred_at, row.kind, _describe(row))
 
 
 def _describe(row: SessionEvent) -> str:
@@ -93,16 +93,16 @@ def lesson_title(number: str) -> str:
 
 def _within(rows: QuerySet[Any], session: ClassSession, field: str) -> QuerySet[Any]:
     """The rows whose `field` lies within the session, in order, up to a limit."""
-    span = (session.begun, session.ended or timezone.now())
+    span = (session.started_at, session.ended_at or timezone.now())
     return rows.filter(**{f"{field}__range": span}).order_by(field)[:SESSION_EVENTS_MAX]
 
 
 def _joins(session: ClassSession) -> Iterable[Event]:
     """Learners who joined, combined if they came within a minute."""
     members: list[Membership] = []
-    attendees = Membership.objects.filter(classroom=session.classroom_id).exclude(last_visit=None)
-    for member in _within(attendees, session, "joined"):
-        if members and (member.joined - members[0].joined).total_seconds() > JOIN_GROUP_SECONDS:
+    attendees = Membership.objects.filter(classroom=session.classroom_id).exclude(last_visited_at=None)
+    for member in _within(attendees, session, "joined_at"):
+        if members and (member.joined_at - members[0].joined_at).total_seconds() > JOIN_GROUP_SECONDS:
             yield _join_event(members)
             members = []
         members.append(member)
@@ -118,22 +118,24 @@ def _join_event(members: list[Membership]) -> Event:
         message = _("%(who)s joined within a minute.")
     else:
         message = _("%(who)s and %(more)d more joined within a minute.")
-    return Event(members[0].joined, "joined", message % {"who": names, "more": len(members) - NAMES_MAX})
+    return Event(members[0].joined_at, "joined", message % {"who": names, "more": len(members) - NAMES_MAX})
 
 
 def _hands(session: ClassSession) -> Iterable[Event]:
     hands = Hand.objects.filter(membership__classroom=session.classroom_id).select_related("membership")
-    for hand in _within(hands, session, "raised"):
+    for hand in _within(hands, session, "raised_at"):
         values = {"who": hand.membership.nickname, "at": in_seconds(hand.at), "message": hand.message}
         message = (
             _("%(who)s raised a hand at %(at)s: %(message)s")
             if hand.message
             else _("%(who)s raised a hand at %(at)s.")
         )
-        yield Event(hand.raised, "hand", message % values)
-    for hand in _within(hands, session, "lowered"):
+        yield Event(hand.raised_at, "hand", message % values)
+    for hand in _within(hands, session, "lowered_at"):
         yield Event(
-            hand.lowered, "lowered", _("The hand of %(who)s was lowered.") % {"who": hand.membership.nickname}
+            hand.lowered_at,
+            "lowered",
+            _("The hand of %(who)s was lowered.") % {"who": hand.membership.nickname},
         )
 
 
@@ -152,20 +154,22 @@ def _offers(session: ClassSession) -> Iterable[Event]:
         OfferKind.SCENARIO: lambda: _("A scenario for %(who)s. %(message)s"),
     }
     offers = Offer.objects.filter(classroom=session.classroom_id).select_related("membership")
-    for offer in _within(offers, session, "made"):
+    for offer in _within(offers, session, "created_at"):
         sentence = (to_one if offer.membership else to_all).get(offer.kind)
         if sentence is not None:
             who = offer.membership.nickname if offer.membership else ""
-            yield Event(offer.made, offer.kind, (sentence() % {"who": who, "message": offer.message}).strip())
-    for offer in _within(offers, session, "revealed"):
-        yield Event(offer.revealed, "reveal", _("The answers are on all screens: %s") % offer.message)
+            yield Event(
+                offer.created_at, offer.kind, (sentence() % {"who": who, "message": offer.message}).strip()
+            )
+    for offer in _within(offers, session, "revealed_at"):
+        yield Event(offer.revealed_at, "reveal", _("The answers are on all screens: %s") % offer.message)
 
 
 def _boards(session: ClassSession) -> Iterable[Event]:
     boards = Board.objects.filter(classroom=session.classroom_id)
-    for board in _within(boards, session, "revealed"):
+    for board in _within(boards, session, "revealed_at"):
         yield Event(
-            board.revealed,
+            board.revealed_at,
             "reveal",
             _("The results of the predictions in %(lesson)s are on all screens.")
             % {"lesson": lesson_title(board.lesson)},
@@ -173,27 +177,31 @@ def _boards(session: ClassSession) -> Iterable[Event]:
 
 
 def _class_faults(session: ClassSession) -> Iterable[Event]:
-    for class_fault in _within(ClassFault.objects.filter(classroom=session.classroom_id), session, "made"):
+    for class_fault in _within(
+        ClassFault.objects.filter(classroom=session.classroom_id), session, "created_at"
+    ):
         values = {"label": class_fault.label, "at": in_seconds(class_fault.at)}
         yield Event(
-            class_fault.made, "fault", _("A fault for the whole class at %(at)s: %(label)s.") % values
+            class_fault.created_at, "fault", _("A fault for the whole class at %(at)s: %(label)s.") % values
         )
 
 
 def _helps(session: ClassSession) -> Iterable[Event]:
     helps = Help.objects.filter(membership__classroom=session.classroom_id).select_related("membership")
-    for each in _within(helps, session, "made"):
+    for each in _within(helps, session, "created_at"):
         values = {"who": each.membership.nickname, "at": in_seconds(each.at)}
-        yield Event(each.made, "help", _("The cluster of %(who)s was opened to help, at %(at)s.") % values)
+        yield Event(
+            each.created_at, "help", _("The cluster of %(who)s was opened to help, at %(at)s.") % values
+        )
 
 
 def _spotlights(session: ClassSession) -> Iterable[Event]:
     spotlights = Spotlight.objects.filter(membership__classroom=session.classroom_id).select_related(
         "membership"
     )
-    for each in _within(spotlights, session, "agreed"):
+    for each in _within(spotlights, session, "agreed_at"):
         yield Event(
-            each.agreed,
+            each.agreed_at,
             "spotlight",
             _("The cluster of %(who)s is in the spotlight.") % {"who": each.membership.nickname},
         )
@@ -203,9 +211,9 @@ def _progress(session: ClassSession) -> Iterable[Event]:
     names = dict(
         Membership.objects.filter(classroom=session.classroom_id).values_list("learner_id", "nickname")
     )
-    for passed in _within(TaskPass.objects.filter(learner_id__in=names), session, "passed"):
+    for passed in _within(TaskPass.objects.filter(learner_id__in=names), session, "passed_at"):
         values = {"who": names[passed.learner_id], "lesson": passed.lesson}
-        yield Event(passed.passed, "passed", _("%(who)s passed the experiment in %(lesson)s.") % values)
-    for row in _within(LessonProgress.objects.filter(learner_id__in=names), session, "finished"):
+        yield Event(passed.passed_at, "passed", _("%(who)s passed the experiment in %(lesson)s.") % values)
+    for row in _within(LessonProgress.objects.filter(learner_id__in=names), session, "finished_at"):
         values = {"who": names[row.learner_id], "lesson": lesson_title(row.lesson)}
-        yield Event(row.finished, "done", _("%(who)s is done with %(lesson)s.") % values)
+        yield Event(row.finished_at, "done", _("%(who)s is done with %(lesson)s.") % values)

@@ -56,7 +56,7 @@ def current_frame(classroom: Classroom) -> tuple[MemberState, ...]:
 
 
 def _raised(row: reports.LearnerRow) -> float:
-    return row.hand.raised.timestamp() if row.hand else 0.0
+    return row.hand.raised_at.timestamp() if row.hand else 0.0
 
 
 def _member_state(row: reports.LearnerRow, summary: dict[str, Any] | None) -> MemberState:
@@ -67,7 +67,7 @@ def _member_state(row: reports.LearnerRow, summary: dict[str, Any] | None) -> Me
         member=row.membership_id,
         lesson=row.lesson.number if row.lesson else "",
         step=int(row.step or 0),
-        progressed=int(row.progressed.timestamp()) if row.progressed else 0,
+        progressed=int(row.progressed_at.timestamp()) if row.progressed_at else 0,
         misconception=row.misconception,
         prediction=row.prediction,
         sandbox=str(summary["sandbox_id"]),

@@ -94,31 +94,35 @@ def sessions_of(classroom: Classroom) -> QuerySet[ClassSession]:
     return (
         ClassSession.objects.filter(classroom=classroom)
         .annotate(mark_count=Count("events", filter=Q(events__is_mark=True)))
-        .order_by("-begun", "-id")
+        .order_by("-started_at", "-id")
     )
 
 
 def seconds_of(session: ClassSession) -> int:
     """The length of the session so far."""
-    return max(1, int(((session.ended or timezone.now()) - session.begun).total_seconds()))
+    return max(1, int(((session.ended_at or timezone.now()) - session.started_at).total_seconds()))
 
 
 def wall_at(session: ClassSession, second: int) -> WallState:
     """The wall at that second: the last frame recorded by then."""
-    instant = session.begun + timedelta(seconds=second)
+    instant = session.started_at + timedelta(seconds=second)
     # A frame belongs to the whole second in which it was recorded.
-    frame = session.frames.filter(at__lt=instant + timedelta(seconds=1)).order_by("-at", "-id").first()
+    frame = (
+        session.frames.filter(recorded_at__lt=instant + timedelta(seconds=1))
+        .order_by("-recorded_at", "-id")
+        .first()
+    )
     if frame is None:
         return WallState(second, instant, None, (), 0)
     members = {member.pk: member for member in Membership.objects.filter(classroom_id=session.classroom_id)}
     states = unpack(bytes(frame.shown))
-    stuck = needs.stuck(dict(_waiting(states, frame.at)))
+    stuck = needs.stuck(dict(_waiting(states, frame.recorded_at)))
     tiles = tuple(
         _tile(each, members[each.member], frame, is_stuck=each.member in stuck)
         for each in states
         if each.member in members
     )
-    return WallState(second, instant, frame.at, tiles, len(states) - len(tiles))
+    return WallState(second, instant, frame.recorded_at, tiles, len(states) - len(tiles))
 
 
 def _waiting(frame: tuple[MemberState, ...], at: datetime) -> Iterator[tuple[int, needs.Waiting]]:
@@ -131,7 +135,7 @@ def _waiting(frame: tuple[MemberState, ...], at: datetime) -> Iterator[tuple[int
 
 def _tile(state: MemberState, member: Membership, frame: SessionFrame, *, is_stuck: bool) -> Tile:
     lesson = catalogue.current().numbered(state.lesson) if state.lesson else None
-    seconds = frame.at.timestamp() - state.progressed if state.progressed else None
+    seconds = frame.recorded_at.timestamp() - state.progressed if state.progressed else None
     machines = [*state.control_planes, *state.workers]
     return Tile(
         kept=state,
@@ -151,7 +155,7 @@ def track_events(session: ClassSession) -> list[TrackEvent]:
     duration = seconds_of(session)
     events = []
     for event in events_of(session):
-        second = min(max(int((event.at - session.begun).total_seconds()), 0), duration)
+        second = min(max(int((event.at - session.started_at).total_seconds()), 0), duration)
         row = ROWS.get(event.kind, LEARNERS_ROW)
         events.append(TrackEvent(event, second, round(100 * second / duration, 2), row))
     return events
@@ -161,10 +165,10 @@ def ruler(session: ClassSession) -> list[tuple[float, datetime]]:
     """The time scale under the track: position in per cent, and time of day."""
     duration = seconds_of(session)
     step = next((each for each in RULER_STEPS if duration / each <= RULER_MARKS), RULER_STEPS[-1])
-    begun = session.begun.timestamp()
+    begun = session.started_at.timestamp()
     first = (int(begun) // step + 1) * step
     marks = range(first, int(begun + duration) + 1, step)
     return [
-        (round(100 * (mark - begun) / duration, 2), session.begun + timedelta(seconds=mark - begun))
+        (round(100 * (mark - begun) / duration, 2), session.started_at + timedelta(seconds=mark - begun))
         for mark in marks
     ]

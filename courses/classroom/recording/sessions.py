@@ -30,7 +30,7 @@ session_ended = Signal()
 
 def running(classroom_id: int) -> ClassSession | None:
     """The running session of a class, or None."""
-    return ClassSession.objects.filter(classroom_id=classroom_id, ended=None).first()
+    return ClassSession.objects.filter(classroom_id=classroom_id, ended_at=None).first()
 
 
 @transaction.atomic
@@ -43,8 +43,8 @@ def begin(*, classroom: Classroom, name: str = "") -> ClassSession:
         with transaction.atomic():
             session = ClassSession.objects.create(classroom=classroom, name=name)
     except IntegrityError:  # another browser of the class was faster
-        return ClassSession.objects.get(classroom=classroom, ended=None)
-    surplus = ClassSession.objects.filter(classroom=classroom).order_by("-begun", "-id")[SESSIONS_MAX:]
+        return ClassSession.objects.get(classroom=classroom, ended_at=None)
+    surplus = ClassSession.objects.filter(classroom=classroom).order_by("-started_at", "-id")[SESSIONS_MAX:]
     ClassSession.objects.filter(pk__in=[each.pk for each in surplus]).delete()
     transaction.on_commit(lambda: notices.refresh_consoles([classroom.pk]))
     return session
@@ -63,11 +63,11 @@ def begin_automatically(*, classroom: Classroom) -> ClassSession | None:
         if now - last < timedelta(seconds=SESSION_IDLE_SECONDS):
             return session
         end(session=session, at=last)
-    latest = ClassSession.objects.filter(classroom=classroom).order_by("-ended").first()
+    latest = ClassSession.objects.filter(classroom=classroom).order_by("-ended_at").first()
     if (
         latest is not None
-        and latest.ended
-        and now - latest.ended < timedelta(seconds=SESSION_COOLDOWN_SECONDS)
+        and latest.ended_at
+        and now - latest.ended_at < timedelta(seconds=SESSION_COOLDOWN_SECONDS)
     ):
         return None
     return begin(classroom=classroom)
@@ -75,18 +75,18 @@ def begin_automatically(*, classroom: Classroom) -> ClassSession | None:
 
 def last_activity(session: ClassSession) -> datetime:
     """When something was last saved for the session."""
-    frame = session.frames.order_by("-at").values_list("at", flat=True).first()
-    event = session.events.order_by("-at").values_list("at", flat=True).first()
-    return max(instant for instant in (session.begun, frame, event) if instant is not None)
+    frame = session.frames.order_by("-recorded_at").values_list("recorded_at", flat=True).first()
+    event = session.events.order_by("-occurred_at").values_list("occurred_at", flat=True).first()
+    return max(instant for instant in (session.started_at, frame, event) if instant is not None)
 
 
 @transaction.atomic
 def end(*, session: ClassSession, at: datetime | None = None, by_instructor: bool = False) -> None:
     """End the session. An empty one is deleted."""
     ended = at or timezone.now()
-    if not ClassSession.objects.filter(pk=session.pk, ended=None).update(ended=ended):
+    if not ClassSession.objects.filter(pk=session.pk, ended_at=None).update(ended_at=ended):
         return
-    session.ended = ended
+    session.ended_at = ended
     if not session.frames.exists() and not session.events.exists():
         session.delete()
     transaction.on_commit(lambda: notices.refresh_consoles([session.classroom_id]))
@@ -103,7 +103,7 @@ def rename(*, session: ClassSession, name: str) -> None:
 @transaction.atomic
 def remove(*, session: ClassSession) -> None:
     """Delete an ended session with its frames and bookmarks. Raises Refused while it is running."""
-    if session.ended is None:
+    if session.ended_at is None:
         raise Refused(_("This session is still running. Nothing was removed. End it first."))
     session.delete()
 
@@ -115,8 +115,8 @@ def save_frame(*, session: ClassSession, at: datetime, shown: bytes) -> None:
     """
     if not ClassSession.objects.filter(pk=session.pk).exists():
         return
-    SessionFrame.objects.create(session=session, at=at, shown=shown)
-    frame_ids = list(session.frames.order_by("at", "id").values_list("id", flat=True))
+    SessionFrame.objects.create(session=session, recorded_at=at, shown=shown)
+    frame_ids = list(session.frames.order_by("recorded_at", "id").values_list("id", flat=True))
     if len(frame_ids) > SESSION_FRAMES_MAX:
         SessionFrame.objects.filter(pk__in=frame_ids[1:-1:2]).delete()
 
@@ -139,13 +139,15 @@ def add_bookmark(*, session: ClassSession, message: str, at: datetime | None = N
             _("This session has %(count)d bookmarks, the maximum. Remove one first.")
             % {"count": SESSION_BOOKMARKS_MAX}
         )
-    instant = min(max(at or timezone.now(), session.begun), session.ended or timezone.now())
-    return SessionEvent.objects.create(session=session, kind=MARK, message=message, at=instant, is_mark=True)
+    instant = min(max(at or timezone.now(), session.started_at), session.ended_at or timezone.now())
+    return SessionEvent.objects.create(
+        session=session, kind=MARK, message=message, occurred_at=instant, is_mark=True
+    )
 
 
 def add_bookmark_at_second(*, session: ClassSession, message: str, second: int) -> SessionEvent:
     """Set a bookmark at a second of the session."""
-    return add_bookmark(session=session, message=message, at=session.begun + timedelta(seconds=second))
+    return add_bookmark(session=session, message=message, at=session.started_at + timedelta(seconds=second))
 
 
 @transaction.atomic

@@ -127,9 +127,9 @@ def wall_of(classroom: Classroom) -> Wall:
     now = timezone.now()
     stuck = needs.stuck(
         {
-            row.membership_id: needs.Waiting((now - row.progressed).total_seconds(), row.lesson.minutes)
+            row.membership_id: needs.Waiting((now - row.progressed_at).total_seconds(), row.lesson.minutes)
             for row in rows
-            if row.lesson and row.progressed and not row.is_done
+            if row.lesson and row.progressed_at and not row.is_done
             if row.learner_id in summaries
             and summaries[row.learner_id]["is_open"]  # a learner who left is not stuck
         }
@@ -158,10 +158,10 @@ def urgency(tile: Tile) -> tuple[int, float, str]:
     if tile.has_left:
         return (5, 0.0, name)
     if row.hand is not None:
-        return (0, row.hand.raised.timestamp(), name)
-    if row.progressed is None:
+        return (0, row.hand.raised_at.timestamp(), name)
+    if row.progressed_at is None:
         return (3, 0.0, name)
-    return (4 if row.is_done else 1 if tile.is_stuck else 2, row.progressed.timestamp(), name)
+    return (4 if row.is_done else 1 if tile.is_stuck else 2, row.progressed_at.timestamp(), name)
 
 
 def _tile(
@@ -172,7 +172,7 @@ def _tile(
     *,
     is_stuck: bool,
 ) -> Tile:
-    seconds = (now - row.progressed).total_seconds() if row.progressed else None
+    seconds = (now - row.progressed_at).total_seconds() if row.progressed_at else None
     alive = summary if summary is not None and summary["alive"] else None
     machines = [*alive["control_planes"], *alive["workers"]] if alive else []
     success = None if alive is None or alive["success"] is None else round(alive["success"])
@@ -192,7 +192,7 @@ def _tile(
         success=success,
         sandbox_id=str(summary["sandbox_id"]) if summary else "",
         elsewhere=row.lesson.number if elsewhere and row.lesson else "",
-        hand_up=describe_hand_age((now - row.hand.raised).total_seconds()) if row.hand else "",
+        hand_up=describe_hand_age((now - row.hand.raised_at).total_seconds()) if row.hand else "",
     )
 
 

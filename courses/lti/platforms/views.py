@@ -39,7 +39,7 @@ def overview(request: HttpRequest) -> HttpResponse:
 
 
 def overview_page(request: HttpRequest, form: LinkForm) -> HttpResponse:
-    unused = links.valid().filter(kind=LinkKind.PLATFORM).order_by("expires")
+    unused = links.valid().filter(kind=LinkKind.PLATFORM).order_by("expires_at")
     context = {
         "platforms": LtiRegistration.objects.order_by("name", "pk").annotate(
             classes=Count("deployments__courses", distinct=True),

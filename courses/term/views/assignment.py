@@ -108,8 +108,8 @@ def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> Ht
     if form.is_valid():
         data = form.cleaned_data
         week = data["week"]
-        if week and week != row.week and (data["starts"], data["due"]) == (row.starts, row.due):
-            data |= {"starts": week.starts, "due": week.due}
+        if week and week != row.week and (data["starts_at"], data["due_at"]) == (row.starts_at, row.due_at):
+            data |= {"starts_at": week.starts_at, "due_at": week.due_at}
         classroom.assignments.filter(pk=row.pk).update(**data)
         assignments.announce(classroom)
         messages.success(request, _("%(title)s is saved.") % {"title": title})
@@ -139,6 +139,6 @@ def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
             return back
     alike = defaultdict(list)
     for each in given.select_related("assignment", "membership").order_by("assignment"):
-        key = (each.membership_id, each.due, each.extra_minutes, each.reason)
+        key = (each.membership_id, each.due_at, each.extra_minutes, each.reason)
         alike[key].append((each, assignments.title_of(each.assignment)))
     return form_page(request, classroom, "extensions", form, given=list(alike.values()))

@@ -70,8 +70,8 @@ def for_term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
         if form.is_valid():
             with saving(form):
                 data = dict(form.cleaned_data)
-                eve = timezone.localtime(data["starts"]) + timedelta(days=6)
-                data["due"] = data["due"] or as_deadline(eve.replace(hour=23, minute=59))
+                eve = timezone.localtime(data["starts_at"]) + timedelta(days=6)
+                data["due_at"] = data["due_at"] or as_deadline(eve.replace(hour=23, minute=59))
                 weeks.set_zone(classroom, data.pop("time_zone"))
                 weeks.apply_plan(classroom=classroom, plan=planned, by=user_of(request), **data)
                 messages.success(

@@ -22,7 +22,7 @@ def add(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     initial = {}
     if last := classroom.weeks.last():
         initial = model_to_dict(last, RULE_FIELDS)
-        initial |= {name: shifted(initial[name], 7, classroom.zone) for name in ("starts", "due")}
+        initial |= {name: shifted(initial[name], 7, classroom.zone) for name in ("starts_at", "due_at")}
     form = WeekForm(posted(request), initial=initial)
     if form.is_valid():
         with saving(form):

@@ -57,7 +57,9 @@ class Copy:
         """Save the copy, with the replayed cluster as its checkpoint. Returns the IDs of copies that were
         deleted to make room, and the URL of the copy."""
         with transaction.atomic():
-            others = SandboxRecord.objects.filter(owner=self.owner, kind=SandboxRecord.HELP).order_by("-used")
+            others = SandboxRecord.objects.filter(owner=self.owner, kind=SandboxRecord.HELP).order_by(
+                "-used_at"
+            )
             gone = [record.id for record in others[HELPS_A_PERSON - 1 :]]
             for sandbox_id in gone:
                 store.delete(sandbox_id)

@@ -38,7 +38,7 @@ class Recorder(Play):
         shown = moments.shown_of(moment)
         points = shown["projection"]["tables"].get("turning_points", {}).values()
         instants = sorted(point["at"] for point in points)[-RECORDED_POINTS:]
-        scene, focus = shown.get("scene", ("cluster", ""))
+        scene, focus = shown["scene"]
         return cls(
             moments.tape_of(moment),
             moment.at,

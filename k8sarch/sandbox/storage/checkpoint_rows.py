@@ -13,8 +13,9 @@ from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.models import CheckpointRecord
 
 SAVE = (
-    "INSERT INTO sandbox_checkpointrecord (sandbox_id, content, size, written) VALUES (%s, %b, %s, now()) "
-    "ON CONFLICT (sandbox_id) DO UPDATE SET content = excluded.content, size = excluded.size, written = now()"
+    "INSERT INTO sandbox_checkpointrecord (sandbox_id, content, size, written_at) VALUES (%s, %b, %s, now()) "
+    "ON CONFLICT (sandbox_id) DO UPDATE SET content = excluded.content, size = excluded.size, "
+    "written_at = now()"
 )
 CONTENT = Prepared(lambda sandbox: CheckpointRecord.objects.filter(pk=sandbox).values_list("content"))
 
@@ -41,5 +42,5 @@ def remove_surplus(bytes_max: int) -> None:
         cursor.execute("SELECT 1 FROM sandbox_checkpointrecord HAVING sum(size) > %s", [bytes_max])
         if cursor.fetchone() is None:
             return
-    rows = CheckpointRecord.objects.annotate(with_later_ones=Window(Sum("size"), order_by="-written"))
+    rows = CheckpointRecord.objects.annotate(with_later_ones=Window(Sum("size"), order_by="-written_at"))
     remove(list(rows.filter(with_later_ones__gt=bytes_max).values_list("pk", flat=True)))

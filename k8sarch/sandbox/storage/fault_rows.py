@@ -56,12 +56,12 @@ def finish(sandbox_id: UUID, branch: Branch, at: int, lines: list[str]) -> None:
         row = store.branch_of(record, branch.letter)
         first = len(branch.tape.lines)
         TapeLine.objects.bulk_create(
-            TapeLine(branch=row, place=first + index, at=at, line=line) for index, line in enumerate(lines)
+            TapeLine(branch=row, index=first + index, at=at, line=line) for index, line in enumerate(lines)
         )
         row.end, row.digest = max(row.end, at), ""
         row.save(update_fields=["end", "digest"])
         record.position, record.branch = at, branch.letter
-        record.save(update_fields=["position", "branch", "used"])
+        record.save(update_fields=["position", "branch", "used_at"])
 
 
 def cancel(sandbox_id: UUID) -> None:

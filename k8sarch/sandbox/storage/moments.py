@@ -26,7 +26,6 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Tape, release, spec_from
-from k8sarch.database.fields import LOADED_KEYS, rename_keys
 from k8sarch.sandbox.limits import (
     MOMENT_ANSWERS_MAX,
     MOMENT_BYTES_MAX,
@@ -151,7 +150,7 @@ def check_room(owner: str) -> None:
             _("You have %(most)d links to moments, the maximum. Delete one on My sandboxes.")
             % {"most": MOMENTS_A_PERSON}
         )
-    if theirs.filter(created__gt=timezone.now() - timedelta(days=1)).count() >= MOMENTS_A_DAY:
+    if theirs.filter(created_at__gt=timezone.now() - timedelta(days=1)).count() >= MOMENTS_A_DAY:
         raise NoMoment(
             _("You made %(most)d links to moments within a day, the maximum. Your earlier links still work.")
             % {"most": MOMENTS_A_DAY}
@@ -222,14 +221,8 @@ def recording_of(moment: Moment) -> bytes:
 
 def shown_of(moment: Moment) -> dict[str, Any]:
     """Return what the page shows: {projection, of, because: {links, answers}, caused, scene, scenes,
-    picture}. Moments of earlier releases lack the last three."""
-    shown = orjson.loads(zlib.decompress(moment.shown))
-    tables = shown["projection"]["tables"]
-    if "price" not in tables:
-        return shown
-    # The moment was saved before version 1.0, which renamed this table and a key.
-    tables["metrics"] = tables.pop("price")
-    return rename_keys(shown, LOADED_KEYS)
+    picture}."""
+    return orjson.loads(zlib.decompress(moment.shown))
 
 
 def tape_of(moment: Moment) -> Tape:
@@ -241,7 +234,7 @@ def tape_of(moment: Moment) -> Tape:
 def of_owner(owner: str | None) -> list[Moment]:
     """Return a person's moments, newest first, without their content."""
     return (
-        list(Moment.objects.filter(owner=owner).defer("shown", "prints", "recording").order_by("-created"))
+        list(Moment.objects.filter(owner=owner).defer("shown", "prints", "recording").order_by("-created_at"))
         if owner
         else []
     )

@@ -33,7 +33,7 @@ def hand_over(source: str, target: str) -> list[UUID]:
         if record.kind not in SandboxRecord.MANY:
             other = SandboxRecord.objects.filter(owner=target, kind=record.kind, lesson=record.lesson).first()
         if other is not None:
-            first, second = sorted((record, other), key=lambda each: (_has_commands(each), each.used))
+            first, second = sorted((record, other), key=lambda each: (_has_commands(each), each.used_at))
             if _has_commands(first):
                 change(first, owner=target, kind=SandboxRecord.OWN, lesson="")
             else:
@@ -62,7 +62,7 @@ def export_data(owner: str) -> dict[str, Any]:
     sandboxes, room = [], EXPORTED_TAPES_LETTERS_MAX
     for record in SandboxRecord.objects.filter(owner=owner):
         if refusal := get_policy().export_refusal(record):
-            sandboxes.append({"id": record.id, "created": record.created, "withheld": refusal})
+            sandboxes.append({"id": record.id, "created": record.created_at, "withheld": refusal})
             continue
         sandboxes.append(data := _sandbox_data(record, room))
         room -= sum(len(branch.get("tape", "")) for branch in data["branches"])
@@ -74,7 +74,7 @@ def export_data(owner: str) -> dict[str, Any]:
                 "branch": moment.branch,
                 "at_microseconds": moment.at,
                 "link": f"/moments/{moments.token_of(moment)}/",
-                "created": moment.created,
+                "created": moment.created_at,
                 "lines": moment.lines,
             }
             for moment in moments.of_owner(owner)
@@ -112,8 +112,8 @@ def _sandbox_data(record: SandboxRecord, room: int) -> dict[str, Any]:
         "name": record.name,
         "spec": spec,
         "position_microseconds": record.position,
-        "created": record.created,
-        "used": record.used,
+        "created": record.created_at,
+        "used": record.used_at,
         "branches": exported,
     }
 

@@ -240,7 +240,7 @@ def create_played(
         branch.end = max(position, end)
         branch.save(update_fields=["end"])
         TapeLine.objects.bulk_create(
-            TapeLine(branch=branch, place=index, at=at, line=line)
+            TapeLine(branch=branch, index=index, at=at, line=line)
             for index, (at, line) in enumerate(tape.lines)
         )
         return record
@@ -319,11 +319,11 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
                 shared=branch.own_from,
             )
         row = branch_of(record, branch.letter)
-        TapeLine.objects.create(branch=row, place=len(branch.tape.lines), at=at, line=line)
+        TapeLine.objects.create(branch=row, index=len(branch.tape.lines), at=at, line=line)
         end = {"end": max(row.end, at), "digest": "", "id": row.id}
         _update_each(BranchRecord, ("end", "digest"), ("id",), [end])
-        place = {"position": at, "branch": branch.letter, "used": timezone.now(), "id": sandbox_id}
-        _update_each(SandboxRecord, ("position", "branch", "used"), ("id",), [place])
+        place = {"position": at, "branch": branch.letter, "used_at": timezone.now(), "id": sandbox_id}
+        _update_each(SandboxRecord, ("position", "branch", "used_at"), ("id",), [place])
         if record.undone:  # the clock was stopped only because of that command
             record.undone, record.paused = "", False
             record.save(update_fields=["undone", "paused"])
@@ -390,7 +390,7 @@ def undo_stuck_command(sandbox_id: UUID) -> bool:
     if stuck is None:
         return False
     place = StepPlace(sandbox_id, stuck.branch, stuck.commands, stuck.at)
-    has_ended = stuck.sandbox.used > stuck.seen or has_gone_past(place)  # the step was only slow
+    has_ended = stuck.sandbox.used_at > stuck.seen_at or has_gone_past(place)  # the step was only slow
     with transaction.atomic():
         stuck.delete()
         return not has_ended and undo_command(place)
@@ -425,7 +425,7 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
         )
         own = enumerate(branch.tape.lines[branch.own_from :], start=branch.own_from)
         TapeLine.objects.bulk_create(
-            TapeLine(branch=row, place=place, at=at, line=line) for place, (at, line) in own
+            TapeLine(branch=row, index=place, at=at, line=line) for place, (at, line) in own
         )
 
 
@@ -476,14 +476,14 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
             "paused": place.is_paused,
             "branch": place.letter,
             "is_revealed": place.is_revealed,
-            "used": now,
+            "used_at": now,
             "id": sandbox_id,
             "attempt": place.attempt,
         }
         for sandbox_id, place in places.items()
     ]
     with transaction.atomic():
-        values = ("position", "speed", "paused", "branch", "is_revealed", *(["used"] if are_used else []))
+        values = ("position", "speed", "paused", "branch", "is_revealed", *(["used_at"] if are_used else []))
         _update_each(SandboxRecord, values, ("id", "attempt"), spots, speed=SPEED_UNLESS_HELD)
         _update_each(
             BranchRecord, ("end", "digest", "digests"), ("sandbox", "attempt", "letter", "dropped"), ends
@@ -579,7 +579,7 @@ def start_over(sandbox_id: UUID) -> int:
                 "undone",
                 "is_revealed",
                 "differs",
-                "used",
+                "used_at",
             ]
         )
         BranchRecord.objects.create(sandbox=record, attempt=record.attempt, letter=record.branch)
@@ -602,7 +602,7 @@ def delete_all(sandbox_ids: list[UUID]) -> None:
 def of_owner(owner: str | None) -> list[SandboxRecord]:
     """Return the sandboxes that a person opened, newest first."""
     return (
-        list(SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN).order_by("-created"))
+        list(SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN).order_by("-created_at"))
         if owner
         else []
     )
@@ -632,7 +632,7 @@ def owners_sandboxes(owners: list[str]) -> dict[str, Any]:
     """Map each owner to the sandbox that they used last: {id, name, lesson, attempt, branch, position}. Loads
     no more, because a wall reads a hundred of them every second. If two are open at once, a lesson's sandbox
     wins."""
-    later = SandboxRecord.objects.filter(owner=OuterRef("owner"), used__gt=OuterRef("used"))
+    later = SandboxRecord.objects.filter(owner=OuterRef("owner"), used_at__gt=OuterRef("used_at"))
     latest = SandboxRecord.objects.filter(~Exists(later), owner__in=owners)
     fields = ("owner", "id", "name", "lesson", "attempt", "branch", "position")
     return {record.owner: record for record in latest.order_by("lesson").values_list(*fields, named=True)}

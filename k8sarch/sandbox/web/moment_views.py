@@ -52,7 +52,7 @@ def context_of(moment: Moment, token: str) -> dict[str, Any]:
     return {
         "moment": moment,
         "token": token,
-        "has_picture": bool(shown.pop("picture", "")),
+        "has_picture": bool(shown.pop("picture")),
         "still": shown,
         "summary": summary_of(shown["projection"]["tables"]),
         "at": moment.seconds,
@@ -78,7 +78,7 @@ def tape(request: HtmxRequest, token: str) -> HttpResponse:
 @require_GET
 def picture(request: HtmxRequest, token: str) -> HttpResponse:
     """Return the picture that other sites show with the link."""
-    file = moments.shown_of(moment_or_404(token)).get("picture")
+    file = moments.shown_of(moment_or_404(token))["picture"]
     if not file:
         raise Http404(_("This moment has no picture."))
     return HttpResponse(b64decode(file), content_type="image/jpeg")

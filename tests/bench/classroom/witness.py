@@ -20,7 +20,7 @@ from tests.support.services import PostgreSQL
 
 CLICK = re.compile(r"click=(\d+)")
 TAPE = """select at, line from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
-    where sandbox_id = %s order by place"""
+    where sandbox_id = %s order by index"""
 
 
 class Witness(Person):

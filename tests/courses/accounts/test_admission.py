@@ -39,7 +39,7 @@ def test_the_lock_is_lifted_for_one_class_and_a_while(room, other_room, signed_i
     assert (
         try_code(Client(), other_room.join_code).status_code == restore(Client(), theirs).status_code == 429
     )
-    Classroom.objects.update(unlocked_until=timezone.now() - timedelta(seconds=1))
+    Classroom.objects.update(unlock_expires_at=timezone.now() - timedelta(seconds=1))
     assert restore(Client(), ours).status_code == 429
 
 

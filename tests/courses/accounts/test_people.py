@@ -224,7 +224,7 @@ def test_deleting_class_deletes_simulated_learners(room, signed_in, join):
 def test_joining_closes_after_its_period(room, signed_in, join):
     signed_in.post(f"/teach/classes/{room.pk}/joining/", {"is_open": "on", "hours": 2})
     join(room, "Amara")
-    Classroom.objects.update(open_until=timezone.now() - timedelta(seconds=1))
+    Classroom.objects.update(closes_at=timezone.now() - timedelta(seconds=1))
 
     assert Client().post("/join/", {"code": room.join_code, "nickname": "Birk"}).status_code == 400
     assert room.memberships.count() == 1
@@ -276,14 +276,14 @@ def test_merge_adds_results_that_account_lacks(room, kim, choice_lesson):
     progress.open_lesson(owner=account, lesson=choice_lesson)
     progress.commit_prediction(owner=browser, lesson=choice_lesson, choice="The pods move.")
     finished = timezone.now()
-    LessonProgress.objects.filter(learner=browser).update(finished=finished)
+    LessonProgress.objects.filter(learner=browser).update(finished_at=finished)
     Certificate.objects.create(learner_id=browser, classroom=room, holder="Kim", content={})
     step = LessonProgress.objects.get(learner=browser).step
 
     merging.merge_on_sign_in(browser=browser, user=kim)
 
     together = LessonProgress.objects.get()
-    assert (together.step, together.finished) == (step, finished)
+    assert (together.step, together.finished_at) == (step, finished)
     assert step > 0, "the account alone stood at the first step"
     assert LearnerAction.objects.get().learner_id == account
     assert Certificate.objects.get().learner_id == account
@@ -367,8 +367,8 @@ def test_export_contains_all_related_rows(room, join, choice_lesson):
     client, membership = everything(room, join, choice_lesson)
     session = ClassSession.objects.create(classroom=room)
     wall = frames.pack(frames.current_frame(room))
-    SessionFrame.objects.create(session=session, at=timezone.now(), shown=wall)
-    SessionFrame.objects.create(session=session, at=timezone.now(), shown=wall)
+    SessionFrame.objects.create(session=session, recorded_at=timezone.now(), shown=wall)
+    SessionFrame.objects.create(session=session, recorded_at=timezone.now(), shown=wall)
 
     response = client.get("/me/export/")
     run_command = response.json()

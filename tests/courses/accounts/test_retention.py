@@ -127,8 +127,8 @@ def test_unused_data_is_listed_and_deleted(settings, tmp_path):
     new = store.create(owner="a", kind=SandboxRecord.OWN, name="New one", spec=ClusterSpec())
     store.append(old.id, store.load(old.id).branches["A"], 1, "fault power_off machine=worker-1")
     checkpoints.shelf().save(old.id, b"bytes")
-    SandboxRecord.objects.filter(id=old.id).update(used=before("sandboxes", 1))
-    SandboxRecord.objects.filter(id=new.id).update(used=before("sandboxes", -1))
+    SandboxRecord.objects.filter(id=old.id).update(used_at=before("sandboxes", 1))
+    SandboxRecord.objects.filter(id=new.id).update(used_at=before("sandboxes", -1))
 
     tried = remove_old("--dry-run")
     assert SandboxRecord.objects.count() == 2
@@ -146,7 +146,7 @@ def test_old_moments_are_deleted():
             owner=owner, sandbox="0" * 32, name="Mine", spec={}, lines=[], at=0, release="", digest="",
             changes=0, shown=b"", prints=b"",
         )  # fmt: skip
-        Moment.objects.filter(id=moment.id).update(created=before("moments", minutes))
+        Moment.objects.filter(id=moment.id).update(created_at=before("moments", minutes))
 
     assert "removed Mine at 0.0 s of a" in remove_old("--only", "moments")
     assert [each.owner for each in Moment.objects.all()] == ["b"]
@@ -158,11 +158,13 @@ def test_old_class_data_is_deleted(room, choice_lesson):
         classes.join(owner=owner, code=room.join_code, nickname=f"L{number}")
         progress.open_lesson(owner=owner, lesson=choice_lesson)
         action = LearnerAction.objects.create(learner_id=owner, lesson="0.1", kind="act")
-        session = ClassSession.objects.create(classroom=room, ended=timezone.now())
-        LearnerAction.objects.filter(pk=action.pk).update(done=before("actions", minutes))
-        ClassSession.objects.filter(pk=session.pk).update(ended=before("sessions", minutes))
-        Membership.objects.filter(learner=owner).update(joined=before("memberships", 2), last_visit=LONG_AGO)
-        LessonProgress.objects.filter(learner=owner).update(progressed=before("memberships", minutes))
+        session = ClassSession.objects.create(classroom=room, ended_at=timezone.now())
+        LearnerAction.objects.filter(pk=action.pk).update(done_at=before("actions", minutes))
+        ClassSession.objects.filter(pk=session.pk).update(ended_at=before("sessions", minutes))
+        Membership.objects.filter(learner=owner).update(
+            joined_at=before("memberships", 2), last_visited_at=LONG_AGO
+        )
+        LessonProgress.objects.filter(learner=owner).update(progressed_at=before("memberships", minutes))
 
     tried, done = remove_old("--dry-run"), remove_old()
 
@@ -183,15 +185,15 @@ def test_old_events_of_active_class_are_listed_by_class(room, instructor):
     )
     where = {"membership": member, "attempt": 1, "branch": "A", "at": 0}
     Help.objects.create(by=instructor, source=copy.id, sandbox=copy.id, **where)
-    Hand.objects.create(sandbox=copy.id, lowered=timezone.now(), **where)
+    Hand.objects.create(sandbox=copy.id, lowered_at=timezone.now(), **where)
     Hand.objects.create(sandbox=copy.id, **where)
     for minutes in (1, -1):
         offer = Offer.objects.create(classroom=room, kind="hint", message="Look at the leases.")
         note = Note.objects.create(classroom=room, text="asks about leases")
-        Offer.objects.filter(pk=offer.pk).update(made=before("sessions", minutes))
-        Note.objects.filter(pk=note.pk).update(written=before("notes", minutes))
-    Hand.objects.update(raised=before("sessions", 1))
-    Help.objects.update(made=before("sessions", 1))
+        Offer.objects.filter(pk=offer.pk).update(created_at=before("sessions", minutes))
+        Note.objects.filter(pk=note.pk).update(written_at=before("notes", minutes))
+    Hand.objects.update(raised_at=before("sessions", 1))
+    Help.objects.update(created_at=before("sessions", 1))
 
     output = remove_old()
 
@@ -208,18 +210,18 @@ def test_nothing_of_a_running_term_expires(settings, room, reason):
     kept = [Membership, Extension, LearnerAction, QuizAnswer, ClassSession, Hand, Note, SandboxRecord]
     for model in kept:
         old_row(model, made)
-    Classroom.objects.update(created=LONG_AGO)
+    Classroom.objects.update(created_at=LONG_AGO)
     SandboxRecord.objects.update(kind=SandboxRecord.LESSON)
     soon, lately = timezone.now() + timedelta(days=9), timezone.now() - timedelta(days=9)
-    room.assignments.update(due={"deadline": soon, "grading": lately, "extension": LONG_AGO}.get(reason))
-    Extension.objects.update(due=soon if reason == "extension" else None)
-    Membership.objects.update(last_visit=lately if reason == "visits" else None)
+    room.assignments.update(due_at={"deadline": soon, "grading": lately, "extension": LONG_AGO}.get(reason))
+    Extension.objects.update(due_at=soon if reason == "extension" else None)
+    Membership.objects.update(last_visited_at=lately if reason == "visits" else None)
 
     remove_old()
     assert [model for model in kept if not model._default_manager.exists()] == []
 
-    room.assignments.update(due=LONG_AGO)
-    Extension.objects.update(due=None)
+    room.assignments.update(due_at=LONG_AGO)
+    Extension.objects.update(due_at=None)
     remove_old()
     remove_old()
     assert [model for model in kept if model._default_manager.exists()] == []
@@ -229,8 +231,8 @@ def test_active_and_new_classes_are_kept(room, other_room, choice_lesson):
     owner = "a" * 32
     classes.join(owner=owner, code=room.join_code, nickname="Amara")
     progress.open_lesson(owner=owner, lesson=choice_lesson)
-    Membership.objects.update(joined=before("classes", 1), last_visit=LONG_AGO)
-    Classroom.objects.update(created=before("classes", 1))
+    Membership.objects.update(joined_at=before("classes", 1), last_visited_at=LONG_AGO)
+    Classroom.objects.update(created_at=before("classes", 1))
     Classroom.objects.create(name="New", join_code="NEW")
 
     remove_old("--only", "classes")
@@ -263,7 +265,7 @@ def test_unused_accounts_are_deleted_unless_needed(settings, room, instructor):
 def test_session_without_end_is_deleted(room, other_room):
     for where, minutes in ((room, 1), (other_room, -1)):
         session = ClassSession.objects.create(classroom=where)
-        ClassSession.objects.filter(pk=session.pk).update(begun=before("sessions", minutes))
+        ClassSession.objects.filter(pk=session.pk).update(started_at=before("sessions", minutes))
 
     remove_old("--only", "sessions")
 
@@ -289,7 +291,7 @@ def test_old_sign_ins_and_expired_sessions_are_deleted():
 def test_accounts_and_what_they_learned_stay(choice_lesson):
     user = User.objects.create_user("kim")
     Learner.objects.create(id="a" * 32, user=user)
-    Learner.objects.update(created=before("learners", 10))
+    Learner.objects.update(created_at=before("learners", 10))
 
     remove_old()
 
@@ -300,8 +302,8 @@ def test_learner_with_recent_sandbox_is_kept():
     for owner, rule in (("a" * 32, "learners"), ("b" * 32, "sandboxes")):
         Learner.objects.create(id=owner)
         record = store.create(owner=owner, kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec())
-        SandboxRecord.objects.filter(id=record.id).update(used=before(rule, 1))
-    Learner.objects.update(created=before("learners", 1))
+        SandboxRecord.objects.filter(id=record.id).update(used_at=before(rule, 1))
+    Learner.objects.update(created_at=before("learners", 1))
 
     remove_old("--only", "learners")
 
@@ -311,7 +313,7 @@ def test_learner_with_recent_sandbox_is_kept():
 def test_zero_days_keeps_forever(settings):
     settings.KEPT_DAYS = {**site.KEPT_DAYS, "learners": 0}
     Learner.objects.create(id="a" * 32)
-    Learner.objects.update(created=timezone.now() - timedelta(days=5000))
+    Learner.objects.update(created_at=timezone.now() - timedelta(days=5000))
 
     assert "learners: kept for ever" in remove_old("--only", "learners")
     assert Learner.objects.exists()
@@ -321,15 +323,15 @@ def test_zero_days_keeps_forever(settings):
 def test_practice_counts_as_activity(has_account):
     user = User.objects.create(username="nora", date_joined=LONG_AGO) if has_account else None
     attempts = Learner.objects.create(id="a" * 32, user=user).exercise_attempts
-    Learner.objects.update(created=LONG_AGO)
+    Learner.objects.update(created_at=LONG_AGO)
     expired = retention.old_accounts if has_account else retention.old_learners
     yesterday = timezone.now() - timedelta(days=1)
 
     attempts.create(exercise="x", variant=0)
     assert not list(expired(yesterday))
-    attempts.update(begun=LONG_AGO)
+    attempts.update(started_at=LONG_AGO)
     assert list(expired(yesterday))
-    attempts.update(solved=timezone.now())
+    attempts.update(solved_at=timezone.now())
     assert not list(expired(yesterday))
 
 
@@ -344,10 +346,10 @@ def test_idle_visitors_are_deleted(choice_lesson):
     store.append(records["acted"].id, store.load(records["acted"].id).branches["A"], 1, "kubectl get pods")
     room = Classroom.objects.create(name="Networks", join_code="REU2MHD8")
     Membership.objects.create(classroom=room, learner_id="member", nickname="Amara")
-    QuizAnswer.objects.create(learner_id="answered", quiz="x", is_right=True, answered=LONG_AGO)
+    QuizAnswer.objects.create(learner_id="answered", quiz="x", is_right=True, answered_at=LONG_AGO)
     LessonProgress.objects.filter(learner="in a tour").update(blocks={"tour": {"step": 5, "is_done": False}})
-    LessonProgress.objects.update(progressed=LONG_AGO)
-    SandboxRecord.objects.exclude(owner="just now").update(used=LONG_AGO)
+    LessonProgress.objects.update(progressed_at=LONG_AGO)
+    SandboxRecord.objects.exclude(owner="just now").update(used_at=LONG_AGO)
 
     remove_idle_visitors()
 
@@ -386,7 +388,7 @@ def test_longest_absent_visitors_are_deleted_first(limit, value, kept, monkeypat
         record = sandboxes.get_or_create_for_lesson(owner, "1.1", "x", {})
         if owner != "quiet":
             store.append(record.id, store.load(record.id).branches["A"], 1, "kubectl get services")
-        SandboxRecord.objects.filter(pk=record.pk).update(used=LONG_AGO + timedelta(days=index))
+        SandboxRecord.objects.filter(pk=record.pk).update(used_at=LONG_AGO + timedelta(days=index))
     room = Classroom.objects.create(name="Networks", join_code="REU2MHD8")
     Membership.objects.create(classroom=room, learner=Learner.objects.create(pk="member"), nickname="Amara")
     Learner.objects.create(pk="account", user=User.objects.create(username="nora"))

@@ -95,7 +95,7 @@ def test_forged_and_expired_links_change_no_session(room, join, links):
     client = join(room, "Yaw")
 
     assert client.post(f"{links[0][:-2]}/").status_code == 404
-    OneTimeLink.objects.update(expires=timezone.now())
+    OneTimeLink.objects.update(expires_at=timezone.now())
     assert "ask its sender for a new one" in client.post(links[0]).text
     assert nicknames(client) == ["Yaw"]
 
@@ -192,11 +192,11 @@ def test_learner_exports_the_entry_but_cannot_erase_their_grades(room, links):
 
 def test_visit_is_recorded(room, join):
     client = join(room, "Yaw")
-    room.memberships.update(last_visit=LONG_AGO)
+    room.memberships.update(last_visited_at=LONG_AGO)
 
     client.get("/lessons/")
 
-    assert room.memberships.get().last_visit > LONG_AGO
+    assert room.memberships.get().last_visited_at > LONG_AGO
 
 
 def test_class_requires_sign_in(room, signed_in, join, links):

@@ -111,10 +111,10 @@ def test_learners_reach_it_only_when_it_is_assigned_or_public(instructor, signed
     ClassExam.objects.create(
         assignment=assign(classroom=room, by=instructor, title="Exam"), pool={row.slug: 1}
     )
-    assign(classroom=room, by=instructor, exercise=row.slug, starts=timezone.now() + timedelta(days=1))
+    assign(classroom=room, by=instructor, exercise=row.slug, starts_at=timezone.now() + timedelta(days=1))
     assert amara.get(page).status_code == amara.post(f"{page}hint/").status_code == 404
 
-    room.assignments.update(starts=None)
+    room.assignments.update(starts_at=None)
     assert (amara.get(page).status_code, client.get(page).status_code) == (200, 404)
 
     signed_in.post(f"{row.url}share/", {"sharing": "private", "is_public": "on"})

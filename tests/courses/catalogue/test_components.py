@@ -31,7 +31,7 @@ def test_each_lesson_is_on_exactly_one_tile(course):
 
 
 def test_a_tile_shows_the_progress_and_the_next_lesson(course):
-    steps = {"2.1": Step.DONE, "2.3": Step.BREAK}
+    steps = {"2.1": Step.DONE, "2.3": Step.ACT}
 
     tiles = map_of(course, steps, {"2.2"}, catalogue.current().numbered("2.3")).tiles
 

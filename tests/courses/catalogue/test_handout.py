@@ -22,7 +22,7 @@ def test_a_learner_gets_the_handout_after_the_lesson(url, room, join, choice_les
         learner_id=learner.session["owner"],
         lesson=choice_lesson.number,
         step=Step.DONE,
-        progressed=timezone.now(),
+        progressed_at=timezone.now(),
     )
     after = learner.get(url).content.decode()
 

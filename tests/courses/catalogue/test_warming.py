@@ -16,7 +16,7 @@ from k8sarch.sandbox.engine.host import host
 
 def teach(room: Classroom, number: str, *, days_ago: int) -> None:
     created = timezone.now() - timedelta(days=days_ago)
-    Classroom.objects.filter(pk=room.pk).update(lesson=number, created=created)
+    Classroom.objects.filter(pk=room.pk).update(lesson=number, created_at=created)
 
 
 @pytest.mark.parametrize("number", ["", "99.9", "0.1"])
@@ -31,7 +31,7 @@ def test_the_lesson_of_a_class_is_expected_while_its_members_visit(room, join, c
     teach(room, number_lesson.number, days_ago=100)
     assert warming.expected_lessons() == [number_lesson, choice_lesson]
 
-    room.memberships.update(last_visit=timezone.now() - warming.ACTIVE_WITHIN)
+    room.memberships.update(last_visited_at=timezone.now() - warming.ACTIVE_WITHIN)
     assert warming.expected_lessons() == [choice_lesson]
 
 

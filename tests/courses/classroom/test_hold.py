@@ -37,7 +37,7 @@ def notices_of(learner: Client) -> list[str]:
 
 async def test_class_held_before_act_can_look_but_not_change(room, join, choice_lesson, signed_in):
     await sync_to_async(pace.choose_lesson)(classroom=room, lesson=choice_lesson)
-    await sync_to_async(post)(signed_in, room, "hold/", before=Step.BREAK.value)
+    await sync_to_async(post)(signed_in, room, "hold/", before=Step.ACT.value)
     amara = await sync_to_async(join)(room, "Amara")
     socket, _projection = await open_lesson(amara, choice_lesson)
     await socket.disconnect()
@@ -89,7 +89,7 @@ def test_class_held_before_explain_gets_no_questions(room, join, choice_lesson, 
 
 
 def test_hold_needs_a_lesson_and_a_step_that_learners_begin(room, choice_lesson, signed_in):
-    assert "Choose the lesson" in post(signed_in, room, "hold/", before=Step.BREAK.value)
+    assert "Choose the lesson" in post(signed_in, room, "hold/", before=Step.ACT.value)
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
 
     assert "no such step" in post(signed_in, room, "hold/", before=Step.WATCH.value)
@@ -102,7 +102,7 @@ def test_step_of_a_plan_gathers_and_holds_the_class(room, signed_in):
     post(signed_in, room, "plan/", plan="an-hour", step=0)
 
     assert "Do it together." in html and "30 min" in html
-    assert started == ("0.1", Pace.GATHERED, Step.BREAK)
+    assert started == ("0.1", Pace.GATHERED, Step.ACT)
     assert (room.pace, room.held_before) == (Pace.FREE, None)
 
 
@@ -137,7 +137,7 @@ def busy_learner(room, join, choice_lesson, instructor) -> Client:
     """A learner with a raised hand, in a held class that sees a board and a question."""
     amara = join(room, "Amara")
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    pace.hold(classroom=room, before=Step.BREAK)
+    pace.hold(classroom=room, before=Step.ACT)
     boards.show(classroom=room, lesson=choice_lesson)
     offers.ask(classroom=room, by=instructor, message="Who leads?", choices=["cp-1", "cp-2"])
     SandboxRecord.objects.create(
@@ -166,4 +166,4 @@ def test_session_that_ends_by_itself_keeps_lesson_and_hands(room, busy_learner):
     sessions.end(session=sessions.begin(classroom=room))
 
     assert notices_of(busy_learner) == ["pace", "hand"]
-    assert (Classroom.objects.get().held_before, Hand.objects.get().lowered) == (None, None)
+    assert (Classroom.objects.get().held_before, Hand.objects.get().lowered_at) == (None, None)

@@ -23,7 +23,7 @@ async def test_open_console_begins_and_shows_session(room, signed_in):
         while "has been recorded since" not in await socket.receive_from(PATIENCE):
             pass
 
-    assert await ClassSession.objects.filter(classroom=room, ended=None).acount() == 1
+    assert await ClassSession.objects.filter(classroom=room, ended_at=None).acount() == 1
     assert recorder.classes[room.pk].has_console
     await socket.disconnect()
     assert not recorder.classes[room.pk].sockets
@@ -53,14 +53,14 @@ async def test_idle_session_ends_at_last_frame(room):
     await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
     session = await sync_to_async(sessions.begin)(classroom=room)
     frame = await sync_to_async(current_frame)(room)
-    await sync_to_async(sessions.save_frame)(session=session, at=session.begun, shown=pack(frame))
+    await sync_to_async(sessions.save_frame)(session=session, at=session.started_at, shown=pack(frame))
     recording = Recorder()
     recording.classes[room.pk] = left = AttendedClass(changed_at=float("-inf"))
 
     await recording.record(room.pk, left)
 
     await session.arefresh_from_db()
-    assert session.ended == session.begun
+    assert session.ended_at == session.started_at
     assert recording.classes == {}
 
 

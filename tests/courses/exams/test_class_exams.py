@@ -49,7 +49,9 @@ def slug(instructor) -> str:
 def exam(room, instructor, slug) -> ClassExam:
     """An open exam with one proved variant."""
     now = timezone.now()
-    assignment = assign(classroom=room, by=instructor, title="Midterm", starts=now, due=now + 300 * MINUTE)
+    assignment = assign(
+        classroom=room, by=instructor, title="Midterm", starts_at=now, due_at=now + 300 * MINUTE
+    )
     return ClassExam.objects.create(
         assignment=assignment, pool={slug: 1}, tasks=1, proofs={slug: {"0": PROVED}}, proved_under="earlier"
     )
@@ -75,7 +77,7 @@ async def work(task, *lines: str):
 
 
 async def time_is_over() -> Sitting:
-    await Sitting.objects.aupdate(deadline=timezone.now())
+    await Sitting.objects.aupdate(ends_at=timezone.now())
     await background.collect_all()
     await background.judge_all()
     return await Sitting.objects.aget()
@@ -83,7 +85,7 @@ async def time_is_over() -> Sitting:
 
 def act(client, exam, do: str) -> None:
     client.post(f"{exam.results_url}act/", {"do": do})
-    exam.refresh_from_db(fields=["released"])
+    exam.refresh_from_db(fields=["released_at"])
 
 
 def form(**changes) -> dict:
@@ -112,7 +114,12 @@ async def test_only_proved_variants_are_handed_out(room, signed_in, slug, amara)
 def test_form_refuses_what_cannot_work(room, signed_in, slug, other_instructor):
     foreign = AuthoredExercise.objects.create(author=other_instructor)
     foreign.versions.create(number=1, text=EXERCISE)
-    wrong = ({"tasks": 2}, {"due": window()["starts"]}, {"due": "9999-12-31T23:59"}, {"pool": foreign.slug})
+    wrong = (
+        {"tasks": 2},
+        {"due_at": window()["starts_at"]},
+        {"due_at": "9999-12-31T23:59"},
+        {"pool": foreign.slug},
+    )
     for changes in wrong:
         response = signed_in.post(f"/teach/classes/{room.pk}/exams/new/", form(pool=slug) | changes)
         assert response.status_code == 400
@@ -122,17 +129,17 @@ def test_form_refuses_what_cannot_work(room, signed_in, slug, other_instructor):
 def test_window_and_extra_time(exam, amara, room):
     now, assignment = timezone.now(), exam.assignment
     for starts, due, text in ((50, 90, "not open yet"), (-50, -1, "is closed")):
-        room.assignments.update(starts=now + starts * MINUTE, due=now + due * MINUTE)
+        room.assignments.update(starts_at=now + starts * MINUTE, due_at=now + due * MINUTE)
         assert text in amara.post(exam.url, follow=True).text and not Sitting.objects.exists()
     assignment.refresh_from_db()
-    extension = assignment.extensions.create(membership=room.memberships.get(), due=now + 40 * MINUTE)
+    extension = assignment.extensions.create(membership=room.memberships.get(), due_at=now + 40 * MINUTE)
 
     amara.post(exam.url)
 
-    assert Sitting.objects.get().deadline == extension.due
+    assert Sitting.objects.get().ends_at == extension.due_at
     for extension.extra_minutes in (15, 0):
         extension.save()
-        assert Sitting.objects.get().deadline == extension.due + 15 * MINUTE
+        assert Sitting.objects.get().ends_at == extension.due_at + 15 * MINUTE
 
 
 def test_running_exam_gets_more_time_but_keeps_its_tasks(exam, task, signed_in, amara, slug):
@@ -142,7 +149,7 @@ def test_running_exam_gets_more_time_but_keeps_its_tasks(exam, task, signed_in, 
 
     exam.refresh_from_db()
     assert (exam.tasks, exam.pool, authored.find(slug).version) == (1, {slug: 1}, 2)
-    assert Sitting.objects.get().deadline == task.exam.begun + 90 * MINUTE
+    assert Sitting.objects.get().ends_at == task.exam.started_at + 90 * MINUTE
     assert "ledger" in amara.get(task.url).text
 
 
@@ -299,7 +306,7 @@ def test_queries_of_the_results_do_not_grow_with_the_class(exam, task, signed_in
     counts = []
     for nickname in ("Birk", "Chidi", "Dana"):
         join(room, nickname).post(exam.url)
-        Sitting.objects.update(share=0, deadline=timezone.now())
+        Sitting.objects.update(share=0, ends_at=timezone.now())
         with CaptureQueriesContext(connection) as queries:
             assert nickname in signed_in.get(exam.results_url).text
         counts.append(len(queries))
@@ -365,7 +372,7 @@ async def test_time_that_ran_out_in_an_outage_can_be_given_back(exam, task, sign
 
 def test_one_sitting_is_reopened_but_none_after_the_release(exam, task, signed_in, join, room):
     join(room, "Birk").post(exam.url)
-    Sitting.objects.update(deadline=timezone.now(), share=0, is_collected=True)
+    Sitting.objects.update(ends_at=timezone.now(), share=0, is_collected=True)
 
     def reopened(**data) -> list[Sitting]:
         signed_in.post(f"{exam.results_url}act/", {"do": "reopen", "minutes": 30, **data})
@@ -401,7 +408,7 @@ async def test_homework_counts_from_when_its_check_was_requested(room, amara, sl
 
     await attempts.assess(attempt, "")
 
-    assert attempt.passed == attempt.solved < (await Try.objects.afirst()).made
+    assert attempt.passed_at == attempt.solved_at < (await Try.objects.afirst()).created_at
 
 
 def test_extra_time_of_a_roster_entry_reaches_the_sitting_after_a_merge(exam, task, join, room):
@@ -411,7 +418,7 @@ def test_extra_time_of_a_roster_entry_reaches_the_sitting_after_a_merge(exam, ta
 
     merging.merge(source=listed.learner_id, target=task.learner_id)
 
-    assert Sitting.objects.get().deadline == task.exam.deadline + 20 * MINUTE
+    assert Sitting.objects.get().ends_at == task.exam.ends_at + 20 * MINUTE
 
 
 async def test_tape_that_cannot_be_collected_does_not_block_the_release(exam, task, signed_in):
@@ -431,7 +438,7 @@ async def test_tape_that_cannot_be_collected_does_not_block_the_release(exam, ta
 
 def test_release_warns_of_attempts_that_could_still_be_used(exam, task, signed_in, room):
     now = timezone.now()
-    Sitting.objects.update(deadline=now, share=0, is_collected=True)
+    Sitting.objects.update(ends_at=now, share=0, is_collected=True)
 
     def warns() -> bool:
         return "One learner loses their unused attempts" in signed_in.get(exam.results_url).text
@@ -439,22 +446,22 @@ def test_release_warns_of_attempts_that_could_still_be_used(exam, task, signed_i
     assert not warns()
     ClassExam.objects.update(attempts=2)
     assert warns()
-    room.assignments.update(starts=now - 90 * MINUTE, due=now - 30 * MINUTE)
+    room.assignments.update(starts_at=now - 90 * MINUTE, due_at=now - 30 * MINUTE)
     assert not warns()
-    exam.assignment.extensions.create(membership=room.memberships.get(), due=now + 600 * MINUTE)
+    exam.assignment.extensions.create(membership=room.memberships.get(), due_at=now + 600 * MINUTE)
     assert warns()
 
 
 def test_verdicts_before_a_reopening_stay_on_record(exam, task, signed_in, amara, room):
     for message in ("Old verdict 1", "Old verdict 2"):
-        Sitting.objects.update(deadline=timezone.now(), share=1, is_collected=True)
+        Sitting.objects.update(ends_at=timezone.now(), share=1, is_collected=True)
         ExerciseAttempt.objects.update(result={"is_passed": True, "message": message, "results": []})
         signed_in.post(f"{exam.results_url}act/", {"do": "reopen", "minutes": 30})
 
     page = signed_in.get(f"{exam.results_url}members/{room.memberships.get().pk}/").text
     assert page.count("Old verdict") == page.count("Reopened by") == 2
     assert "Old verdict" not in amara.get("/me/export/").text + amara.get(task.url).text
-    ClassExam.objects.update(released=timezone.now())
+    ClassExam.objects.update(released_at=timezone.now())
     assert "Old verdict 1" in amara.get("/me/export/").text
 
 

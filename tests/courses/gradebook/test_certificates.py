@@ -77,7 +77,7 @@ def test_mastery_replaces_only_closed_prediction(room, amara, choice_lesson):
     owner = owner_of(amara)
     progress.record_act(owner=owner, lesson=choice_lesson)
     Mastery.objects.create(
-        learner=Learner.objects.get(pk=owner), lesson=choice_lesson.number, seed=101, passed=timezone.now()
+        learner=Learner.objects.get(pk=owner), lesson=choice_lesson.number, seed=101, passed_at=timezone.now()
     )
     with pytest.raises(Refused):
         certificates.issue(owner=owner, classroom_id=room.pk, holder="Amara")
@@ -193,7 +193,7 @@ def test_only_lead_can_revoke(room, amara, choice_lesson, signed_in, other_instr
     )
 
     assert response.status_code == 403
-    assert Certificate.objects.get().revoked is None
+    assert Certificate.objects.get().revoked_at is None
     page = f"/teach/classes/{room.pk}/gradebook/"
     assert "certificates/revoke/" not in otto.get(page).content.decode()
     assert "certificates/revoke/" in signed_in.get(page).content.decode()
@@ -211,7 +211,7 @@ def test_a_certificate_of_another_class_is_not_revoked(
         f"/teach/classes/{other_room.pk}/certificates/revoke/", {"certificate": Certificate.objects.get().pk}
     )
 
-    assert Certificate.objects.get().revoked is None
+    assert Certificate.objects.get().revoked_at is None
 
 
 def test_only_holder_can_delete_certificate(room, amara, join, choice_lesson):

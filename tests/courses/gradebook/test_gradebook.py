@@ -96,7 +96,7 @@ def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):
     branch = BranchRecord.objects.create(sandbox=record, attempt=2, letter="B")
     lines = ("instructor kubectl get pods", "instructor fault power_off machine=worker-1")
     for index, line in enumerate(lines):
-        TapeLine.objects.create(branch=branch, place=index, at=(39 + index) * 1_000_000, line=line)
+        TapeLine.objects.create(branch=branch, index=index, at=(39 + index) * 1_000_000, line=line)
 
     def page_text() -> str:
         parts = {part.kind: part for part in parts_of(AMARA, choice_lesson, records_of([AMARA]))}
@@ -176,7 +176,7 @@ def test_totals_count_missing_work_only_after_the_deadline(room, graded, signed_
         return signed_in.get(f"/teach/classes/{room.pk}/gradebook/").text.partition("<tfoot>")[2]
 
     assert "6.5" in totals() and "1 finished" in totals()
-    Assignment.objects.update(due=timezone.now())
+    Assignment.objects.update(due_at=timezone.now())
     assert "3.25" in totals()
 
 
@@ -252,7 +252,9 @@ def test_csv_identifies_the_learner_and_has_no_formula(room, graded, signed_in):
 
 
 def test_details_have_the_evidence_and_the_delay(room, graded, signed_in):
-    Assignment.objects.update(due=QuizAnswer.objects.get().answered - timedelta(hours=3), late_penalty=10)
+    Assignment.objects.update(
+        due_at=QuizAnswer.objects.get().answered_at - timedelta(hours=3), late_penalty=10
+    )
 
     [found] = rows_of(signed_in.get(f"/teach/classes/{room.pk}/gradebook-details.csv"))
 

@@ -96,7 +96,7 @@ def test_the_same_participation_earns_points_by_the_first_answers(amara, work, p
 def test_every_form_of_lesson_goes_from_nothing_to_full_points(room, amara, real_lessons):
     for lesson in {each.form: each for each in real_lessons}.values():
         Assignment.objects.all().delete()
-        assign(classroom=room, by=None, lesson=lesson.number, due=timezone.now())
+        assign(classroom=room, by=None, lesson=lesson.number, due_at=timezone.now())
         work = {"owner": amara.learner_id, "lesson": lesson}
         assert score_of(amara).points == 0
 
@@ -105,7 +105,7 @@ def test_every_form_of_lesson_goes_from_nothing_to_full_points(room, amara, real
         if lesson.task:
             progress.pass_task(**work, task=lesson.task.name)
         for block in lesson.blocks:
-            progress.save_block(**work, block=block, tries=1, best={"score": 120})
+            progress.save_block(**work, block=block, tries=1, records=[(timezone.now().isoformat(), 120)])
         answer(True, **work)
 
         assert score_of(amara).points == 10 and score_of(amara).is_late, lesson.form
@@ -115,22 +115,22 @@ def test_only_late_steps_lose_points_and_an_extension_restores_them(amara, work)
     now = timezone.now()
     progress.commit_prediction(**work, choice="The pods move.")
     progress.pass_task(**work, task="cut-it")
-    Prediction.objects.update(made=now - 31 * HOUR)
-    TaskPass.objects.update(passed=now - 30 * HOUR)
-    Assignment.objects.update(due=now - 30 * HOUR, late_penalty=25)
+    Prediction.objects.update(created_at=now - 31 * HOUR)
+    TaskPass.objects.update(passed_at=now - 30 * HOUR)
+    Assignment.objects.update(due_at=now - 30 * HOUR, late_penalty=25)
     assert score_of(amara).points == Decimal("6.67") and not score_of(amara).is_late
 
     answer(True, **work)
     assert (score_of(amara).points, score_of(amara).correctness) == (Decimal("8.33"), 1)
     Assignment.objects.update(late_days=1)
     assert score_of(amara).points == Decimal("6.67")
-    amara.extensions.create(assignment=Assignment.objects.get(), due=now + HOUR)
+    amara.extensions.create(assignment=Assignment.objects.get(), due_at=now + HOUR)
     assert score_of(amara).points == 10 and not score_of(amara).is_late
 
 
 def test_a_design_that_is_improved_late_keeps_its_earlier_score(room, amara, real_lessons):
     lesson, due = next(each for each in real_lessons if each.form == "challenge"), timezone.now() - 2 * HOUR
-    assign(classroom=room, by=None, lesson=lesson.number, due=due, late_days=0, participation_percent=0)
+    assign(classroom=room, by=None, lesson=lesson.number, due_at=due, late_days=0, participation_percent=0)
     work = {"owner": amara.learner_id, "lesson": lesson, "block": challenges.challenge_of(lesson)}
     in_time, late = ((due - HOUR).isoformat(), 70), ((due + HOUR).isoformat(), 130)
     progress.save_block(**work, records=[in_time])
@@ -167,19 +167,19 @@ def test_an_exercise_earns_less_after_a_solution(room, amara, real_lessons, sign
     attempts.take_next_variant(attempt)
     assert score_of(amara).points is None
 
-    own.update(passed=timezone.now())
+    own.update(passed_at=timezone.now())
     assert score_of(amara).points == 3
-    own.update(solved=timezone.now())
+    own.update(solved_at=timezone.now())
     assert score_of(amara).points == Decimal("6.5")
     assert "A solution was opened" in post(signed_in, amara, "comments", assignment.pk, message="Good")
-    own.update(solved=attempt.solution_seen - HOUR)
+    own.update(solved_at=attempt.solution_seen_at - HOUR)
     assert score_of(amara).points == 10
 
 
 def test_an_exam_reaches_the_learner_only_on_release(room, amara, browser, instructor):
     assignment = assign(classroom=room, by=None, title="Final", points=97)
     exam = ClassExam.objects.create(assignment=assignment)
-    exam.sittings.create(learner=amara.learner, deadline=timezone.now(), share=0.75, is_collected=True)
+    exam.sittings.create(learner=amara.learner, ends_at=timezone.now(), share=0.75, is_collected=True)
     assert score_of(amara).points == Decimal("72.75")
     cell = {"membership": amara, "assignment": assignment}
     ScoreChange.objects.create(**cell, points="81.25", before="72.75", reason="Task 2 was unclear")
@@ -190,7 +190,7 @@ def test_an_exam_reaches_the_learner_only_on_release(room, amara, browser, instr
         return {secret in page for page in pages for secret in ("72.75", "81.25", "unclear", "Wrong node")}
 
     assert told() == {False}
-    ClassExam.objects.update(released=timezone.now())
+    ClassExam.objects.update(released_at=timezone.now())
     assert told() == {True}
 
 
@@ -301,7 +301,7 @@ def test_an_assignment_with_a_changed_score_stays_but_can_lose_its_points(room, 
 
 def test_a_comment_in_the_replay_of_an_exam_names_its_time(room, amara, signed_in, instructor):
     exam = ClassExam.objects.create(assignment=assign(classroom=room, by=None, title="Final"))
-    sitting = exam.sittings.create(learner=amara.learner, deadline=timezone.now(), share=1, is_collected=True)
+    sitting = exam.sittings.create(learner=amara.learner, ends_at=timezone.now(), share=1, is_collected=True)
     attempt = sitting.attempts.create(learner=amara.learner, exercise="node-not-ready", variant=0)
     source = Submission.objects.create(attempt=attempt, sandbox=uuid4(), tape={}).sandbox
     copy = Help.objects.create(membership=amara, by=instructor, source=source, attempt=0, at=42_000_000)
@@ -328,7 +328,7 @@ def test_merging_keeps_the_design_that_was_in_time(room, amara, real_lessons):
         progress.save_block(owner=owner, lesson=lesson, block=challenges.challenge_of(lesson), **data)
 
     design(amara.learner_id, 70)
-    assign(classroom=room, by=None, lesson=lesson.number, due=timezone.now(), late_days=0)
+    assign(classroom=room, by=None, lesson=lesson.number, due_at=timezone.now(), late_days=0)
     before = score_of(amara).points
     design(OTHER, 90)
 
@@ -338,15 +338,15 @@ def test_merging_keeps_the_design_that_was_in_time(room, amara, real_lessons):
 
 
 def test_merging_keeps_both_extensions(room, amara, join):
-    exam = assign(classroom=room, by=None, title="Final", due=timezone.now())
+    exam = assign(classroom=room, by=None, title="Final", due_at=timezone.now())
     join(room, "Twin")
     twin = room.memberships.get(nickname="Twin")
     exam.extensions.create(membership=twin, extra_minutes=20)
-    exam.extensions.create(membership=amara, due=exam.due + HOUR)
+    exam.extensions.create(membership=amara, due_at=exam.due_at + HOUR)
 
     merging.merge(source=twin.learner_id, target=amara.learner_id)
 
-    assert (score_of(amara).due, score_of(amara).dates.extra_minutes) == (exam.due + HOUR, 20)
+    assert (score_of(amara).due_at, score_of(amara).dates.extra_minutes) == (exam.due_at + HOUR, 20)
 
 
 def test_answering_the_quiz_before_the_cluster_opens_does_not_skip_the_cards(amara, work):

@@ -47,7 +47,7 @@ def get(room, signed_in):
 def term(room):
     """Four weeks, of which the third is running."""
     return [
-        weeks.add(classroom=room, title="Pods", starts=days(day), due=days(day + 7))
+        weeks.add(classroom=room, title="Pods", starts_at=days(day), due_at=days(day + 7))
         for day in (-17, -10, -3, 4)
     ]
 
@@ -111,11 +111,11 @@ def test_correlation_needs_twenty_learners_and_leaves_the_item_out(get, learner)
 def test_each_learner_who_is_behind_has_a_reason(get, learner, room, term):
     assigned = assignments.assign(classroom=room, by=None, lesson="0.1", week=term[1])
     learner("Done", RIGHT)
-    LessonProgress.objects.update(finished=days(0))
-    learner("Extended", SAFER, EVEN).extensions.create(assignment=assigned, due=days(1))
+    LessonProgress.objects.update(finished_at=days(0))
+    learner("Extended", SAFER, EVEN).extensions.create(assignment=assigned, due_at=days(1))
     learner("Past it", SAFER, EVEN, SAFER, RIGHT)
     learner("Stuck", SAFER, EVEN, SAFER)
-    Membership.objects.filter(pk=learner("Gone").pk).update(last_visit=days(-15))
+    Membership.objects.filter(pk=learner("Gone").pk).update(last_visited_at=days(-15))
     roster.update(classroom=room, entries=[roster.Entry("Never")])
 
     context = get().context
@@ -131,8 +131,8 @@ def test_each_learner_who_is_behind_has_a_reason(get, learner, room, term):
 
 def test_a_review_corrects_a_misconception_and_a_second_try_does_not(get, learner, term):
     members = [learner(name, SAFER, RIGHT) for name in ("Amara", "Birk", "Chen")]
-    Try.objects.update(made=days(-9))
-    LessonProgress.objects.update(finished=days(-9))
+    Try.objects.update(created_at=days(-9))
+    LessonProgress.objects.update(finished_at=days(-9))
     for member, tag in zip(members, (RIGHT, SAFER), strict=False):
         asked = reviews.find_question(member.learner_id, "0.1", "why-odd")
         chosen = next(each for each in asked.quiz.choices if each.misconception == tag)
@@ -190,7 +190,7 @@ def test_queries_do_not_grow_with_the_class(get, learner, room, term):
     counts = []
     for names in ("A", "BCDEFGHI"):
         for name in names:
-            learner(name, SAFER, group=name).extensions.create(assignment=assigned, due=days(-1))
+            learner(name, SAFER, group=name).extensions.create(assignment=assigned, due_at=days(-1))
         get()
         for path in ("", "0.1/"):
             with CaptureQueriesContext(connection) as queries:

@@ -160,7 +160,7 @@ async def test_mastery_can_be_passed_on_full_sandbox_page(choice_lesson):
     while "verdict" not in await receive_kind(socket, "frame"):
         pass
 
-    assert (await Mastery.objects.aget()).passed is not None
+    assert (await Mastery.objects.aget()).passed_at is not None
     await socket.disconnect()
 
 

@@ -69,7 +69,7 @@ def test_only_the_cluster_begun_last_counts_and_only_once(passed_once):
     second = mastery.begin(owner=OWNER, lesson=passed_once)
 
     mastery.record_pass(owner=OWNER, lesson=passed_once, sandbox=first.sandbox, position=Position(1, "A", 1))
-    assert Mastery.objects.get().passed is None
+    assert Mastery.objects.get().passed_at is None
     mastery.record_pass(owner=OWNER, lesson=passed_once, sandbox=second.sandbox, position=Position(1, "A", 2))
     mastery.record_pass(owner=OWNER, lesson=passed_once, sandbox=second.sandbox, position=Position(1, "B", 3))
 
@@ -81,7 +81,7 @@ def test_passed_mastery_is_not_restarted(passed_once):
     mastery.record_pass(owner=OWNER, lesson=passed_once, sandbox=begun.sandbox, position=Position(1, "A", 1))
 
     assert mastery.begin(owner=OWNER, lesson=passed_once).sandbox == begun.sandbox
-    assert Mastery.objects.get().passed is not None
+    assert Mastery.objects.get().passed_at is not None
 
 
 def test_mastery_page_explains_missing_first_pass():
@@ -112,7 +112,7 @@ async def test_check_passes_mastery_without_changing_lesson_steps(choice_lesson)
 
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
     async with asyncio.timeout(PATIENCE):
-        while (row := await sync_to_async(Mastery.objects.get)()).passed is None:
+        while (row := await sync_to_async(Mastery.objects.get)()).passed_at is None:
             await socket.receive_json_from(PATIENCE)
 
     assert str(row.sandbox) == projection["sandbox"]

@@ -45,7 +45,7 @@ def test_the_five_steps_follow_what_was_done(choice_lesson):
     progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True))
     steps.append(step_of(choice_lesson))
 
-    assert steps == [Step.PREDICT, Step.BREAK, Step.WATCH, Step.EXPLAIN, Step.DONE]
+    assert steps == [Step.PREDICT, Step.ACT, Step.WATCH, Step.EXPLAIN, Step.DONE]
     assert reports.strip_of(OWNER, choice_lesson).step == Step.DONE
 
 
@@ -55,8 +55,8 @@ def test_the_experiment_is_open_until_every_part_of_it_is_done(choice_lesson):
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it")
     whole = reports.strip_of(OWNER, choice_lesson)
 
-    assert half.step == Step.WATCH and Step.BREAK not in half.done
-    assert {Step.BREAK, Step.WATCH} <= whole.done
+    assert half.step == Step.WATCH and Step.ACT not in half.done
+    assert {Step.ACT, Step.WATCH} <= whole.done
 
 
 def test_first_prediction_is_scored_and_later_one_is_kept(number_lesson):
@@ -153,7 +153,7 @@ def test_acting_first_closes_prediction(choice_lesson):
 def test_any_command_on_tape_closes_prediction_even_after_starting_over(choice_lesson):
     record = sandboxes.get_or_create_for_lesson(OWNER, choice_lesson.number, "One choice", {"workers": 1})
     TapeLine.objects.create(
-        branch=record.branches.get(), place=0, at=31_000_000, line="fault power_off machine=worker-1"
+        branch=record.branches.get(), index=0, at=31_000_000, line="fault power_off machine=worker-1"
     )
     store.start_over(record.id)
 
@@ -171,7 +171,7 @@ def test_read_only_commands_keep_prediction_open(choice_lesson):
         "api 1 GET /api/v1/pods application/json null",
     ]
     for number, line in enumerate(looks):
-        TapeLine.objects.create(branch=record.branches.get(), place=number, at=31_000_000 + number, line=line)
+        TapeLine.objects.create(branch=record.branches.get(), index=number, at=31_000_000 + number, line=line)
 
     assert progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move.").is_new
 
@@ -318,7 +318,7 @@ def test_hints_open_in_order_after_viewing_their_target(choice_lesson):
 
 def test_hint_opens_after_a_minute_without_viewing_target(choice_lesson):
     progress.open_hint(owner=OWNER, lesson=choice_lesson)
-    LessonProgress.objects.update(hint_opened=timezone.now() - timedelta(seconds=61))
+    LessonProgress.objects.update(hint_opened_at=timezone.now() - timedelta(seconds=61))
 
     assert progress.open_hint(owner=OWNER, lesson=choice_lesson)
 
@@ -389,7 +389,7 @@ def test_repeated_wrong_guess_is_no_progress(choice_lesson):
     def answered(is_right: bool) -> datetime:
         choice = choice_index(quiz, is_right)
         progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice)
-        return LessonProgress.objects.get().progressed
+        return LessonProgress.objects.get().progressed_at
 
     first = answered(is_right=False)
 

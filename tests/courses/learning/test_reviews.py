@@ -29,10 +29,10 @@ def finish(lesson, owner: str = OWNER, tries: int = 1) -> datetime:
             quiz=quiz.name,
             is_right=True,
             tries=tries,
-            answered=row.progressed,
+            answered_at=row.progressed_at,
         )
-    LessonProgress.objects.filter(pk=row.pk).update(finished=row.progressed)
-    return row.progressed
+    LessonProgress.objects.filter(pk=row.pk).update(finished_at=row.progressed_at)
+    return row.progressed_at
 
 
 def names(owner: str, now: datetime) -> list[str]:
@@ -43,7 +43,7 @@ def answer(now: datetime, is_right: bool) -> timedelta:
     """Answer the first question that is due. Returns the time until it comes back."""
     asked = reviews.due_questions(OWNER, now)[0]
     reviews.record_answer(owner=OWNER, asked=asked, chosen=Choice("", is_right), now=now)
-    return Review.objects.get(question=asked.quiz.name).due - now
+    return Review.objects.get(question=asked.quiz.name).due_at - now
 
 
 def test_the_prediction_and_the_quizzes_come_back_days_after_the_lesson(choice_lesson):
@@ -96,15 +96,15 @@ def test_an_answer_counts_once(number_lesson):
     [asked] = reviews.due_questions(OWNER, now)
 
     reviews.record_answer(owner=OWNER, asked=asked, chosen=Choice("", False), now=now)
-    first = Review.objects.get().due
+    first = Review.objects.get().due_at
     reviews.record_answer(owner=OWNER, asked=asked, chosen=Choice("", True), now=now)
 
-    assert Review.objects.get().due == first
+    assert Review.objects.get().due_at == first
 
 
 def test_a_day_has_only_a_few_questions(choice_lesson):
     now = finish(choice_lesson) + 9 * DAY
-    today = {"stability": 9, "difficulty": 5, "reviewed": now, "due": now + 9 * DAY}
+    today = {"stability": 9, "difficulty": 5, "reviewed_at": now, "due_at": now + 9 * DAY}
     for number in range(REVIEWS_PER_DAY - 1):
         Review.objects.create(learner_id=OWNER, lesson="9.9", question=f"q{number}", **today)
 
@@ -118,7 +118,7 @@ def test_review_page_corrects_misconception_and_continues(choice_lesson):
     client.post("/lessons/first/one-choice/hint/")
     owner = Learner.objects.get().pk
     finish(choice_lesson, owner)
-    LessonProgress.objects.update(finished=timezone.now() - 3 * DAY)
+    LessonProgress.objects.update(finished_at=timezone.now() - 3 * DAY)
 
     assert "<b>2 questions</b>" in client.get("/lessons/").content.decode()
     assert "Review 2 questions" in client.get("/").content.decode()

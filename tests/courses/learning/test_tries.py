@@ -45,7 +45,7 @@ def test_only_the_latest_reviews_are_kept(choice_lesson):
     for day in days:
         tries.add_review(OWNER, choice_lesson, quiz, quiz.choices[0], day)
 
-    assert sorted(each.made for each in Try.objects.filter(is_review=True)) == days[1:]
+    assert sorted(each.created_at for each in Try.objects.filter(is_review=True)) == days[1:]
     assert Try.objects.get(is_review=False)
 
 
@@ -53,12 +53,12 @@ def test_only_the_latest_reviews_are_kept(choice_lesson):
 def test_time_counts_from_the_last_step_unless_there_was_a_break(choice_lesson, minutes, is_known):
     progress.open_lesson(owner=OWNER, lesson=choice_lesson)
     begun = timezone.now() - timedelta(minutes=minutes)
-    LessonProgress.objects.update(progressed=begun)
+    LessonProgress.objects.update(progressed_at=begun)
 
     answer(choice_lesson, "")
 
     row = Try.objects.get()
-    assert row.seconds == (round((row.made - begun).total_seconds()) if is_known else None)
+    assert row.seconds == (round((row.created_at - begun).total_seconds()) if is_known else None)
 
 
 def test_a_check_that_could_not_run_is_no_try(choice_lesson):

@@ -42,7 +42,9 @@ def test_first_launch_of_an_instructor_creates_the_class(lms, component, amara):
     )
     assert (member.name, member.email) == ("Amara Okafor", "amara@school.example")
     assert (
-        member.learner_id == amara.session["owner"] and member.last_visit and "Amara" not in member.nickname
+        member.learner_id == amara.session["owner"]
+        and member.last_visited_at
+        and "Amara" not in member.nickname
     )
 
 

@@ -35,11 +35,11 @@ def test_roster_lists_who_never_came_and_a_launch_claims_the_entry(lms, componen
     lms.enrol("nameless")
 
     assert "2 learners come from the LMS" in press("refresh")
-    entry = Membership.objects.get(name="Amara Okafor", student_number="17", last_visit=None)
+    entry = Membership.objects.get(name="Amara Okafor", student_number="17", last_visited_at=None)
     amara.launch(component)
     press("refresh")
 
-    assert Membership.objects.exclude(last_visit=None).get(learner=amara.session["owner"]) == entry
+    assert Membership.objects.exclude(last_visited_at=None).get(learner=amara.session["owner"]) == entry
     assert Membership.objects.count() == 2
 
 
@@ -126,8 +126,8 @@ def test_roster_is_read_by_itself_while_the_class_is_in_use(lms, component, ines
     assert count_members() == 1
     lms.enrol("birk")
     assert count_members() == 1
-    LmsCourse.objects.update(roster_tried=long_ago)
-    Classroom.objects.update(created=long_ago)
+    LmsCourse.objects.update(roster_tried_at=long_ago)
+    Classroom.objects.update(created_at=long_ago)
     assert count_members() == 1
     amara.launch(component)
     assert count_members() == 2

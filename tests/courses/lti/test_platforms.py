@@ -73,7 +73,7 @@ def test_nothing_is_fetched_without_the_right(fault, client, operator, link, reg
         case "forged":
             link = link[:-1] + "x/"
         case "expired":
-            OneTimeLink.objects.update(expires=timezone.now())
+            OneTimeLink.objects.update(expires_at=timezone.now())
         case "revoked":
             operator.post(f"{PAGE}links/", {"revoke": OneTimeLink.objects.get().pk})
         case "no operator":

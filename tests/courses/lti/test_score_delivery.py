@@ -98,10 +98,10 @@ def test_each_step_is_sent_once_and_an_unchanged_class_is_not_scored(linked, cho
 
 def test_missing_work_is_zero_until_an_extension_clears_it(linked):
     assert linked.deliver() == {}
-    Assignment.objects.update(due=timezone.now())
+    Assignment.objects.update(due_at=timezone.now())
     assert linked.deliver() == {"amara": 0}
 
-    linked.assignment.extensions.create(membership=linked.amara, due=timezone.now() + DAY)
+    linked.assignment.extensions.create(membership=linked.amara, due_at=timezone.now() + DAY)
 
     assert linked.deliver() == {"amara": None}
     assert linked.status().state == ""
@@ -110,12 +110,12 @@ def test_missing_work_is_zero_until_an_extension_clears_it(linked):
 def test_an_exam_is_sent_only_on_release(linked):
     Assignment.objects.update(lesson="")
     exam = ClassExam.objects.create(assignment=linked.assignment)
-    exam.sittings.create(learner=linked.amara.learner, deadline=timezone.now(), share=0.75, is_collected=True)
+    exam.sittings.create(learner=linked.amara.learner, ends_at=timezone.now(), share=0.75, is_collected=True)
     assert linked.deliver() == {}
     linked.give(8)
     assert linked.deliver() == {} and linked.status().reason == "The exam is not released."
 
-    ClassExam.objects.update(released=timezone.now())
+    ClassExam.objects.update(released_at=timezone.now())
 
     assert linked.deliver() == {"amara": 8}
 
@@ -131,8 +131,8 @@ def test_a_failure_is_shown_and_tried_again_later(linked, lms, signed_in, status
     page = signed_in.get(f"{book}?learner={linked.amara.pk}&column=0.1").text
     assert f"grade is-changed is-{state}" in page and f"status {status}. Planted fault" in page
     attempt = ScoreDelivery.objects.get()
-    assert attempt.retry > attempt.timestamp
-    ScoreDelivery.objects.update(retry=timezone.now() + DAY)
+    assert attempt.retry_at > attempt.attempted_at
+    ScoreDelivery.objects.update(retry_at=timezone.now() + DAY)
     assert linked.deliver() == {}
 
     signed_in.post(f"{book}retry/")
@@ -142,7 +142,7 @@ def test_a_failure_is_shown_and_tried_again_later(linked, lms, signed_in, status
 def test_an_lms_that_is_down_gets_few_requests_and_later_every_score(linked, lms):
     for number in range(5):
         linked.enrol(f"learner{number}")
-    Assignment.objects.update(due=timezone.now())
+    Assignment.objects.update(due_at=timezone.now())
     lms.fail(500)
     assert linked.deliver() == {}
     assert ScoreDelivery.objects.count() == 3 and "no access token" in ScoreSync.objects.get().error
@@ -161,14 +161,14 @@ def test_a_request_without_an_answer_cannot_overwrite_a_later_score(linked, lms)
     linked.deliver()
     lms.fail(None)
     ScoreDelivery.objects.update(
-        timestamp=timezone.now() + timedelta(hours=1)
+        attempted_at=timezone.now() + timedelta(hours=1)
     )  # that server's clock is ahead
     lost = ScoreDelivery.objects.get()
 
     linked.give(4)
     linked.deliver()
 
-    late = {**lost.content, "userId": "amara", "timestamp": lost.timestamp.isoformat()}
+    late = {**lost.content, "userId": "amara", "timestamp": lost.attempted_at.isoformat()}
     with pytest.raises(PlatformError, match="400"):
         Services(linked.component.deployment).post_score(linked.component.line_item_url, late)
     assert linked.received() == {"amara": 4}
@@ -190,7 +190,7 @@ def test_a_new_column_gets_the_scores_but_not_those_of_who_has_left(linked, lms)
 def test_a_stalled_server_blocks_no_page_and_another_takes_over(linked, lms, signed_in, settings):
     settings.LMS_TIMEOUT = PATIENCE
     linked.enrol("birk")
-    Assignment.objects.update(due=timezone.now())
+    Assignment.objects.update(due_at=timezone.now())
     hanging = lms.connect(like=linked.component).line_item_url
     LineItem.objects.update(url=hanging)
     lms.fail("hang", at=hanging.removeprefix(lms.address) + "/")
@@ -204,7 +204,7 @@ def test_a_stalled_server_blocks_no_page_and_another_takes_over(linked, lms, sig
         assert "2 waiting" in signed_in.get(f"/teach/classes/{linked.room.pk}/gradebook/").text
         assert linked.deliver() == {}, "the first server has the lease"
 
-        ScoreSync.objects.update(leased_until=timezone.now())
+        ScoreSync.objects.update(lease_expires_at=timezone.now())
         assert linked.deliver() == {"amara": 7, "birk": 0}
         confirmed = list(ScoreDelivery.objects.order_by("pk").values())
         lms.fail(None)
@@ -234,7 +234,7 @@ def test_the_worker_rests_until_a_class_is_linked(lms, room):
 
 def test_earlier_work_from_another_browser_is_sent_after_a_merge(linked, choice_lesson):
     progress.pass_task(owner="b" * 32, lesson=choice_lesson, task="cut-it")
-    Assignment.objects.update(due=timezone.now(), late_days=0)
+    Assignment.objects.update(due_at=timezone.now(), late_days=0)
     progress.pass_task(owner=linked.amara.learner_id, lesson=choice_lesson, task="cut-it")
     assert linked.deliver() == {"amara": 0}
 
@@ -247,10 +247,10 @@ def test_earlier_work_from_another_browser_is_sent_after_a_merge(linked, choice_
 def test_deleting_an_assignment_leaves_no_score_in_the_lms(linked, signed_in, page):
     if page == "exam_act":
         Assignment.objects.update(lesson="")
-        ClassExam.objects.create(assignment=linked.assignment, released=timezone.now())
+        ClassExam.objects.create(assignment=linked.assignment, released_at=timezone.now())
     url = reverse(f"courses:{page}", args=[linked.room.pk, linked.assignment.pk])
     data = {"unassign": "", "do": "delete", "is_sure": "on"}
-    Assignment.objects.update(due=timezone.now())
+    Assignment.objects.update(due_at=timezone.now())
     assert linked.deliver() == {"amara": 0}
     assert "The LMS has scores" in signed_in.post(url, data, follow=True).text
 

@@ -71,8 +71,8 @@ async def test_solution_comes_after_the_hints_and_then_the_variant_does_not_coun
     await sync_to_async(post)(client, "check")
 
     await attempt.arefresh_from_db()
-    assert attempt.is_passed and attempt.solved is None
-    assert attempt.solution_seen < attempt.passed
+    assert attempt.is_passed and attempt.solved_at is None
+    assert attempt.solution_seen_at < attempt.passed_at
 
 
 async def test_going_back_to_before_the_setup_solves_nothing(attempt):

@@ -75,7 +75,7 @@ def test_domains_count_by_weight_and_not_by_their_number_of_tasks():
 
 def test_starting_again_keeps_the_exam_and_its_clock(mock, client):
     assert client.post("/practice/exams/", {"exam": "EXAM"}).url == mock.url
-    assert Sitting.objects.get().deadline == mock.deadline and mock.attempts.count() == 2
+    assert Sitting.objects.get().ends_at == mock.ends_at and mock.attempts.count() == 2
 
 
 def test_no_help_and_no_verdict_before_the_end(mock, client):
@@ -103,7 +103,7 @@ async def test_only_work_before_the_deadline_counts(mock, client):
         await socket.send_json_to({"do": "hello", "since": None})
         await receive_kind(socket, "projection")
         if slug == "two":
-            await Sitting.objects.aupdate(deadline=timezone.now())
+            await Sitting.objects.aupdate(ends_at=timezone.now())
         await socket.send_json_to({"do": "kubectl", "line": "kubectl create ns ledger"})
         await receive_kind(socket, reply)
         await socket.disconnect()

@@ -21,7 +21,7 @@ RULES = {"points": 10, "participation_percent": 30, "late_penalty": 0}
 
 def assign(client, room, lesson: str | list[str], due: str = "", **more):
     return client.post(
-        f"/teach/classes/{room.pk}/term/assign/", {**RULES, "lessons": lesson, "due": due, **more}
+        f"/teach/classes/{room.pk}/term/assign/", {**RULES, "lessons": lesson, "due_at": due, **more}
     )
 
 
@@ -51,7 +51,7 @@ def test_assigning_again_changes_due_date(room, signed_in):
     assign(signed_in, room, "0.1", at(days=2))
     assign(signed_in, room, "0.1")
 
-    assert Assignment.objects.get().due is None
+    assert Assignment.objects.get().due_at is None
 
 
 @pytest.mark.parametrize(
@@ -86,10 +86,12 @@ def test_assignments_per_class_are_limited(room, instructor, choice_lesson, monk
     Assignment.objects.create(classroom=room, lesson="1.1")
 
     with pytest.raises(Refused):
-        assignments.assign(classroom=room, lesson=choice_lesson.number, due=None, by=instructor)
+        assignments.assign(classroom=room, lesson=choice_lesson.number, due_at=None, by=instructor)
     Assignment.objects.all().delete()
-    assignments.assign(classroom=room, lesson=choice_lesson.number, due=None, by=instructor)
-    assignments.assign(classroom=room, lesson=choice_lesson.number, due=None, by=instructor)  # the same one
+    assignments.assign(classroom=room, lesson=choice_lesson.number, due_at=None, by=instructor)
+    assignments.assign(
+        classroom=room, lesson=choice_lesson.number, due_at=None, by=instructor
+    )  # the same one
 
 
 def test_assignment_state_is_described(room, choice_lesson):
@@ -102,7 +104,7 @@ def test_assignment_state_is_described(room, choice_lesson):
         return asked.message
 
     assert message() == "no deadline"
-    row.due = timezone.now() - timedelta(hours=3, minutes=1)
+    row.due_at = timezone.now() - timedelta(hours=3, minutes=1)
     row.save()
     assert message() == "was due 3 h 1 min ago; it still counts in full"
     Assignment.objects.update(late_penalty=10)
@@ -110,9 +112,9 @@ def test_assignment_state_is_described(room, choice_lesson):
     Assignment.objects.update(late_days=0)
     assert message().endswith("it earns no more points")
     progress.open_lesson(owner=owner, lesson=choice_lesson)
-    LessonProgress.objects.update(finished=row.due + timedelta(minutes=7))
+    LessonProgress.objects.update(finished_at=row.due_at + timedelta(minutes=7))
     assert message() == "done 7 min after it was due"
-    LessonProgress.objects.update(finished=row.due - timedelta(minutes=7))
+    LessonProgress.objects.update(finished_at=row.due_at - timedelta(minutes=7))
     assert message() == "done"
 
 
@@ -145,7 +147,7 @@ def test_the_week_of_another_class_is_refused(room, other_room, signed_in):
 
 
 def test_work_that_starts_later_is_in_the_term_but_not_to_do(room, signed_in, join):
-    assign(signed_in, room, "0.1", starts=at(days=2))
+    assign(signed_in, room, "0.1", starts_at=at(days=2))
 
     page = join(room, "Amara").get("/class/term/").text
 
@@ -165,7 +167,7 @@ def test_deadline_at_23_59_lasts_until_midnight(room, signed_in):
     assign(signed_in, room, "0.1", f"{timezone.now().year + 1}-06-15T23:59", late_days=0)
 
     rule = dates.effective(room.assignments.get())
-    last = rule.due.replace(second=59, microsecond=500_000)
+    last = rule.due_at.replace(second=59, microsecond=500_000)
     assert (rule.share_at(last), rule.share_at(last + timedelta(seconds=1))) == (1, 0)
 
 

@@ -25,12 +25,12 @@ def test_the_class_page_leads_to_a_plan_with_its_times(room, signed_in):
 
 def test_a_plan_assigns_its_lessons_and_keeps_the_dates_of_others(room, signed_in, instructor, choice_lesson):
     due = timezone.now() + timedelta(days=2)
-    assignments.assign(classroom=room, lesson=choice_lesson.number, due=due, by=instructor)
+    assignments.assign(classroom=room, lesson=choice_lesson.number, due_at=due, by=instructor)
 
     text = signed_in.post(plan_url(room), follow=True).content.decode()
 
     assert "1 lesson was assigned." in text
-    assert dict(room.assignments.values_list("lesson", "due")) == {"0.1": due, "1.1": None}
+    assert dict(room.assignments.values_list("lesson", "due_at")) == {"0.1": due, "1.1": None}
     assert "already" in signed_in.post(plan_url(room), follow=True).content.decode()
 
 

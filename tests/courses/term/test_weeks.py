@@ -27,7 +27,7 @@ def local(when: datetime) -> str:
 @pytest.fixture
 def week(room):
     weeks.set_zone(room, BERLIN.key)
-    return weeks.add(classroom=room, title="Pods", starts=STARTS, due=DUE, late_penalty=10)
+    return weeks.add(classroom=room, title="Pods", starts_at=STARTS, due_at=DUE, late_penalty=10)
 
 
 @pytest.fixture
@@ -38,7 +38,7 @@ def lesson(room, week):
 @pytest.fixture
 def exam(room, week):
     row = assignments.assign(classroom=room, by=None, title="Final", week=week)
-    return ClassExam.objects.create(assignment=row, pool={"node-not-ready": 0}, minutes=45, released=DUE)
+    return ClassExam.objects.create(assignment=row, pool={"node-not-ready": 0}, minutes=45, released_at=DUE)
 
 
 @pytest.fixture
@@ -58,7 +58,7 @@ def amara(room):
     ],
 )
 def test_late_rule(penalty, days, hours, share):
-    rule = dates.effective(Assignment(due=DUE, late_penalty=penalty, late_days=days))
+    rule = dates.effective(Assignment(due_at=DUE, late_penalty=penalty, late_days=days))
 
     assert rule.share_at(DUE + timedelta(hours=hours)) == share
 
@@ -66,54 +66,54 @@ def test_late_rule(penalty, days, hours, share):
 def test_the_form_proposes_the_next_week_in_the_time_zone_of_the_class(room, signed_in):
     weeks.set_zone(room, BERLIN.key)
     url, year = f"/teach/classes/{room.pk}/term/weeks/new/", timezone.now().year
-    sent = {"title": "Pods", "starts": f"{year}-10-24T10:00", "points": 5}
+    sent = {"title": "Pods", "starts_at": f"{year}-10-24T10:00", "points": 5}
     sent |= {"participation_percent": 30, "late_penalty": 0}
 
-    assert "must be after the start" in signed_in.post(url, {**sent, "due": f"{year}-10-23T10:00"}).text
+    assert "must be after the start" in signed_in.post(url, {**sent, "due_at": f"{year}-10-23T10:00"}).text
     signed_in.post(url, sent)
 
-    assert local(room.weeks.get().starts) == "24 Oct 10:00 CEST"
+    assert local(room.weeks.get().starts_at) == "24 Oct 10:00 CEST"
     assert f'value="{year}-10-31T10:00"' in signed_in.get(url).text
 
 
 def test_assignments_follow_their_week_except_where_they_differ(room, week, lesson, exam):
     assignments.assign(classroom=room, by=None, lesson="1.1", week=week, points=3)
 
-    weeks.change(week, points=20, due=DUE + DAY)
+    weeks.change(week, points=20, due_at=DUE + DAY)
 
-    found = set(room.assignments.values_list("lesson", "points", "due"))
+    found = set(room.assignments.values_list("lesson", "points", "due_at"))
     assert found == {("0.1", 20, DUE + DAY), ("1.1", 3, DUE + DAY), ("", 10, DUE)}
 
 
 def test_a_week_cannot_start_after_the_own_deadline_of_an_assignment(room, week):
-    assignments.assign(classroom=room, by=None, lesson="1.1", week=week, due=STARTS + DAY)
+    assignments.assign(classroom=room, by=None, lesson="1.1", week=week, due_at=STARTS + DAY)
 
     with pytest.raises(Refused):
-        weeks.change(week, starts=STARTS + 2 * DAY)
+        weeks.change(week, starts_at=STARTS + 2 * DAY)
 
 
 def test_a_holiday_moves_later_weeks_and_keeps_the_time_of_day(room, week, lesson, amara):
-    weeks.add(classroom=room, title="Earlier", starts=STARTS - 7 * DAY)
-    extensions.extend(membership=amara, rows=[lesson], by=None, due=DUE + DAY)
+    weeks.add(classroom=room, title="Earlier", starts_at=STARTS - 7 * DAY)
+    extensions.extend(membership=amara, rows=[lesson], by=None, due_at=DUE + DAY)
 
     weeks.move_from(room.weeks.get(number=2), 14)
 
-    assert [local(each.starts) for each in room.weeks.all()] == ["05 Oct 10:00 CEST", "26 Oct 10:00 CET"]
-    assert local(room.assignments.get().due) == "01 Nov 23:59 CET"
-    assert local(Extension.objects.get().due) == "02 Nov 23:59 CET"
+    assert [local(each.starts_at) for each in room.weeks.all()] == ["05 Oct 10:00 CEST", "26 Oct 10:00 CET"]
+    assert local(room.assignments.get().due_at) == "01 Nov 23:59 CET"
+    assert local(Extension.objects.get().due_at) == "02 Nov 23:59 CET"
 
 
 @pytest.mark.parametrize(("keeps_times", "due"), [(True, DUE.replace(tzinfo=UTC)), (False, DUE)])
 def test_changing_the_time_zone(room, lesson, keeps_times, due):
     weeks.set_zone(room, "UTC", keeps_times=keeps_times)
 
-    assert room.assignments.get().due == due
+    assert room.assignments.get().due_at == due
 
 
 def test_deleting_a_week_keeps_its_assignments(room, week, lesson):
     weeks.remove(week)
 
-    assert room.assignments.get(week=None).due == DUE
+    assert room.assignments.get(week=None).due_at == DUE
 
 
 def test_an_extension_is_for_one_learner_and_never_shortens(room, lesson, exam, amara):
@@ -121,14 +121,14 @@ def test_an_extension_is_for_one_learner_and_never_shortens(room, lesson, exam, 
     rows = [lesson, exam.assignment]
 
     assert extensions.extend(membership=amara, rows=rows, by=None, extra_minutes=15) == 1
-    assert extensions.extend(membership=amara, rows=rows, by=None, due=DUE + DAY) == 2
+    assert extensions.extend(membership=amara, rows=rows, by=None, due_at=DUE + DAY) == 2
 
-    assert [dates.dates_for(lesson, each).due for each in (amara, birk)] == [DUE + DAY, DUE]
+    assert [dates.dates_for(lesson, each).due_at for each in (amara, birk)] == [DUE + DAY, DUE]
     assert dates.dates_for(exam.assignment, amara).extra_minutes == 15
-    lesson.due = DUE + 2 * DAY
-    assert dates.dates_for(lesson, amara).due == lesson.due
+    lesson.due_at = DUE + 2 * DAY
+    assert dates.dates_for(lesson, amara).due_at == lesson.due_at
     with pytest.raises(Refused):
-        extensions.extend(membership=birk, rows=rows, by=None, due=STARTS)
+        extensions.extend(membership=birk, rows=rows, by=None, due_at=STARTS)
 
 
 def test_extensions_stay_within_the_class(room, other_room, exam, amara, signed_in):
@@ -154,8 +154,8 @@ def test_an_exam_leads_to_its_own_pages(room, exam, signed_in, join):
 def test_a_passed_exercise_and_an_ended_exam_are_done(room, exam, amara):
     room.assignments.create(exercise="node-not-ready")
     now = timezone.now()
-    sitting = exam.sittings.create(learner=amara.learner, deadline=now)
-    attempt = {"exercise": "node-not-ready", "variant": 0, "passed": now}
+    sitting = exam.sittings.create(learner=amara.learner, ends_at=now)
+    attempt = {"exercise": "node-not-ready", "variant": 0, "passed_at": now}
 
     amara.learner.exercise_attempts.create(exam=sitting, **attempt)
     assert [each.message for each in schedule.items_of(room, amara)] == ["done", "no deadline"]
@@ -165,15 +165,15 @@ def test_a_passed_exercise_and_an_ended_exam_are_done(room, exam, amara):
 
 def test_a_copy_has_the_term_but_no_people_or_results(room, instructor, week, lesson, exam, amara):
     week.questions.create(text="Why?")
-    extensions.extend(membership=amara, rows=[lesson], by=None, due=DUE + DAY)
+    extensions.extend(membership=amara, rows=[lesson], by=None, due_at=DUE + DAY)
 
     new = copies.copy_class(classroom=room, by=instructor, name="Spring", begins=date(2027, 3, 22))
 
     copied, new_exam = new.weeks.get(), ClassExam.objects.get(assignment__classroom=new)
-    assert (local(copied.starts), local(copied.due)) == ("22 Mar 10:00 CET", "28 Mar 23:59 CEST")
-    assert list(copied.assignments.values_list("due", "late_penalty")) == [(copied.due, 10)] * 2
+    assert (local(copied.starts_at), local(copied.due_at)) == ("22 Mar 10:00 CET", "28 Mar 23:59 CEST")
+    assert list(copied.assignments.values_list("due_at", "late_penalty")) == [(copied.due_at, 10)] * 2
     assert copied.questions.get().text == week.questions.get().text
-    assert (new_exam.pool, new_exam.minutes, new_exam.released) == (exam.pool, 45, None)
+    assert (new_exam.pool, new_exam.minutes, new_exam.released_at) == (exam.pool, 45, None)
     assert new_exam.secret != exam.secret
     assert not new.memberships.exists() and Extension.objects.count() == 1
 
@@ -203,13 +203,13 @@ def test_the_shipped_plan_is_applied_with_one_form(
 ):
     settings.LESSON_CONTENT = catalogue.CONTENT
     url = f"/teach/classes/{room.pk}/term/plan/"
-    sent = {"time_zone": BERLIN.key, "starts": f"{timezone.now().year}-10-12T10:00"}
+    sent = {"time_zone": BERLIN.key, "starts_at": f"{timezone.now().year}-10-12T10:00"}
     sent |= {"points": 5, "participation_percent": 30, "late_penalty": 10}
 
     assert [signed_in.post(url, sent).status_code for _ in range(2)] == [302, 400]
 
     made = list(room.weeks.all())
-    assert (len(made), local(made[0].due), local(made[-1].due)) == (
+    assert (len(made), local(made[0].due_at), local(made[-1].due_at)) == (
         12,
         "18 Oct 23:59 CEST",
         "03 Jan 23:59 CET",

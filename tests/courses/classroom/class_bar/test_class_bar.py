@@ -103,7 +103,7 @@ async def test_rendering_error_closes_socket_and_cleans_up(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(PATIENCE)
-    nonsense = {"kind": OfferKind.QUESTION, "content": {}, "revealed": timezone.now()}
+    nonsense = {"kind": OfferKind.QUESTION, "content": {}, "revealed_at": timezone.now()}
     await Offer.objects.acreate(classroom=room, message="Why?", **nonsense)
 
     await sync_to_async(refresh_class)(room.pk)

@@ -63,7 +63,7 @@ def test_a_raised_hand_comes_first_with_its_moment(room, two, signed_in):
 
 def test_lowered_hand_is_not_shown(room, two):
     hand = raise_hand(two[1], 110_400_000)
-    hand.lowered = timezone.now()
+    hand.lowered_at = timezone.now()
     hand.save()
 
     assert wall_of(room).hands == 0

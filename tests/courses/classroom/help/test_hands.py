@@ -96,7 +96,7 @@ def test_a_second_hand_replaces_the_first(room, join, choice_lesson):
     amara.post("/class/hand/", {"message": "first"})
     amara.post("/class/hand/", {"message": "second"})
 
-    assert Hand.objects.get(lowered=None).message == "second"
+    assert Hand.objects.get(lowered_at=None).message == "second"
     assert Hand.objects.count() == 2
 
 
@@ -121,9 +121,9 @@ def test_an_instructor_lowers_a_hand_of_the_own_class_only(
     otto.force_login(other_instructor, backend="django.contrib.auth.backends.ModelBackend")
 
     assert otto.post(url).status_code == 404
-    assert Hand.objects.get().lowered is None
+    assert Hand.objects.get().lowered_at is None
     signed_in.post(url)
-    assert Hand.objects.get().lowered is not None
+    assert Hand.objects.get().lowered_at is not None
 
 
 def test_non_member_cannot_raise_hand(db):

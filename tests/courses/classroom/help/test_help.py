@@ -42,7 +42,7 @@ def amara(room, join):
     record = sandboxes.get_or_create_for_lesson(membership.learner_id, "1.1", "A lesson", spec)
     SandboxRecord.objects.filter(id=record.id).update(position=60 * SECOND)
     branch = record.branches.get()
-    TapeLine.objects.create(branch=branch, place=0, at=40 * SECOND, line=CUT)
+    TapeLine.objects.create(branch=branch, index=0, at=40 * SECOND, line=CUT)
     branch.end = 60 * SECOND
     branch.save()
     return Learned(client, membership, record)
@@ -434,7 +434,7 @@ def test_one_cluster_at_most_is_in_the_spotlight(room, amara, join):
     spotlight.agree(spotlight=second)
 
     assert spotlight.running(room) == second
-    assert Spotlight.objects.get(pk=first.pk).ended is not None
+    assert Spotlight.objects.get(pk=first.pk).ended_at is not None
 
 
 def test_learner_cannot_answer_anothers_spotlight(room, amara, join):

@@ -180,7 +180,7 @@ def test_withdrawn_expired_and_earlier_offers_are_hidden(room, amara, join, inst
     offers.withdraw(offer=first)
     old = offers.hint(classroom=room, by=instructor, message="Old.")
     Offer.objects.filter(pk=old.pk).update(
-        made=timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS + 1)
+        created_at=timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS + 1)
     )
     offers.hint(classroom=room, by=instructor, message="Earlier.")
     join(room, "Birk")

@@ -142,7 +142,7 @@ def test_reveal_is_refused_until_a_cluster_has_a_result(room, signed_in, choice_
         boards.reveal(classroom=room, lesson=choice_lesson)
     measured(owner, choice_lesson, choice=True)
 
-    assert boards.reveal(classroom=room, lesson=choice_lesson).revealed
+    assert boards.reveal(classroom=room, lesson=choice_lesson).revealed_at
 
 
 def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_lesson):
@@ -213,7 +213,7 @@ def test_one_board_at_a_time_and_the_latest_is_shown(room, choice_lesson, number
 
     assert second == again
     assert boards.open_board(room.pk) == second
-    assert Board.objects.get(pk=first.pk).closed is not None
+    assert Board.objects.get(pk=first.pk).closed_at is not None
     boards.close(classroom=room)
     assert boards.open_board(room.pk) is None
 

@@ -46,15 +46,15 @@ def member_state(member: int = 1, **fields: object) -> MemberState:
 
 
 def save_frame(session: ClassSession, second: int, frame: tuple[MemberState, ...]) -> None:
-    sessions.save_frame(session=session, at=session.begun + timedelta(seconds=second), shown=pack(frame))
+    sessions.save_frame(session=session, at=session.started_at + timedelta(seconds=second), shown=pack(frame))
 
 
 def ended_ago(session: ClassSession, seconds: float) -> None:
-    ClassSession.objects.filter(pk=session.pk).update(ended=timezone.now() - timedelta(seconds=seconds))
+    ClassSession.objects.filter(pk=session.pk).update(ended_at=timezone.now() - timedelta(seconds=seconds))
 
 
 def begun_ago(session: ClassSession, **ago: float) -> ClassSession:
-    ClassSession.objects.filter(pk=session.pk).update(begun=timezone.now() - timedelta(**ago))
+    ClassSession.objects.filter(pk=session.pk).update(started_at=timezone.now() - timedelta(**ago))
     session.refresh_from_db()
     return session
 
@@ -78,7 +78,7 @@ def test_no_session_begins_automatically_right_after_end(room, seconds, begins):
     ended_ago(session, limits.SESSION_COOLDOWN_SECONDS + seconds)
 
     assert (sessions.begin_automatically(classroom=room) is not None) is begins
-    assert sessions.begin(classroom=room).ended is None
+    assert sessions.begin(classroom=room).ended_at is None
 
 
 def test_stale_session_ends_at_its_last_activity(room):
@@ -89,7 +89,7 @@ def test_stale_session_ends_at_its_last_activity(room):
     new = sessions.begin_automatically(classroom=room)
 
     old.refresh_from_db()
-    assert old.ended == old.begun + timedelta(seconds=600)
+    assert old.ended_at == old.started_at + timedelta(seconds=600)
     assert new.pk != old.pk
 
 
@@ -157,7 +157,10 @@ def test_surplus_frames_are_thinned_evenly(room, monkeypatch):
     for second in range(7):
         save_frame(session, second, (member_state(),))
 
-    at = [round((frame.at - session.begun).total_seconds()) for frame in session.frames.order_by("at")]
+    at = [
+        round((frame.recorded_at - session.started_at).total_seconds())
+        for frame in session.frames.order_by("recorded_at")
+    ]
     assert at == [0, 2, 4, 6]
 
 
@@ -205,7 +208,7 @@ def test_a_session_ends_when_it_is_too_long(room):
     record_frame(room, attended)
 
     session.refresh_from_db()
-    assert session.ended is not None
+    assert session.ended_at is not None
 
 
 # Replay
@@ -214,7 +217,7 @@ def test_a_session_ends_when_it_is_too_long(room):
 def test_replay_shows_wall_at_given_second(room, choice_lesson):
     member = Membership.objects.get(learner_id=learner(room, 1, "Amara"))
     session = begun_ago(sessions.begin(classroom=room), seconds=60)
-    begun = int(session.begun.timestamp())
+    begun = int(session.started_at.timestamp())
     save_frame(session, 10, (member_state(member.pk, progressed=begun - 400, machines="1|11"),))
     save_frame(
         session, 30, (member_state(member.pk, progressed=begun + 20, step=2, machines="1|01", success=44),)
@@ -284,7 +287,9 @@ def test_simultaneous_joins_form_one_event(room):
     for number, nickname in enumerate(["Amara", "Birk", "Chidi", "Dora", "Elif", "Femi"]):
         owner = learner(room, number, nickname)
         second = 300 if nickname == "Femi" else number
-        Membership.objects.filter(learner=owner).update(joined=session.begun + timedelta(seconds=second))
+        Membership.objects.filter(learner=owner).update(
+            joined_at=session.started_at + timedelta(seconds=second)
+        )
 
     assert [event.message for event in events.events_of(session)] == [
         "Amara, Birk, Chidi, Dora and 1 more joined within a minute.",
@@ -322,11 +327,11 @@ def test_bookmarks_are_limited_and_removable(room, monkeypatch):
 def test_a_bookmark_lies_within_its_session(room):
     session = begun_ago(sessions.begin(classroom=room), seconds=60)
     sessions.end(
-        session=session, at=session.begun + timedelta(seconds=30)
+        session=session, at=session.started_at + timedelta(seconds=30)
     ) if session.events.exists() else None
     mark = sessions.add_bookmark_at_second(session=session, message="far", second=10_000)
 
-    assert mark.at <= timezone.now()
+    assert mark.occurred_at <= timezone.now()
 
 
 def test_no_event_is_recorded_without_session(room, choice_lesson):
@@ -394,7 +399,7 @@ def test_bookmarks_are_set_and_removed_from_the_replay(room, signed_in):
     signed_in.post(session_url(room, session, f"bookmark/{mark.pk}/remove/"), {"at": 60})
 
     assert response["Location"].endswith("?at=60")
-    assert mark.at == session.begun + timedelta(seconds=60)
+    assert mark.occurred_at == session.started_at + timedelta(seconds=60)
     assert "the &lt;b&gt;cut&lt;/b&gt;" in page
     assert not session.events.exists()
 
@@ -406,7 +411,7 @@ def test_the_console_bookmarks_this_moment_and_ends_the_session(room, signed_in)
     signed_in.post(session_url(room, session, "end/"))
 
     session.refresh_from_db()
-    assert session.ended is not None
+    assert session.ended_at is not None
     assert [event.message for event in session.events.all()] == ["now"]
 
 

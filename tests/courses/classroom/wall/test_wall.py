@@ -31,7 +31,7 @@ def learner(room, number: int, nickname: str) -> str:
 
 
 def since(owner: str, **ago: float) -> None:
-    LessonProgress.objects.filter(learner_id=owner).update(progressed=timezone.now() - timedelta(**ago))
+    LessonProgress.objects.filter(learner_id=owner).update(progressed_at=timezone.now() - timedelta(**ago))
 
 
 @pytest.mark.slow
@@ -92,7 +92,7 @@ def test_tile_shows_age_and_message_of_hand(room, signed_in, join):
         message=question,
     )
     at_first = wall_of(room).tiles[0].hand_up
-    Hand.objects.filter(pk=hand.pk).update(raised=timezone.now() - timedelta(minutes=4, seconds=30))
+    Hand.objects.filter(pk=hand.pk).update(raised_at=timezone.now() - timedelta(minutes=4, seconds=30))
 
     page = signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
 
@@ -211,7 +211,7 @@ def test_a_tile_shows_the_lessons_cluster_while_another_tab_has_the_home_page():
     owner = f"{1:032x}"
     SandboxRecord.objects.create(owner=owner, kind=SandboxRecord.LESSON, lesson="1.1", name="x", spec={})
     SandboxRecord.objects.create(owner=owner, kind=SandboxRecord.HOME, name="Shop", spec={})
-    SandboxRecord.objects.update(used=timezone.now())  # as both are written down each second
+    SandboxRecord.objects.update(used_at=timezone.now())  # as both are written down each second
 
     assert sandboxes.summaries([owner])[owner]["lesson"] == "1.1"
 

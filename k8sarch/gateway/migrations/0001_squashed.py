@@ -1,4 +1,4 @@
-"""The keys of programs that use a sandbox."""
+"""Create the tables. A database of commit 05e1644a skips this migration, and the next one converts it."""
 
 import django.db.models.deletion
 from django.db import migrations, models
@@ -6,10 +6,14 @@ from django.db import migrations, models
 
 class Migration(migrations.Migration):
 
+    replaces = [
+        ('gateway', '0001_client_keys'),
+    ]
+
     initial = True
 
     dependencies = [
-        ('sandbox', '0011_events_after_a_fault'),
+        ('sandbox', '0001_squashed'),
     ]
 
     operations = [
@@ -17,9 +21,9 @@ class Migration(migrations.Migration):
             name='ClientKey',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('digest', models.CharField(max_length=64, unique=True)),
-                ('expires', models.DateTimeField(db_index=True)),
                 ('sandbox', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='client_keys', to='sandbox.sandboxrecord')),
+                ('digest', models.CharField(max_length=64, unique=True)),
+                ('expires_at', models.DateTimeField(db_index=True)),
             ],
         ),
     ]

@@ -1,0 +1,77 @@
+"""Compare the migrations of a database with those of this release, and apply the missing ones.
+
+The first migration of each app replaces all those up to OLDEST_COMMIT. A database that has only some of them
+cannot be upgraded by this release.
+"""
+
+import sys
+
+from django.core.management import call_command
+from django.db import connection
+from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
+from django.db.migrations.recorder import MigrationRecorder
+
+OLDEST_COMMIT = "05e1644a"
+
+Migrations = set[tuple[str, str]]  # each is (app, name)
+
+
+def migrate() -> None:
+    """Migrate the database if necessary. Exits if it is too old, or if a later release has migrated it,
+    because this one would write data that do not fit."""
+    later = find_unknown_migrations(load_applied_migrations())
+    if later:
+        sys.exit(
+            f"The database is from a later release: it has {' '.join(min(later))}. Nothing was changed. Use "
+            "that release again, or `restore` the backup that was made before the upgrade."
+        )
+    if has_pending_migrations():
+        print("Preparing the database …", flush=True)
+        call_command("migrate", verbosity=0, interactive=False)
+
+
+def has_pending_migrations() -> bool:
+    """Whether the database lacks migrations of this release. Exits if it is too old."""
+    refuse_older_database(load_applied_migrations())
+    executor = MigrationExecutor(connection)
+    return bool(executor.migration_plan(executor.loader.graph.leaf_nodes()))
+
+
+def refuse_older_database(applied: Migrations) -> None:
+    """Exit if a database with these migrations is older than OLDEST_COMMIT."""
+    if not is_new(applied) and find_replaced_migrations() - applied:
+        sys.exit(
+            f"The database is too old for this release. Nothing was changed. Upgrade it with commit "
+            f"{OLDEST_COMMIT} first: check out that commit and run `migrate`. Then return to this release."
+        )
+
+
+def is_new(applied: Migrations) -> bool:
+    """Whether a database with these migrations has none of our tables yet."""
+    return applied.isdisjoint(find_replaced_migrations())
+
+
+def is_current(applied: Migrations) -> bool:
+    """Whether a database with these migrations has exactly the tables of this release."""
+    loader = MigrationLoader(None)
+    squashed = set(loader.replacements)  # Django records these only at the end of `migrate`
+    return applied - squashed == (set(loader.graph.nodes) - squashed) | find_replaced_migrations()
+
+
+def load_applied_migrations() -> Migrations:
+    return set(MigrationRecorder(connection).applied_migrations())
+
+
+def find_replaced_migrations() -> Migrations:
+    """Return the migrations of OLDEST_COMMIT, whose files no longer exist."""
+    loader = MigrationLoader(None)
+    replaced = {old for migration in loader.replacements.values() for old in migration.replaces}
+    return replaced - loader.disk_migrations.keys()
+
+
+def find_unknown_migrations(applied: Migrations) -> Migrations:
+    """Return those of the applied migrations of installed apps that this release does not know."""
+    loader = MigrationLoader(None)
+    unknown = applied - loader.disk_migrations.keys() - find_replaced_migrations()
+    return {(app, name) for app, name in unknown if app in loader.migrated_apps}

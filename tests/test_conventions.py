@@ -25,6 +25,8 @@ from k8sarch.sandbox.projection.folds import FOLDS, UNDRAWN
 from k8sarch.sandbox.projection.turning_points import EVENTS
 from tests.support.servers import ROOT
 
+pytestmark = pytest.mark.slow  # like lint, they parse every source file
+
 # Folders that are lists: the list stands in __init__.py. A file that is not on it serves one that is.
 LISTS = (
     "k8sarch/cluster/api/resources",

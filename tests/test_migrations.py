@@ -185,7 +185,9 @@ def test_interrupted_first_migration_leaves_no_tables(tmp_path):
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("migrate", [schema.migrate, lambda: call_command("migrate")], ids=["up", "migrate"])
+@pytest.mark.parametrize(
+    "migrate", [schema.has_pending_migrations, lambda: call_command("migrate")], ids=["up", "migrate"]
+)
 def test_older_database_is_refused(migrate):
     MigrationRecorder(connection).record_unapplied("courses", "0044_reopenings")
     applied = schema.load_applied_migrations()

@@ -61,6 +61,7 @@ def run(arguments: list[str]) -> int:
 
     django.setup()
     from django.conf import settings
+    from django.core.management import call_command
 
     from k8sarch.database import schema
 
@@ -80,14 +81,17 @@ def run(arguments: list[str]) -> int:
         shared_site.check_services()
     else:
         check_database(settings.DATA_DIR)
+        schema.refuse_later_database()
+    needs_migrations = not settings.IS_SHARDED and schema.has_pending_migrations()
     # Most of the work for the front end is done by other processes, so it runs beside the rest.
     with ThreadPoolExecutor(1) as pool:
-        static_files = pool.submit(collect_static_files)
-        if not settings.IS_SHARDED:
-            schema.migrate()
+        front_end = pool.submit(collect_static_files)
+        if needs_migrations:
+            with step("Preparing the database"):
+                call_command("migrate", verbosity=0, interactive=False)
         prepare_release(settings.DATA_DIR)
         demo = None if settings.IS_SHARDED else seed_demo_class()
-        static_files.result()
+        front_end.result()
 
     from twisted.internet.task import LoopingCall
 

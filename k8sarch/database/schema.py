@@ -1,4 +1,4 @@
-"""Compare the migrations of a database with those of this release, and apply the missing ones.
+"""Compare the migrations of a database with those of this release.
 
 The first migration of each app replaces all those up to OLDEST_COMMIT. A database that has only some of them
 cannot be upgraded by this release.
@@ -6,7 +6,6 @@ cannot be upgraded by this release.
 
 import sys
 
-from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
@@ -17,18 +16,14 @@ OLDEST_COMMIT = "05e1644a"
 Migrations = set[tuple[str, str]]  # each is (app, name)
 
 
-def migrate() -> None:
-    """Migrate the database if necessary. Exits if it is too old, or if a later release has migrated it,
-    because this one would write data that do not fit."""
+def refuse_later_database() -> None:
+    """Exit if a later release has migrated the database. This one would write data that do not fit."""
     later = find_unknown_migrations(load_applied_migrations())
     if later:
         sys.exit(
             f"The database is from a later release: it has {' '.join(min(later))}. Nothing was changed. Use "
             "that release again, or `restore` the backup that was made before the upgrade."
         )
-    if has_pending_migrations():
-        print("Preparing the database …", flush=True)
-        call_command("migrate", verbosity=0, interactive=False)
 
 
 def has_pending_migrations() -> bool:

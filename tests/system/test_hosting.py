@@ -98,11 +98,11 @@ def test_invalid_options_are_refused(options, capsys):
 
 @pytest.mark.django_db
 def test_database_of_a_later_release_is_not_migrated():
-    schema.migrate()
+    schema.refuse_later_database()
     MigrationRecorder(connection).record_applied("courses", "9999_later")
 
     with pytest.raises(SystemExit, match="later release: it has courses 9999_later. Nothing was changed"):
-        schema.migrate()
+        schema.refuse_later_database()
 
 
 def test_commands_report_a_data_folder_without_a_database(tmp_path):

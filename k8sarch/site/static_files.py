@@ -17,6 +17,7 @@ from k8sarch import frontend, paths
 
 log = logging.getLogger(__name__)
 COMPRESSED = ("js/", "css/", "django_htmx/htmx-2.min.", "django_htmx/ext/hx-ws-2.min.")
+CHUNKS = "js/chunks/"
 
 
 class BuildFinder(FileSystemFinder):
@@ -56,7 +57,13 @@ class BuildFinder(FileSystemFinder):
 
 
 class Storage(CompressedManifestStaticFilesStorage):
-    """Compresses only the files of our own pages. Those of Django's admin would take most of the time."""
+    """Compresses only the files that our own pages request, because compressing is most of the build."""
 
     def compress_files(self, names: Iterable[str]) -> Iterator[tuple[str, str]]:
-        yield from super().compress_files({name for name in names if name.startswith(COMPRESSED)})
+        # Each file exists with and without a hash. Scripts import a chunk by the name from esbuild.
+        requested = {
+            name if name.startswith(CHUNKS) else hashed_name
+            for name, hashed_name in self.hashed_files.items()
+            if name.startswith(COMPRESSED)
+        }
+        yield from super().compress_files(requested.intersection(names))

@@ -38,7 +38,7 @@ def status_of(server: Server, host: str, path: str = "/join/") -> int:
 def header_of(server: Server, path: str, name: str) -> str:
     """A header of what `path` answers."""
     connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=PATIENCE)
-    connection.request("GET", path)
+    connection.request("GET", path, headers={"Accept-Encoding": "br"})
     answer = connection.getresponse()
     connection.close()
     return answer.getheader(name, "")
@@ -106,10 +106,12 @@ def test_classroom_accepts_only_same_origin_websockets(classroom):
             opened_by(page, host)
 
 
-def test_only_hashed_static_files_are_immutable(classroom):
+def test_hashed_static_files_are_compressed_and_immutable(classroom):
     for pattern in ("css/page.*.css", "js/chunks/chunk-????????.js"):
-        path = next((classroom.data / "static").glob(pattern)).relative_to(classroom.data)
+        largest = max((classroom.data / "static").glob(pattern), key=lambda path: path.stat().st_size)
+        path = largest.relative_to(classroom.data)
         assert "immutable" in header_of(classroom, f"/{path}", "Cache-Control")
+        assert header_of(classroom, f"/{path}", "Content-Encoding") == "br"
     assert "max-age=0" in header_of(classroom, "/static/js/sandbox/main.js", "Cache-Control")
 
 

@@ -1,13 +1,13 @@
 """Queries on the true state of a cluster."""
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import command_from, seconds
 from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.explain import ClusterView, SavedObjects
+from tests.support.workers import SMALL, clone_warm_cluster
 
 
 def test_the_index_of_etcd_finds_the_same_objects_as_a_scan():
-    cluster = Cluster(ClusterSpec(control_planes=1, workers=2))
-    cluster.run(seconds(30))
+    cluster, _ = clone_warm_cluster(SMALL)
     for line in (
         "create namespace shop0",
         "create configmap a -n shop0",

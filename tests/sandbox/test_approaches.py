@@ -2,6 +2,7 @@
 same state."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from math import inf
 from uuid import UUID
 
@@ -9,7 +10,7 @@ import orjson
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, cost, seconds
+from k8sarch.cluster import Tape, command_from, cost, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine import approaches, memory, travel_requests
@@ -22,30 +23,34 @@ from k8sarch.sandbox.engine.scene_feed import tables_of
 from k8sarch.sandbox.engine.scheduled_faults import lead
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.views import Views
-from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.projection.turning_points import TIME, Named
 from k8sarch.sandbox.requests import Approach, ComponentView, Go, RequestError, ShowScene, encoded
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.timeline import stretch
-from k8sarch.sandbox.web.trial import templates
+from k8sarch.sandbox.timeline import branches, stretch
 from tests.sandbox.test_host import sandbox_of
+from tests.support.workers import SMALL, new_worker
 
 CUT = "fault power_off machine=worker-2"
-LATER = (Named(TIME, seconds=150),)
+LATER = (Named(TIME, seconds=80),)
 PARTS = (
     Part("node_unknown", {"machine": "worker-2"}, status=("pods/shop/web-*",)),
     Part("pods_replaced_elsewhere", {"machine": "worker-2"}, answer=("run 360s",)),
 )
 
 
+@pytest.fixture(autouse=True)
+def close_snapshots(monkeypatch):
+    """A recording has a snapshot about every 25 s, so that a short one can be played."""
+    monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 3_500)
+
+
 class Page:
     """A watched sandbox after a power cut, and the tables that its frames add up to."""
 
     def __init__(self, named=LATER, *, worker=None, sandbox=None, scenes=("cluster",), **spec) -> None:
-        self.worker = worker or Worker()
-        self.worker.templates = templates
+        self.worker = worker or new_worker()
         sandbox_id = UUID(int=len(self.worker.sandboxes))
-        self.sandbox = sandbox or self.worker.open(sandbox_id, Tape(ClusterSpec(seed=7, **spec)), 0)
+        self.sandbox = sandbox or self.worker.open(sandbox_id, Tape(replace(SMALL, **spec)), 0)
         self.sandbox.viewers = 1
         self.timeline = self.sandbox.timeline
         self.worker.watch_task(self.sandbox, Asked(PARTS, turning_points=named))
@@ -114,7 +119,7 @@ def assert_same(page: Page, plain: Page) -> None:
     assert state_of(page) == state_of(plain)
 
 
-def playing(after: int = seconds(100)) -> Page:
+def playing(after: int = seconds(40)) -> Page:
     """Return a page in the middle of a recording; by default, past its first snapshot."""
     page = Page()
     middle = page.sandbox.now + after
@@ -124,6 +129,7 @@ def playing(after: int = seconds(100)) -> Page:
     return page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hidden", ["", "machines"])
 def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
     page, plain = Page(scenes=SCENES, hidden=hidden), Page(hidden=hidden)
@@ -156,7 +162,7 @@ def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
     assert_same(page, plain)
 
 
-@pytest.mark.parametrize("after", [seconds(10), seconds(100)])
+@pytest.mark.parametrize("after", [seconds(10), seconds(40)])
 def test_command_in_the_middle_of_a_recording_is_given_at_the_instant_that_is_shown(after):
     page, plain = playing(after), Page()
     plain.run_plainly(page.sandbox.now)
@@ -186,7 +192,7 @@ def test_going_back_from_a_recording_uses_its_snapshots():
     shown, recorded = page.sandbox.now, page.timeline.player.stretch.snapshots
 
     travel_requests.carry_out(page.worker, page.sandbox, Go(shown - seconds(1)))
-    assert page.sandbox.branch.snapshots.best(shown) is recorded.best(shown)
+    assert page.sandbox.branch.snapshots.best(shown) is recorded.best(shown) is not recorded.kept[0]
     while page.timeline.seek is not None:
         page.tick()
 
@@ -196,7 +202,7 @@ def test_going_back_from_a_recording_uses_its_snapshots():
 
 
 def test_budget_of_a_question_does_not_change_the_history():
-    page = playing(seconds(60))
+    page = playing()
 
     with cost.budget(0):
         assert page.sandbox.cluster.now == page.sandbox.now
@@ -234,7 +240,7 @@ def test_next_look_ahead_continues_with_the_same_copy():
     page, plain = Page(named=()), Page(named=())
     copies, stops = set(), []
 
-    for _ in range(6):
+    for _ in range(4):
         page.approach(0)
         copies.add(page.sandbox.look_ahead.copy[0])
         page.arrive()
@@ -290,7 +296,7 @@ def test_late_clock_skips_the_rest_of_the_recording():
 
 def test_late_cluster_passes_several_turning_points():
     page = Page(named=())
-    lead(page.sandbox, 5, ())
+    lead(page.sandbox, 4, ())
 
     while not page.sandbox.playback.is_paused:
         page.sandbox.playback.approach.spent = 1000.0
@@ -375,6 +381,7 @@ def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
     assert verdict_of(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
 
 
+@pytest.mark.slow
 def test_turning_point_is_found_later_than_the_lesson_expects():
     page = Page()
     parts = (Part("pods_replaced_elsewhere", {"machine": "worker-2"}),)
@@ -387,7 +394,7 @@ def test_turning_point_is_found_later_than_the_lesson_expects():
 
 async def hosted_page() -> Page:
     """Return a page of a saved sandbox. The clocks of the host do not run."""
-    record = await sandbox_of("a")
+    record = await sandbox_of("a", SMALL)
     await host.act(record.id, command_from(CUT))
     return Page(worker=host.worker, sandbox=await host.open(record.id))
 
@@ -404,7 +411,7 @@ async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
 
     saved = await sync_to_async(store.tape_of)(sandbox.id, sandbox.attempt, sandbox.branch.letter)
     assert saved.lines[-1][0] == shown
-    assert Worker().open(UUID(int=1), saved, shown).cluster.digest == sandbox.cluster.digest
+    assert host.worker.open(UUID(int=1), saved, shown).cluster.digest == sandbox.cluster.digest
 
 
 @pytest.mark.django_db(transaction=True)

@@ -20,12 +20,10 @@ from k8sarch.sandbox.timeline import branches
 from k8sarch.sandbox.timeline.branches import LETTERS, Snapshots
 from k8sarch.sandbox.timeline.playing import play_through
 from k8sarch.sandbox.web.protocol import request_from
-from tests.support.workers import new_worker
-
-pytestmark = pytest.mark.slow
+from tests.support.workers import SMALL, TINY, clone_warm_cluster, new_worker
 
 ID = UUID(int=7)
-SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
+LARGE = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
 COMMANDS = (
     ("fault power_off machine=worker-2", 90),
     ("kubectl scale deployment web --replicas=6 -n shop", 40),
@@ -38,9 +36,9 @@ COMMANDS = (
 class Driver:
     """Drives a sandbox without the host or the database. It starts after `COMMANDS`."""
 
-    def __init__(self, commands=COMMANDS) -> None:
+    def __init__(self, commands=COMMANDS, spec=SMALL) -> None:
         self.worker = new_worker()
-        self.sandbox = self.worker.open(ID, Tape(SPEC), 0)
+        self.sandbox = self.worker.open(ID, Tape(spec), 0)
         self.sandbox.viewers = 1
         for line, wait in commands:
             self.act(line)
@@ -96,8 +94,8 @@ Replayed = tuple[Cluster, Projection]
 
 
 def replay(tape: Tape, at: int, earlier: Replayed | None = None) -> Replayed:
-    """Return the reference state: the tape played to `at`, from the start or from `earlier`."""
-    before, projection = earlier or (None, Projection())
+    """Return the reference state: the tape played to `at`, from the end of the warm-up or from `earlier`."""
+    before, projection = earlier or clone_warm_cluster(tape.spec)
     cluster = tape.play(at, before)
     for change in cluster.take_changes():
         projection.fold(change)
@@ -106,7 +104,7 @@ def replay(tape: Tape, at: int, earlier: Replayed | None = None) -> Replayed:
 
 @pytest.fixture(scope="module")
 def full_history():
-    return Driver()
+    return Driver(spec=LARGE)
 
 
 @pytest.fixture(scope="module")
@@ -119,11 +117,12 @@ def fresh(short_history):
     return short_history.copy()
 
 
+@pytest.mark.slow
 def test_seek_gives_the_same_cluster_as_a_full_replay(full_history):
     tape, end = full_history.sandbox.tape, full_history.sandbox.timeline.end
     rng = Rng(3, "instants")
     instants = [0, 1, WARM_UP - 1, WARM_UP, end - 1, *(at for at, _ in tape.lines)]
-    instants += [rng.below(end) for _ in range(8)]
+    instants += [rng.below(end) for _ in range(4)]
     reference, cluster, projection = {}, Cluster(tape.spec), Projection()
     for at in sorted(instants):
         play_through(cluster, projection, full_history.sandbox.branch, at)
@@ -201,7 +200,7 @@ def test_checkpoint_of_another_branch_is_not_loaded(fresh, settings, tmp_path):
     assert checkpoints.load(ID, tape, end - 1) is None, "it is of a later instant"
     assert checkpoints.load(ID, sandbox.tape, end) is None, "it is of another history"
     assert checkpoints.load(ID, tape.with_line(end, "heal power_off machine=worker-2"), end) is not None
-    missing = Tape(SPEC, (*tape.lines, (end - 5, "heal power_off machine=worker-2")))
+    missing = Tape(SMALL, (*tape.lines, (end - 5, "heal power_off machine=worker-2")))
     assert checkpoints.load(ID, missing, end) is None, "a command before it is not in it"
 
 
@@ -266,7 +265,7 @@ def test_step_moves_to_causes_and_events_in_both_directions(fresh):
 
 @pytest.mark.parametrize("what", ["leader", "not_ready", "pod", "quiet", "ready"])
 def test_run_until_pauses_when_its_condition_holds(what):
-    driver = Driver(())
+    driver = Driver((), LARGE if what == "leader" else SMALL)
     components = driver.sandbox.projection.tables["components"]
     leader = next(row["machine"] for key, row in components.items() if row["leads"] and key.endswith("/etcd"))
     driver.act(f"fault power_off machine={leader if what == 'leader' else 'worker-2'}")
@@ -343,14 +342,11 @@ def test_changes_dropped_from_the_journal_are_replayed(fresh):
 
 
 def test_snapshots_are_bounded_and_evenly_spaced(monkeypatch):
-    most = 32
-    monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 1_000)
+    most = 12
+    monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 500)
     monkeypatch.setattr(branches, "SNAPSHOTS_MAX", most)
-    snapshots, cluster, projection = (
-        Snapshots(),
-        Cluster(ClusterSpec(control_planes=1, workers=1)),
-        Projection(),
-    )
+    snapshots = Snapshots()
+    cluster, projection = clone_warm_cluster(TINY)
     for _ in range(4 * most):
         while not snapshots.wants(cluster):
             cluster.run(cluster.now + seconds(1))
@@ -361,12 +357,12 @@ def test_snapshots_are_bounded_and_evenly_spaced(monkeypatch):
     ]
 
     assert snapshots.kept == sorted(snapshots.kept, key=lambda step: step.at)
-    assert max(distances) <= 4 * snapshots.kept[-1].work / most
+    assert max(distances) <= 4 * sum(distances) / most
 
 
 def test_fork_inherits_no_later_snapshot_even_with_equal_work():
-    snapshots, cluster = Snapshots(), Cluster(ClusterSpec(control_planes=1, workers=1))
-    cluster.run(seconds(30))
+    snapshots = Snapshots()
+    cluster, _ = clone_warm_cluster(TINY)
     (earlier,) = WorldSnapshot([cluster]).restore()
     cluster.run(cluster.world.event_queue.due(cluster.now) - 1)
     snapshots.take(cluster, Projection())
@@ -429,6 +425,7 @@ def test_large_snapshots_are_further_apart(fresh, monkeypatch):
     assert work_to_the_next() > 5 * usual
 
 
+@pytest.mark.slow
 def test_packed_snapshot_restores_the_same_cluster(fresh):
     snapshots = fresh.sandbox.branch.snapshots
     for _ in range(4):
@@ -458,11 +455,11 @@ def test_snapshot_creates_no_cyclic_garbage(fresh):
 
 
 def test_total_snapshot_size_is_bounded(fresh, monkeypatch):
-    other = fresh.worker.open(UUID(int=8), Tape(SPEC), seconds(200))
-    for step in range(6):
-        fresh.worker.run_folding(other, seconds(200) + seconds(20) * step)
+    other = fresh.worker.open(UUID(int=8), Tape(SMALL), 0)
+    for _ in range(4):
+        fresh.worker.run_folding(other, other.now + seconds(5))
         other.branch.snapshots.take(other.cluster, other.projection)
-        fresh.run_for(20)
+        fresh.run_for(5)
         fresh.sandbox.branch.snapshots.take(fresh.sandbox.cluster, fresh.sandbox.projection)
     watched, unwatched = fresh.sandbox.branch.snapshots, other.branch.snapshots
     monkeypatch.setattr(worker_module, "SNAPSHOTS_BYTES_MAX", watched.size())

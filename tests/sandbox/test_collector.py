@@ -7,7 +7,6 @@ import weakref
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.engine import collector
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.host import Host
@@ -16,6 +15,7 @@ from k8sarch.sandbox.limits import CLOSED_MAX, COLLECTIONS_MAX, COLLECTIONS_WHEN
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from tests.support.patience import PATIENCE
+from tests.support.workers import TINY
 
 
 class Cycle:
@@ -36,10 +36,10 @@ def frozen_cycle() -> weakref.ref:
     ("collections", "closed", "is_idle", "is_gone"),
     [
         (COLLECTIONS_WHEN_IDLE - 1, 0, True, False),
-        (COLLECTIONS_WHEN_IDLE, 0, True, True),
+        pytest.param(COLLECTIONS_WHEN_IDLE, 0, True, True, marks=pytest.mark.slow),
         (COLLECTIONS_WHEN_IDLE, CLOSED_MAX - 1, False, False),
-        (0, CLOSED_MAX, False, True),
-        (COLLECTIONS_MAX, 0, False, True),
+        pytest.param(0, CLOSED_MAX, False, True, marks=pytest.mark.slow),
+        pytest.param(COLLECTIONS_MAX, 0, False, True, marks=pytest.mark.slow),
     ],
 )
 def test_full_collection_runs_when_idle_or_over_a_limit(monkeypatch, collections, closed, is_idle, is_gone):
@@ -60,12 +60,11 @@ def test_full_collection_runs_when_idle_or_over_a_limit(monkeypatch, collections
     )
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
     host = Host()
-    record = await sync_to_async(store.create)(
-        owner="a", kind=SandboxRecord.OWN, name="x", spec=ClusterSpec(workers=1, zones=1)
-    )
+    record = await sync_to_async(store.create)(owner="a", kind=SandboxRecord.OWN, name="x", spec=TINY)
     gc.unfreeze()
     sandbox = await host.open(record.id)
     young = {id(each) for index in range(3) for each in gc.get_objects(generation=index)}

@@ -14,7 +14,7 @@ from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import store
 from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 ETCD = {"do": "component_view", "level": "messages", "of": "components/cp-2/etcd"}
 
 
@@ -104,57 +104,61 @@ async def test_view_is_refused_before_hello():
         assert "hello" in (await viewer.receive("error"))["message"]
 
 
-@pytest.mark.parametrize(
-    "fields",
-    [
-        {},
-        {"level": "messages"},
-        {"level": "inside", "of": "components/cp-1/etcd"},
-        {"level": ["messages"], "of": "components/cp-1/etcd"},
-        {"level": "messages", "of": 7},
-        {"level": "messages", "of": "components/cp-9/etcd"},
-        {"level": "messages", "of": "components/cp-1/sshd"},
-        {"level": "messages", "of": "components/cp-1/__class__"},
-        {"level": "messages", "of": "components/cp-1/etcd/../../x"},
-        {"level": "messages", "of": "components/../etcd"},
-        {"level": "messages", "of": "components"},
-        {"level": "messages", "of": "links/cp-1|cp-9"},
-        {"level": "messages", "of": "links/cp-1|cp-1"},
-        {"level": "messages", "of": "links/cp-1|cp-2|cp-3"},
-        {"level": "messages", "of": "links/"},
-        {"level": "messages", "of": "pods/shop/web-1"},
-        {"level": "messages", "of": "x" * 301},
-        {"level": "messages", "of": "components/cp-1/etcd", "between": "cp-1/etcd"},
-        {"level": "messages", "of": "components/cp-1/etcd", "between": ["cp-1/etcd"] * (LIFELINES_MAX + 1)},
-        {"level": "messages", "of": "components/cp-1/etcd", "between": ["cp-9/etcd"]},
-        {"level": "messages", "of": "components/cp-1/etcd", "between": [["cp-1/etcd"]]},
-        {"level": "messages", "of": "components/cp-1/etcd", "kinds": [{}]},
-        {"level": "messages", "of": "services/shop/web"},
-    ],
-)
-async def test_invalid_view_is_refused_and_the_previous_view_stays(fields):
+INVALID_VIEWS = [
+    {},
+    {"level": "messages"},
+    {"level": "inside", "of": "components/cp-1/etcd"},
+    {"level": ["messages"], "of": "components/cp-1/etcd"},
+    {"level": "messages", "of": 7},
+    {"level": "messages", "of": "components/cp-9/etcd"},
+    {"level": "messages", "of": "components/cp-1/sshd"},
+    {"level": "messages", "of": "components/cp-1/__class__"},
+    {"level": "messages", "of": "components/cp-1/etcd/../../x"},
+    {"level": "messages", "of": "components/../etcd"},
+    {"level": "messages", "of": "components"},
+    {"level": "messages", "of": "links/cp-1|cp-9"},
+    {"level": "messages", "of": "links/cp-1|cp-1"},
+    {"level": "messages", "of": "links/cp-1|cp-2|cp-3"},
+    {"level": "messages", "of": "links/"},
+    {"level": "messages", "of": "pods/shop/web-1"},
+    {"level": "messages", "of": "x" * 301},
+    {"level": "messages", "of": "components/cp-1/etcd", "between": "cp-1/etcd"},
+    {"level": "messages", "of": "components/cp-1/etcd", "between": ["cp-1/etcd"] * (LIFELINES_MAX + 1)},
+    {"level": "messages", "of": "components/cp-1/etcd", "between": ["cp-9/etcd"]},
+    {"level": "messages", "of": "components/cp-1/etcd", "between": [["cp-1/etcd"]]},
+    {"level": "messages", "of": "components/cp-1/etcd", "kinds": [{}]},
+    {"level": "messages", "of": "services/shop/web"},
+]
+
+
+async def test_invalid_view_is_refused_and_the_previous_view_stays():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await send_hello(viewer)
         await viewer.send(ETCD)
         await viewer.receive("component_view")
-        await viewer.send({"do": "component_view", **fields})
-        error = await viewer.receive("error")
-        still = await viewer.receive("component_view")
+        opened = list(host.views.opened[record.id])
+        for fields in INVALID_VIEWS:
+            await viewer.send({"do": "component_view", **fields})
+            error = await viewer.receive("error")
 
-    assert error["message"].rstrip().endswith(".")
-    assert still["of"] == "components/cp-2/etcd"
+            assert error["message"].rstrip().endswith("."), fields
+            assert "a second" not in error["message"] and "Too many" not in error["message"], fields
+            assert list(host.views.opened[record.id]) == opened, fields
+
+        assert (await viewer.receive("component_view"))["of"] == "components/cp-2/etcd"
 
 
-@pytest.mark.parametrize("name", ["", "x", "²:a:b:0", "9" * 40, "1:a:b:0"])
-async def test_unknown_message_is_reported_as_absent(name):
+async def test_unknown_message_is_reported_as_absent():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await send_hello(viewer)
-        await viewer.send({"do": "component_view", "level": "bytes", "of": f"message/{name}"})
-        response = await viewer.receive("component_view")
+        for name in ("", "x", "²:a:b:0", "9" * 40, "1:a:b:0"):
+            await viewer.send({"do": "component_view", "level": "bytes", "of": f"message/{name}"})
+            while (response := await viewer.receive("component_view"))["of"] != f"message/{name}":
+                pass
 
-    assert response["view"]["absent"]
+            assert response["view"]["absent"], name
 
 
 async def test_view_requests_are_rate_limited():

@@ -17,15 +17,16 @@ from k8sarch.sandbox.requests import Go, Live, ToBranch
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, Snapshots
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.workers import SMALL
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
 SECOND = 1_000_000
 
 
 async def sandbox_after(*commands: tuple[int, str], until: int) -> SandboxRecord:
     """Create a learner's sandbox, give the commands (second, line) and run it to the second `until`."""
-    record = await sandbox_of("learner")
+    record = await sandbox_of("learner", SMALL)
     sandbox = await host.open(record.id)
     for at, line in commands:
         host.worker.run_folding(sandbox, at * SECOND)

@@ -14,7 +14,6 @@ from k8sarch.sandbox.engine.connection import HIDDEN, MAP, Connection
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.views import Views
-from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import ShowScene
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
@@ -100,7 +99,7 @@ def test_scene_of_a_hidden_tab_is_computed_when_the_tab_is_shown():
 @pytest.mark.django_db(transaction=True)
 async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and_then(monkeypatch):
     monkeypatch.setattr(saving, "USED_PERIOD", float("inf"))
-    record, worker = await sandbox_of("a"), Worker()
+    record, worker = await sandbox_of("a"), host.worker
     _, sandbox = paused(worker, worker.open(record.id, Tape(spec_from(record.spec)), 0))
     saver = saving.Saver(worker)
 

@@ -19,6 +19,7 @@ from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, style_of
 from k8sarch.sandbox.projection.projection import Projection
 from tests.sandbox.test_pages import FORM
+from tests.support.workers import clone_warm_cluster
 
 SVG = "{http://www.w3.org/2000/svg}"
 
@@ -31,7 +32,7 @@ def shop() -> tuple[Cluster, Projection]:
 
 def at(seconds: int, *commands: tuple[int, str]) -> tuple[Cluster, Projection]:
     """Return a shop and its projection after the commands, each (second, line)."""
-    cluster, projection = Cluster(ClusterSpec(seed=7)), Projection()
+    cluster, projection = clone_warm_cluster(ClusterSpec(seed=7))
     for second, line in commands:
         cluster.run(second * 1_000_000)
         cluster.execute(command_from(line))
@@ -129,17 +130,18 @@ def test_apps_have_distinct_shapes(shop):
 @pytest.fixture
 def opened():
     client = Client()
-    client.post("/sandboxes/", FORM)
+    client.post("/sandboxes/", FORM | {"control_planes": "1", "workers": "2", "zones": "1", "seed": "1"})
     return client, SandboxRecord.objects.get()
 
 
 @pytest.mark.django_db(transaction=True)
 def test_drawing_pages_require_the_right_to_watch(opened):
     client, record = opened
-    url = f"/sandboxes/{record.id}/graph/?of=nodes/worker-1"
+    url = f"/sandboxes/{record.id}/graph/"
 
-    assert client.get(url).status_code == 200
+    assert b"Name an object" in client.get(url).content
     assert Client().get(url).status_code == 404
+    assert Client().get(url, {"of": "nodes/worker-1"}).status_code == 404
     assert client.post(url).status_code == 405
     assert client.get(f"/sandboxes/{uuid4()}/graph/").status_code == 404
 

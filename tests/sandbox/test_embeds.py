@@ -11,13 +11,14 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web import open_sockets
 from tests.sandbox.test_host import Viewer, cookie_of
-from tests.sandbox.test_moments import create_moment
+from tests.sandbox.test_moments import NOTICED, create_moment
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 
 
+@pytest.mark.slow
 async def test_recording_leads_from_before_the_fault_to_the_recovery():
-    moment = await create_moment()
+    moment = await create_moment(until=NOTICED)
     size, url = moment.size, f"/moments/{moments.token_of(moment)}/embed/recording/"
 
     while (response := await AsyncClient().get(url)).status_code == 202:
@@ -34,7 +35,7 @@ async def test_recording_leads_from_before_the_fault_to_the_recovery():
 
 
 async def test_live_cluster_belongs_to_the_visit_and_not_to_the_session():
-    moment = await create_moment(until=40_000_000)
+    moment = await create_moment()
     url = f"/moments/{moments.token_of(moment)}/embed/"
     unasked = await AsyncClient().get(f"{url}live/", headers={"Sec-Fetch-Site": "cross-site"})
     assert unasked["Location"] == url

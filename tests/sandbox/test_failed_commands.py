@@ -19,7 +19,12 @@ from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 FIRST = "kubectl scale deployment web --replicas=4 -n shop"
-DEFECTS = ["raises", "raises-later", "raises-in-projection", "never-ends"]
+DEFECTS = [
+    "raises",
+    "raises-later",
+    "raises-in-projection",
+    pytest.param("never-ends", marks=pytest.mark.slow),
+]
 
 
 @pytest.fixture(autouse=True)

@@ -7,8 +7,6 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
-import pytest
-
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
@@ -20,8 +18,7 @@ from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.projection.reading import answer_to
 from k8sarch.sandbox.requests import ComponentView, Read, ShowScene
-
-pytestmark = pytest.mark.slow
+from tests.support.workers import new_worker
 
 POWER = "fault power_off machine=worker-2"
 CABLE = "fault isolate machine=worker-2"
@@ -42,7 +39,7 @@ REFERENCES = (
 
 def opened(cause: str) -> tuple[Worker, Sandbox]:
     """Open a watched sandbox one second after `cause`."""
-    worker = Worker()
+    worker = new_worker()
     spec = ClusterSpec(seed=61, hidden="machines", past=(f"@29s {cause}",))
     sandbox = worker.open(UUID(int=1), Tape(spec), 0)
     sandbox.viewers = 1

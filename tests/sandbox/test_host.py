@@ -14,7 +14,6 @@ from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec
 from k8sarch.sandbox.engine import questions, saving, slicer, worker
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.saving import place_of
-from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import COMMANDS_BURST
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
@@ -26,9 +25,11 @@ from k8sarch.sandbox.web.consumers import GONE
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
+from tests.support.workers import SMALL
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 ORIGIN = [(b"origin", b"http://testserver"), (b"host", b"testserver")]
+SPEC = ClusterSpec(workers=2, zones=1)
 
 
 class Viewer:
@@ -78,10 +79,8 @@ def cookie_of(owner: str) -> str:
     return f"k8sarch_session={session.session_key}"
 
 
-async def sandbox_of(owner: str) -> SandboxRecord:
-    return await sync_to_async(store.create)(
-        owner=owner, kind=SandboxRecord.OWN, name="x", spec=ClusterSpec(workers=2, zones=1)
-    )
+async def sandbox_of(owner: str, spec: ClusterSpec = SPEC) -> SandboxRecord:
+    return await sync_to_async(store.create)(owner=owner, kind=SandboxRecord.OWN, name="x", spec=spec)
 
 
 async def test_command_is_saved_and_shown_in_the_projection():
@@ -402,17 +401,18 @@ async def test_fork_above_the_limit_per_attempt_is_refused(monkeypatch):
     assert sandbox.branch.letter == "B" and list(sandbox.timeline.branches) == ["A", "B"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("error", "logged"),
     [(ValueError("a bug"), "restarting it"), (OSError("the disk is full"), "cannot save the clocks")],
 )
 async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, logged):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.RESTART_DELAY", 0)
+    monkeypatch.setattr("k8sarch.sandbox.engine.host.CLOCK_PERIOD", 0.1)
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
+        await viewer.send({"do": "attend", "level": "closer"})  # which gets frames without delay
         once = iter([error])
 
         def refused(_places, **_options) -> None:
@@ -422,17 +422,19 @@ async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, logged)
         monkeypatch.setattr(store, "remember_places", refused)
         while not caplog.records:
             await viewer.receive("frame")
-        frames = [await viewer.receive("frame") for _ in range(3)]
+        failed_at = host.worker.sandboxes[record.id].now
+        while (await viewer.receive("frame"))["at"] <= failed_at + 200_000:
+            pass
 
-    assert logged in caplog.text and frames[-1]["at"] > frames[0]["at"]
+    assert logged in caplog.text
 
 
 async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypatch):
     monkeypatch.setattr(worker, "OLDER_PERIOD", float("inf"))  # between two such plays
-    record = await sandbox_of("a")
+    record = await sandbox_of("a", SMALL)
     sandbox = await host.open(record.id)
     await host.act(record.id, command_from("fault power_off machine=worker-2"))
-    host.worker.run_folding(sandbox, sandbox.cluster.now + 120_000_000)
+    host.worker.run_folding(sandbox, sandbox.cluster.now + 60_000_000)
     kept = sandbox.cluster.world.journal.kept
     answer = host.worker.because(sandbox, "nodes/worker-2")
     for number in [number for number in kept if number < answer["links"][0]["number"]]:  # as after hours
@@ -547,7 +549,7 @@ async def test_stopped_sandbox_gets_no_checkpoint():
 
 async def test_positions_are_saved_less_often_under_load(monkeypatch):
     monkeypatch.setattr(saving, "CLOCKS_SAVED", 1)
-    crowd = Worker()
+    crowd = host.worker
     for record in [await sandbox_of(owner) for owner in "abcde"]:
         crowd.open(record.id, Tape(spec_from(record.spec)), 0).viewers = 1
     fast, left, *_ = crowd.sandboxes.values()

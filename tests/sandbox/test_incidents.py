@@ -5,8 +5,9 @@ import pytest
 from k8sarch.sandbox.checks import Incident, Part
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.web.trial import Trial
+from tests.support.workers import SMALL
 
-SPEC = {"seed": 7}
+SPEC = SMALL.plain()
 INSPECT = "kubectl get pods -n shop"
 REPAIR = "kubectl scale deployment/web --replicas=4 -n shop"
 FOUR_PODS = Part(

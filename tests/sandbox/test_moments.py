@@ -27,9 +27,22 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.protocol import request_from
 from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
+from tests.support.workers import SMALL, TINY
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CUT = "fault power_off machine=worker-2"
+NOTICED = 90_000_000  # by this instant, the cluster has noticed the power cut
+
+
+@pytest.fixture(autouse=True)
+def few_answers(monkeypatch):
+    """The answers about all things take most of the time of saving a moment."""
+    monkeypatch.setattr(moments, "MOMENT_ANSWERS_MAX", 3)
+
+
+@pytest.fixture
+def all_answers(few_answers, monkeypatch):
+    monkeypatch.setattr(moments, "MOMENT_ANSWERS_MAX", limits.MOMENT_ANSWERS_MAX)
 
 
 async def client_of(owner: str) -> AsyncClient:
@@ -40,17 +53,13 @@ async def client_of(owner: str) -> AsyncClient:
     return client
 
 
-async def create_moment(
-    owner: str = "a", of: str | None = "nodes/worker-2", until: int = 120_000_000
-) -> Moment:
-    """Save a moment of a small cluster in which worker-2 lost its power at 30 s."""
-    record = await sync_to_async(store.create)(
-        owner=owner, kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
-    )
+async def create_moment(*, until: int = 31_000_000) -> Moment:
+    """Save a moment of the owner "a", in a small cluster in which worker-2 lost its power at 30 s."""
+    record = await sandbox_of("a", SMALL)
     sandbox = await host.open(record.id)
     await host.act(record.id, command_from(CUT))
     host.worker.run_folding(sandbox, until)
-    return await engine_moments.keep(host, record.id, owner, of)
+    return await engine_moments.keep(host, record.id, "a", "nodes/worker-2")
 
 
 async def test_moment_link_is_public_and_embeddable():
@@ -81,7 +90,7 @@ async def test_hidden_cluster_cannot_be_shared_until_revealed():
         owner="a",
         kind=SandboxRecord.OWN,
         name="Mine",
-        spec=ClusterSpec(workers=2, zones=1, hidden="machines"),
+        spec=ClusterSpec(control_planes=1, workers=1, app="none", hidden="machines"),
     )
     with pytest.raises(Hidden, match="what the lesson hides"):
         await engine_moments.keep(host, record.id, "a", None)
@@ -92,8 +101,8 @@ async def test_hidden_cluster_cannot_be_shared_until_revealed():
     assert await engine_moments.keep(host, record.id, "a", None)
 
 
-async def test_moment_stores_causal_chains_for_pods_and_machines():
-    moment = await create_moment()
+async def test_moment_stores_causal_chains_for_pods_and_machines(all_answers):
+    moment = await create_moment(until=NOTICED)
     still = moments.shown_of(moment)
     walk = still["because"]
     answer = walk["answers"]["nodes/worker-2"]
@@ -115,17 +124,17 @@ async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
     moment = await create_moment()
     before = moments.shown_of(moment)
     sandbox = host.worker.sandboxes[moment.sandbox]
-    host.worker.run_folding(sandbox, 300_000_000)
+    host.worker.run_folding(sandbox, 40_000_000)
     await sync_to_async(store.delete)(moment.sandbox)
     await host.lifecycle.close_deleted(moment.sandbox)
 
     again = await sync_to_async(moments.found)(moments.token_of(moment))
 
-    assert moments.shown_of(again) == before and before["projection"]["at"] == 120_000_000
+    assert moments.shown_of(again) == before and before["projection"]["at"] == 31_000_000
 
 
 async def test_moment_records_the_shown_instant_and_branch():
-    moment = await create_moment()
+    moment = await create_moment(until=NOTICED)
     sandbox = host.worker.sandboxes[moment.sandbox]
     await host.travel(moment.sandbox, Go(80_000_000))
     while sandbox.timeline.seek is not None:
@@ -146,16 +155,14 @@ async def test_moment_records_the_shown_instant_and_branch():
     assert [past.outcome, fork.outcome] == [{"same": True}, {"same": True}]
 
 
-@pytest.mark.parametrize(
-    "damage", [lambda token: token[:-1], lambda token: "0" * 32 + token[32:], lambda token: token[:32]]
-)
-async def test_damaged_token_returns_404(damage):
+async def test_damaged_token_returns_404():
     token = moments.token_of(await create_moment())
     client = AsyncClient()
 
-    for place in ("", "embed/", "tape/"):
-        assert (await client.get(f"/moments/{damage(token)}/{place}")).status_code == 404
-    assert (await client.post(f"/moments/{damage(token)}/play/")).status_code == 404
+    for damaged in (token[:-1], "0" * 32 + token[32:], token[:32]):
+        for place in ("", "embed/", "tape/"):
+            assert (await client.get(f"/moments/{damaged}/{place}")).status_code == 404
+        assert (await client.post(f"/moments/{damaged}/play/")).status_code == 404
 
 
 async def test_replay_of_a_moment_is_reported_as_identical():
@@ -188,7 +195,7 @@ async def test_replay_reports_the_first_differing_change():
 
 async def test_replay_of_a_refused_tape_reports_the_reason():
     moment = await create_moment()
-    moment.lines = [[40_000_000, "fault power_off machine=worker-9"]]
+    moment.lines = [[1_000_000, "fault power_off machine=worker-9"]]
     await moment.asave()
     url = f"/moments/{moments.token_of(moment)}/"
     client = AsyncClient()
@@ -245,6 +252,7 @@ async def test_continuing_a_moment_opens_an_independent_paused_sandbox():
     assert len(host.worker.sandboxes[moment.sandbox].tape.lines) == 1
 
 
+@pytest.mark.slow
 async def test_continuing_a_moment_respects_the_sandbox_limit():
     moment = await create_moment()
     client = await client_of("b")
@@ -261,10 +269,11 @@ async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
     monkeypatch.setattr(engine_moments, "MOMENT_ANSWERS_SECONDS", 0.0)
     short = await engine_moments.keep(host, moment.sandbox, "a", None)
 
+    assert len(moments.shown_of(moment)["because"]["answers"]) == moments.MOMENT_ANSWERS_MAX
     assert len(moments.shown_of(short)["because"]["answers"]) == 1
 
 
-async def test_moment_without_a_selection_replays_no_history():
+async def test_moment_without_a_selection_replays_no_history(all_answers):
     moment = await create_moment()
     host.worker.sandboxes[moment.sandbox].cluster.world.journal.forget()
 
@@ -340,10 +349,10 @@ async def test_oversized_moment_is_refused_and_releases_the_sandbox(monkeypatch)
     assert not any(sandbox.is_saving for sandbox in host.worker.sandboxes.values())
 
 
-async def test_large_moment_drops_answers_but_keeps_the_selected_one(monkeypatch):
-    whole = moments.shown_of(await create_moment())
+async def test_large_moment_drops_answers_but_keeps_the_selected_one(all_answers, monkeypatch):
+    whole = moments.shown_of(await create_moment(until=NOTICED))
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(zlib.compress(orjson.dumps(whole))) * 3 // 4)
-    part = moments.shown_of(await create_moment())
+    part = moments.shown_of(await create_moment(until=NOTICED))
 
     assert 0 < len(part["because"]["answers"]) < len(whole["because"]["answers"])
     assert "nodes/worker-2" in part["because"]["answers"]
@@ -363,16 +372,16 @@ async def test_watcher_cannot_create_a_moment(monkeypatch):
     assert not await Moment.objects.aexists()
 
 
-@pytest.mark.parametrize("of", [5, "", "a b", "x" * 301, ["pods"], {"of": 1}, "\0"])
-async def test_moment_with_an_invalid_reference_is_refused(of):
-    record = await sync_to_async(store.create)(
-        owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
-    )
+async def test_moment_with_an_invalid_reference_is_refused():
+    record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
-        await viewer.send(orjson.dumps({"do": "moment", "of": of}).decode())
-        assert "or not valid" in (await viewer.receive("error"))["message"]
+        for of in (5, "", "a b", "x" * 301, ["pods"], {"of": 1}, "\0"):
+            await viewer.send({"do": "moment", "of": of})
+            response = await viewer.receive("error", "moment")
+
+            assert "or not valid" in response.get("message", ""), of
 
 
 async def test_only_the_owner_can_delete_a_moment():
@@ -396,9 +405,10 @@ async def test_moment_forms_require_a_csrf_token():
     assert (await sync_to_async(strict.post)("/sandboxes/bring/")).status_code == 403
 
 
-async def test_replay_of_many_commands_yields_to_other_tasks():
-    lines = tuple((20_000_000 + index * 40_000, "kubectl get pods") for index in range(1_000))
-    play = Play(Tape(ClusterSpec(seed=7, app="none"), lines), 61_000_000, "a")
+async def test_replay_of_many_commands_yields_to_other_tasks(monkeypatch):
+    monkeypatch.setattr(replays, "SLICE", 0.001)
+    lines = tuple((20_000_000 + index * 40_000, "kubectl get pods") for index in range(200))
+    play = Play(Tape(TINY, lines), 29_000_000, "a")
     turns = set()
 
     async def others() -> None:

@@ -4,8 +4,7 @@ from typing import Any, get_type_hints
 
 import orjson
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
-from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.cluster import ClusterSpec, command_from, seconds
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import told
 from k8sarch.sandbox.projection.why import because, caused
@@ -19,6 +18,7 @@ from tests.sandbox.protocol_types import (
     typescript,
 )
 from tests.support.servers import ROOT
+from tests.support.workers import clone_warm_cluster
 
 DECLARATIONS = ROOT / "static" / "js" / "sandbox" / "connection" / "protocol.d.ts"
 HEADER = """\
@@ -72,7 +72,8 @@ def test_documented_requests_match_their_types():
 
 
 def test_rows_and_causes_match_their_types():
-    cluster, projection, timers = Cluster(ClusterSpec(seed=7)), Projection(), Timers()
+    cluster, projection = clone_warm_cluster(ClusterSpec(seed=7))
+    timers = Timers()
     found = set()
     for line in (
         "kubectl delete pod -l app=web -n shop",

@@ -7,7 +7,7 @@ from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.host import host
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CLOCK = {"do": "scene", "name": "clock", "focus": "pods/shop/*"}
 
 

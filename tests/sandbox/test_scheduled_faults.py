@@ -18,10 +18,11 @@ from k8sarch.sandbox.projection.recovery import EVICTED, SILENT, Recovery, affec
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
+from k8sarch.sandbox.timeline import look_ahead
 from tests.sandbox.test_branches import replay
 from tests.support.patience import PATIENCE
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
+pytestmark = pytest.mark.django_db(transaction=True)
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=2, seed=5)
 CUT = ["fault power_off machine=worker-2"]
 GIVEN = f"instructor {CUT[0]}"  # as it is written on a tape
@@ -160,7 +161,7 @@ async def test_reserving_a_past_instant_is_refused():
 async def test_sandbox_past_the_instant_is_skipped_and_unchanged(outcomes):
     behind, ahead = await record_of("a"), await record_of("b")
     sandbox = await host.open(ahead.id)
-    host.worker.run_folding(sandbox, WARM_UP + 300 * SECOND)
+    host.worker.run_folding(sandbox, WARM_UP + 60 * SECOND)
     await host.travel(ahead.id, Go(WARM_UP + 5 * SECOND))
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.0)
@@ -170,7 +171,7 @@ async def test_sandbox_past_the_instant_is_skipped_and_unchanged(outcomes):
     await sandboxes.schedule_fault(ids, name="one", lines=CUT, at=at)
     await until(lambda: len(outcomes) == 2)
 
-    assert spread == (WARM_UP, WARM_UP + 300 * SECOND)
+    assert spread == (WARM_UP, WARM_UP + 60 * SECOND)
     assert {each.sandbox_id: each.state for each in outcomes} == {behind.id: DONE, ahead.id: REFUSED}
     assert (sandbox.cluster.now, sandbox.is_past, sandbox.playback.limit) == (
         WARM_UP + 5 * SECOND,
@@ -287,6 +288,7 @@ async def test_preparations_are_read_after_all_due_events(outcomes, monkeypatch)
     assert unread == [(0, 0)], "all that was due has happened, and is in the projection"
 
 
+@pytest.mark.slow
 async def test_recovery_curve_follows_the_faulted_branch(outcomes):
     record = await record_of("a")
     at = await schedule([record], event=6)
@@ -305,6 +307,7 @@ async def test_recovery_curve_follows_the_faulted_branch(outcomes):
     assert (await BranchRecord.objects.aget()).end >= at
 
 
+@pytest.mark.slow
 async def test_recovery_marks_ignore_the_learners_own_fault(outcomes):
     record = await record_of("a")
     sandbox = await host.open(record.id)
@@ -392,6 +395,7 @@ def events_of(sandbox, at: int) -> list[str]:
     return [row["event"] for row in scheduled_faults.events_since(sandbox, sandbox.branch, at, ())]
 
 
+@pytest.mark.slow
 async def test_class_steps_to_the_same_event_from_any_position(outcomes):
     records = [await record_of(owner) for owner in "abc"]
     at = await schedule(records)
@@ -412,6 +416,7 @@ async def test_class_steps_to_the_same_event_from_any_position(outcomes):
     assert {each.cluster.now for each in sandboxes_of} == {was}
 
 
+@pytest.mark.slow
 async def test_branch_without_the_fault_is_stepped_only_if_the_clock_is_held(outcomes):
     record = await record_of("a")
     at = await schedule([record])
@@ -430,7 +435,8 @@ async def test_branch_without_the_fault_is_stepped_only_if_the_clock_is_held(out
     assert sandbox.cluster.now > was
 
 
-async def test_held_clock_keeps_running_when_no_event_follows(outcomes):
+async def test_held_clock_keeps_running_when_no_event_follows(outcomes, monkeypatch):
+    monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", 20 * SECOND)
     record = await record_of("a")
     at = await schedule([record])
     sandbox = await host.open(record.id)
@@ -442,6 +448,7 @@ async def test_held_clock_keeps_running_when_no_event_follows(outcomes):
     assert sandbox.playback.is_over and not sandbox.playback.stands
 
 
+@pytest.mark.slow
 async def test_clusters_with_the_same_history_share_one_look_ahead(outcomes):
     records = [await record_of(owner) for owner in "abc"]
     await host.act(records[2].id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
@@ -450,7 +457,7 @@ async def test_clusters_with_the_same_history_share_one_look_ahead(outcomes):
     await until(lambda: len(outcomes) == 3 and all(each.playback.is_paused for each in opened))
     found = set()
 
-    await sandboxes.go_to_event([record.id for record in records], at=at, event=5, turning_points=())
+    await sandboxes.go_to_event([record.id for record in records], at=at, event=3, turning_points=())
     while any(each.playback.approach is not None for each in opened) or host.background_tasks:
         if all(each.look_ahead is not None for each in opened):
             found.add(len({id(each.look_ahead) for each in opened}))

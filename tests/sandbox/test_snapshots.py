@@ -13,6 +13,7 @@ from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import SNAPSHOT_SPACING
 from k8sarch.sandbox.timeline import branches, snapshot_file
 from k8sarch.sandbox.timeline.snapshot_file import BLOCK, SnapshotFile, StoredSnapshot
+from tests.support.workers import new_worker
 
 
 @pytest.fixture
@@ -22,8 +23,8 @@ def file(tmp_path, monkeypatch) -> SnapshotFile:
 
 
 def after_four_minutes() -> tuple[Worker, Sandbox]:
-    worker = Worker()
-    sandbox = worker.open(UUID(int=1), Tape(ClusterSpec()), 0)
+    worker = new_worker()
+    sandbox = worker.open(UUID(int=1), Tape(ClusterSpec(seed=7)), 0)
     sandbox.viewers = 1
     worker.tick(0)
     while sandbox.cluster.now < minutes(4):
@@ -58,6 +59,7 @@ def test_snapshots_are_further_apart_where_they_cost_more(monkeypatch, module, l
     assert min(replays(sandbox)[1:]) >= SNAPSHOT_SPACING
 
 
+@pytest.mark.slow
 def test_snapshots_on_disk_take_no_memory_and_restore_correctly(file):
     worker, sandbox = after_four_minutes()
     snapshots = sandbox.branch.snapshots
@@ -66,12 +68,15 @@ def test_snapshots_on_disk_take_no_memory_and_restore_correctly(file):
         snapshot.world = file.store(snapshot.world)
 
     assert len(old) >= 3 and snapshots.size() == first.world.size + newest.world.size
-    for snapshot in reversed(old):
-        at = snapshot.at + seconds(3)
+    reference, digests = worker.open(UUID(int=2), sandbox.tape, 0), {}
+    for snapshot in old:
+        worker.run_folding(reference, snapshot.at + seconds(3))
+        digests[reference.now] = reference.cluster.digest
+    for at in reversed(digests):
         worker.go(sandbox, at)
         while sandbox.timeline.seek is not None:
             worker.run_slice(sandbox, time.perf_counter() + 60)
-        assert sandbox.cluster.digest == worker.open(UUID(int=2), sandbox.tape, at).cluster.digest
+        assert sandbox.cluster.digest == digests[at]
 
 
 def test_blocks_of_a_deleted_snapshot_are_reused(file):

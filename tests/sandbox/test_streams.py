@@ -12,7 +12,6 @@ from k8sarch.cluster import ClusterSpec, Tape, command_from
 from k8sarch.sandbox.engine.connection import CLOSER, HIDDEN, MAP
 from k8sarch.sandbox.engine.frames import frame_of, projection_of
 from k8sarch.sandbox.engine.streams import Streams
-from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
     HIDDEN_PERIOD,
     KEPT_ROWS_MAX,
@@ -23,6 +22,7 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.requests import encoded
 from k8sarch.site.limits import DEFLATE_MEMORY_LEVEL, DEFLATE_WINDOW_BITS
+from tests.support.workers import new_worker
 
 RENEWAL = ["nodes", "worker-1", {"renewed": 5}]
 SERVED = ["visitors", "1", {"end": 2, "served": 5}]
@@ -121,8 +121,9 @@ def test_visitor_errors_and_fast_clocks_are_not_batched(fields, speed):
     assert MAP in levels(streams.due(0.2))
 
 
+@pytest.mark.slow
 def test_idle_page_receives_at_most_100_bytes_per_second():
-    worker, streams = Worker(), Streams()
+    worker, streams = new_worker(), Streams()
     sandbox = worker.open(uuid4(), Tape(ClusterSpec()), 0)
     sandbox.viewers, begun = 1, sandbox.cluster.now
     deflater = zlib.compressobj(wbits=-DEFLATE_WINDOW_BITS, memLevel=DEFLATE_MEMORY_LEVEL)
@@ -182,7 +183,6 @@ ROWS = st.lists(
 )
 
 
-@pytest.mark.slow
 @given(st.lists(ROWS, max_size=8), st.integers(0, 8))
 @settings(max_examples=200)
 def test_merged_frames_and_gaps_give_the_same_projection(patches, cut):
@@ -245,7 +245,7 @@ def test_kubectl_output_is_numbered_and_kept_for_reconnects():
 
 @pytest.mark.parametrize("app", ["shop", "none"])
 def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
-    worker, streams = Worker(), Streams()
+    worker, streams = new_worker(), Streams()
     sandbox = worker.open(uuid4(), Tape(ClusterSpec(seed=7, app=app)), 0)
     sandbox.viewers = 1
     bytes_sent = dict.fromkeys((CLOSER, MAP, HIDDEN), 0)

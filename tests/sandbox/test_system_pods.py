@@ -9,10 +9,8 @@ from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, seco
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.frames import projection_of
 from k8sarch.sandbox.engine.scene_feed import tables_of
-from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.requests import ShowScene
-
-pytestmark = pytest.mark.slow
+from tests.support.workers import new_worker
 
 MANIFEST = "/etc/kubernetes/manifests/kube-scheduler.yaml"
 MOVE = f"ssh cp-1 sudo mv {MANIFEST} /tmp"
@@ -26,7 +24,7 @@ class Page:
     """What a page gets to know about a small cluster."""
 
     def __init__(self, **settings):
-        self.worker = Worker()
+        self.worker = new_worker()
         spec = ClusterSpec(control_planes=1, workers=1, app="none", **settings)
         self.sandbox = self.worker.open(UUID(int=1), Tape(spec), 0)
 

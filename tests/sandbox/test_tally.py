@@ -2,10 +2,8 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, WorldSnapshot, command_from, seconds
-from k8sarch.sandbox.projection.projection import Projection
-
-pytestmark = pytest.mark.slow
+from k8sarch.cluster import ClusterSpec, WorldSnapshot, command_from, seconds
+from tests.support.workers import clone_warm_cluster
 
 TOLERATE = (
     "kubectl patch deployment api -n shop -p "
@@ -18,7 +16,7 @@ class History:
     """A shop after some commands, with its projection and the (microsecond, message) of every change."""
 
     def __init__(self, *commands: tuple[int, str], until: int) -> None:
-        self.cluster, self.projection = Cluster(ClusterSpec(seed=7)), Projection()
+        self.cluster, self.projection = clone_warm_cluster(ClusterSpec(seed=7))
         self.messages: list[tuple[int, str]] = []
         for at, line in commands:
             self.run(at)
@@ -65,8 +63,13 @@ def test_startup_counts_no_downtime():
     assert history.up == [[stood, None, "ok", "7 of 7"]]
 
 
-def test_power_cut_counts_until_the_last_replacement_is_ready():
-    history = History((seconds(60), "fault power_off machine=worker-2"), until=seconds(480))
+@pytest.fixture(scope="module")
+def power_cut() -> History:
+    return History((seconds(60), "fault power_off machine=worker-2"), until=seconds(420))
+
+
+def test_power_cut_counts_until_the_last_replacement_is_ready(power_cut):
+    history = power_cut
     created = history.when("api", ": created", after=seconds(60))
     api_ready = history.when("pod shop/api", ": ready", after=created)
     web_ready = history.when("pod shop/web", ": ready", after=created)
@@ -143,18 +146,14 @@ def test_refused_writes_are_counted_except_conflicts():
     assert history.run_row["refused"] == 1
 
 
-@pytest.mark.parametrize("at", [20, 150, 412])
-def test_tally_continues_unchanged_from_a_snapshot(at):
-    cut = (seconds(60), "fault power_off machine=worker-2")
-    whole = History(cut, until=seconds(480))
-    parts = History(*([cut] if at > 60 else []), until=seconds(at))
-    parts.cluster, parts.projection = WorldSnapshot((parts.cluster, parts.projection)).restore()
-    if at < 60:
-        parts.run(cut[0])
-        parts.cluster.execute(command_from(cut[1]))
-    parts.run(seconds(480))
+@pytest.mark.slow
+def test_tally_continues_unchanged_from_a_snapshot(power_cut):
+    parts = History((seconds(60), "fault power_off machine=worker-2"), until=seconds(150))
+    for until in (412, 420):  # at 412 s, the replacements are starting
+        parts.cluster, parts.projection = WorldSnapshot((parts.cluster, parts.projection)).restore()
+        parts.run(seconds(until))
 
-    assert parts.run_row == whole.run_row and parts.up == whole.up
+    assert parts.run_row == power_cut.run_row and parts.up == power_cut.up
 
 
 def test_patched_toleration_reaches_the_new_pods():

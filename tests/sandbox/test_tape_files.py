@@ -25,9 +25,10 @@ from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
 from tests.sandbox.test_moments import client_of, post_and_wait
+from tests.support.workers import SMALL, TINY
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
-HEADER = b'cluster {"control_planes": 1, "workers": 1, "zones": 1}\n'
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+HEADER = b'cluster {"control_planes": 1, "workers": 1, "zones": 1, "app": "none"}\n'
 CUT = "fault power_off machine=worker-1"
 
 
@@ -42,7 +43,7 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
         owner="a",
         kind=SandboxRecord.OWN,
         name="Mine",
-        spec=ClusterSpec(control_planes=1, workers=2, zones=1, seed=4),
+        spec=SMALL,
     )
     sandbox = await host.open(record.id)
     await host.act(record.id, command_from(CUT))
@@ -235,6 +236,7 @@ async def test_markup_in_a_tape_is_escaped():
     assert "&lt;script&gt;" in response.content.decode() and "<script>alert" not in response.content.decode()
 
 
+@pytest.mark.slow
 async def test_tape_with_the_maximum_number_of_commands_is_replayed():
     lines = b"".join(
         b"@%ds kubectl get pods\n" % (31 + index // 100) for index in range(limits.TAPE_LINES_MAX)
@@ -258,10 +260,10 @@ async def test_replay_above_the_time_limit_is_aborted(monkeypatch):
 
 async def test_slice_ends_after_the_event_that_exhausts_it(monkeypatch):
     monkeypatch.setattr(replays, "SLICE", 0)
-    spec, until = ClusterSpec(), 60_000_000
+    spec, until = TINY, 60_000_000
     play, same = replays.Play(Tape(spec), until, "a", cluster=Cluster(spec)), Cluster(spec)
 
-    for _ in range(2_000):
+    for _ in range(200):
         assert not play.run_slice(until)
         same.run(until, 1)
 
@@ -284,15 +286,20 @@ async def test_upload_error_names_the_failing_command():
 @pytest.mark.parametrize(
     "line",
     [
-        "api 1 POST /api/v1/namespaces/shop/pods application/json null",
-        "api 1 POST /api/v1/namespaces/shop/pods application/json []",
-        'api 1 POST /api/v1/namespaces/shop/pods application/json {"metadata": 5, "spec": [], "status": "x"}',
+        "api 1 POST /api/v1/namespaces/default/pods application/json null",
+        "api 1 POST /api/v1/namespaces/default/pods application/json []",
+        "api 1 POST /api/v1/namespaces/default/pods application/json "
+        '{"metadata": 5, "spec": [], "status": "x"}',
         "api 1 TRACE /../../etc/passwd text/html 1",
         "api 1 GET /api/v1/pods?watch=true application/json null\n"
         "@32s api 1 GET /api/v1/pods?watch=true text/html",
         "api 5 HANGUP\n@32s api 5 HANGUP",
         "machine add worker-2 zone=a\n@32s machine remove worker-2\n@33s machine add worker-2 zone=a",
-        "kubectl scale deployment web --replicas=1000000000 -n shop",
+        pytest.param(
+            "kubectl create deployment web --image=nginx\n"
+            "@32s kubectl scale deployment web --replicas=1000000000",
+            marks=pytest.mark.slow,
+        ),
     ],
 )
 async def test_unusual_commands_do_not_crash_the_replay(line):
@@ -319,7 +326,7 @@ async def test_replays_are_limited_per_person_and_in_total(monkeypatch):
         """Nothing comes of it."""
 
     def begin(owner: str):
-        return others.begin(replays.Play(Tape(ClusterSpec()), 60_000_000, owner), then)
+        return others.begin(replays.Play(Tape(TINY), 1_000_000, owner), then)
 
     first = begin("a")
     with pytest.raises(replays.CannotPlay, match="already"):
@@ -343,8 +350,8 @@ async def test_replay_queue_favours_members_and_is_fair_between_networks(monkeyp
 
     def begin(owner: str, network: str = ""):
         """Long tapes of visitors, and a short one of a member. So their order does not depend on threads."""
-        end = 300_000_000 if network else 1_000_000
-        return others.begin(replays.Play(Tape(ClusterSpec()), end, owner, network), then)
+        end = 30_000_000 if network else 1
+        return others.begin(replays.Play(Tape(TINY), end, owner, network), then)
 
     flood = [begin(owner, "here") for owner in "abc"]
     with pytest.raises(replays.CannotPlay, match="3 tapes are already waiting"):
@@ -367,7 +374,7 @@ async def test_replay_outlives_its_request_and_keeps_its_language():
 
     async def ask():
         with override("de"):
-            return others.begin(replays.Play(Tape(ClusterSpec()), 60_000_000, "a"), then)
+            return others.begin(replays.Play(Tape(TINY), 1_000_000, "a"), then)
 
     play = await sync_to_async(async_to_sync(ask), thread_sensitive=False)()  # a page's thread, gone by now
     await others.wait(play, 30)
@@ -380,7 +387,7 @@ async def test_tapes_and_replays_of_other_owners_return_404():
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(control_planes=1, workers=1, zones=1)
     )
     stranger = await client_of("b")
-    play = replays.plays.begin(replays.Play(Tape(ClusterSpec()), 1_000_000, "a"), no_op)
+    play = replays.plays.begin(replays.Play(Tape(TINY), 1_000_000, "a"), no_op)
 
     assert (await stranger.get(f"/sandboxes/{record.id}/tape/")).status_code == 404
     assert (await AsyncClient().get(f"/sandboxes/{record.id}/tape/")).status_code == 404

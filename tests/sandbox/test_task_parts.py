@@ -6,15 +6,16 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
+from k8sarch.cluster import Tape, command_from, seconds
 from k8sarch.sandbox.checks import Named, Part
 from k8sarch.sandbox.engine import travel_requests, undo
 from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.requests import Go, RequestError
+from k8sarch.sandbox.timeline import look_ahead
 from tests.sandbox.test_copies import SECOND, sandbox_after
-from tests.support.workers import new_worker
+from tests.support.workers import SMALL, new_worker
 
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
 DRAIN = "kubectl drain worker-2 --ignore-daemonsets"
@@ -30,7 +31,7 @@ class Task:
 
     def __init__(self, *parts: Part) -> None:
         self.worker = new_worker()
-        self.sandbox = self.worker.open(UUID(int=1), Tape(ClusterSpec(seed=7)), seconds(40))
+        self.sandbox = self.worker.open(UUID(int=1), Tape(SMALL), seconds(40))
         self.worker.watch_task(self.sandbox, Asked(parts))
 
     def act(self, line: str, wait: int = 0) -> int:
@@ -111,11 +112,11 @@ FOUR_PODS = Part("pods_ready", {"workload": "shop/web", "count": "4"}, answer=(S
 
 
 def test_action_at_the_instant_of_the_previous_part_counts():
-    went_down = Part("recorded", {"fact": "MachineWentDown", "where": {"machine": "worker-3"}})
+    went_down = Part("recorded", {"fact": "MachineWentDown", "where": {"machine": "worker-1"}})
     task = Task(LONG_WAIT[0], went_down)
 
     task.act(CUT)
-    task.act("fault power_off machine=worker-3")
+    task.act("fault power_off machine=worker-1")
 
     assert task.states == ["done", "done"]
 
@@ -163,7 +164,8 @@ def test_overdue_part_without_a_detour_offers_its_start():
     )
 
 
-def test_clock_runs_until_a_part_is_overdue_although_no_turning_point_follows():
+def test_clock_runs_until_a_part_is_overdue_although_no_turning_point_follows(monkeypatch):
+    monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(30))
     task = Task(FOUR_PODS)
     task.sandbox.viewers, task.sandbox.turning_points = 1, (Named("alarm_raised"),)
     task.act("fault switch_off process=scheduler", 1)

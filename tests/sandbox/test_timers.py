@@ -5,25 +5,17 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
+from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
 from k8sarch.explain import ClusterView, TimerWatcher, timers_of
 from k8sarch.sandbox.engine.frames import frame_of
-from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import Timers, routine_rows
-from k8sarch.sandbox.timeline.branches import FIRST, Branch
-from k8sarch.sandbox.timeline.timeline import Timeline
-
-pytestmark = pytest.mark.slow
+from tests.support.workers import new_worker
 
 
 def sandbox_at(at: int, *commands: tuple[int, str]) -> Sandbox:
     """Return a shop at `at` seconds, after the commands, each (second, line)."""
-    spec = ClusterSpec(seed=7)
-    sandbox = Sandbox(
-        UUID(int=1), Timeline(Branch(FIRST, Tape(spec)), Cluster(spec), Projection()), Playback(0)
-    )
+    sandbox = new_worker().open(UUID(int=1), Tape(ClusterSpec(seed=7)), 0)
     for second, line in commands:
         run(sandbox, second)
         sandbox.cluster.execute(command_from(line))

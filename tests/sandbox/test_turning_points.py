@@ -1,6 +1,7 @@
 """Turning points: which events count as one, and how the clock stops at them."""
 
 import json
+from dataclasses import replace
 from uuid import UUID
 
 import pytest
@@ -10,17 +11,17 @@ from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine import travel_requests
 from k8sarch.sandbox.engine.frames import projection_of, turning_points_patch, verdict_of
 from k8sarch.sandbox.engine.tasks import Asked
-from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in, told
 from k8sarch.sandbox.requests import Approach, Go
+from k8sarch.sandbox.timeline import look_ahead
 from k8sarch.sandbox.web.consumers import HOME_TURNING_POINTS
-
-pytestmark = pytest.mark.slow
+from tests.support.workers import SMALL, clone_warm_cluster, new_worker
 
 CUT = "fault power_off machine=worker-2"
+SHOP = ClusterSpec(seed=7)
 AFTER_A_CUT = [
     "request_failed",
     "node_unknown",
@@ -33,7 +34,7 @@ AFTER_A_CUT = [
 
 def rows_after(*commands: tuple[str, int]) -> list[dict]:
     """The turning points of a shop after commands, each followed by so many seconds."""
-    cluster, projection = Cluster(ClusterSpec(seed=7)), Projection()
+    cluster, projection = clone_warm_cluster(SHOP)
 
     def run(until: int) -> None:
         while cluster.run(until, events_max=4_000):
@@ -65,6 +66,7 @@ def test_power_cut_has_the_expected_turning_points():
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
 
 
+@pytest.mark.slow
 def test_captions_of_the_home_page_follow_the_flags():
     flag = "s/--leader-elect=true/--node-monitor-grace-period=30s/"
     edit = f"sed -i {flag} /etc/kubernetes/manifests/kube-controller-manager.yaml"
@@ -124,9 +126,9 @@ def test_failed_command_starts_no_sequence():
 class Clock:
     """A watched sandbox whose clock runs in ticks of a twentieth of a second, as fast as the test can."""
 
-    def __init__(self, *named: Named, hidden: str = "") -> None:
-        self.worker = Worker()
-        self.sandbox = self.worker.open(UUID(int=1), Tape(ClusterSpec(seed=7, hidden=hidden)), seconds(40))
+    def __init__(self, *named: Named, spec: ClusterSpec = SMALL) -> None:
+        self.worker = new_worker()
+        self.sandbox = self.worker.open(UUID(int=1), Tape(spec), 0)
         self.sandbox.viewers = 1
         self.sandbox.turning_points = named
 
@@ -152,8 +154,15 @@ class Clock:
         return list(projection_of(self.sandbox)["tables"]["turning_points"].values())[-1]
 
 
+@pytest.fixture
+def short_look_ahead(monkeypatch):
+    """The search for a turning point gives up after a minute instead of ten."""
+    monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(60))
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("real_seconds", [4, 0])
-def test_clock_stops_at_each_turning_point_and_reports_the_end(real_seconds):
+def test_clock_stops_at_each_turning_point_and_reports_the_end(monkeypatch, real_seconds):
     clock = Clock()
     clock.act(CUT)
 
@@ -161,6 +170,7 @@ def test_clock_stops_at_each_turning_point_and_reports_the_end(real_seconds):
         clock.approach(real_seconds)
         assert (clock.point["event"], clock.point["at"]) == (event, clock.sandbox.cluster.now)
         assert not clock.sandbox.playback.is_over
+    monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(60))
     clock.approach()
     assert clock.sandbox.playback.is_over
 
@@ -174,18 +184,18 @@ def test_memory_shortage_is_a_turning_point():
 
 
 def test_lesson_defines_its_own_turning_points_and_messages():
-    clock = Clock(Named("entry_left", "machines/worker-2", "Nobody comes in there."), Named("pod_evicted"))
+    clock = Clock(Named("entry_left", "machines/worker-2", "Nobody comes in there."), Named("node_tainted"))
     clock.act(CUT)
 
     clock.approach()
     assert clock.point["message"] == "Nobody comes in there."
     clock.approach()
-    assert clock.point["event"] == "pod_evicted"
+    assert clock.point["event"] == "node_tainted"
     shown = projection_of(clock.sandbox)["tables"]["turning_points"].values()
-    assert [row["event"] for row in shown] == ["command", "entry_left", "pod_evicted"]
+    assert [row["event"] for row in shown] == ["command", "entry_left", "node_tainted"]
 
 
-def test_own_sentence_is_told_once_after_a_command_and_names_its_pod():
+def test_own_sentence_is_told_once_after_a_command_and_names_its_pod(short_look_ahead):
     clock = Clock(Named("pod_ready", message="{pod} is the first."))
 
     for image in ("shop/web:2", "shop/web:3"):
@@ -198,7 +208,7 @@ def test_own_sentence_is_told_once_after_a_command_and_names_its_pod():
 
 
 @pytest.mark.parametrize("real_seconds", [4, 0])
-def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(real_seconds):
+def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(short_look_ahead, real_seconds):
     clock = Clock()
     part = Part("pods_ready", {"workload": "shop/web", "count": "5"})
     clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("node_unknown"),)))
@@ -212,9 +222,11 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(real
     assert clock.sandbox.playback.is_over
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("hidden", "runs_on"), [("", True), ("machines", False)])
-def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(hidden, runs_on):
-    clock = Clock(hidden=hidden)
+def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(monkeypatch, hidden, runs_on):
+    monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(400))
+    clock = Clock(spec=replace(SMALL, hidden=hidden))
     part = Part("recorded", {"fact": "ObjectStored", "where": {"what": "*marked for deletion*"}})
     clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("alarm_raised"),)))
     begun = clock.act(CUT)
@@ -235,7 +247,7 @@ def test_first_command_is_kept_as_the_start_of_the_clock():
 @pytest.mark.parametrize(
     "command, line",
     [
-        ("power_off", "fault power_off machine=cp-3"),
+        ("power_off", "fault power_off machine=worker-1"),
         ("kubectl label", "kubectl  -n shop label deployment web a=b"),
     ],
 )
@@ -264,7 +276,7 @@ def test_patches_deliver_the_same_turning_points_as_the_projection():
 
 
 def test_commands_of_the_warm_up_are_not_turning_points():
-    cluster, projection = Cluster(ClusterSpec(seed=7, past=("@12s kubectl cordon worker-3",))), Projection()
+    cluster, projection = Cluster(replace(SHOP, past=("@12s kubectl cordon worker-3",))), Projection()
 
     while cluster.run(seconds(40), events_max=4_000):
         for change in cluster.take_changes():
@@ -278,7 +290,7 @@ def test_commands_of_the_warm_up_are_not_turning_points():
 
 
 def test_command_during_an_approach_changes_the_next_turning_point():
-    clock = Clock(Named("node_unknown"), Named("leader_elected"))
+    clock = Clock(Named("node_unknown"), Named("leader_elected"), spec=SHOP)
     clock.act(CUT)
     travel_requests.carry_out(clock.worker, clock.sandbox, Approach(4))
     for _ in range(20):
@@ -331,7 +343,7 @@ def test_kubectl_answers_while_paused_but_not_while_halted(is_halted):
 
 
 @pytest.mark.parametrize("line", [CUT, "kubectl label node worker-1 disk=fast"])
-def test_kubectl_answers_during_a_jump_to_the_next_turning_point(line):
+def test_kubectl_answers_during_a_jump_to_the_next_turning_point(short_look_ahead, line):
     clock = Clock(Named("node_unknown"))
     clock.act(line)
     travel_requests.carry_out(clock.worker, clock.sandbox, Approach(0))

@@ -9,7 +9,7 @@ from django.test import Client
 from courses import catalogue
 from courses.learning import progress, reports
 from courses.models import TaskPass
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, release, seconds, tape_from
+from k8sarch.cluster import Cluster, command_from, release, seconds, tape_from
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.frames import projection_of
 from k8sarch.sandbox.engine.host import host
@@ -18,10 +18,10 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import digests
 from tests.courses.sockets import open_lesson
+from tests.support.workers import SMALL
 from tests.tapes.record import FOLDER
 
 pytestmark = pytest.mark.django_db(transaction=True)
-SMALL = ClusterSpec(control_planes=1, workers=2, zones=1)
 CORDON, SCALE = "kubectl cordon worker-1", "kubectl scale deployment/web --replicas=4 -n shop"
 
 
@@ -90,6 +90,7 @@ async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
     assert await shown_difference(record) == {"branch": "A", "after": seconds(50), "by": seconds(50)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_digest", [True, False])
 async def test_a_sandbox_of_version_1_0_0_is_told_as_exactly_as_its_digest_allows(has_digest):
     """That version saved a digest only for the end of a branch, and only when the learner had left it."""

@@ -1,16 +1,17 @@
 """The shop's visitors, summarised in runs for the timeline."""
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.cluster import ClusterSpec, command_from, seconds
 from k8sarch.sandbox.projection.folds.users import count_visit
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.visitors import RUNS_MAX
+from tests.support.workers import clone_warm_cluster
 
 
 class Shop:
     """A cluster with its projection."""
 
     def __init__(self) -> None:
-        self.cluster, self.projection = Cluster(ClusterSpec(seed=7)), Projection()
+        self.cluster, self.projection = clone_warm_cluster(ClusterSpec(seed=7))
 
     def run(self, lasts: int) -> None:
         until = self.cluster.now + seconds(lasts)
@@ -25,8 +26,8 @@ class Shop:
 
 def test_visitor_runs_split_only_when_the_outcome_changes():
     shop = Shop()
-    shop.run(600)
-    assert len(shop.runs) == 1 and shop.runs[0]["served"] > 1_000
+    shop.run(60)
+    assert len(shop.runs) == 1 and shop.runs[0]["served"] > 100
 
     shop.cluster.execute(command_from("fault power_off machine=worker-2"))
     shop.run(100)

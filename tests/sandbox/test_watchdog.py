@@ -87,12 +87,14 @@ def test_snapshots_and_collections_do_not_count_against_a_step(tmp_path):
         compute_for(0.02)
 
 
+@pytest.mark.slow
 def test_stuck_step_is_found_after_the_process_is_killed(tmp_path):
     die_in_a_step(tmp_path, ID, 3, NEVER_ENDS)
 
     assert Watchdog().open(tmp_path) == Place(ID, "A", 3, 50_000_000)
 
 
+@pytest.mark.slow
 def test_normal_step_is_blamed_only_after_a_second_kill(tmp_path):
     die_in_a_step(tmp_path, ID, 3, WAITS)
     assert Watchdog().open(tmp_path) is None
@@ -117,6 +119,7 @@ def test_step_reported_as_stuck_is_undone_unless_it_finished(is_saved_later):
     assert len(store.load(record.id).tape.lines) == (1 if is_saved_later else 0)
 
 
+@pytest.mark.slow
 def test_the_timer_stops_before_python_exits(tmp_path):
     script = """
 import atexit, pathlib, signal, sys, uuid

@@ -5,17 +5,17 @@ from uuid import UUID
 import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
-from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.requests import Caused, RequestError, Why
 from k8sarch.sandbox.web.protocol import request_from
+from tests.support.workers import SMALL, new_worker
 
 
 @pytest.fixture(scope="module")
 def lost():
     """A sandbox 400 s after worker-2 lost its power."""
-    worker = Worker()
+    worker = new_worker()
     sandbox = worker.open(UUID(int=7), Tape(ClusterSpec(seed=7)), WARM_UP)
     line = "fault power_off machine=worker-2"
     worker.give(sandbox, command_from(line))
@@ -109,11 +109,11 @@ def test_unknown_reference_is_reported_as_missing(lost, of):
 
 def test_replay_of_dropped_changes_is_rate_limited(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.worker.OLDER_PERIOD", 3600)  # longer than any replay
-    worker = Worker()
-    sandbox = worker.open(UUID(int=8), Tape(ClusterSpec(seed=7)), WARM_UP)
+    worker = new_worker()
+    sandbox = worker.open(UUID(int=8), Tape(SMALL), WARM_UP)
     line = "fault power_off machine=worker-2"
     worker.give(sandbox, command_from(line))
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(120))
+    worker.run_folding(sandbox, sandbox.cluster.now + seconds(60))
     whole = worker.because(sandbox, "nodes/worker-2")
     kept = sandbox.cluster.world.journal.kept
     for number in [number for number in kept if number < whole["links"][0]["number"]]:

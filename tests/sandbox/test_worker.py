@@ -2,6 +2,7 @@
 
 import pickle
 import time
+from dataclasses import replace
 from itertools import zip_longest
 from uuid import UUID
 
@@ -17,13 +18,14 @@ from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.storage import checkpoints
 from tests.support.faults import compute_for
+from tests.support.workers import TINY, new_worker
 
 ID = UUID(int=7)
 SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
 
 
 def opened(spec=SPEC, lines=(), position=0):
-    worker = Worker()
+    worker = new_worker()
     return worker, worker.open(ID, Tape(spec, tuple(lines)), position)
 
 
@@ -49,9 +51,11 @@ def test_new_sandbox_opens_with_the_shop_running():
 
 
 def test_sandbox_opens_after_its_custom_warm_up():
-    spec = spec_from({"workers": 2, "warm_up": 45, "past": ["@40s kubectl cordon worker-2"]})
+    spec = spec_from(
+        {"control_planes": 1, "workers": 2, "warm_up": 45, "past": ["@40s kubectl cordon worker-2"]}
+    )
 
-    sandbox = Worker().open(UUID(int=1), Tape(spec), 0)
+    sandbox = new_worker().open(UUID(int=1), Tape(spec), 0)
 
     assert sandbox.cluster.now == seconds(45)
     assert sandbox.cluster.given == 0
@@ -162,7 +166,7 @@ def test_clock_runs_at_its_speed_only_while_watched():
 
 @pytest.mark.parametrize(("is_held", "goes_on"), [(False, False), (True, True)])
 def test_incident_starts_paused_unless_the_clock_is_held(is_held, goes_on):
-    worker = Worker()
+    worker = new_worker()
     tape = Tape(ClusterSpec(seed=7, hidden="machines"))
     sandbox = worker.open(ID, tape, 0, is_held=is_held)
     sandbox.viewers = 1
@@ -202,7 +206,7 @@ def test_search_for_an_event_stops_at_the_node_change():
 
 
 def test_sandbox_closed_or_saving_during_a_tick_does_not_advance():
-    worker = Worker()
+    worker = new_worker()
     closed, held, healthy = (worker.open(UUID(int=number), Tape(SPEC), 0) for number in (1, 2, 3))
     for sandbox in (closed, held, healthy):
         sandbox.viewers = 1
@@ -221,7 +225,7 @@ def test_sandbox_closed_or_saving_during_a_tick_does_not_advance():
 
 
 def test_bug_stops_only_its_own_sandbox(caplog):
-    worker = Worker()
+    worker = new_worker()
     broken = worker.open(UUID(int=1), Tape(SPEC), 0)
     healthy = worker.open(UUID(int=2), Tape(SPEC), 0)
     broken.viewers = healthy.viewers = 1
@@ -243,16 +247,14 @@ def test_sandbox_reopened_from_its_tape_is_identical():
     ):
         act(worker, sandbox, line)
         worker.run_folding(sandbox, sandbox.cluster.now + seconds(wait))
-    again = Worker().open(ID, sandbox.tape, sandbox.cluster.now)
+    again = new_worker().open(ID, sandbox.tape, sandbox.cluster.now)
 
     assert again.cluster.digest == sandbox.cluster.digest
     assert again.projection.tables == sandbox.projection.tables
 
 
-def test_checkpoint_drops_old_routine_changes_except_causes():
-    worker, sandbox = opened()
-    act(worker, sandbox, "fault power_off machine=worker-2")
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(600))
+def test_checkpoint_drops_old_routine_changes_except_causes(lost_worker):
+    _, sandbox = lost_worker
     recent = sandbox.cluster.world.journal.recent()
 
     kept = checkpoints.worth_keeping(recent)
@@ -271,7 +273,7 @@ def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
     checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(60))
     now = sandbox.cluster.now
-    again = Worker().open(ID, sandbox.tape, now, checkpoints.load(ID, sandbox.tape, now))
+    again = new_worker().open(ID, sandbox.tape, now, checkpoints.load(ID, sandbox.tape, now))
 
     assert again.cluster.digest == sandbox.cluster.digest
     assert again.projection.tables == sandbox.projection.tables
@@ -320,7 +322,7 @@ def test_resting_sandbox_may_not_replay_history():
 
 def test_many_events_at_one_instant_are_settled_in_slices(monkeypatch):
     """A command after them would compute all of them at once."""
-    worker, sandbox = opened()
+    worker, sandbox = opened(TINY)
     for _ in range(20):
         act(worker, sandbox, "kubectl get pods -A -o yaml")
     cluster, answers = sandbox.cluster, 0
@@ -372,7 +374,7 @@ def test_reopening_catches_up_to_the_last_change_seen():
     saved = sandbox.cluster.now
     worker.run_folding(sandbox, saved + seconds(5))
     seen, digest = sandbox.cluster.world.journal.count, sandbox.cluster.digest
-    again = Worker().open(ID, sandbox.tape, saved, since=seen)
+    again = new_worker().open(ID, sandbox.tape, saved, since=seen)
 
     assert again.cluster.world.journal.count == seen
     assert again.cluster.digest == digest
@@ -397,7 +399,7 @@ def test_every_fault_in_the_menu_has_a_label_and_preview():
 
 
 def test_failing_frame_stops_only_its_sandbox_and_is_reported_once():
-    worker = Worker()
+    worker = new_worker()
     broken, other = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in (1, 2)]
     broken.viewers = other.viewers = 1
     broken.output.last_state = None  # no frame can be made from that
@@ -419,12 +421,11 @@ def step_by_step(steps):
             return taken, end.value
 
 
-@pytest.mark.slow
 def test_long_tape_is_opened_in_steps_with_the_same_result():
     tape = Tape(SPEC, ((seconds(40), "fault power_off machine=worker-2"),))
-    whole = Worker().open(ID, tape, seconds(300))
+    whole = new_worker().open(ID, tape, seconds(100))
 
-    taken, sandbox = step_by_step(Worker().opening(ID, tape, seconds(300)))
+    taken, sandbox = step_by_step(new_worker().opening(ID, tape, seconds(100)))
 
     assert taken > 20
     assert sandbox.cluster.digest == whole.cluster.digest
@@ -432,22 +433,22 @@ def test_long_tape_is_opened_in_steps_with_the_same_result():
 
 def test_new_spec_is_warmed_up_in_steps():
     """Anybody can upload a tape whose first half minute takes a minute to compute."""
-    taken, _sandbox = step_by_step(Worker().opening(ID, Tape(SPEC), 0))
+    taken, _sandbox = step_by_step(Worker().opening(ID, Tape(TINY), 0))
 
     assert taken > 20
 
 
 def test_sandboxes_that_open_together_share_the_steps_of_one_warm_up():
-    alone, worker = len(list(Worker().warming_up(ID, SPEC, ""))), Worker()
+    alone, worker = len(list(Worker().warming_up(ID, TINY, ""))), Worker()
 
-    rounds = zip_longest(*(worker.warming_up(ID, SPEC, "") for _ in range(40)), fillvalue="ready")
+    rounds = zip_longest(*(worker.warming_up(ID, TINY, "") for _ in range(40)), fillvalue="ready")
 
     assert sum(steps.count(None) for steps in rounds) == alone
 
 
 def test_template_cache_is_limited_by_size(monkeypatch):
     worker = Worker()
-    first, second = ClusterSpec(workers=1, seed=1), ClusterSpec(workers=1, seed=2)
+    first, second = TINY, replace(TINY, seed=2)
     worker.template(first).finish()
     monkeypatch.setattr(worker_module, "TEMPLATES_CHANGES", len(worker.template(first).changes))
     worker.template(second).finish()
@@ -468,11 +469,11 @@ def test_budget_for_why_requests_refills():
 
 
 def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
-    worker = Worker()
-    sandboxes = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(1, 31)]
+    worker = new_worker()
+    sandboxes = [worker.open(UUID(int=number), Tape(TINY), 0) for number in range(1, 31)]
     for sandbox in sandboxes:
         sandbox.viewers = 1
-    act(worker, sandboxes[0], "fault isolate machine=worker-4")
+    act(worker, sandboxes[0], "fault isolate machine=worker-1")
 
     turns = [worker.whose_turn(0.05, sandboxes[0].acted_at + 0.09) for _ in range(6)]
 
@@ -482,12 +483,13 @@ def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
     assert {round(each.waited, 2) for each in sandboxes} == {0.3}  # granted when it is run
 
 
-def test_turns_become_rarer_after_a_command_under_load():
-    worker = Worker()
-    sandboxes = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(100)]
+def test_turns_become_rarer_after_a_command_under_load(monkeypatch):
+    monkeypatch.setattr(worker_module, "CROWD", 1)
+    worker = new_worker()
+    sandboxes = [worker.open(UUID(int=number), Tape(TINY), 0) for number in range(10)]
     for sandbox in sandboxes:
         sandbox.viewers = 1
-    act(worker, sandboxes[0], "fault isolate machine=worker-4")
+    act(worker, sandboxes[0], "fault isolate machine=worker-1")
 
     ticks = []
     for tick in range(1, 41):
@@ -527,7 +529,7 @@ def test_routine_messages_are_recorded_only_when_wanted():
 
 
 def test_fast_sandboxes_get_frames_and_skipped_ones_run_next():
-    worker = Worker()
+    worker = new_worker()
     sandboxes = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(12)]
     for sandbox in sandboxes:
         sandbox.viewers = 1
@@ -543,14 +545,14 @@ def test_fast_sandboxes_get_frames_and_skipped_ones_run_next():
 
 def test_catching_up_to_a_claimed_change_is_limited(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.worker.CATCH_UP_SPENT", 0)
-    sandbox = Worker().open(UUID(int=1), Tape(SPEC), 0, since=10**9)
+    sandbox = new_worker().open(UUID(int=1), Tape(SPEC), 0, since=10**9)
 
     assert sandbox.cluster.now == WARM_UP
 
 
 def test_search_for_the_current_instant_ends():
-    worker = Worker()
-    sandbox = worker.open(UUID(int=1), Tape(ClusterSpec()), 0)
+    worker = new_worker()
+    sandbox = worker.open(UUID(int=1), Tape(SPEC), 0)
     sandbox.playback.run_until(sandbox.cluster.now)
 
     worker.tick(0.0)

@@ -2,8 +2,8 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
-from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.cluster import ClusterSpec, command_from, seconds
+from tests.support.workers import clone_warm_cluster
 
 WRITE = "kubectl label node worker-1 tried=yes --overwrite"
 
@@ -13,10 +13,8 @@ class ProjectedCluster:
 
     def __init__(self, control_planes: int, etcd_quota: int = 2048) -> None:
         spec = ClusterSpec(control_planes=control_planes, workers=2, seed=7, etcd_quota=etcd_quota)
-        self.cluster = Cluster(spec)
-        self.projection = Projection()
+        self.cluster, self.projection = clone_warm_cluster(spec)
         self.exit_codes: list[int] = []
-        self.run(60)
 
     def run(self, how_long: float) -> None:
         until = self.cluster.now + seconds(how_long)
@@ -51,7 +49,6 @@ def kill(process: str, *machines: int) -> list[str]:
     return [f"fault kill_process machine=cp-{number} process={process}" for number in machines]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("control_planes", "faults"),
     [

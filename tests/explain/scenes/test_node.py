@@ -71,6 +71,7 @@ def test_the_value_of_a_secret_is_not_sent():
     assert "swordfish" not in json.dumps(found)
 
 
+@pytest.mark.slow
 def test_the_rules_change_during_the_pre_stop_hook():
     trial = after("5.6", "kubectl apply -f web.yaml", "run 60s", "kubectl delete pod {pod:web} -n shop")
     trial.play(["run 6s"])

@@ -7,8 +7,7 @@ import pytest
 from k8sarch.explain.scenes import objects
 from k8sarch.sandbox.web.trial import Trial
 from tests.support.scenes import lesson_stops
-
-SHOP = {"control_planes": 1, "workers": 2, "app": "shop", "seed": 7}
+from tests.support.workers import SMALL
 
 
 def rows(trial, focus="", *, hides=False):
@@ -20,7 +19,7 @@ def at_stop(number, words):
 
 
 def shop(*lines):
-    return Trial(SHOP, None, ["run 30s", *lines], {})
+    return Trial(SMALL.plain(), None, ["run 30s", *lines], {})
 
 
 def test_a_scaled_workload_has_its_previous_count_and_the_plan_of_its_controller():
@@ -57,6 +56,7 @@ def test_a_refusal_is_shown_unless_the_cluster_hides_its_cause():
     assert "exceeded" not in json.dumps(rows(trial, hides=True))
 
 
+@pytest.mark.slow
 def test_an_incident_shows_the_webhook_only_to_somebody_who_asks_for_it():
     trial = at_stop("8.4", "start")
     hidden = json.dumps(rows(trial, hides=True))
@@ -67,12 +67,14 @@ def test_an_incident_shows_the_webhook_only_to_somebody_who_asks_for_it():
     )
 
 
+@pytest.mark.slow
 def test_a_claim_keeps_its_disk_after_its_pod_is_gone():
     tables = rows(at_stop("4.4", "end"))
     assert "shop/postgres-2" not in tables["pods"]
     assert tables["objects"]["object/persistentvolumeclaims/shop/data-postgres-2"]["disk"]["state"] == "local"
 
 
+@pytest.mark.slow
 def test_a_file_follows_its_config_map_and_a_variable_does_not():
     pods = rows(at_stop("5.5", "A minute later"))["pods"]
     reads = next(row["reads"] for key, row in pods.items() if key.startswith("shop/greeter-"))

@@ -2,7 +2,7 @@
 reason.
 
 The tests also check its predictions, its causal chain, the shapes and hints that it names, and the durations
-in its text.
+in its text. They share the runs of a lesson, so another question costs nothing, but another way does.
 """
 
 import re
@@ -32,16 +32,20 @@ from k8sarch.sandbox.engine.tasks import OpenTask
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.web.trial import Trial
 
-pytestmark = pytest.mark.slow
-
 LESSONS = catalogue.current().lessons
-IDS = [lesson.number for lesson in LESSONS]
+WITH_ANSWER = [lesson for lesson in LESSONS if lesson.task and lesson.task.answer]
+QUICK = ("0.1", "1.4", "8.12")  # a causal chain, a question on the stage and an incident, in small clusters
+CASES = [
+    pytest.param(lesson, id=lesson.number, marks=() if lesson.number in QUICK else pytest.mark.slow)
+    for lesson in WITH_ANSWER
+]
+IDLE = ("run 120s",)
 SEED = "a" * 32
 
 
-@pytest.fixture(scope="module", params=LESSONS, ids=IDS)
+@pytest.fixture(scope="module", params=CASES)
 def lesson(request):
-    """Return each lesson in turn. Module scope makes pytest group the tests by lesson."""
+    """Return each lesson that has an answer. Module scope makes pytest group the tests by lesson."""
     return request.param
 
 
@@ -69,10 +73,6 @@ def cards_of(lesson, lines, seed=SEED):
 
 def predictions_in(lesson):
     return lesson.predict.questions if lesson.predict else ()
-
-
-def nothing():
-    return [f"run {seconds(120) // 1_000_000}s"]
 
 
 def test_command_in_the_wrong_namespace_does_not_start_a_part():
@@ -120,6 +120,7 @@ def test_only_a_binding_for_the_pipelines_account_counts(subjects, is_done):
     assert (parts[2]["state"] == "done") == is_done
 
 
+@pytest.mark.slow
 def test_first_leader_can_be_resumed_at_the_instant_when_the_pod_is_replaced():
     lesson = catalogue.current().numbered("7.3")
     freeze, wait, delete, _, resume, _ = lesson.task.answer
@@ -130,6 +131,7 @@ def test_first_leader_can_be_resumed_at_the_instant_when_the_pod_is_replaced():
     assert played(lesson, (freeze, wait, delete, resume, "run 20s"))["passed"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("command", "passes"), [("systemctl start kubelet", True), ("reboot", False)])
 def test_crashed_kubelet_can_be_repaired_in_the_terminal(command, passes):
     lesson = catalogue.current().numbered("6.2")
@@ -152,27 +154,27 @@ def test_deleting_the_network_policy_is_named_as_harm():
     assert not found.is_passed and found.message.startswith("The shop works, but you removed a security rule")
 
 
-@pytest.mark.parametrize(
-    "lesson", [each for each in LESSONS if each.incident], ids=lambda lesson: lesson.number
-)
-def test_incident_has_a_goal_and_no_ready_made_repair(lesson):
-    variant = lesson.variant
+def test_incident_has_a_goal_and_no_ready_made_repair():
+    for lesson in LESSONS:
+        if not lesson.incident:
+            continue
+        variant = lesson.variant
 
-    assert not lesson.files and not lesson.predict and variant.cause not in variant.goal
-    assert variant.decisive and variant.explanation and len(variant.other_causes) >= 3
+        assert not lesson.files and not lesson.predict and variant.cause not in variant.goal, lesson.number
+        assert variant.decisive and variant.explanation and len(variant.other_causes) >= 3, lesson.number
 
 
-@pytest.mark.lesson_has("explain")
-def test_explain_is_mostly_about_the_idea_of_its_lesson(lesson):
+def test_explain_is_mostly_about_the_idea_of_its_lesson():
     """Module 0 teaches the way from a Deployment to a container. Later lessons do not ask for it again."""
-    asked = lesson.explain.asked
     usual = {"replicaset_scaled", "pod_created", "pod_bound", "sandbox_created", "container_started"}
-    cards = {*asked.links, asked.effect}
+    for lesson in LESSONS:
+        if not lesson.explain or lesson.number.startswith("0."):
+            continue
+        cards = {*lesson.explain.asked.links, lesson.explain.asked.effect}
 
-    assert lesson.number.startswith("0.") or 2 * len(cards & usual) <= len(cards)
+        assert 2 * len(cards & usual) <= len(cards), lesson.number
 
 
-@pytest.mark.lesson_has("task.answer")
 def test_answer_passes(lesson):
     verdict = played(lesson, lesson.task.answer)
 
@@ -181,14 +183,12 @@ def test_answer_passes(lesson):
     assert instants == sorted(instants) and len(instants) == len(lesson.task.parts)
 
 
-@pytest.mark.lesson_has("task.answer")
 def test_doing_nothing_completes_no_part(lesson):
-    [first] = played(lesson, nothing())["parts"]
+    [first] = played(lesson, IDLE)["parts"]
 
     assert first["state"] in ("todo", "working") and first["message"] and first["at"] is None
 
 
-@pytest.mark.lesson_has("task.answer")
 def test_wrong_answer_fails_with_a_reason(lesson):
     verdict = played(lesson, lesson.task.wrong)
 
@@ -196,16 +196,13 @@ def test_wrong_answer_fails_with_a_reason(lesson):
     assert len(verdict["parts"][-1]["message"].split()) >= 3
 
 
-@pytest.mark.parametrize(
-    "lesson", [each for each in LESSONS if each.incident], ids=lambda lesson: lesson.number
-)
+@pytest.mark.lesson_has("incident")
 def test_incident_answer_earns_every_mark(lesson):
     marks = trial_after(lesson, lesson.task.answer).marks(lesson.task.incident)
 
     assert [mark.message for mark in marks if not mark.is_earned] == []
 
 
-@pytest.mark.lesson_has("task.answer")
 def test_answer_without_its_last_command_fails(lesson):
     acts = [index for index, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
     # The last command of an exercise's solution may be optional, so leave out all of them.
@@ -214,18 +211,18 @@ def test_answer_without_its_last_command_fails(lesson):
     assert not played(lesson, shorter)["passed"]
 
 
-@pytest.mark.lesson_has("predict", "task.answer")
+@pytest.mark.lesson_has("predict")
 def test_answer_measures_every_prediction_and_idling_none(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
 
     assert set(measured) == {question.kind for question in lesson.predict.questions}
-    assert played(lesson, nothing())["measured"] == {}
+    assert played(lesson, IDLE)["measured"] == {}
     for found in measured.values():
         assert found["begun"] <= found["at"]
         assert len(found["message"].split()) >= 4
 
 
-@pytest.mark.lesson_has("predict", "task.answer")
+@pytest.mark.lesson_has("predict")
 def test_expected_prediction_is_graded_as_right(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
     spec = catalogue.current().clusters[lesson.cluster]
@@ -246,18 +243,23 @@ def test_expected_prediction_is_graded_as_right(lesson):
 
 
 def test_every_duration_in_the_text_has_a_source_or_is_measured(lesson):
-    answer = lesson.task.answer if lesson.task else ()
-
-    assert unproven(lesson, trial_after(lesson, answer).durations() if answer else ()) == []
+    assert unproven(lesson, trial_after(lesson, lesson.task.answer).durations()) == []
 
 
-@pytest.mark.lesson_has("predict", "task.answer")
+def test_every_duration_in_a_lesson_without_an_answer_has_a_source():
+    for lesson in LESSONS:
+        if lesson not in WITH_ANSWER:
+            assert unproven(lesson, ()) == [], lesson.number
+
+
+@pytest.mark.lesson_has("predict")
 def test_wrong_answer_measures_no_number(lesson):
     measured = played(lesson, lesson.task.wrong)["measured"]
 
     assert "number" not in measured, measured
 
 
+@pytest.mark.slow
 def test_replaced_pod_is_paired_with_its_own_replacement():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "6.1")
     message = played(lesson, lesson.task.answer)["measured"]["choice"]["message"]
@@ -268,6 +270,7 @@ def test_replaced_pod_is_paired_with_its_own_replacement():
     assert all(new == old for new, old in pairs), message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", ["4.1", "5.7"])
 def test_outage_is_measured_only_after_it_ends(number):
     lesson = next(lesson for lesson in LESSONS if lesson.number == number)
@@ -278,6 +281,7 @@ def test_outage_is_measured_only_after_it_ends(number):
     assert "choice" in played(lesson, (*outage, *lesson.task.answer[heal:]))["measured"]
 
 
+@pytest.mark.slow
 def test_predicted_number_counts_from_the_event_of_its_question():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "7.1")
     crash = next(
@@ -290,6 +294,7 @@ def test_predicted_number_counts_from_the_event_of_its_question():
     assert verdict_of(sandbox, always=True)["begun"] == stopped.at
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["kill_process", "freeze"])
 def test_takeover_is_caused_by_a_fault_during_the_last_renewal(fault):
     lesson = catalogue.current().numbered("7.1")
@@ -306,6 +311,7 @@ def test_takeover_is_caused_by_a_fault_during_the_last_renewal(fault):
     assert cards_of(lesson, lines)
 
 
+@pytest.mark.slow
 def test_old_servers_keep_running_unready_during_their_grace_period():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "7.5")
     before_the_cut = lesson.task.answer[: lesson.task.answer.index("fault power_off machine=worker-2")]
@@ -316,6 +322,7 @@ def test_old_servers_keep_running_unready_during_their_grace_period():
     assert sorted(old) == [(f"worker-{number}", False, seconds(7260)) for number in (1, 2, 3)]
 
 
+@pytest.mark.slow
 def test_failed_chain_search_is_not_repeated():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "5.7")
     sandbox = sandbox_after(lesson, lesson.task.answer)
@@ -417,6 +424,7 @@ def test_effect_before_its_command_is_a_mistake(lesson):
     assert first_mistake(cards, [right[-1], *right[:-1]]) == right[-1]
 
 
+@pytest.mark.slow
 def test_independent_links_may_be_swapped():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "5.7")
     cards = cards_of(lesson, lesson.task.answer)
@@ -441,7 +449,7 @@ def test_cards_use_short_names_of_pods(lesson):
 def test_cards_are_stable_per_learner_and_need_an_experiment(lesson):
     assert cards_of(lesson, lesson.task.answer) == cards_of(lesson, lesson.task.answer)
     if lesson.module_slug != "on-call":  # there the fault is older than the learner
-        assert cards_of(lesson, nothing()) is None
+        assert cards_of(lesson, IDLE) is None
 
 
 def test_card_order_differs_between_learners():
@@ -451,6 +459,7 @@ def test_card_order_differs_between_learners():
     assert len(first) > 4
 
 
+@pytest.mark.slow
 def test_refused_delete_counts_for_neither_task_nor_prediction():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "4.1")
     crash = "fault kill_process machine=cp-1 process=controller-manager"
@@ -473,31 +482,33 @@ def test_card_quotes_the_typed_command():
     assert typed.startswith("kubectl delete pod web-") and first == f"You typed: {typed}."
 
 
-def test_everything_a_lesson_names_exists(lesson):
-    questions = predictions_in(lesson)
-
-    if lesson.task and lesson.task.answer:
-        assert {part.check for part in lesson.task.judged} <= set(CHECKS)
-        assert lesson.task.watch or lesson.variant
-    assert lesson.cluster in catalogue.current().clusters
-    assert lesson.has_act and (lesson.has_questions or lesson.form in ("tour", "challenge", "exercise"))
-    assert all(question.measure in MEASURES for question in questions)
-    assert all(choice.is_right or choice.misconception for quiz in lesson.quizzes for choice in quiz.choices)
-    assert all(
-        choice.is_right or choice.misconception for question in questions for choice in question.choices
-    )
+def test_everything_a_lesson_names_exists():
+    for lesson in LESSONS:
+        assert lesson.cluster in catalogue.current().clusters, lesson.number
+        assert all(question.measure in MEASURES for question in predictions_in(lesson)), lesson.number
+    for lesson in WITH_ANSWER:
+        assert {part.check for part in lesson.task.judged} <= set(CHECKS), lesson.number
 
 
-def test_each_misconception_has_a_correction(lesson):
-    questions = predictions_in(lesson)
-    choices = [choice for each in (*lesson.quizzes, *questions) for choice in each.choices]
-    tags = {choice.misconception for choice in choices if not choice.is_right}
-    tags |= {tag for question in questions for _, tag in (*question.misconceptions, *question.wrong)}
+def test_every_lesson_has_something_to_do():
+    for lesson in LESSONS:
+        assert lesson.has_act, lesson.number
+        assert lesson.has_questions or lesson.form in ("tour", "challenge", "exercise"), lesson.number
+    for lesson in WITH_ANSWER:
+        assert lesson.task.watch or lesson.variant, lesson.number
 
-    assert tags <= set(catalogue.current().corrections)
+
+def test_each_wrong_choice_names_a_misconception_with_a_correction():
+    for lesson in LESSONS:
+        questions = predictions_in(lesson)
+        choices = [choice for each in (*lesson.quizzes, *questions) for choice in each.choices]
+        tags = {choice.misconception for choice in choices if not choice.is_right}
+
+        assert all(tags), lesson.number
+        tags |= {tag for question in questions for _, tag in (*question.misconceptions, *question.wrong)}
+        assert tags <= set(catalogue.current().corrections), lesson.number
 
 
-@pytest.mark.lesson_has("task.answer")
 def test_every_highlighted_word_has_a_shape_on_the_stage(lesson):
     sandbox = sandbox_after(lesson, ())
     tables = sandbox.projection.tables
@@ -514,7 +525,6 @@ def test_every_highlighted_word_has_a_shape_on_the_stage(lesson):
         assert any(fnmatchcase(each, key) for each in tables[table]), f"{shape} is not in the picture"
 
 
-@pytest.mark.lesson_has("task.answer")
 def test_hints_refer_to_existing_evidence(lesson):
     hints = lesson.task.hints
     sandbox = sandbox_after(lesson, lesson.task.answer)
@@ -556,7 +566,6 @@ def test_figures_are_registered():
     assert FIGURES
 
 
-@pytest.mark.lesson_has("task.answer")
 def test_no_sentence_is_repeated_after_one_command(lesson):
     trial = trial_after(lesson, lesson.task.answer)
     pods = set(map(short_name, trial.sandbox.projection.shop_pods))
@@ -568,11 +577,12 @@ def test_no_sentence_is_repeated_after_one_command(lesson):
         told = [] if point["event"] == "command" else [*told, words]
 
 
-@pytest.mark.lesson_has("task.answer")
-def test_timed_stop_names_its_own_time(lesson):
-    for stop in lesson.task.turning_points:
-        named = re.match(r"(\d+) s (later|after)", stop.message)
-        assert not (stop.seconds and named) or int(named[1]) == stop.seconds, stop.message
+def test_timed_stop_names_its_own_time():
+    for lesson in WITH_ANSWER:
+        for stop in lesson.task.turning_points:
+            named = re.match(r"(\d+) s (later|after)", stop.message)
+            if stop.seconds and named:
+                assert int(named[1]) == stop.seconds, f"{lesson.number}: {stop.message}"
 
 
 @pytest.mark.lesson_has("explain")
@@ -582,8 +592,11 @@ def test_times_of_a_chain_never_go_back(lesson):
     assert times == sorted(times)
 
 
-def test_no_table_has_an_empty_header(lesson):
-    assert not any("<th></th>" in part.html for part in lesson.parts if isinstance(part, Prose))
+def test_no_table_has_an_empty_header():
+    for lesson in LESSONS:
+        texts = [part.html for part in lesson.parts if isinstance(part, Prose)]
+
+        assert not any("<th></th>" in text for text in texts), lesson.number
 
 
 @pytest.mark.parametrize(("taken", "length"), [(130, 150), (131, 300), (281, 600), (5_000, 600)])

@@ -7,21 +7,15 @@ from django.test import Client
 
 from courses import catalogue
 from courses.catalogue import exercises
-from k8sarch.sandbox.checks.exercises import finish
-from k8sarch.sandbox.web.exercise_trial import played, prepared
 
 
 def exams():
     return {exam.name: exam for exam in catalogue.current().course.what_next.exams}
 
 
-def is_solvable(slug: str) -> bool:
-    variant = exercises.find(slug).variant(0)
-    return finish(played(prepared(variant.spec), variant.solution).assess(variant.criteria)).is_passed
-
-
 @pytest.mark.django_db
-def test_at_least_24_objectives_of_the_cka_link_to_a_task_that_can_be_solved():
+def test_at_least_24_objectives_of_the_cka_link_to_a_practice_task():
+    """tests/test_exercises.py solves every practice task."""
     client = Client()
     page = client.get("/what-next/").content.decode()
     topics = page.partition('id="cka"')[2].partition("</section>")[0].split("<li ")[1:]
@@ -32,7 +26,7 @@ def test_at_least_24_objectives_of_the_cka_link_to_a_task_that_can_be_solved():
     assert f"{len(links)} topics have practice tasks" in page
     for link in links:
         assert client.get(link[0]).status_code == 200
-        assert is_solvable(link[1]), link[1]
+        assert link[1] in exercises.practice()
 
 
 def test_every_task_names_objectives_of_the_curricula():

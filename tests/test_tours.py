@@ -13,6 +13,7 @@ from k8sarch.sandbox.web.tour_shots import Shot
 from tests.support.scenes import recorded_steps
 
 SMALL = {"control_planes": 1, "workers": 1, "app": "none"}
+TOURS = [lesson.number for lesson in catalogue.current().lessons if lesson.form == "tour"]
 
 
 def tables_of(number):
@@ -21,6 +22,12 @@ def tables_of(number):
 
 def test_every_module_opens_with_a_tour():
     assert {module.lessons[0].form for module in catalogue.current().course.modules} == {"tour"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", TOURS)
+def test_every_step_of_a_tour_is_recorded(number):
+    assert [step.title for step, recorded in recorded_steps(number) if not recorded["frames"]] == []
 
 
 def test_first_lesson_neither_names_nor_runs_a_component_before_it_is_added():

@@ -5,14 +5,13 @@ By default only a few seeds and samples run. `--seeds 24` is the whole measureme
 replayed without its command and, for comparison, without another line. See tests/support/reasons.py.
 """
 
-from concurrent.futures import ProcessPoolExecutor
-from multiprocessing import get_context
-from os import cpu_count
+from functools import partial
 
 import pytest
 
 from k8sarch.cluster.tape import Tape
 from tests.support.reasons import PodEvent, another_line, draw_sample, outcome, pod_events_of, storm_of
+from tests.support.swarm import start_pool
 
 pytestmark = pytest.mark.slow
 
@@ -31,10 +30,9 @@ def measured(seed: int) -> tuple[int, Tape, list[PodEvent]]:
     return seed, tape, pod_events_of(seed, changes, places)
 
 
-def compared(pair: tuple[PodEvent, Tape]) -> tuple[PodEvent, tuple, tuple | None]:
-    """What becomes of a pod event without its command, and without another one."""
-    event, tape = pair
-    other = another_line(event, tape)
+def compared(event: PodEvent, tape: Tape, has_control: bool) -> tuple[PodEvent, tuple, tuple | None]:
+    """What becomes of a pod event without its command and, if `has_control`, without another one."""
+    other = another_line(event, tape) if has_control else None
     return (
         event,
         outcome(event, tape, event.line),
@@ -45,12 +43,13 @@ def compared(pair: tuple[PodEvent, Tape]) -> tuple[PodEvent, tuple, tuple | None
 def test_pod_changes_disappear_without_the_command_named_as_their_cause(request, capsys):
     requested = request.config.getoption("--seeds")
     seeds = range(1, requested + 1) if requested else DEFAULT_SEEDS
-    with ProcessPoolExecutor(min(cpu_count() or 1, 4), get_context("spawn")) as pool:
+    with start_pool(4 if requested else 1) as pool:
         runs = list(pool.map(measured, seeds))
         tapes = {seed: tape for seed, tape, _ in runs}
         events = [event for _, _, found in runs for event in found]
         sample = draw_sample(events, DRAWS if requested else DEFAULT_DRAWS)
-        results = list(pool.map(compared, [(each, tapes[each.seed]) for each in sample], chunksize=2))
+        compare = partial(compared, has_control=bool(requested))  # the control is only printed
+        results = list(pool.map(compare, sample, [tapes[event.seed] for event in sample], chunksize=2))
 
     without_command = [each for each in events if each.line == -2]
     late = [each for each in events if each.line == -1 and each.at > tapes[each.seed].lines[0][0]]
@@ -64,10 +63,13 @@ def test_pod_changes_disappear_without_the_command_named_as_their_cause(request,
             f"{sum(each.line == -1 for each in events)} because of the opening, {len(without_command)} of "
             f"neither.\n"
             f"Of {len(results)} played without the line that is named, {len(standing)} stand at the "
-            f"very instant, {len(near)} within a second.\n"
-            f"Without another line, {sum(each[0] for each in others)} of {len(others)} stand at the very "
-            f"instant, {sum(each[1] for each in others)} within a second."
+            f"very instant, {len(near)} within a second."
         )
+        if others:
+            print(
+                f"Without another line, {sum(each[0] for each in others)} of {len(others)} stand at the very "
+                f"instant, {sum(each[1] for each in others)} within a second."
+            )
         for each in near:
             print(f"  stays near: seed {each.seed}, #{each.number}, {each.kind} {each.pod}: {each.end}")
 

@@ -6,15 +6,12 @@ prints its seed and its tape, which `manage.py simulate TAPE` plays again.
 """
 
 from collections import Counter
-from concurrent.futures import ProcessPoolExecutor
-from multiprocessing import get_context
-from os import cpu_count
 
 import pytest
 
 from k8sarch.cluster.kernel.clock import minutes
 from tests.support.sampling import sampled
-from tests.support.swarm import RECOVERY, STORM, run
+from tests.support.swarm import RECOVERY, STORM, run, start_pool
 from tests.support.workloads import KINDS
 
 pytestmark = pytest.mark.slow
@@ -101,7 +98,7 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
         runs.append((NO_KUBELETS_SEED, min(storm, NO_KUBELETS_STORM), RECOVERY, (), STRIDE, True))
     ledger: Counter = Counter()
     failures = []
-    with ProcessPoolExecutor(min(cpu_count() or 1, len(runs)), get_context("spawn")) as pool:
+    with start_pool(len(runs)) as pool:
         for result in pool.map(run, *zip(*runs, strict=True)):
             ledger += result.ledger
             if result.violations:

@@ -4,8 +4,12 @@ A run also counts rare events, and can create and delete workloads of all kinds 
 depends only on its seed, and the tape that a failure prints reproduces it.
 """
 
+import gc
 from collections import Counter
+from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass, field
+from multiprocessing import get_context
+from os import cpu_count
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
@@ -15,6 +19,7 @@ from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.invariants.cluster import Invariants
 from tests.support.workloads import WorkloadGenerator
 
@@ -49,6 +54,14 @@ class Run:
     def report(self) -> str:
         """The failure, and the tape that plays it again."""
         return "\n".join([f"seed {self.seed}:", *self.violations[:12], self.tape.text()])
+
+
+def start_pool(processes_max: int) -> ProcessPoolExecutor:
+    """Return a pool to play seeds in. Its processes tune the garbage collector as the server does."""
+    processes = min(cpu_count() or 1, processes_max)
+    return ProcessPoolExecutor(
+        processes, get_context("spawn"), initializer=gc.set_threshold, initargs=GC_THRESHOLDS
+    )
 
 
 def spec_of(rng: Rng, seed: int) -> ClusterSpec:

@@ -25,7 +25,6 @@ def test_every_module_ends_with_a_challenge():
 
 
 @pytest.mark.slow
-@pytest.mark.slow
 @pytest.mark.parametrize("number", NUMBERS)
 def test_reference_passes_while_nothing_a_wrong_design_and_a_cheat_fail(number):
     trials = trials_of(challenge_of(catalogue.current().numbered(number)))

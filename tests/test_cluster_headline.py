@@ -12,11 +12,12 @@ from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.explain.view import ClusterView
 from tests.support.invariants.cluster import Invariants
+from tests.support.sampling import sampled
 
 pytestmark = pytest.mark.slow
 
 SETTLED = seconds(60)
-SEEDS = (1, 5, 9)
+SEEDS = sampled((1, 5, 9), (1,))
 
 
 class Played:

@@ -14,8 +14,7 @@ from k8sarch.cluster.kernel.clock import minutes, ms, seconds
 from k8sarch.cluster.kernel.journal import Change, Journal
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape, tape_from
-
-pytestmark = pytest.mark.slow
+from tests.support.sampling import sampled
 
 ROOT = Path(__file__).parent.parent
 SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
@@ -38,6 +37,8 @@ BUSY = Tape(
     ),
 )
 BUSY_END = minutes(3)
+CHECKPOINTS = (ms(930), seconds(50) + ms(1), seconds(100) + ms(3), seconds(125))
+MORE_CHECKPOINTS = (ms(1), seconds(4), seconds(31), seconds(101))
 IN_ANOTHER_PROCESS = """
 import sys
 from k8sarch.cluster.tape import tape_from
@@ -91,29 +92,21 @@ def before_each_command() -> list[bytes]:
     return checkpoints
 
 
-def test_digest_is_independent_of_the_hash_seed(busy):
-    assert {digest_elsewhere(BUSY, BUSY_END, hash_seed) for hash_seed in ("0", "1", "4242")} == {busy[1]}
+@pytest.mark.slow
+@pytest.mark.parametrize("hash_seed", sampled(("0", "1", "4242"), ("0", "1")))
+def test_digest_is_independent_of_the_hash_seed(hash_seed, busy):
+    assert digest_elsewhere(BUSY, BUSY_END, hash_seed) == busy[1]
 
 
-@pytest.mark.parametrize(
-    "at",
-    [
-        ms(1),
-        ms(930),
-        seconds(4),
-        seconds(31),
-        seconds(50) + ms(1),
-        seconds(100) + ms(3),
-        seconds(101),
-        seconds(125),
-    ],
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("at", sampled(CHECKPOINTS + MORE_CHECKPOINTS, CHECKPOINTS))
 def test_run_from_a_checkpoint_equals_an_uninterrupted_run(at, busy):
     cluster = Cluster.from_checkpoint(BUSY.play(at).checkpoint())
 
     assert BUSY.play(BUSY_END, cluster).digest == busy[1]
 
 
+@pytest.mark.slow
 def test_running_in_steps_gives_the_same_digest(busy):
     cluster = None
     for at in range(0, BUSY_END + 1, ms(937)):
@@ -126,13 +119,15 @@ def test_tape_round_trips_through_text():
     assert tape_from(BUSY.text()) == BUSY
 
 
+@pytest.mark.slow
 def test_digest_depends_on_the_seed(busy):
     other = Tape(ClusterSpec(control_planes=3, workers=4, zones=2, seed=8), BUSY.lines)
 
     assert other.play(BUSY_END).digest != busy[1]
 
 
-@pytest.mark.parametrize("place", range(len(BUSY.lines)))
+@pytest.mark.slow
+@pytest.mark.parametrize("place", sampled(range(len(BUSY.lines)), (2, 7, 9)))
 def test_digest_depends_on_every_command(place, busy, before_each_command):
     without = Tape(SPEC, BUSY.lines[:place] + BUSY.lines[place + 1 :])
     cluster = Cluster.from_checkpoint(before_each_command[place])
@@ -140,6 +135,7 @@ def test_digest_depends_on_every_command(place, busy, before_each_command):
     assert without.play(BUSY_END, cluster).digest != busy[1]
 
 
+@pytest.mark.slow
 def test_digest_depends_on_every_fact(busy):
     changes, digest = busy
     assert digest_of(changes) == digest
@@ -150,6 +146,7 @@ def test_digest_depends_on_every_fact(busy):
         assert digest_of([each for each in changes if each is not change]) != digest, change
 
 
+@pytest.mark.slow
 def test_removing_a_command_removes_its_effects():
     """Causes by removal: the replacement walks back to the command, and played without the command there is
     none."""
@@ -190,6 +187,7 @@ def test_removing_a_command_removes_its_effects():
     }
 
 
+@pytest.mark.slow
 def test_stored_documents_are_never_mutated(busy):
     """Every document that the API servers keep is frozen: a component that changed one would fail, and the
     run is as without the guard."""

@@ -1,4 +1,7 @@
-"""Every exercise: its solutions pass, and doing nothing and a plausible wrong repair fail."""
+"""Every exercise: its solutions pass, and doing nothing and a plausible wrong repair fail.
+
+By default each cause is played in one variant. `--exhaustive` also plays it with other values.
+"""
 
 import pytest
 
@@ -11,8 +14,8 @@ from k8sarch.sandbox.checks.exercises import finish
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.web.exercise_trial import played, prepared
 from k8sarch.sandbox.web.trial import Trial
+from tests.support.sampling import sampled
 
-SLUGS = list(exercises.practice_files())
 IN_LESSONS = {each.number: each.task for each in catalogue.current().lessons if each.variant}
 SMALL = """
 cluster: {workers: 1}
@@ -28,12 +31,26 @@ solution: [kubectl label configmap <name> a=b]
 """
 
 
+def practice_cases():
+    """Yield the slug and the number of each variant to play."""
+    for slug, exercise in exercises.practice().items():
+        for number in exercise.samples:
+            is_new_cause = number == 0 or number < len(exercise.causes)
+            yield pytest.param(slug, number, marks=() if is_new_cause else pytest.mark.exhaustive)
+
+
+def lesson_cases():
+    """Yield the number of the lesson and of each variant to play. tests/test_lessons.py plays variant 0."""
+    for lesson_number, task in IN_LESSONS.items():
+        for number in sorted({*task.exercise.samples, 4, 5}):
+            is_new_cause = 0 < number < len(task.exercise.causes)
+            yield pytest.param(lesson_number, number, marks=() if is_new_cause else pytest.mark.exhaustive)
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", SLUGS)
-def test_only_a_real_solution_passes_a_practice_task(slug):
-    exercise = exercises.find(slug)
-    for number in exercise.samples:
-        assert list(problems_of(exercise.variant(number))) == [], f"variant {number}"
+@pytest.mark.parametrize(("slug", "number"), list(practice_cases()))
+def test_only_a_real_solution_passes_a_practice_task(slug, number):
+    assert list(problems_of(exercises.find(slug).variant(number))) == []
 
 
 def test_every_practice_task_is_complete_and_has_variants():
@@ -59,16 +76,13 @@ def test_at_least_20_practice_tasks_have_a_second_solution():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", IN_LESSONS)
-def test_only_a_real_solution_passes_the_exercise_of_a_lesson(number):
-    """tests/test_lessons.py always plays variant 0."""
-    exercise = IN_LESSONS[number].exercise
-    for each in sorted({*exercise.samples, 4, 5}):
-        assert list(problems_of(exercise.variant(each))) == [], f"variant {each}"
+@pytest.mark.parametrize(("lesson_number", "number"), list(lesson_cases()))
+def test_only_a_real_solution_passes_the_exercise_of_a_lesson(lesson_number, number):
+    assert list(problems_of(IN_LESSONS[lesson_number].exercise.variant(number))) == []
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", IN_LESSONS)
+@pytest.mark.parametrize("number", sampled(IN_LESSONS, ("8.1", "8.9", "8.12")))
 def test_exercise_of_a_lesson_stays_open_and_can_be_solved_late_and_after_detours(number):
     variant = IN_LESSONS[number].variant
     detours = ("kubectl create namespace mine", "kubectl delete pod typo", "run 330s")

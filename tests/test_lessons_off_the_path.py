@@ -4,8 +4,8 @@ Each action comes too early, too late, twice and at every stop. The learner also
 the lesson names, and causes an unrelated fault in each part. Every status line on the way must be true, and
 every run must end with the task done, after going back if the page offers that.
 
-By default a fixed sample is played. `--exhaustive` plays everything. An exercise has no path to leave; see
-tests/test_exercises.py.
+By default a fixed sample of the lessons and of their deviations is played. `--exhaustive` plays everything.
+An exercise has no path to leave; see tests/test_exercises.py.
 """
 
 import pytest
@@ -14,14 +14,15 @@ from courses import catalogue
 from courses.learning.consumers import questions_of
 from k8sarch.sandbox.web.trial import RUN
 from tests.support.learner import DeadEnd, Learner
+from tests.support.sampling import sampled
 from tests.support.status_lines import Truth, false_sentence
-
-pytestmark = pytest.mark.slow
 
 EVERY = 13  # the sample has one deviation in so many
 LESSONS = [
     each for each in catalogue.current().lessons if each.task and each.task.answer and not each.variant
 ]
+SAMPLE_NUMBERS = "0.1 1.1 1.2 1.5 2.1 3.4 4.1 5.1 5.2 5.7 6.1 6.2 7.1 9.3"
+SAMPLE = [lesson for lesson in LESSONS if lesson.number in SAMPLE_NUMBERS.split()]
 
 
 def read_status_line(learner: Learner, state: dict) -> None:
@@ -31,6 +32,13 @@ def read_status_line(learner: Learner, state: dict) -> None:
         raise DeadEnd(f"step {len(learner.passed) + 1} at {learner.now / 1e6:.3f} s is not true: {false}")
     if state["state"] == "missed" and (state["at"] is None or "You " not in state["message"]):
         raise DeadEnd(f"it does not say what the learner did: {state}")
+
+
+def test_sample_uses_every_check():
+    """Each check writes its own status lines."""
+    sampled_checks = {part.check for lesson in SAMPLE for part in lesson.task.judged}
+
+    assert sampled_checks == {part.check for lesson in LESSONS for part in lesson.task.judged}
 
 
 @pytest.mark.parametrize(
@@ -50,7 +58,8 @@ def test_false_or_unknown_sentence_is_noticed(sentence):
         read_status_line(learner, {"state": "todo", "message": f"cp-1 has power. {sentence}", "at": None})
 
 
-@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", sampled(LESSONS, SAMPLE), ids=lambda lesson: lesson.number)
 def test_every_path_ends_well(lesson, request):
     learner = Learner(lesson, read_status_line)
     deviations = list(learner.deviations())
@@ -67,7 +76,8 @@ def test_every_path_ends_well(lesson, request):
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", sampled(LESSONS, SAMPLE), ids=lambda lesson: lesson.number)
 def test_learner_who_acts_at_the_first_stop_gets_the_result_and_the_cards(lesson):
     """The clock stays paused after the last stop, so everything must have been measured by then."""
     learner = Learner(lesson, read_status_line)

@@ -6,14 +6,15 @@ from courses import catalogue
 from courses.learning.consumers import questions_of
 from courses.learning.mastery import SEEDS
 from k8sarch.sandbox.web.trial import Trial
-
-pytestmark = pytest.mark.slow
+from tests.support.sampling import sampled
 
 # Sorted by cluster, because a process keeps the warmed-up clusters of only a few specs and seeds.
 LESSONS = sorted(
     (each for each in catalogue.current().lessons if each.task and each.task.answer and not each.variant),
     key=lambda each: each.cluster,
 )
+# The lessons that depend most on chance: those that need seeds of their own, and those with an election.
+SAMPLE = [lesson for lesson in LESSONS if lesson.task.seeds or lesson.number in ("2.2", "7.1")]
 
 
 def passes(lesson, seed: int, lines) -> bool:
@@ -22,7 +23,8 @@ def passes(lesson, seed: int, lines) -> bool:
     return Trial(spec, questions_of(lesson), lines, lesson.files).verdict["passed"]
 
 
-@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", sampled(LESSONS, SAMPLE), ids=lambda lesson: lesson.number)
 def test_answer_passes_under_other_seeds_and_doing_nothing_does_not(lesson, request):
     seeds = lesson.task.seeds or SEEDS
     if not request.config.getoption("--exhaustive"):

@@ -6,6 +6,7 @@ from functools import partial, reduce
 from ipaddress import ip_network
 from pathlib import Path
 
+import hypothesis
 import pytest
 from django.conf import settings
 from django.utils import translation
@@ -22,6 +23,12 @@ from tests.support.teardown import database_teardown
 pytest_plugins = ["tests.support.plugin"]
 
 TESTS = Path(__file__).parent
+
+# No test may fail because the machine is busy.
+hypothesis.settings.register_profile(
+    "k8sarch", deadline=None, suppress_health_check=[hypothesis.HealthCheck.too_slow]
+)
+hypothesis.settings.load_profile("k8sarch")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -90,7 +90,7 @@ def changed(document, turns, value):
     return [changed(each, turns[1:], value) if index == key else each for index, each in enumerate(document)]
 
 
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(
     any_.sampled_from(TARGETS),
     any_.sampled_from(["create", "update", "patch", "delete", "get", "list"]),

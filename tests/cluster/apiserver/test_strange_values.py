@@ -80,7 +80,7 @@ def send_strange_object(api, pick):
 
 
 @pytest.mark.slow
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=150)
 @given(st.data())
 def test_a_strange_value_is_refused_or_harmless(data):
     api = Caller()

@@ -168,7 +168,7 @@ def test_one_wide_cell_does_not_multiply_a_table():
     assert len(aligned([["x" * 100_000, "b"], *[["a", "b"]] * 1_000])) < 2 * OUTPUT_MAX
 
 
-@settings(max_examples=300, deadline=None, derandomize=True)
+@settings(max_examples=300, derandomize=True)
 @given(st.text("ab \t\\'\"", max_size=10))
 def test_words_are_split_as_shlex_splits_them(text):
     try:
@@ -180,7 +180,7 @@ def test_words_are_split_as_shlex_splits_them(text):
         assert words_of(text) == wanted
 
 
-@settings(max_examples=100, deadline=None, derandomize=True)
+@settings(max_examples=100, derandomize=True)
 @given(st.text("abc", max_size=20), st.text("abc", max_size=20))
 def test_a_difference_is_printed_as_difflib_prints_it(before, after):
     assert list(hunks_of(list(before), list(after))) == list(unified_diff(before, after, lineterm=""))[2:]

@@ -3,7 +3,7 @@
 import json
 
 import yaml
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from k8sarch.cluster.api.document import frozen
@@ -139,7 +139,6 @@ VALUES = st.recursive(
 
 
 @given(st.dictionaries(TEXTS, VALUES))
-@settings(deadline=None)
 def test_yaml_means_what_it_was_made_from(value):
     assert yaml.safe_load(yaml_text(value)) == value
 

@@ -77,7 +77,7 @@ def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None, *, u
 
     from k8sarch.gateway.kubernetes_api import too_large_status
     from k8sarch.gateway.standalone import StandaloneGateway, self_signed_certificate
-    from k8sarch.site.limits import OPEN_FILES
+    from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server  # installs Twisted's reactor, which other commands do not need
 
@@ -100,7 +100,7 @@ def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None, *, u
 
     server = Server(
         application=StandaloneGateway(cluster, speed, token),
-        endpoints=[endpoint],
+        endpoints=[f"{endpoint}:backlog={CONNECTIONS_QUEUED_MAX}"],
         ready_callable=ready,
         signal_handlers=True,
         verbosity=0,

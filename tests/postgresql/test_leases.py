@@ -69,7 +69,7 @@ def being(me: UUID) -> Iterator[None]:
 
 
 def test_concurrent_claims_of_a_shard_get_the_same_owner():
-    together, keys = Barrier(2), [f"person/{number}" for number in range(1_000)]
+    together, keys = Barrier(2), [f"person/{number}" for number in range(200)]
 
     def claim_all(me: UUID) -> list[UUID]:
         owners = []

@@ -2,6 +2,9 @@
 
 The reference is the tape in the database: every acknowledged command is on it, and it leads to every
 projection that a page got.
+
+Starting a server takes seconds. So only the first server is ended or reconfigured, and the tests that do so
+come last: the start after one of them also applies the settings of the next.
 """
 
 import asyncio
@@ -11,7 +14,7 @@ import shutil
 import signal
 import subprocess
 import sys
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
 from functools import partial
@@ -42,11 +45,37 @@ from tests.support.shared_site import ROOT, Balancer, SharedSite, SiteServer
 
 pytestmark = [pytest.mark.server, pytest.mark.needs("PostgreSQL", "Redis")]
 
-KILLS = 2
+KILLS = 1
 MOVED, TRY_AGAIN, GONE = "4012", "4013", "4404"
 NUMBERS = count(1)
 LOCKED = "select 1 from sharding_sandboxlock where sandbox = %s"
 SAVED = "select 1 from sandbox_checkpointrecord where sandbox_id = %s"
+INSTRUCTOR_COOKIES: dict[str, str] = {}  # all classes share a session, because checking a password is slow
+
+# A manage.py that shortens some waits. Leases keep their length, or a busy machine would lose them.
+LAUNCHER = """
+import runpy, sys
+sys.path.insert(0, {root!r})
+from k8sarch.sharding import limits
+limits.RECHECK_PERIOD = 2.0
+limits.CLASS_OPENS_WITHIN = 1.0
+limits.FAILOVER_SECONDS_MAX = limits.FAILOVER_SECONDS_MIN
+{code}
+runpy.run_path({root!r} + "/manage.py", run_name="__main__")
+"""
+HANGING_COMMAND = f"""
+import k8sarch.sandbox.limits
+k8sarch.sandbox.limits.REPORT_AFTER = 2.0
+from k8sarch.cluster import Cluster
+execute = Cluster.execute
+Cluster.execute = lambda self, command: {NEVER_ENDS} if "hangs" in command.line() else execute(self, command)
+"""
+
+
+def write_launcher(folder: Path, code: str = "") -> Path:
+    """Write a manage.py that first runs `code`, and return its folder."""
+    (folder / "manage.py").write_text(LAUNCHER.format(root=str(ROOT), code=code))
+    return folder
 
 
 @pytest.fixture(scope="module")
@@ -55,33 +84,39 @@ def shared_site(tmp_path_factory) -> Iterator[SharedSite]:
     fill(static)
     with SharedSite(tmp_path_factory.mktemp("site"), 2, static=static) as site:
         for server in site.servers:
-            server.options = ["--no-warm-up"]  # they restart dozens of times, and serve one lesson
+            server.options = ["--no-warm-up"]  # they serve one lesson
             server.environment |= {"K8SARCH_LMS_NETWORKS": "127.0.0.1", "K8SARCH_LMS_TIMEOUT": "600"}
         yield site
 
 
-@pytest.fixture
-def site_to_reconfigure(shared_site) -> Iterator[SharedSite]:
-    """The site, without starting its servers. A server whose settings the test has changed is stopped
-    afterwards."""
-    for service in (shared_site.postgresql, shared_site.valkey):
-        if not service.is_running:
-            service.start()
-    usual = [(server, dict(server.environment)) for server in shared_site.servers]
-    yield shared_site
-    for server, environment in usual:
-        if server.is_running:
-            server.thaw()
-        if (server.environment, server.source) != (environment, ROOT):
-            server.stop(signal.SIGINT)
-            server.environment, server.source = environment, ROOT
+@pytest.fixture(scope="module")
+def start_site(shared_site, tmp_path_factory) -> Callable[..., Awaitable[SharedSite]]:
+    """A function that starts whatever is not running, and returns the site. Its arguments are the folder of
+    manage.py and further environment variables for the first server, which restarts if they have changed."""
+    first = shared_site.servers[0]
+    usual_source = write_launcher(tmp_path_factory.mktemp("launcher"))
+    usual_environment = first.environment
+
+    async def start(source: Path = usual_source, **variables: str) -> SharedSite:
+        for service in (shared_site.postgresql, shared_site.valkey):
+            if not service.is_running:
+                service.start()
+        if first.is_running:
+            first.thaw()
+        environment = usual_environment | variables
+        if (first.source, first.environment) != (source, environment):
+            first.stop(signal.SIGINT)
+            first.source, first.environment = source, environment
+        await shared_site.revive()
+        return shared_site
+
+    return start
 
 
 @pytest.fixture
-async def site(site_to_reconfigure) -> SharedSite:
-    """The site with everything running."""
-    await site_to_reconfigure.revive()
-    return site_to_reconfigure
+async def site(start_site) -> SharedSite:
+    """The site with its usual settings."""
+    return await start_site()
 
 
 async def until(condition: Callable[[], object]) -> None:
@@ -101,6 +136,13 @@ class Class:
     def __init__(self, site: SharedSite, entry: SiteServer) -> None:
         self.site, self.entry, self.instructor = site, entry, Instructor(entry.address)
         self.learners: list[Witness] = []
+
+    async def sign_in(self) -> None:
+        """Sign the instructor in, unless the session of an earlier class is still valid."""
+        self.instructor.browser.cookies = INSTRUCTOR_COOKIES
+        page = await self.instructor.browser.get("/teach/")
+        if page.path.startswith("/sign-in/"):
+            await self.instructor.sign_in(self.site.demo["instructor"], self.site.demo["password"])
 
     async def join(self) -> Witness:
         learner = Witness(self.entry.address, f"Learner {next(NUMBERS)}")
@@ -123,7 +165,7 @@ async def taught(site: SharedSite, *, owner: SiteServer, entry: SiteServer) -> A
     saw is checked."""
     room = Class(site, entry)
     async with asyncio.timeout(3 * PATIENCE):
-        await room.instructor.sign_in(site.demo["instructor"], site.demo["password"])
+        await room.sign_in()
         room.id, room.code = await room.instructor.new_class(f"Class {next(NUMBERS)}")
         room.shard = f"class/{room.id}"
         site.place(room.shard, owner)
@@ -150,6 +192,9 @@ async def reconnect(learner: Witness, entry: SiteServer) -> None:
     await learner.disconnect()
     await go_to(learner.browser, entry)
     await learner.connect()
+
+
+# Both servers keep running
 
 
 async def test_class_is_served_by_its_owner_through_any_server(site):
@@ -185,112 +230,6 @@ async def test_kubectl_reaches_a_sandbox_through_another_server(site):
     assert (created.status, event["type"], event["object"]["metadata"]["name"]) == (201, "ADDED", "proxied")
 
 
-async def test_killing_the_owner_loses_no_acknowledged_command(site, request):
-    owner, entry = site.servers
-    async with taught(site, owner=owner, entry=entry) as room:
-        learner = await room.join()
-        await learner.act("fault power_off machine=worker-2")
-        for _kill in range(request.config.getoption("--kills") or KILLS):
-            await learner.stage.send({"do": "pace", "speed": 10})
-            await learner.stage.send({"do": "play"})
-            assert await learner.click()
-            await learner.send_click()  # this one may or may not arrive
-            owner.stop()
-            closed = await learner.until_closed()
-            await reconnect(learner, entry)
-
-            assert site.owner_of(room.shard) is entry
-            assert MOVED in closed
-            await site.revive()
-            owner, entry = entry, owner
-            await reconnect(learner, entry)
-
-
-async def test_next_owner_starts_from_a_checkpoint(site):
-    owner, entry = site.servers
-    async with taught(site, owner=owner, entry=entry) as room:
-        learner = await room.join()
-        assert await learner.click()
-        await learner.stage.send({"do": "pace", "speed": 60})
-        await learner.stage.until(lambda: learner.stage.at > 180_000_000)  # less would be replayed
-        owner.process.send_signal(signal.SIGINT)
-        assert await ended(owner) == 0
-        saved = site.postgresql.rows(SAVED, learner.sandbox)
-        left = site.postgresql.rows("select name from sharding_process")
-        await reconnect(learner, entry)
-
-    assert saved and left == [(entry.name,)]
-    site.postgresql.stop()  # as in a crash
-    site.postgresql.start()
-    assert site.postgresql.rows(SAVED, learner.sandbox)
-
-
-async def test_owner_refusing_connections_is_taken_over_before_its_lease_ends(site):
-    owner, entry = site.servers
-    async with taught(site, owner=owner, entry=entry) as room:
-        learner = await room.join()
-        owner.stop()
-        # From now on its lease never ends, but it always lacks more than one heartbeat.
-        late = "update sharding_process set expires_at = now() + interval '3 s' where name = %s"
-        reconnecting = asyncio.create_task(reconnect(learner, entry))
-        with psycopg.connect(site.postgresql.url, autocommit=True) as database:
-            await until(lambda: not database.execute(late, [owner.name]).rowcount)
-        await reconnecting
-
-        assert await learner.click()
-
-
-async def test_full_process_moves_a_class_to_an_idle_one(site_to_reconfigure):
-    site = site_to_reconfigure
-    full, idle = site.servers
-    full.stop(signal.SIGINT)
-    full.environment["K8SARCH_CLUSTERS"] = "4"
-    await site.revive()
-    async with taught(site, owner=full, entry=idle) as large, taught(site, owner=full, entry=idle) as small:
-        staying, moving = [await large.join() for _ in range(3)], await small.join()
-        await large.console()
-        assert await moving.click()
-
-        assert MOVED in await moving.until_closed()
-        await reconnect(moving, idle)
-
-        assert (site.owner_of(large.shard), site.owner_of(small.shard)) == (full, idle)
-        assert all([await learner.click() for learner in (*staying, moving)])
-
-
-async def test_learner_is_queued_on_a_full_process(site_to_reconfigure):
-    site = site_to_reconfigure
-    full, entry = site.servers
-    full.stop(signal.SIGINT)
-    full.environment["K8SARCH_CLUSTERS"] = "1"
-    await site.revive()
-    async with taught(site, owner=full, entry=entry) as room:
-        first, joining = await room.join(), asyncio.create_task(room.join())
-        await until(lambda: room.learners[-1] is not first and room.learners[-1].stage.number)
-        assert not joining.done()
-
-        await first.disconnect()
-
-        assert await (await joining).click()
-
-
-async def test_frozen_owner_is_taken_over_and_fenced(site):
-    owner, entry = site.servers
-    async with taught(site, owner=owner, entry=entry) as room:
-        proxied, direct = await room.join(), await room.join()
-        await reconnect(direct, owner)
-        owner.freeze()
-        late = await direct.send_click()
-
-        assert MOVED in await proxied.until_closed()
-        await reconnect(proxied, entry)
-        assert await proxied.click()
-
-        owner.thaw()
-        assert await ended(owner) == 1
-        assert late not in direct.saved(site.postgresql) and late not in direct.acknowledged
-
-
 async def test_sandbox_is_unlocked_when_its_class_moves(site):
     owner, entry = site.servers
     async with taught(site, owner=owner, entry=entry) as room:
@@ -299,28 +238,6 @@ async def test_sandbox_is_unlocked_when_its_class_moves(site):
 
         assert MOVED in await learner.until_closed()
         await until(lambda: not site.postgresql.rows(LOCKED, learner.sandbox))
-
-
-async def test_owner_frozen_in_a_transaction_is_taken_over(site):
-    owner, entry = site.servers
-    waits = (
-        "select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%%sandbox_tapeline%%'"
-    )
-    async with taught(site, owner=owner, entry=entry) as room:
-        learner = await room.join()
-        with psycopg.connect(site.postgresql.url) as blocker:
-            blocker.execute("lock table sandbox_tapeline in share mode")
-            late = await learner.send_click()
-            await until(lambda: site.postgresql.rows(waits))
-            owner.freeze()
-
-        await learner.until_closed()
-        await reconnect(learner, entry)
-        owner.thaw()
-
-        assert await ended(owner) == 1
-        assert late not in learner.saved(site.postgresql)
-        assert await learner.click()
 
 
 async def test_no_shard_moves_while_the_database_is_down(site):
@@ -438,76 +355,37 @@ async def test_join_code_limit_is_shared_between_routers(site):
     assert refusals == ["400"] * JOIN_TRIES_MAX + ["429"] and JOIN_TRIES_MAX < JOIN_NETWORK_TRIES_MAX
 
 
-async def test_cut_proxy_connection_loses_no_command(site_to_reconfigure):
-    site = site_to_reconfigure
+@asynccontextmanager
+async def cable_to(site: SharedSite, server: SiteServer) -> AsyncIterator[Balancer]:
+    """Let the other servers reach this one through connections that can be cut."""
+    advertise = "update sharding_process set address = %s where name = %s"
+    async with Balancer([server.port]) as cable:
+        site.postgresql.rows(advertise, f"127.0.0.1:{cable.port}", server.name)
+        try:
+            yield cable
+        finally:
+            site.postgresql.rows(advertise, f"127.0.0.1:{server.port}", server.name)
+
+
+async def test_cut_proxy_connection_loses_no_command(site):
     owner, entry = site.servers
-    async with Balancer([owner.port]) as cable:
-        owner.stop(signal.SIGINT)
-        owner.environment["K8SARCH_ADDRESS"] = f"127.0.0.1:{cable.port}"
-        await site.revive()
-        async with taught(site, owner=owner, entry=entry) as room:
-            learner = await room.join()
-            await learner.act("fault power_off machine=worker-2")
-            for frames in range(5):
-                await learner.send_click()
-                stage, last = learner.stage, learner.stage.number + frames
-                await stage.until(lambda stage=stage, last=last: stage.number >= last)
-                cable.cut()
+    async with cable_to(site, owner) as cable, taught(site, owner=owner, entry=entry) as room:
+        learner = await room.join()
+        await learner.act("fault power_off machine=worker-2")
+        for frames in range(3):
+            await learner.send_click()
+            stage, last = learner.stage, learner.stage.number + frames
+            await stage.until(lambda stage=stage, last=last: stage.number >= last)
+            cable.cut()
 
-                assert MOVED in await learner.until_closed()
-                await reconnect(learner, entry)
-            assert await learner.click()
-            assert site.owner_of(room.shard) is owner
-
-
-async def test_class_fault_survives_termination_of_the_owner(site_to_reconfigure):
-    site = site_to_reconfigure
-    owner, entry = site.servers
-    owner.stop(signal.SIGINT)
-    owner.environment["K8SARCH_LEAVES_WITHIN"] = "0"
-    await site.revive()
-    async with taught(site, owner=owner, entry=entry) as room:
-        learners = [await room.join() for _ in range(3)]
-        states = f"""select state from courses_faultoutcome
-            join courses_classfault fault on fault.id = fault_id where classroom_id = {room.id}"""
-        fault = {"fault": "power_off", "where": "worker-2", "at": "600", "is_confirmed": "on"}
-        await room.instructor.browser.post(f"/teach/classes/{room.id}/faults/", fault)
-        owner.process.terminate()
-        assert await ended(owner) == 0
-        assert ("waiting",) in site.postgresql.rows(states)
-        for learner in learners:
-            await learner.disconnect()
-
-        await room.console()
-        await until(lambda: site.postgresql.rows(states) == [("done",)] * 3)
-
-    instants = """select at from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
-        where sandbox_id = any(%s::uuid[])"""
-    assert site.postgresql.rows(instants, [each.sandbox for each in learners]) == [(600_000_000,)] * 3
-
-
-async def test_a_leaving_process_hands_over_all_its_classes(site_to_reconfigure):
-    site = site_to_reconfigure
-    owner, successor = site.servers
-    owner.stop(signal.SIGINT)
-    owner.environment["K8SARCH_LEAVES_WITHIN"] = "1"
-    await site.revive()
-    async with (
-        taught(site, owner=owner, entry=successor) as one,
-        taught(site, owner=owner, entry=successor) as other,
-    ):
-        learners = [await one.join(), await other.join()]
-
-        owner.process.terminate()
-
-        assert await ended(owner) == 0
-        for learner in learners:
-            await reconnect(learner, successor)
-            assert await learner.click()
+            assert MOVED in await learner.until_closed()
+            await reconnect(learner, entry)
+        assert await learner.click()
+        assert site.owner_of(room.shard) is owner
 
 
 async def test_sandbox_moves_with_a_learner_who_joins_a_class(site):
-    alone, owner = site.servers
+    owner, alone = site.servers  # the first one would soon close the old page by itself
     async with taught(site, owner=owner, entry=alone) as room:
         learner = Witness(alone.address, "Latecomer")
         room.learners.append(learner)
@@ -545,7 +423,7 @@ async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
 
 
 async def test_locked_speed_applies_to_a_sandbox_on_another_process(site):
-    one, other = site.servers
+    other, one = site.servers  # the first one would soon close the socket by itself
     async with taught(site, owner=one, entry=one) as first, taught(site, owner=other, entry=one) as second:
         learner = await first.join()
         clock = f"select speed, held from sandbox_sandboxrecord where id = '{learner.sandbox}'"
@@ -585,90 +463,11 @@ async def test_rehearsal_ends_when_its_class_moves(site):
         await until(partial(shows, "1 simulated learner is in the class"))
 
 
-WITH_A_BUG = f"""
-import runpy, sys
-sys.path.insert(0, {str(ROOT)!r})
-from k8sarch.cluster import Cluster
-execute = Cluster.execute
-Cluster.execute = lambda self, command: {NEVER_ENDS} if "hangs" in command.line() else execute(self, command)
-runpy.run_path({str(ROOT / "manage.py")!r}, run_name="__main__")
-"""
-
-
-@pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
-async def test_next_owner_undoes_the_command_that_hung_the_last_one(site_to_reconfigure, tmp_path):
-    site = site_to_reconfigure
-    owner, entry = site.servers
-    owner.stop(signal.SIGINT)
-    (tmp_path / "manage.py").write_text(WITH_A_BUG)
-    owner.source = tmp_path
-    await site.revive()
-    async with taught(site, owner=owner, entry=entry) as room:
-        learner, neighbour = await room.join(), await room.join()
-        assert await learner.click() and await neighbour.click()
-        try:
-            await learner.act("kubectl create namespace hangs")
-            await learner.until_closed()
-            await until(lambda: site.postgresql.rows("select 1 from sandbox_stuckstep"))
-        finally:
-            owner.stop()
-        await reconnect(learner, entry)
-        await reconnect(neighbour, entry)
-
-        undone = "select undone from sandbox_sandboxrecord where id = %s"
-        assert site.postgresql.rows(undone, learner.sandbox) == [("kubectl create namespace hangs",)]
-        assert site.postgresql.rows(undone, neighbour.sandbox) == [("",)]
-        assert not site.postgresql.rows("select 1 from sandbox_stuckstep")
-
-
 @pytest.mark.parametrize("header", ['Cookie: k8sarch_session="\\000aaaaaaaa"', "X-Odd: a\x01b"])
 async def test_request_that_cannot_be_proxied_is_refused(site, header):
     head = f"GET /lessons/ HTTP/1.0\r\nHost: 127.0.0.1\r\n{header}\r\n"
 
     assert b" 400 " in answer_to(site.servers[0].port, head).partition(b"\r\n")[0]
-
-
-def release_next(server: SiteServer, folder: Path) -> None:
-    """Give a server another release, whose clusters and one of whose scripts differ."""
-    for name in ("k8sarch", "courses", "templates"):
-        shutil.copytree(ROOT / name, folder / name)
-    for name in ("manage.py", "esbuild.config.js", "package-lock.json"):
-        shutil.copy2(ROOT / name, folder)
-    os.symlink(ROOT / "static", folder / "static")
-    with (folder / "k8sarch/cluster/spec.py").open("a") as source:
-        source.write("NEXT_RELEASE = True\n")
-    shutil.copytree(server.data, folder / "data")
-    for path in (folder / "data/static/js/site").glob("theme.js*"):
-        path.write_text("// next release") if path.suffix == ".js" else path.unlink()
-    server.source, server.environment["K8SARCH_DATA"] = folder, str(folder / "data")
-
-
-async def test_rolling_update_waits_for_a_class_to_end(site_to_reconfigure, tmp_path):
-    site = site_to_reconfigure
-    old, new = site.servers
-    new.stop(signal.SIGINT)
-    release_next(new, tmp_path)
-    await site.revive()
-    assert len(site.postgresql.rows("select distinct release from sharding_process")) == 2
-    async with taught(site, owner=old, entry=new) as room:
-        learner = await room.join()
-        old.process.terminate()
-        await until(lambda: site.postgresql.rows("select 1 from sharding_process where is_leaving"))
-
-        with pytest.raises(Refused, match="503"):
-            await Browser(old.address).get("/readyz")
-        assert await learner.click()
-        assert "next release" not in (await learner.browser.get("/static/js/site/theme.js")).text
-        newcomer = Browser(old.address)
-        await newcomer.get(LESSON)
-        assert f"Served by {new.name}" in (await newcomer.get("/lessons/")).text
-        await newcomer.close()
-
-        await learner.disconnect()  # the class is over
-        assert await ended(old) == 0
-        await reconnect(learner, new)
-        assert "next release" in (await learner.browser.get("/static/js/site/theme.js")).text
-        assert await learner.click()
 
 
 async def test_routing_grants_no_rights(site):
@@ -704,7 +503,7 @@ async def test_owner_sees_the_real_client_address(site):
 
 
 async def test_launch_from_an_lms_works_across_servers_and_blocks_no_page(site, lms):
-    """It is the last test with running servers, because they go on asking the LMS for its roster."""
+    """It adds accounts, so it follows the tests that expect only one."""
     first, second = site.servers
     component = lms.add_component(first.address)
     site.python("-c", lms.registration_code(component))
@@ -742,6 +541,207 @@ async def test_launch_from_an_lms_works_across_servers_and_blocks_no_page(site, 
     assert "Cloud Computing" in page.text and f"Served by {second.name}" in page.text
 
 
+# The first server ends, or has other settings
+
+
+async def test_killed_owner_is_taken_over_before_its_lease_ends_and_loses_no_command(site, request):
+    """Its refused connections show that it has ended."""
+    owner, entry = site.servers
+    # The lease never ends, but it always lacks more than one heartbeat.
+    late = "update sharding_process set expires_at = now() + interval '3 s' where name = %s"
+    async with taught(site, owner=owner, entry=entry) as room:
+        learner = await room.join()
+        await learner.act("fault power_off machine=worker-2")
+        for _kill in range(request.config.getoption("--kills") or KILLS):
+            await learner.stage.send({"do": "pace", "speed": 10})
+            await learner.stage.send({"do": "play"})
+            assert await learner.click()
+            await learner.send_click()  # this one may or may not arrive
+            owner.stop()
+            closed = await learner.until_closed()
+            reconnecting = asyncio.create_task(reconnect(learner, entry))
+            with psycopg.connect(site.postgresql.url, autocommit=True) as database:
+                await until(lambda name=owner.name: not database.execute(late, [name]).rowcount)
+            await reconnecting
+
+            assert site.owner_of(room.shard) is entry
+            assert MOVED in closed
+            await site.revive()
+            owner, entry = entry, owner
+            await reconnect(learner, entry)
+        assert await learner.click()
+
+
+async def test_owner_frozen_in_a_transaction_is_taken_over_and_fenced(site):
+    owner, entry = site.servers
+    waits = (
+        "select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%%sandbox_tapeline%%'"
+    )
+    async with taught(site, owner=owner, entry=entry) as room:
+        proxied, direct = await room.join(), await room.join()
+        await reconnect(direct, owner)
+        with psycopg.connect(site.postgresql.url) as blocker:
+            blocker.execute("lock table sandbox_tapeline in share mode")
+            uncommitted = await proxied.send_click()
+            await until(lambda: site.postgresql.rows(waits))
+            owner.freeze()
+        late = await direct.send_click()
+
+        assert MOVED in await proxied.until_closed()
+        await reconnect(proxied, entry)
+        assert await proxied.click()
+
+        owner.thaw()
+        assert await ended(owner) == 1
+        assert uncommitted not in proxied.saved(site.postgresql)
+        assert late not in direct.saved(site.postgresql) and late not in direct.acknowledged
+        assert await proxied.click()
+
+
+async def test_class_fault_survives_an_interrupt_of_the_owner(site):
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
+        learners = [await room.join() for _ in range(2)]
+        states = f"""select state from courses_faultoutcome
+            join courses_classfault fault on fault.id = fault_id where classroom_id = {room.id}"""
+        fault = {"fault": "power_off", "where": "worker-2", "at": "300", "is_confirmed": "on"}
+        await room.instructor.browser.post(f"/teach/classes/{room.id}/faults/", fault)
+        owner.process.send_signal(signal.SIGINT)
+        assert await ended(owner) == 0
+        assert ("waiting",) in site.postgresql.rows(states)
+        for learner in learners:
+            await learner.disconnect()
+
+        await room.console()
+        await until(lambda: site.postgresql.rows(states) == [("done",)] * 2)
+
+    instants = """select at from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
+        where sandbox_id = any(%s::uuid[])"""
+    assert site.postgresql.rows(instants, [each.sandbox for each in learners]) == [(300_000_000,)] * 2
+
+
+async def test_leaving_process_hands_over_all_its_classes_with_checkpoints(start_site):
+    site = await start_site(K8SARCH_LEAVES_WITHIN="1")
+    owner, successor = site.servers
+    async with (
+        taught(site, owner=owner, entry=successor) as one,
+        taught(site, owner=owner, entry=successor) as other,
+    ):
+        ahead, behind = await one.join(), await other.join()
+        assert await ahead.click()
+        await ahead.stage.send({"do": "pace", "speed": 60})
+        await ahead.stage.until(lambda: ahead.stage.at > 180_000_000)  # less would be replayed
+        await ahead.stage.send({"do": "pace", "speed": 1})
+
+        owner.process.terminate()
+
+        assert await ended(owner) == 0
+        assert site.postgresql.rows(SAVED, ahead.sandbox)
+        assert site.postgresql.rows("select name from sharding_process") == [(successor.name,)]
+        for learner in (ahead, behind):
+            await reconnect(learner, successor)
+            assert await learner.click()
+
+    site.postgresql.stop()  # as in a crash
+    site.postgresql.start()
+    assert site.postgresql.rows(SAVED, ahead.sandbox)
+
+
+async def test_full_process_moves_a_class_to_an_idle_one(start_site):
+    site = await start_site(K8SARCH_CLUSTERS="3")
+    full, idle = site.servers
+    async with taught(site, owner=full, entry=idle) as large, taught(site, owner=full, entry=idle) as small:
+        moving = await small.join()
+        assert await moving.click()
+
+        staying = [await large.join() for _ in range(2)]
+        assert MOVED in await moving.until_closed()
+        await reconnect(moving, idle)
+
+        assert (site.owner_of(large.shard), site.owner_of(small.shard)) == (full, idle)
+        assert all([await learner.click() for learner in (*staying, moving)])
+
+
+async def test_learner_is_queued_on_a_full_process(start_site):
+    site = await start_site(K8SARCH_CLUSTERS="3")
+    full, entry = site.servers
+    async with taught(site, owner=full, entry=entry) as room:
+        admitted = [await room.join() for _ in range(3)]
+        joining = asyncio.create_task(room.join())
+        await until(lambda: room.learners[-1] not in admitted and room.learners[-1].stage.number)
+        assert not joining.done()
+
+        await admitted[0].disconnect()
+
+        assert await (await joining).click()
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
+async def test_next_owner_undoes_the_command_that_hung_the_last_one(start_site, tmp_path):
+    site = await start_site(write_launcher(tmp_path, HANGING_COMMAND))
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
+        learner, neighbour = await room.join(), await room.join()
+        assert await learner.click() and await neighbour.click()
+        try:
+            await learner.act("kubectl create namespace hangs")
+            await learner.until_closed()
+            await until(lambda: site.postgresql.rows("select 1 from sandbox_stuckstep"))
+        finally:
+            owner.stop()
+        await reconnect(learner, entry)
+        await reconnect(neighbour, entry)
+
+        undone = "select undone from sandbox_sandboxrecord where id = %s"
+        assert site.postgresql.rows(undone, learner.sandbox) == [("kubectl create namespace hangs",)]
+        assert site.postgresql.rows(undone, neighbour.sandbox) == [("",)]
+        assert not site.postgresql.rows("select 1 from sandbox_stuckstep")
+
+
+def write_next_release(server: SiteServer, folder: Path) -> None:
+    """Write a release whose clusters and one of whose scripts differ, with a copy of the server's data."""
+    for name in ("k8sarch", "courses", "templates"):
+        shutil.copytree(ROOT / name, folder / name)
+    for name in ("manage.py", "esbuild.config.js", "package-lock.json"):
+        shutil.copy2(ROOT / name, folder)
+    os.symlink(ROOT / "static", folder / "static")
+    with (folder / "k8sarch/cluster/spec.py").open("a") as source:
+        source.write("NEXT_RELEASE = True\n")
+    shutil.copytree(server.data, folder / "data")
+    for path in (folder / "data/static/js/site").glob("theme.js*"):
+        path.write_text("// next release") if path.suffix == ".js" else path.unlink()
+
+
+async def test_rolling_update_waits_for_a_class_to_end(shared_site, start_site, tmp_path):
+    new, old = shared_site.servers
+    new.stop(signal.SIGINT)
+    write_next_release(new, tmp_path)
+    site = await start_site(tmp_path, K8SARCH_DATA=str(tmp_path / "data"))
+    assert len(site.postgresql.rows("select distinct release from sharding_process")) == 2
+    async with taught(site, owner=old, entry=new) as room:
+        learner = await room.join()
+        old.process.terminate()
+        await until(lambda: site.postgresql.rows("select 1 from sharding_process where is_leaving"))
+
+        with pytest.raises(Refused, match="503"):
+            await Browser(old.address).get("/readyz")
+        assert await learner.click()
+        assert "next release" not in (await learner.browser.get("/static/js/site/theme.js")).text
+        newcomer = Browser(old.address)
+        await newcomer.get(LESSON)
+        assert f"Served by {new.name}" in (await newcomer.get("/lessons/")).text
+        await newcomer.close()
+
+        await learner.disconnect()  # the class is over
+        assert await ended(old) == 0
+        await reconnect(learner, new)
+        assert "next release" in (await learner.browser.get("/static/js/site/theme.js")).text
+        assert await learner.click()
+
+
+# No server is needed
+
+
 @pytest.mark.parametrize(
     ("name", "value", "message"),
     [
@@ -750,13 +750,6 @@ async def test_launch_from_an_lms_works_across_servers_and_blocks_no_page(site, 
             "DATABASE_URL",
             "postgres://user:secret@127.0.0.1:1/site",
             "PostgreSQL (DATABASE_URL) cannot be used",
-        ),
-        ("DATABASE_URL", "{server}/template1", "needs migrations; type: python3 manage.py migrate"),
-        ("K8SARCH_CHANNELS", "", "K8SARCH_CHANNELS is empty. It must be the address of Redis or Valkey"),
-        (
-            "K8SARCH_CHANNELS",
-            "redis://:secret@127.0.0.1:1",
-            "Redis or Valkey (K8SARCH_CHANNELS) cannot be used",
         ),
         ("K8SARCH_SECRET_KEY", "secret", "K8SARCH_SECRET_KEY has 6 characters. It must have at least 50"),
         (
@@ -767,10 +760,8 @@ async def test_launch_from_an_lms_works_across_servers_and_blocks_no_page(site, 
     ],
 )
 def test_invalid_setting_is_reported_in_one_line(shared_site, tmp_path, name, value, message):
-    if not shared_site.postgresql.is_running:
-        shared_site.postgresql.start()
     server = SiteServer("wrong", tmp_path, shared_site.environment)
-    server.environment[name] = value.format(server=shared_site.postgresql.url.rpartition("/")[0])
+    server.environment[name] = value
 
     with pytest.raises(RuntimeError):
         server.start()

@@ -40,6 +40,7 @@ from k8sarch.site.limits import (
 )
 from k8sarch.site.open_files import allow_open_files
 from tests.support.patience import PATIENCE
+from tests.support.sampling import sampled
 from tests.support.servers import Server, answer_to
 
 LESSON = "a-worker-dies/the-long-wait"
@@ -652,17 +653,14 @@ def urls(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("who", ["nobody", "instructor"])
-def test_no_method_on_any_url_causes_a_server_error(who):
+@pytest.mark.parametrize("verb", sampled(VERBS, {"GET", "HEAD", "POST", "PUT", "\u00c4"}))
+def test_no_method_on_any_url_causes_a_server_error(who, verb):
     client = Client()
     if who == "instructor":
         client.force_login(
             get_user_model().objects.create_user("ines", password="a long enough password", is_staff=True)
         )
-    tried = [
-        (verb, path, client.generic(verb, path).status_code)
-        for path in urls(get_resolver())
-        for verb in VERBS
-    ]
+    statuses = {path: client.generic(verb, path).status_code for path in urls(get_resolver())}
 
-    assert len(tried) > 200
-    assert [each for each in tried if each[2] >= 500] == []
+    assert len(statuses) > 100
+    assert [path for path, status in statuses.items() if status >= 500] == []

@@ -40,9 +40,9 @@ class Visitor:
             return refusal.code, refusal.read().decode()
 
 
-@pytest.fixture
-def server(tmp_path) -> Iterator[Server]:
-    server = Server(tmp_path / "data").start()
+@pytest.fixture(scope="module")
+def server(tmp_path_factory) -> Iterator[Server]:
+    server = Server(tmp_path_factory.mktemp("data")).start()
     yield server
     server.stop()
 
@@ -65,30 +65,6 @@ def home_page(server: Server, *, is_read_only: bool) -> tuple[int, str]:
     )
 
 
-def test_site_is_read_only_while_the_disk_is_full(server: Server):
-    first = Visitor(server)
-    token = re.search(r'name="csrfmiddlewaretoken" value="(\w+)"', first.ask("/join/")[1])[1]
-    joining = {"csrfmiddlewaretoken": token, "code": server.join_code(), "nickname": "Amara"}
-    with connect(f"ws://127.0.0.1:{server.port}/ws/home/", origin=server.address) as socket:
-        socket.send('{"do": "hello", "since": null}')
-        while orjson.loads(socket.recv(timeout=PATIENCE))["kind"] != "projection":
-            pass
-
-        set_full(server, True)
-        home_page(server, is_read_only=True)  # once the clock of that cluster is saved
-        pages = [Visitor(server).ask(path) for path in ("/", "/lessons/", LESSON)]
-        refused = first.ask("/join/", **joining)
-        set_full(server, False)
-        again = home_page(server, is_read_only=False)
-        joined = first.ask("/join/", **joining)
-
-    assert [status for status, _ in pages] == [200, 200, 200]
-    assert all("data-read-only" in page and "disk is full" in page for _, page in pages)
-    assert refused[0] == 503 and "so nothing was changed" in refused[1]
-    assert again[0] == 200
-    assert joined[0] == 200 and "Amara" in joined[1]
-
-
 def reply(socket: ClientConnection, request: dict, *kinds: str, **having: object) -> dict:
     """Send a request, and return the next message of one of these kinds that has these values."""
     socket.send(orjson.dumps(request).decode())
@@ -100,6 +76,7 @@ def reply(socket: ClientConnection, request: dict, *kinds: str, **having: object
 
 
 def test_no_confirmed_command_is_lost_and_no_refused_one_is_kept(server: Server):
+    """It is the first test, because it needs a server that has not opened a cluster yet."""
     visitor = Visitor(server)
     token = re.search(r'name="csrfmiddlewaretoken" value="(\w+)"', visitor.ask("/sandboxes/")[1])[1]
     shape = {"name": "Mine", "control_planes": "1", "workers": "2", "zones": "1", "seed": "1", "shop": "on"}
@@ -150,3 +127,27 @@ def start_on_full_disk(server: Server) -> subprocess.CompletedProcess[str]:
         text=True,
         timeout=PATIENCE,
     )
+
+
+def test_site_is_read_only_while_the_disk_is_full(server: Server):
+    first = Visitor(server)
+    token = re.search(r'name="csrfmiddlewaretoken" value="(\w+)"', first.ask("/join/")[1])[1]
+    joining = {"csrfmiddlewaretoken": token, "code": server.join_code(), "nickname": "Amara"}
+    with connect(f"ws://127.0.0.1:{server.port}/ws/home/", origin=server.address) as socket:
+        socket.send('{"do": "hello", "since": null}')
+        while orjson.loads(socket.recv(timeout=PATIENCE))["kind"] != "projection":
+            pass
+
+        set_full(server, True)
+        home_page(server, is_read_only=True)  # once the clock of that cluster is saved
+        pages = [Visitor(server).ask(path) for path in ("/", "/lessons/", LESSON)]
+        refused = first.ask("/join/", **joining)
+        set_full(server, False)
+        again = home_page(server, is_read_only=False)
+        joined = first.ask("/join/", **joining)
+
+    assert [status for status, _ in pages] == [200, 200, 200]
+    assert all("data-read-only" in page and "disk is full" in page for _, page in pages)
+    assert refused[0] == 503 and "so nothing was changed" in refused[1]
+    assert again[0] == 200
+    assert joined[0] == 200 and "Amara" in joined[1]

@@ -7,6 +7,7 @@ import sqlite3
 import subprocess
 import sys
 import zipfile
+from contextlib import closing
 from ipaddress import ip_network
 from pathlib import Path
 
@@ -20,7 +21,7 @@ from k8sarch.cli import restore, running, up
 from k8sarch.database import schema
 from k8sarch.site import env
 from k8sarch.site.proxies import TrustedProxies
-from tests.support.servers import ROOT
+from tests.support.servers import ROOT, fill
 
 pytestmark = pytest.mark.server
 
@@ -28,6 +29,7 @@ TLS = {"K8SARCH_TLS": "1", "K8SARCH_HOSTS": "school.example", "K8SARCH_PROXIES":
 
 
 BEHIND_TLS = """
+from django.conf import settings
 from django.test import Client
 client = Client()
 proxy = {"REMOTE_ADDR": "127.0.0.1", "HTTP_X_FORWARDED_PROTO": "https", "HTTP_HOST": "school.example"}
@@ -36,6 +38,7 @@ page = client.get("/catalogue/", **proxy)
 liar = client.get("/join/", **{**proxy, "REMOTE_ADDR": "10.0.0.1"})
 print(plain.status_code, plain["Location"], page.status_code, page["Strict-Transport-Security"])
 print(liar.status_code)
+print(settings.SESSION_COOKIE_NAME, settings.CSRF_COOKIE_NAME, settings.PUBLIC_ADDRESS)
 """
 
 
@@ -63,19 +66,10 @@ def test_tls_uses_host_cookies_and_redirects_to_https(tmp_path):
     ended = manage(tmp_path, "shell", "--no-imports", "-c", BEHIND_TLS, **TLS)
 
     assert ended.returncode == 0, ended.stderr
-    assert ended.stdout.split() == [
-        *("301", "https://school.example/join/", "200", "max-age=31536000"),
+    assert ended.stdout.splitlines() == [
+        "301 https://school.example/join/ 200 max-age=31536000",
         "301",
-    ]
-    names = manage(
-        tmp_path, "shell", "--no-imports", "-c",
-        "from django.conf import settings as s\n"
-        "print(s.SESSION_COOKIE_NAME, s.CSRF_COOKIE_NAME, s.PUBLIC_ADDRESS)", **TLS,
-    )  # fmt: skip
-    assert names.stdout.split() == [
-        "__Host-k8sarch_session",
-        "__Host-k8sarch_csrf",
-        "https://school.example",
+        "__Host-k8sarch_session __Host-k8sarch_csrf https://school.example",
     ]
 
 
@@ -173,14 +167,16 @@ def test_host_list_is_normalised(monkeypatch):
     assert env.hosts("K8SARCH_X") == ["school.example", "10.0.0.7", "[::1]"]
 
 
-def test_tls_needs_a_proxy_and_misspelt_variables_get_a_hint(tmp_path):
-    without = {name: value for name, value in TLS.items() if name != "K8SARCH_PROXIES"}
-
-    ended = manage(tmp_path, "check", K8SARCH_PROXY="127.0.0.1", **without)
-    misspelt = manage(tmp_path, "check", K8SARCH_PROXY="127.0.0.1")
+def test_tls_needs_a_proxy(tmp_path):
+    ended = manage(tmp_path, "check", **(TLS | {"K8SARCH_PROXIES": ""}))
 
     assert ended.returncode != 0 and "the address of the proxy that speaks https" in ended.stderr
-    assert misspelt.returncode == 0 and "Did you mean K8SARCH_PROXIES?" in misspelt.stderr
+
+
+def test_misspelt_variable_gets_a_hint(data, tmp_path):
+    ended = manage(data, "backup", str(tmp_path / "monday.zip"), K8SARCH_PROXY="127.0.0.1")
+
+    assert ended.returncode == 0 and "Did you mean K8SARCH_PROXIES?" in ended.stderr
 
 
 def test_every_setting_is_documented():
@@ -195,27 +191,36 @@ def test_every_setting_is_documented():
 
 
 @pytest.fixture(scope="module")
-def empty_site(tmp_path_factory) -> Path:
-    """The data folder of a site in which nobody has done anything."""
-    data = tmp_path_factory.mktemp("empty") / "data"
-    assert manage(data, "migrate", "--verbosity", "0").returncode == 0
+def new_site(tmp_path_factory) -> Path:
+    """The data folder of a site in which nobody has done anything, without its static files."""
+    data = tmp_path_factory.mktemp("new")
+    fill(data)
+    shutil.rmtree(data / "static")
+    with closing(sqlite3.connect(data / "k8sarch.sqlite3")) as database:
+        database.execute("PRAGMA wal_checkpoint(TRUNCATE)")  # SQLite would repair a damaged file from its log
     return data
 
 
 @pytest.fixture
-def data(empty_site: Path, tmp_path: Path) -> Path:
+def data(new_site: Path, tmp_path: Path) -> Path:
     """A copy of it for one test."""
-    return shutil.copytree(empty_site, tmp_path / "data")
+    return shutil.copytree(new_site, tmp_path / "data")
 
 
-def people(data: Path) -> list[str]:
-    with sqlite3.connect(data / "k8sarch.sqlite3") as connection:
-        return [row[0] for row in connection.execute("SELECT username FROM auth_user ORDER BY username")]
+def add_group(data: Path, name: str) -> None:
+    """Add a row by which a state of the database can be recognised."""
+    with closing(sqlite3.connect(data / "k8sarch.sqlite3")) as database, database:
+        database.execute("INSERT INTO auth_group (name) VALUES (?)", [name])
+
+
+def groups(data: Path) -> list[str]:
+    with closing(sqlite3.connect(data / "k8sarch.sqlite3")) as database:
+        return [name for (name,) in database.execute("SELECT name FROM auth_group ORDER BY name")]
 
 
 def test_backup_works_online_and_restore_only_offline(data, tmp_path):
     file = tmp_path / "monday.zip"
-    assert manage(data, "add_person", "nora").returncode == 0
+    add_group(data, "Monday")
     secret = (data / "secret-key").read_text()
     lock = running.hold(data)  # as a server does
     writer = sqlite3.connect(data / "k8sarch.sqlite3", isolation_level=None)
@@ -227,7 +232,7 @@ def test_backup_works_online_and_restore_only_offline(data, tmp_path):
     writer.close()
     lock.close()
     (data / "secret-key").write_text("another")
-    manage(data, "add_person", "otto")
+    add_group(data, "Tuesday")
     if os.geteuid() == 0:  # root restores for the user who runs the server
         os.chown(data, 4711, 4711)
     put_back = manage(data, "restore", str(file))
@@ -236,7 +241,7 @@ def test_backup_works_online_and_restore_only_offline(data, tmp_path):
     assert file.stat().st_mode & 0o077 == 0
     assert refused.returncode != 0 and "stop it first" in refused.stderr
     assert put_back.returncode == 0, put_back.stderr
-    assert people(data) == ["nora"] and (data / "secret-key").read_text() == secret
+    assert groups(data) == ["Monday"] and (data / "secret-key").read_text() == secret
     assert (data / "secret-key").stat().st_uid == data.stat().st_uid
     assert (data / "before-restore-1" / "secret-key").read_text() == "another"
     assert manage(data, "backup", str(file)).returncode != 0, "no backup is written over"
@@ -254,15 +259,24 @@ def test_damaged_database_is_neither_backed_up_nor_served(data, tmp_path, place)
             file.write(b"\xff" * 20_000)
 
     backed_up = manage(data, "backup", str(tuesday))
-    started = manage(data, "up", "--port", "0")
+    with pytest.raises(SystemExit) as refused:
+        up.check_database(data)
     put_back = manage(data, "restore", str(monday))
 
-    for ended in (backed_up, started):
-        assert ended.returncode == 1 and "is damaged" in ended.stderr
-        assert f"python3 manage.py restore '{monday}'" in ended.stderr and "Traceback" not in ended.stderr
+    assert backed_up.returncode == 1 and "Traceback" not in backed_up.stderr
+    for message in (backed_up.stderr, refused.value.code):
+        assert "is damaged" in message and f"python3 manage.py restore '{monday}'" in message
     assert not tuesday.exists()
     assert put_back.returncode == 0, put_back.stderr
     assert manage(data, "backup", str(tuesday)).returncode == 0
+
+
+def test_up_checks_the_database(data):
+    (data / "k8sarch.sqlite3").write_bytes(b"\xff" * 20_000)
+
+    ended = manage(data, "up", "--port", "0")
+
+    assert ended.returncode == 1 and "is damaged" in ended.stderr and "Traceback" not in ended.stderr
 
 
 def test_database_files_are_private(data):
@@ -294,14 +308,14 @@ def test_restoring_an_invalid_backup_changes_nothing(data, tmp_path):
 def test_each_restore_keeps_the_previous_data_folder(data, tmp_path):
     file = tmp_path / "monday.zip"
     manage(data, "backup", str(file))
-    for name in ("nora", "otto"):
-        manage(data, "add_person", name)
+    for name in ("Monday", "Tuesday"):
+        add_group(data, name)
         assert "before-restore" in manage(data, "restore", str(file)).stdout
 
-    assert people(data) == []
-    assert [people(data / f"before-restore-{number}") for number in (1, 2)] == [["nora"], ["otto"]]
-    found = manage(data / "before-restore-1", "shell", "--no-imports", "-c", "print('it opens')")
-    assert found.stdout == "it opens\n", found.stderr
+    assert groups(data) == []
+    assert [groups(data / f"before-restore-{number}") for number in (1, 2)] == [["Monday"], ["Tuesday"]]
+    backed_up = manage(data / "before-restore-1", "backup", str(tmp_path / "earlier.zip"))
+    assert backed_up.returncode == 0, "it can be used as a data folder"
 
 
 def test_failed_restore_is_rolled_back(tmp_path):

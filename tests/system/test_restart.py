@@ -6,12 +6,14 @@ tape's. `--kills 1000` runs for longer.
 
 import sqlite3
 import time
-from contextlib import contextmanager
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from http.cookiejar import CookieJar
 from urllib.request import HTTPCookieProcessor, build_opener
 from uuid import UUID
 
 import orjson
+import pytest
 from websockets.sync.client import connect
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from
@@ -20,6 +22,7 @@ from tests.sandbox.test_watchdog import NEVER_ENDS, die_in_a_step
 from tests.support.audit import Seen, not_from_tape
 from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.system.test_attacks import Visitor
 
 LINES = (
     "fault power_off machine=worker-2",
@@ -32,6 +35,28 @@ LINES = (
     "kubectl scale deployment web --replicas=3 -n shop",
 )
 KILLS = 2
+LEARNERS = ("Amara", "Birk")
+FAULT_AT = 300  # cluster seconds; long enough for the server to be killed before the clusters get there
+
+
+@pytest.fixture(scope="module")
+def shared_server(tmp_path_factory) -> Iterator[Server]:
+    server = Server(tmp_path_factory.mktemp("data")).start()
+    yield server
+    server.kill()
+
+
+@pytest.fixture
+def server(shared_server) -> Server:
+    """The running server. Its database also has the sandboxes of earlier tests."""
+    if shared_server.process.poll() is not None:  # an earlier test has failed
+        shared_server.start()
+    return shared_server
+
+
+def rows(server: Server, query: str, *values: object) -> list[tuple]:
+    with closing(sqlite3.connect(server.data / "k8sarch.sqlite3", timeout=PATIENCE)) as database:
+        return database.execute(query, values).fetchall()
 
 
 class Page:
@@ -83,27 +108,23 @@ class Page:
                 return message
 
 
-def test_killing_the_server_loses_no_acknowledged_command(tmp_path, request):
+def test_killing_the_server_loses_no_acknowledged_command(server, request):
     kills = request.config.getoption("--kills") or KILLS
     rng = Rng(20261123, "kills")
-    server = Server(tmp_path / "data").start()
     page = Page(server)
     projections = []
-    try:
-        for kill in range(kills):
-            with page.connect() as (socket, projection):
-                projections.append(projection)
-                kill_in_the_middle(server, page, socket, LINES[kill % len(LINES)], rng)
-            server.start()
-        with page.connect() as (_, projection):
+    for kill in range(kills):
+        with page.connect() as (socket, projection):
             projections.append(projection)
-    finally:
-        server.kill()
+            kill_in_the_middle(server, page, socket, LINES[kill % len(LINES)], rng)
+        server.start()
+    with page.connect() as (_, projection):
+        projections.append(projection)
 
     assert len(page.seen_acts) == kills + 1, (
         "an acknowledged act is missing (the first is the opening of the shop)"
     )
-    lines = tape_of(server.data)
+    lines = tape_of(server, UUID(projection["sandbox"]))
     assert len(lines) == kills
     seen = [Seen(each["number"], each["at"], each["digest"]) for each in projections]
     assert not_from_tape(seen, ClusterSpec(seed=7), lines) == []
@@ -131,62 +152,59 @@ def act(socket, line: str) -> None:
         send(socket, do=do, fault=name, **dict(pair.split("=") for pair in settings))
 
 
-def tape_of(data) -> list[tuple[int, str]]:
+def tape_of(server: Server, sandbox: UUID) -> list[tuple[int, str]]:
     """The acknowledged commands, as the database has them."""
-    with sqlite3.connect(data / "k8sarch.sqlite3") as database:
-        return database.execute('select at, line from sandbox_tapeline order by "index"').fetchall()
+    query = """select at, line from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
+        where sandbox_id = ? order by "index" """
+    return rows(server, query, sandbox.hex)
 
 
-def test_hello_with_an_invalid_since_gets_the_projection(tmp_path):
-    server = Server(tmp_path / "data").start()
-    try:
-        page = Page(server)
-        for since in (10**9, -1, "x", None):
-            page.number = since
-            with page.connect() as (_, projection):
-                assert projection["tables"]["machines"] and projection["at"] < 10**10
-    finally:
-        server.kill()
-
-
-FORKS = 3
-
-
-def test_killing_the_server_loses_no_branch(tmp_path):
-    """Each time right after the acknowledgement of an act in the past, which opened a branch: that branch is
-    shown, with its act, and every other one comes out as its tape says."""
-    rng = Rng(20261126, "forks")
-    server = Server(tmp_path / "data").start()
+def test_hello_with_an_invalid_since_gets_the_projection(server):
     page = Page(server)
-    try:
-        with page.connect() as (socket, projection):
-            socket.send('{"do": "inject", "fault": "power_off", "machine": "worker-2"}')
-            socket.send('{"do": "pace", "speed": 60}')
-            while projection["at"] < 100_000_000:
-                projection = page.until(socket, "frame")
-        for fork in range(FORKS):
-            with page.connect() as (socket, projection):
-                jumped = gone_to(page, socket, 31_000_000 + rng.below(projection["at"] - 32_000_000))
-                assert jumped["past"]
-                send(socket, do="inject", fault="isolate", machine=f"cp-{fork + 1}")
-                shown_branches(page, socket, "BCD"[fork])
-                server.kill()
-            server.start()
-            page.number = None
-            with page.connect() as (socket, projection):
-                branches = page.until(socket, "branches")
-                assert [branch["letter"] for branch in branches["branches"]] == list("ABCD"[: fork + 2])
-                assert (branches["current"], projection["branch"]) == ("BCD"[fork], "BCD"[fork])
-                assert not projection["tables"]["machines"][f"cp-{fork + 1}"]["cable"]
-        with page.connect() as (socket, _):
-            for letter in "DCBA":
-                if letter != "D":
-                    send(socket, do="branch", branch=letter)
-                end = shown_branches(page, socket, letter)["ABCD".index(letter)]["end"]
-                projection = gone_to(page, socket, end - 1_000)
-                assert projection["digest"] == digest_of(server.data, letter, end - 1_000)
-    finally:
+    for since in (10**9, -1, "x", None):
+        page.number = since
+        with page.connect() as (_, projection):
+            assert projection["tables"]["machines"] and projection["at"] < 10**10
+
+
+def test_killing_the_server_loses_no_branch(server):
+    """The kill comes right after the acknowledgement of an act in the past, which opened a branch. That
+    branch is shown with its act, a new one can be opened, and each comes out as its tape says."""
+    rng = Rng(20261126, "forks")
+    page = Page(server)
+
+    def fork(socket, end: int, machine: str, letter: str) -> None:
+        jumped = gone_to(page, socket, 31_000_000 + rng.below(end - 32_000_000))
+        assert jumped["past"]
+        send(socket, do="inject", fault="isolate", machine=machine)
+        shown_branches(page, socket, letter)
+
+    with page.connect() as (socket, projection):
+        sandbox = UUID(projection["sandbox"])
+        send(socket, do="inject", fault="power_off", machine="worker-2")
+        send(socket, do="pace", speed=60)
+        while projection["at"] < 100_000_000:
+            projection = page.until(socket, "frame")
+        fork(socket, projection["at"], "cp-1", "B")
+    with page.connect() as (socket, projection):
+        fork(socket, projection["at"], "cp-2", "C")
         server.kill()
+    server.start()
+
+    page.number = None
+    with page.connect() as (socket, projection):
+        branches = page.until(socket, "branches")
+        assert [branch["letter"] for branch in branches["branches"]] == list("ABC")
+        assert (branches["current"], projection["branch"]) == ("C", "C")
+        assert not projection["tables"]["machines"]["cp-2"]["cable"]
+        fork(socket, projection["at"], "cp-3", "D")
+    with page.connect() as (socket, _):
+        for letter in "DCBA":
+            if letter != "D":
+                send(socket, do="branch", branch=letter)
+            end = shown_branches(page, socket, letter)["ABCD".index(letter)]["end"]
+            projection = gone_to(page, socket, end - 1_000)
+            assert projection["digest"] == digest_of(server, sandbox, letter, end - 1_000)
 
 
 def send(socket, **action) -> None:
@@ -211,18 +229,18 @@ def gone_to(page: Page, socket, at: int) -> dict:
     return projection
 
 
-def digest_of(data, letter: str, at: int) -> str:
+def digest_of(server: Server, sandbox: UUID, letter: str, at: int) -> str:
     """The history of a branch up to an instant, played here from the lines in the database."""
     cluster = Cluster(ClusterSpec(seed=7))
-    with sqlite3.connect(data / "k8sarch.sqlite3") as database:
-        rows = database.execute("select id, letter, parent_id, shared from sandbox_branchrecord").fetchall()
-        lines = dict[int, list]()
-        for branch, _, parent, shared in rows:
-            own = database.execute(
-                'select at, line from sandbox_tapeline where branch_id = ? order by "index"', [branch]
-            ).fetchall()
-            lines[branch] = [*lines.get(parent, [])[:shared], *own]
-    for line_at, line in lines[next(branch for branch, name, _, _ in rows if name == letter)]:
+    query = "select id, letter, parent_id, shared from sandbox_branchrecord where sandbox_id = ? order by id"
+    branches = rows(server, query, sandbox.hex)
+    lines = dict[int, list]()
+    for branch, _, parent, shared in branches:
+        own = rows(
+            server, 'select at, line from sandbox_tapeline where branch_id = ? order by "index"', branch
+        )
+        lines[branch] = [*lines.get(parent, [])[:shared], *own]
+    for line_at, line in lines[next(branch for branch, name, _, _ in branches if name == letter)]:
         if line_at > at:
             break
         cluster.run(line_at)
@@ -231,38 +249,74 @@ def digest_of(data, letter: str, at: int) -> str:
     return cluster.digest
 
 
-def test_stuck_command_is_undone_after_a_kill(tmp_path):
+def test_stuck_command_is_undone_after_a_kill(server):
     """The last command computed forever until the operator killed the server. Only its sandbox is set
     back."""
-    server = Server(tmp_path / "data").start()
     page, neighbour = Page(server), Page(server)
     sandboxes = []
-    try:
-        for each in (page, neighbour):
-            with each.connect() as (socket, projection):
-                sandboxes.append(UUID(projection["sandbox"]))
-                for acts, line in enumerate(LINES[:2], start=len(each.seen_acts) + 1):
-                    act(socket, line)
-                    while len(each.seen_acts) < acts:
-                        each.until(socket, "frame")
-        server.kill()
-        at = next(at for at, line in tape_of(server.data) if line == LINES[1])
-        die_in_a_step(server.data, sandboxes[0], 2, NEVER_ENDS)
+    for each in (page, neighbour):
+        with each.connect() as (socket, projection):
+            sandboxes.append(UUID(projection["sandbox"]))
+            for acts, line in enumerate(LINES[:2], start=len(each.seen_acts) + 1):
+                act(socket, line)
+                while len(each.seen_acts) < acts:
+                    each.until(socket, "frame")
+    server.kill()
+    at = next(at for at, line in tape_of(server, sandboxes[0]) if line == LINES[1])
+    die_in_a_step(server.data, sandboxes[0], 2, NEVER_ENDS)
 
-        server.start()
-        page.number = neighbour.number = None
-        with neighbour.connect() as (_, projection):
-            assert (projection["undone"], projection["paused"]) == ("", False)
-        with page.connect() as (socket, projection):
-            assert (projection["undone"], projection["paused"], projection["at"]) == (LINES[1], True, at)
-            assert not projection["tables"]["machines"]["worker-2"]["power"], (
-                "the first command is still there"
-            )
-            send(socket, do="play")
-            while page.until(socket, "frame")["at"] <= at:
-                pass
-            act(socket, LINES[6])
-            while LINES[6] not in [line for _, line in tape_of(server.data)]:
-                page.until(socket, "frame")
-    finally:
-        server.kill()
+    server.start()
+    page.number = neighbour.number = None
+    with neighbour.connect() as (_, projection):
+        assert (projection["undone"], projection["paused"]) == ("", False)
+    with page.connect() as (socket, projection):
+        assert (projection["undone"], projection["paused"], projection["at"]) == (LINES[1], True, at)
+        assert not projection["tables"]["machines"]["worker-2"]["power"], "the first command is still there"
+        send(socket, do="play")
+        while page.until(socket, "frame")["at"] <= at:
+            pass
+        act(socket, LINES[6])
+        while LINES[6] not in [line for _, line in tape_of(server, sandboxes[0])]:
+            page.until(socket, "frame")
+
+
+def test_pending_class_fault_survives_a_server_kill(server):
+    """After the restart it reaches every cluster once, at the scheduled instant."""
+    instructor = Visitor(server)
+    instructor.get("/sign-in/")
+    name, password = server.login()
+    instructor.post("/sign-in/", {"username": name, "password": password})
+    for nickname in LEARNERS:
+        learner = Visitor(server)
+        learner.get("/join/")
+        learner.post("/join/", {"code": server.join_code(), "nickname": nickname})
+    (class_id,) = rows(server, "select id from courses_classroom")[0]
+    instructor.get(f"/teach/classes/{class_id}/")
+    instructor.post(f"/teach/classes/{class_id}/lesson/", {"lesson": "6.1"})
+    fault = {"fault": "power_off", "where": "zone:b", "at": str(FAULT_AT), "is_confirmed": "on"}
+    instructor.post(f"/teach/classes/{class_id}/faults/", fault)
+    at_first = rows(server, "select state from courses_faultoutcome")
+    scheduled = rows(server, "select at, sandbox_id from sandbox_scheduledfaultrecord")
+
+    server.kill()
+    server.start()
+    after_restart = rows(server, "select state from courses_faultoutcome")
+    with instructor.connect(f"/ws/classes/{class_id}/projector/"):
+        outcomes = "select state, branch, arrived from courses_faultoutcome"
+        wait_for_rows(server, outcomes, [("done", "A", 1)] * len(LEARNERS))
+
+    assert at_first == after_restart == [("waiting",)] * len(LEARNERS)
+    assert [at for at, _ in scheduled] == [FAULT_AT * 1_000_000] * len(LEARNERS)
+    assert rows(server, "select * from sandbox_scheduledfaultrecord") == []
+    for at, sandbox in scheduled:
+        assert tape_of(server, UUID(sandbox)) == [
+            (at, f"instructor fault power_off machine={machine}")
+            for machine in ("cp-2", "worker-3", "worker-4")
+        ]
+
+
+def wait_for_rows(server: Server, query: str, expected: list[tuple]) -> None:
+    deadline = time.monotonic() + PATIENCE
+    while (actual := rows(server, query)) != expected:
+        assert time.monotonic() < deadline, actual
+        time.sleep(0.05)

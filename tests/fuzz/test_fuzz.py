@@ -8,12 +8,12 @@ import tracemalloc
 from collections.abc import Callable
 from contextlib import closing
 from functools import partial
+from random import Random
 
 import pytest
-from hypothesis import Phase, given, settings
-from hypothesis import strategies as st
 
 from k8sarch.cluster import cost
+from tests.support.sampling import sampled
 
 from .cases import CASES
 from .entrances import ENTRANCES
@@ -48,7 +48,6 @@ def test_known_hostile_input_is_harmless(name):
 
 
 @pytest.mark.parametrize("name", ENTRANCES)
-@settings(max_examples=5, deadline=None, derandomize=True, phases=[Phase.generate])
-@given(random=st.randoms(use_true_random=True))
-def test_mutated_input_is_harmless(name, random):
-    survives(partial(ENTRANCES[name], random=random))
+@pytest.mark.parametrize("seed", sampled(range(5), {0}))
+def test_mutated_input_is_harmless(name, seed):
+    survives(partial(ENTRANCES[name], random=Random(seed)))

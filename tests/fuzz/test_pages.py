@@ -12,10 +12,12 @@ import pytest
 from asgiref.sync import sync_to_async
 from django import forms
 from django.db import transaction
+from django.http import HttpRequest
 from django.test import Client
 from django.urls import get_resolver
 
 from tests.support.access import PAGES, PERSONS, YES, Page, Who
+from tests.support.sampling import sampled
 from tests.test_access import PASSWORD, World, copy_of, filled, url_patterns, whole_world
 
 pytestmark = pytest.mark.slow
@@ -38,10 +40,10 @@ def field_names() -> list[str]:
     return sorted(names)
 
 
-def persons_for(who: Who) -> list[str]:
-    """The persons with the fewest and with the most rights among those who get the page."""
+def person_for(who: Who, rights: str) -> str:
+    """The person with the "fewest" or the "most" rights among those who get the page."""
     allowed = [person for person in PERSONS[:5] if who[person] == YES] or ["instructor"]
-    return list(dict.fromkeys((allowed[0], allowed[-1])))
+    return allowed[0] if rights == "fewest" else allowed[-1]
 
 
 def odd_requests(route: str, page: Page, world: World, names: list[str]) -> Iterator[tuple[str, Any]]:
@@ -65,28 +67,46 @@ def send(client: Client, verb: str, address: str, data: dict[str, Any]) -> Any:
     return client.post(address, urlencode(data), "application/x-www-form-urlencoded", headers=headers)
 
 
-def server_errors(world: World) -> Iterator[str]:
+def server_errors(world: World, rights: str) -> Iterator[str]:
     routes, names = dict(url_patterns(get_resolver())), field_names()
     for name, page in PAGES.items():
         for verb, who in (("get", page.get), ("post", page.post)):
             if who is None or page.replays:  # these read no parameter but the token
                 continue
-            for person in persons_for(who):
-                for address, data in odd_requests(routes[name], page, world, names):
-                    client = copy_of(world.clients[person])
-                    client.raise_request_exception = False
-                    with transaction.atomic():
-                        response = send(client, verb, address, data)
-                        transaction.set_rollback(True)
-                    if response.status_code >= 500:
-                        yield f"{verb} {address[:80]} as {person}: {response.exc_info[1]!r:.200}"
+            person = person_for(who, rights)
+            ignores_data = set()
+            for address, data in odd_requests(routes[name], page, world, names):
+                if address in ignores_data:  # other values would get the same response
+                    continue
+                client = copy_of(world.clients[person])
+                client.raise_request_exception = False
+                with transaction.atomic():
+                    response = send(client, verb, address, data)
+                    transaction.set_rollback(True)
+                if response.status_code >= 500:
+                    yield f"{verb} {address[:80]} as {person}: {response.exc_info[1]!r:.200}"
+                if not has_read_data(response.wsgi_request):
+                    ignores_data.add(address)
+
+
+def has_read_data(request: HttpRequest) -> bool:
+    """Whether the query or the body was read. Django parses them on first use, and keeps the result."""
+    return not {"GET", "_post", "_body"}.isdisjoint(vars(request))
+
+
+def test_reading_the_data_of_a_request_is_noticed(rf):
+    unread, query, form = rf.post("/", {"a": "1"}), rf.get("/", {"a": "1"}), rf.post("/", {"a": "1"})
+
+    assert query.GET["a"] == form.POST["a"]
+    assert [has_read_data(request) for request in (unread, query, form)] == [False, True, True]
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_odd_values_cause_no_server_error(caplog):
+@pytest.mark.parametrize("rights", sampled(["fewest", "most"], {"fewest"}))
+async def test_odd_values_cause_no_server_error(caplog, rights):
     caplog.set_level(logging.CRITICAL, "django.request")
     world = await whole_world()
 
-    errors = await sync_to_async(lambda: list(server_errors(world)))()
+    errors = await sync_to_async(lambda: list(server_errors(world, rights)))()
 
     assert not errors, "\n".join(errors)

@@ -1,4 +1,4 @@
-"""`manage.py bench class`: its learners can still do the lesson, and its arithmetic is right."""
+"""`manage.py bench class`: its server and its arithmetic. In tests/journeys/, its learner does the lesson."""
 
 import sys
 from itertools import pairwise
@@ -16,18 +16,15 @@ from tests.support.servers import fill
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
-async def test_learner_completes_the_lesson_on_a_real_server(tmp_path):
+async def test_cpu_and_memory_of_a_server_are_measured(tmp_path):
     fill(tmp_path)
     async with serve(ROOT, tmp_path, "--no-warm-up") as served, Instructor(served.address) as instructor:
         await instructor.sign_in(served.instructor, served.password)
-        _, code = await instructor.open_class()
-        seen, spent = Seen(), served.cpu()
+        spent = served.cpu()
 
-        await LessonLearner(served.address, 1, seen, hurries=True).attend(code)
+        await instructor.open_class()
 
-        assert (seen.lessons, seen.slider_moves) == (1, 3)
         assert served.cpu() > spent and served.memory() > 0
-        instructor.check_sockets()
 
 
 async def test_refused_request_ends_the_run():

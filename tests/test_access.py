@@ -4,8 +4,8 @@ import ast
 import asyncio
 import inspect
 import logging
-from collections.abc import Iterator
-from contextlib import nullcontext, suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -13,6 +13,7 @@ import pytest
 from asgiref.sync import sync_to_async
 from django.contrib.auth.models import User
 from django.db import transaction
+from django.http import HttpRequest, HttpResponseNotFound
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver
 
@@ -37,6 +38,7 @@ from tests.support import access
 from tests.support.access import (
     CLOSED,
     DRIVE,
+    EVERYBODY,
     FILLINGS,
     MESSAGES,
     PAGES,
@@ -45,17 +47,18 @@ from tests.support.access import (
     SOCKETS,
     WATCH,
     Page,
+    Who,
 )
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
-
-pytestmark = pytest.mark.slow
 
 PASSWORD = "a long enough password"
 BACKEND = "django.contrib.auth.backends.ModelBackend"
 # Another site posts to these, so they have no CSRF token. They refuse a form that is not from an LMS.
 FROM_AN_LMS = {f"courses:lti_{name}" for name in ("login", "launch", "window", "pick")}
 WITH_A_SECRET_URL = "courses:lti_register"  # it is in a frame of the LMS, and uses no cookie
+# One without a session, one with a session, and one with an account and a permission.
+KINDS_OF_PERSON = ("anonymous", "learner", "instructor")
 
 
 @pytest.fixture(autouse=True)
@@ -117,7 +120,7 @@ def world_without_moment() -> World:
     joined(people["stranger"], other_room, "Birk")
     course = catalogue.current().course
     lesson = next(lesson for lesson in course.lessons if lesson.predict and lesson.task and lesson.quizzes)
-    spec = dict(catalogue.current().clusters[lesson.cluster])
+    spec = {"control_planes": 1, "workers": 2, "zones": 1}
     sandbox = sandboxes.get_or_create_for_lesson(amara, lesson.number, lesson.title, spec)
     membership = room.memberships.get(learner=amara)
     copy = copies.open_copy(
@@ -223,40 +226,78 @@ def filled(route: str, page: Page, world: World) -> str:
     return "".join(parts)
 
 
-def differing(world: World) -> Iterator[str]:
-    """A line for every cell of PAGES that the product fills otherwise. Only replays leave anything behind."""
+@contextmanager
+def rolled_back() -> Iterator[None]:
+    with transaction.atomic():
+        yield
+        transaction.set_rollback(True)
+
+
+def wrong_cells(world: World, is_tried: Callable[[Who | None, str], bool]) -> Iterator[str]:
+    """Yield a line for each cell of PAGES that the product fills otherwise. `is_tried` chooses the cells by
+    their row and person. Only replays leave anything behind."""
     for name, route in url_patterns(get_resolver()):
         if name not in PAGES:
             continue
         page = PAGES[name]
-        for verb, expected in (("GET", page.get), ("POST", page.post)):
-            for person in PERSONS:
-                with nullcontext() if page.replays else transaction.atomic():
-                    address = filled(route, page, world)
-                    client = copy_of(world.clients[person])
+        cells = [
+            (verb, row, person)
+            for verb, row in (("GET", page.get), ("POST", page.post))
+            for person in PERSONS
+            if is_tried(row, person)
+        ]
+        if not cells:
+            continue
+        isolated = nullcontext if page.replays else rolled_back
+        with isolated():
+            address = filled(route, page, world)
+            for verb, row, person in cells:
+                client = copy_of(world.clients[person])
+                with isolated():
                     response = client.get(address) if verb == "GET" else client.post(address, page.sends)
-                    got = outcome(response)
-                    if not page.replays:
-                        transaction.set_rollback(True)
+                got = outcome(response)
                 cell = f"{verb} {address} ({name}): {person} gets {got!r}"
-                if expected is None and got == access.YES:
+                if row is None and got == access.YES:
                     yield f"{cell}, and no `{verb.lower()}` is entered"
-                elif expected is not None and got != expected[person]:
-                    yield f"{cell}, the matrix says {expected[person]!r}"
+                elif row is not None and got != row[person]:
+                    yield f"{cell}, the matrix says {row[person]!r}"
 
 
 def copy_of(client: Client) -> Client:
     """The same browser, so that a sign-out in one cell is not seen in the next."""
     again = Client()
+    again.handler = client.handler  # which has loaded the middleware
     again.cookies.update(client.cookies)
     return again
 
 
+def is_further_visitor(row: Who | None, person: str) -> bool:
+    """Whether the page is open to everybody, and the person is not the learner."""
+    return row == EVERYBODY and person != "learner"
+
+
+def empty_not_found(request: HttpRequest, exception: Exception) -> HttpResponseNotFound:
+    return HttpResponseNotFound()
+
+
 @pytest.mark.django_db(transaction=True)
-async def test_pages_match_the_matrix():
+async def test_pages_match_the_matrix(monkeypatch):
+    """This tries every cell, except those of the next test."""
+    # Rendering the site's own error page for each refusal would take seconds.
+    monkeypatch.setattr("k8sarch.urls.handler404", empty_not_found, raising=False)
     world = await whole_world()
 
-    assert await sync_to_async(lambda: list(differing(world)))() == []
+    wrong = wrong_cells(world, lambda row, person: not is_further_visitor(row, person))
+
+    assert await sync_to_async(list)(wrong) == []
+
+
+@pytest.mark.slow
+@pytest.mark.django_db(transaction=True)
+async def test_public_pages_answer_every_person():
+    world = await whole_world()
+
+    assert await sync_to_async(list)(wrong_cells(world, is_further_visitor)) == []
 
 
 @pytest.mark.django_db
@@ -270,8 +311,7 @@ def test_admin_requires_staff():
     given = [
         (person, route)
         for route in inner
-        for person in PERSONS
-        if person != "staff"
+        for person in KINDS_OF_PERSON
         if outcome(world.clients[person].get(plain(route))) == access.YES
     ]
 
@@ -299,9 +339,10 @@ async def test_every_form_requires_a_csrf_token():
                 and PAGES[name].post is not None
                 and name not in ("courses:sign_out", WITH_A_SECRET_URL)
             ):
-                for person in ("anonymous", "learner", "instructor"):
+                address = filled(route, PAGES[name], world)
+                for person in KINDS_OF_PERSON:
                     client.cookies = world.clients[person].cookies
-                    response = client.post(filled(route, PAGES[name], world), PAGES[name].sends)
+                    response = client.post(address, PAGES[name].sends)
                     if response.status_code != (400 if name in FROM_AN_LMS else 403):
                         found.append(f"{person} {name}: {response.status_code}")
         return found
@@ -338,18 +379,28 @@ async def given(socket: WebsocketCommunicator) -> str:
                 return SHOWN
 
 
+def opens_new_cluster(row: Who, person: str) -> bool:
+    """Whether the socket gives a cluster of their own to this person, as it does to a stranger."""
+    return row[person] == row["stranger"] == DRIVE
+
+
 @pytest.mark.django_db(transaction=True)
-async def test_sockets_match_the_matrix():
+@pytest.mark.parametrize(
+    "with_new_clusters", [False, pytest.param(True, marks=pytest.mark.slow)], ids=["guarded", "public"]
+)
+async def test_sockets_match_the_matrix(with_new_clusters):
     world = await whole_world()
     wrong = []
-    for route, expected in SOCKETS.items():
+    for route, row in SOCKETS.items():
+        path = await sync_to_async(filled)(f"/{route}", Page(), world)
         for person in PERSONS:
-            path = await sync_to_async(filled)(f"/{route}", Page(), world)
+            if opens_new_cluster(row, person) != with_new_clusters:
+                continue
             socket = await opened(path, world.clients[person])
             got = await given(socket)
             await socket.disconnect()
-            if got != expected[person]:
-                wrong.append(f"{path}: {person} gets {got!r}, the matrix says {expected[person]!r}")
+            if got != row[person]:
+                wrong.append(f"{path}: {person} gets {got!r}, the matrix says {row[person]!r}")
 
     assert wrong == []
 
@@ -373,7 +424,7 @@ async def refused(socket: WebsocketCommunicator) -> set[str]:
 @pytest.mark.parametrize("person", ["learner", "instructor", "assistant"])
 async def test_messages_match_the_matrix(person, monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.web.consumers.COMMANDS_BURST", 1000)
-    world = await whole_world()
+    world = await sync_to_async(world_without_moment)()
     right = SOCKETS["ws/sandboxes/<uuid:sandbox_id>/"][person]
     socket = await opened(f"/ws/sandboxes/{world.sandbox.id}/", world.clients[person])
 
@@ -386,7 +437,7 @@ async def test_messages_match_the_matrix(person, monkeypatch):
 
 @pytest.mark.django_db(transaction=True)
 async def test_learner_cannot_drive_another_learners_sandbox():
-    world = await whole_world()
+    world = await sync_to_async(world_without_moment)()
     socket = await opened(f"/ws/sandboxes/{world.sandbox.id}/", world.clients["stranger"])
 
     message = await socket.receive_json_from(PATIENCE)

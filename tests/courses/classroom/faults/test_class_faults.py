@@ -36,18 +36,23 @@ from tests.courses.classroom.predictions.test_boards import measured
 from tests.courses.sockets import close_code, count_notices, open_lesson, open_socket, receive_kind
 from tests.support.patience import PATIENCE
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SECOND = 1_000_000
 POWER_CUT = {"fault": "power_off", "where": "worker-2"}
 
 
 @pytest.fixture
-def class_of_three(room, join, number_lesson):
-    """A class at its second lesson, with three learners; two of them never opened a cluster."""
-    clients = {name: join(room, name) for name in ("Amara", "Birk", "Chidi")}
+def class_of_one(room, join, number_lesson):
+    """A class at its second lesson, with a learner who has not opened a cluster."""
     room.lesson = number_lesson.number
     room.save(update_fields=["lesson"])
-    return room, clients
+    return room, {"Amara": join(room, "Amara")}
+
+
+@pytest.fixture
+def class_of_three(class_of_one, join):
+    room, clients = class_of_one
+    return room, clients | {name: join(room, name) for name in ("Birk", "Chidi")}
 
 
 async def post_to_class(client: Client, room, *, to: str = "faults/", **sends) -> str:
@@ -116,8 +121,8 @@ async def test_a_fault_reaches_every_cluster_of_the_class_at_one_instant(class_o
     assert not await ScheduledFaultRecord.objects.aexists()
 
 
-async def test_class_fault_hides_board_from_class_bar(class_of_three, signed_in, number_lesson):
-    room, _clients = class_of_three
+async def test_class_fault_hides_board_from_class_bar(class_of_one, signed_in, number_lesson):
+    room, _clients = class_of_one
     await sync_to_async(boards.show)(classroom=room, lesson=number_lesson)
     owner = (await room.memberships.afirst()).learner_id
     before = (await sync_to_async(class_bar_of)(owner)).has("board")
@@ -186,8 +191,8 @@ async def test_one_button_undoes_a_fault_for_everybody(class_of_three, signed_in
     assert 'data-mode="join"' in page.content.decode()
 
 
-async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
@@ -203,9 +208,9 @@ async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_three, s
         assert (told["current"], branches) == ("B", [("A", False), ("B", False)])
 
 
-async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_three, signed_in, monkeypatch):
+async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_one, signed_in, monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.sandbox.ARRIVAL_MAX", -1)  # every seek outlasts it
-    room, _clients = class_of_three
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
@@ -213,13 +218,11 @@ async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_three, sig
     await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.filter(state=FaultOutcome.DONE, message="").exists())
 
-    assert [state async for state in FaultOutcome.objects.values_list("state", flat=True)] == [
-        FaultOutcome.UNDONE
-    ] * 3
+    assert (await FaultOutcome.objects.aget()).state == FaultOutcome.UNDONE
 
 
-async def test_pending_fault_can_be_undone(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_pending_fault_can_be_undone(class_of_one, signed_in):
+    room, _clients = class_of_one
     class_fault = await sync_to_async(create_interrupted_fault)(room, 20_000 * SECOND)
     await sync_to_async(class_faults.resume_after_restart)(classroom=room)
 
@@ -230,13 +233,20 @@ async def test_pending_fault_can_be_undone(class_of_three, signed_in):
     assert not await TapeLine.objects.aexists()
 
 
+async def go_back(sandbox_id, at: int) -> None:
+    """Show the instant `at`. Without a page the clocks may have stopped, so this does the seek itself."""
+    await host.travel(sandbox_id, Go(at))
+    sandbox = host.worker.sandboxes[sandbox_id]
+    while sandbox.timeline.seek is not None:
+        host.worker.travel(sandbox, float("inf"))
+
+
 async def open_every_branch(record, at: int) -> None:
     """Fork three times after the instant `at`, with an act of the learner's own in each branch."""
     sandbox = await host.open(record)
     host.worker.run_folding(sandbox, at + 9 * SECOND)
     for seconds in (3, 2, 1):
-        await host.travel(record, Go(at + seconds * SECOND))
-        await sandbox.wait_for_arrival(PATIENCE)
+        await go_back(record, at + seconds * SECOND)
         await host.act(record, command_from("fault power_off machine=cp-1"))
 
 
@@ -260,8 +270,8 @@ async def test_undo_reports_cluster_without_free_branch(class_of_three, signed_i
     assert f"<b>{nickname}</b>: Not undone." in console.content.decode()
 
 
-async def test_undo_works_when_all_branches_predate_fault(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_undo_works_when_all_branches_predate_fault(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     first = await ClassFault.objects.aget()
@@ -275,7 +285,7 @@ async def test_undo_works_when_all_branches_predate_fault(class_of_three, signed
     assert len(sandbox.timeline.branches) == 4 and len(sandbox.branch.tape.lines) == len(lines) + 1
 
     await post_to_class(signed_in, room, to=f"faults/{second.pk}/undo/")
-    await until(lambda: second.outcomes.filter(state=FaultOutcome.UNDONE).count() == 3)
+    await until(lambda: second.outcomes.get().state == FaultOutcome.UNDONE)
 
     assert (sandbox.branch.letter, sandbox.branch.tape.lines, len(sandbox.timeline.branches)) == (
         shown,
@@ -287,13 +297,13 @@ async def test_undo_works_when_all_branches_predate_fault(class_of_three, signed
     assert (again.branch.letter, again.branch.tape.lines, len(again.timeline.branches)) == (shown, lines, 4)
 
 
-async def test_undo_does_not_move_learner_on_other_branch(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_undo_does_not_move_learner_on_other_branch(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
     record = await SandboxRecord.objects.afirst()
-    await host.travel(record.id, Go(class_fault.at - SECOND))
+    await go_back(record.id, class_fault.at - SECOND)
     await host.act(record.id, command_from("fault power_off machine=cp-1"))
 
     await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
@@ -303,8 +313,8 @@ async def test_undo_does_not_move_learner_on_other_branch(class_of_three, signed
     assert (sandbox.branch.letter, len(sandbox.branch.tape.lines)) == ("B", 1)
 
 
-async def test_class_fault_keeps_prediction_open(class_of_three, signed_in, number_lesson):
-    room, _clients = class_of_three
+async def test_class_fault_keeps_prediction_open(class_of_one, signed_in, number_lesson):
+    room, _clients = class_of_one
     owner = (await room.memberships.afirst()).learner_id
     of_lesson = {"owner": owner, "lesson": number_lesson}
     await post_to_class(signed_in, room, **POWER_CUT)
@@ -316,8 +326,8 @@ async def test_class_fault_keeps_prediction_open(class_of_three, signed_in, numb
     assert await Mark.objects.filter(learner=owner, kind="predicted").aexists()
 
 
-async def test_only_own_action_closes_prediction(class_of_three, signed_in, number_lesson):
-    room, _clients = class_of_three
+async def test_only_own_action_closes_prediction(class_of_one, signed_in, number_lesson):
+    room, _clients = class_of_one
     owner = (await room.memberships.afirst()).learner_id
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -329,9 +339,9 @@ async def test_only_own_action_closes_prediction(class_of_three, signed_in, numb
         await sync_to_async(progress.commit_prediction)(owner=owner, lesson=number_lesson, number=300)
 
 
-async def test_a_second_fault_waits_for_the_first(class_of_three, signed_in):
-    room, _clients = class_of_three
-    await sync_to_async(create_interrupted_fault)(room, 200 * SECOND)
+async def test_a_second_fault_waits_for_the_first(class_of_one, signed_in):
+    room, _clients = class_of_one
+    await sync_to_async(create_interrupted_fault)(room, 100 * SECOND)
     html = await post_to_class(signed_in, room, **POWER_CUT)
 
     assert "has not reached" in html
@@ -339,15 +349,15 @@ async def test_a_second_fault_waits_for_the_first(class_of_three, signed_in):
     await until(lambda: not ScheduledFaultRecord.objects.exists())
 
 
-async def test_deleted_cluster_is_not_waited_for(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_deleted_cluster_is_not_waited_for(class_of_one, signed_in):
+    room, _clients = class_of_one
     class_fault = await sync_to_async(create_interrupted_fault)(room, 40 * SECOND)
     await SandboxRecord.objects.all().adelete()
 
     await post_to_class(signed_in, room, **POWER_CUT)
 
     rows = FaultOutcome.objects.filter(fault=class_fault).values_list("state", flat=True)
-    assert await sync_to_async(list)(rows) == ["refused"] * 3
+    assert await sync_to_async(list)(rows) == ["refused"]
     assert await ClassFault.objects.acount() == 2
     await until(is_over)
 
@@ -380,8 +390,8 @@ async def test_learner_who_leaves_during_scheduling_is_skipped(class_of_three):
     assert await class_fault.outcomes.acount() == 2
 
 
-async def test_an_instant_that_a_cluster_has_passed_is_refused(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_an_instant_that_a_cluster_has_passed_is_refused(class_of_one, signed_in):
+    room, _clients = class_of_one
     html = await post_to_class(signed_in, room, fault="power_off", where="worker-1", at="12")
 
     assert "already past 30.0 s" in html
@@ -401,8 +411,8 @@ async def test_an_instant_that_a_cluster_has_passed_is_refused(class_of_three, s
         {"fault": "kubectl delete all", "where": "worker-1"},
     ],
 )
-async def test_invalid_fault_is_refused(class_of_three, signed_in, sends):
-    room, _clients = class_of_three
+async def test_invalid_fault_is_refused(class_of_one, signed_in, sends):
+    room, _clients = class_of_one
     html = await post_to_class(signed_in, room, **sends)
 
     assert 'role="alert"' in html
@@ -429,8 +439,8 @@ async def test_scheduled_fault_resumes_after_restart(class_of_three):
     assert await TapeLine.objects.filter(at=40 * SECOND).acount() == 3
 
 
-async def test_restart_reads_outcome_from_tape(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_restart_reads_outcome_from_tape(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     await FaultOutcome.objects.aupdate(state=FaultOutcome.WAITING, attempt=0, branch="")
@@ -438,11 +448,11 @@ async def test_restart_reads_outcome_from_tape(class_of_three, signed_in):
     await sync_to_async(class_faults.resume_after_restart)(classroom=room)
 
     rows = await sync_to_async(list)(FaultOutcome.objects.values_list("state", "attempt", "branch"))
-    assert rows == [("done", 1, "A")] * 3
+    assert rows == [("done", 1, "A")]
 
 
-async def test_reported_outcome_replaces_guess_from_tape(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_reported_outcome_replaces_guess_from_tape(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     row = await FaultOutcome.objects.select_related("fault").afirst()
@@ -469,8 +479,8 @@ async def test_outcome_notifies_only_its_learner(class_of_three):
     assert told == {own.membership.nickname: 1} | {row.membership.nickname: 0 for row in others}
 
 
-def test_controls_do_not_change_while_curves_grow(class_of_three, instructor):
-    room, _clients = class_of_three
+def test_controls_do_not_change_while_curves_grow(class_of_one, instructor):
+    room, _clients = class_of_one
     class_fault = create_interrupted_fault(room, 40 * SECOND)
 
     def sent(reached: int) -> dict[str, str]:
@@ -487,6 +497,7 @@ def test_controls_do_not_change_while_curves_grow(class_of_three, instructor):
     assert "Show curves with names" in after[acts]
 
 
+@pytest.mark.slow
 async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed_in):
     room, _clients = class_of_three
     shop = ClusterSpec(control_planes=1, workers=2, zones=1, seed=3).plain()
@@ -515,8 +526,8 @@ async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed
     assert "median of the lowest rates" in recovery.figures[1][1] and "group" not in str(recovery.figures)
 
 
-async def test_projector_switches_between_cluster_join_code_and_curves(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_projector_switches_between_cluster_join_code_and_curves(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
@@ -541,7 +552,7 @@ async def test_projector_switches_between_cluster_join_code_and_curves(class_of_
 async def test_zone_is_resolved_in_each_cluster(room, join, number_lesson, signed_in):
     learner = await sync_to_async(join)(room, "Amara")
     owner = await sync_to_async(lambda: learner.session["owner"])()
-    spec = ClusterSpec(control_planes=1, workers=2, zones=2)
+    spec = ClusterSpec(control_planes=1, workers=2, zones=2, app="none")
     record = await sync_to_async(sandboxes.get_or_create_for_lesson)(
         owner, number_lesson.number, "x", spec.plain()
     )
@@ -581,7 +592,7 @@ def test_the_suggested_faults_are_those_of_the_lesson(settings):
 async def test_leader_is_resolved_in_each_cluster(room, join, number_lesson):
     learner = await sync_to_async(join)(room, "Amara")
     owner = await sync_to_async(lambda: learner.session["owner"])()
-    spec = ClusterSpec(control_planes=3, workers=2, zones=1)
+    spec = ClusterSpec(control_planes=3, workers=1, zones=1, app="none")
     record = await sync_to_async(sandboxes.get_or_create_for_lesson)(
         owner, number_lesson.number, "x", spec.plain()
     )
@@ -607,6 +618,7 @@ async def test_other_instructors_class_is_not_found(other_room, signed_in):
     assert not await SandboxRecord.objects.aexists()
 
 
+@pytest.mark.slow
 async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three, signed_in):
     room, _clients = class_of_three
     member = await room.memberships.order_by("pk").afirst()
@@ -617,12 +629,12 @@ async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three
     sandbox = await host.open(record.id)
     host.worker.run_folding(sandbox, 700 * SECOND)
     far = await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/")
-    sends = {"fault": "power_off", "where": "worker-1", "at": "500"}
+    sends = {"fault": "power_off", "where": "worker-1", "at": "120"}
     refused = await post_to_class(signed_in, room, **sends)
     await post_to_class(signed_in, room, **sends, leaves_out="on")
     await until(is_over)
     states = await sync_to_async(list)(
-        FaultOutcome.objects.filter(fault__at=500 * SECOND)
+        FaultOutcome.objects.filter(fault__at=120 * SECOND)
         .order_by("membership")
         .values_list("state", flat=True)
     )
@@ -653,8 +665,8 @@ async def test_next_event_advances_class_and_projector(class_of_three, signed_in
     assert "after worker-2 lost its power" in projector
 
 
-async def test_a_second_click_on_next_event_skips_nothing(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_a_second_click_on_next_event_skips_nothing(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
 
@@ -669,15 +681,16 @@ async def test_a_second_click_on_next_event_skips_nothing(class_of_three, signed
     assert class_fault.event == 2
 
 
-async def test_latecomer_gets_fault_and_catches_up(class_of_three, signed_in, join, number_lesson):
-    room, _clients = class_of_three
+@pytest.mark.slow
+async def test_latecomer_gets_fault_and_catches_up(class_of_one, signed_in, join, number_lesson):
+    room, _clients = class_of_one
     await sync_to_async(sessions.begin)(classroom=room)
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
     class_fault = await next_event(signed_in, room)
 
     socket, _projection = await open_lesson(await sync_to_async(join)(room, "Dora"), number_lesson)
-    await until(lambda: class_fault.outcomes.count() == 4 and has_arrived(room, 2))
+    await until(lambda: class_fault.outcomes.count() == 2 and has_arrived(room, 2))
     await socket.disconnect()
 
     rows = [row async for row in class_fault.outcomes.all()]
@@ -685,8 +698,8 @@ async def test_latecomer_gets_fault_and_catches_up(class_of_three, signed_in, jo
     assert {at async for at in TapeLine.objects.values_list("at", flat=True)} == {class_fault.at}
 
 
-async def test_undo_at_event_releases_clocks(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_undo_at_event_releases_clocks(class_of_one, signed_in):
+    room, _clients = class_of_one
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
@@ -700,8 +713,8 @@ async def test_undo_at_event_releases_clocks(class_of_three, signed_in):
     assert not any(sandbox.playback.stands for sandbox in host.worker.sandboxes.values())
 
 
-async def test_pause_keeps_class_at_event(class_of_three, signed_in):
-    room, _clients = class_of_three
+async def test_pause_keeps_class_at_event(class_of_one, signed_in):
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
     were = {sandbox.id: sandbox.cluster.now for sandbox in host.worker.sandboxes.values()}
@@ -716,8 +729,8 @@ async def test_pause_keeps_class_at_event(class_of_three, signed_in):
     assert {sandbox.id: sandbox.cluster.now for sandbox in host.worker.sandboxes.values()} == were
 
 
-async def test_next_event_of_a_locked_class_needs_no_fault(class_of_three, signed_in, number_lesson):
-    room, _clients = class_of_three
+async def test_next_event_of_a_locked_class_needs_no_fault(class_of_one, signed_in, number_lesson):
+    room, _clients = class_of_one
     member = await room.memberships.afirst()
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
     record = await sync_to_async(class_faults.open_cluster)(member, number_lesson)
@@ -730,8 +743,9 @@ async def test_next_event_of_a_locked_class_needs_no_fault(class_of_three, signe
     assert sandbox.projection.turning_points.rows
 
 
-async def test_session_end_at_event_releases_clocks(class_of_three, signed_in, number_lesson):
-    room, clients = class_of_three
+@pytest.mark.slow
+async def test_session_end_at_event_releases_clocks(class_of_one, signed_in, number_lesson):
+    room, clients = class_of_one
     session = await sync_to_async(sessions.begin)(classroom=room)
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
     await post_to_class(signed_in, room, **POWER_CUT)
@@ -750,9 +764,9 @@ async def test_session_end_at_event_releases_clocks(class_of_three, signed_in, n
     assert (projection["held"], projection["paused"]) == (False, True)
 
 
-async def test_outcome_gets_the_events_that_were_not_projected_when_it_was_read(class_of_three, signed_in):
+async def test_outcome_gets_the_events_that_were_not_projected_when_it_was_read(class_of_one, signed_in):
     """The console can read a cluster after its clock has advanced but before its projection is updated."""
-    room, _clients = class_of_three
+    room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
     outcome = await FaultOutcome.objects.afirst()

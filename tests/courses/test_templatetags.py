@@ -3,7 +3,7 @@
 import pytest
 
 from courses import catalogue
-from courses.templatetags.lessons import misconception, solution
+from courses.templatetags.lessons import inline_code, misconception, solution
 
 
 @pytest.mark.parametrize(
@@ -35,3 +35,7 @@ def test_solution_filter_separates_typing_from_clicking():
     assert ("ssh worker-2 systemctl status kubelet", True) in solution(lessons.numbered("6.2").task)
     steps = [step for lesson in lessons.lessons if lesson.task for step, _ in solution(lesson.task)]
     assert not [step for step in steps if "{cause}" in step or "{pod" in step or "machine=" in step]
+
+
+def test_need_renders_command_as_code_and_escapes_rest():
+    assert inline_code("repeated `get pods` <9> times") == "repeated <code>get pods</code> &lt;9&gt; times"

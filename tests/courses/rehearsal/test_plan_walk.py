@@ -1,4 +1,4 @@
-"""An instructor follows the plan "A two-hour class" on a real server, with three simulated learners."""
+"""An instructor follows the plan "A two-hour class" on a real server, with simulated learners."""
 
 import asyncio
 import csv
@@ -15,20 +15,26 @@ from courses.catalogue.plans import PlanStep
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.htmx_sockets import open_htmx_sockets
 from tests.support.patience import PATIENCE
+from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
 
 from .test_rehearsal import signed_in
 
 CLASS = "/teach/classes/1/"
-LEARNERS = 3
+CLASSES = {"one": ["stuck"], "three": ["careful", "hasty", "stuck"]}
 LAST_EVENT = "All replacements are ready."
 
 
+@pytest.fixture(params=sampled(CLASSES, ["one"]))
+def temperaments(request) -> list[str]:
+    return CLASSES[request.param]
+
+
 @pytest.fixture
-def server(tmp_path):
+def server(tmp_path, temperaments):
     """A server whose demo class has a rehearsal."""
     served = Server(tmp_path).start()
-    options = ["--careful=1", "--hasty=1", "--stuck=1", "--patience=0.01"]
+    options = [*(f"--{name}=1" for name in temperaments), "--patience=0.01"]
     variables = {"K8SARCH_NO_VENV": "1", "DJANGO_SETTINGS_MODULE": "k8sarch.settings"}
     rehearsal = subprocess.Popen(
         [sys.executable, "manage.py", "rehearse", served.join_code(), *options],
@@ -44,11 +50,14 @@ def server(tmp_path):
 class Instructor:
     """Reads the console, and clicks its buttons by their words."""
 
-    def __init__(self, browser: Browser) -> None:
+    def __init__(self, browser: Browser, learners: int) -> None:
         self.browser, self.page = browser, ""
+        self.learners = learners
+        self.everybody = f"{learners} of {learners}"
 
     async def wait_until(self, condition: Callable[[], bool], again: str = "") -> None:
         """Reload the console until `condition()` is true. Meanwhile, click the button `again`."""
+        pause = 0.5
         try:
             async with asyncio.timeout(PATIENCE):
                 while True:
@@ -57,7 +66,9 @@ class Instructor:
                         return
                     if again:
                         await self.click(again)
-                    await asyncio.sleep(0.5)
+                        # A click restarts the search for the next event. A busy server needs time to end it.
+                        pause += 0.5
+                    await asyncio.sleep(pause)
         except TimeoutError:
             raise AssertionError(f"the console stays at: {re.sub('<.*?>', '', self.page)}") from None
 
@@ -66,7 +77,7 @@ class Instructor:
 
     def all_at(self, *steps: str) -> bool:
         found = re.findall(r'class="tile-step" role="cell"> ?(\w+)', self.page)
-        return len(found) == LEARNERS and set(found) <= set(steps)
+        return len(found) == self.learners and set(found) <= set(steps)
 
     def form_of(self, words: str) -> tuple[str, dict[str, str]] | None:
         """The action and the fields that the enabled button with these words sends."""
@@ -86,7 +97,7 @@ class Instructor:
         """Click what the step's text has in bold, each when the text says."""
         await self.click(step.lesson.number if step.lesson else step.title)
         if step.lesson:
-            await self.read(f"{LEARNERS} of {LEARNERS} submitted")
+            await self.read(f"{self.everybody} submitted")
         for words in re.findall(r"\*\*(.+?)\*\*", step.live):
             if words != "Next event":
                 await self.click(words)
@@ -97,21 +108,22 @@ class Instructor:
         if step.lesson:
             await self.wait_until(lambda: self.all_at("Check", "Done"))
             await self.click("Ask")
-            await self.read(f"{LEARNERS} of {LEARNERS} answered")
+            await self.read(f"{self.everybody} answered")
 
     async def go_to_last_event(self) -> None:
         while True:
-            await self.read(f"{LEARNERS} of {LEARNERS} clusters have arrived")
+            await self.read(f"{self.everybody} clusters have arrived")
             if LAST_EVENT in self.page:
                 return
             await self.click("Next event")
 
 
-async def test_two_hour_plan_gives_everybody_all_marks(server):
+async def test_two_hour_plan_gives_everybody_all_marks(server, temperaments):
+    learners = len(temperaments)
     plan = catalogue.read(catalogue.CONTENT).course.plan("two-hours")
-    instructor = Instructor(await signed_in(server))
+    instructor = Instructor(await signed_in(server), learners)
     (console,) = await open_htmx_sockets(instructor.browser, await instructor.browser.get(CLASS))
-    await instructor.read(f"{LEARNERS} learners")
+    await instructor.read(f"{learners} learner")
 
     await instructor.click(plan.title)
     for step in plan.steps:
@@ -123,5 +135,5 @@ async def test_two_hour_plan_gives_everybody_all_marks(server):
     rows = list(csv.DictReader(book.text.splitlines()))
     assert [[row["predicted"], row["experiment checked"], row["explained"]] for row in rows] == [
         ["yes"] * 3
-    ] * LEARNERS * 4
-    assert [row["Assignment"][:3] for row in rows if "done with the class" in str(row)] == ["6.1"] * LEARNERS
+    ] * learners * 4
+    assert [row["Assignment"][:3] for row in rows if "done with the class" in str(row)] == ["6.1"] * learners

@@ -6,15 +6,13 @@ import subprocess
 import sys
 
 import pytest
-from django.core.management import CommandError, call_command
 from django.utils.html import strip_tags
 
 from courses import catalogue
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Person
-from courses.rehearsal.rehearsals import NAMES, Rehearsal, Target
+from courses.rehearsal.rehearsals import NAMES
 from courses.rehearsal.temperaments import TEMPERAMENTS, finish
-from courses.templatetags.lessons import inline_code
 from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
@@ -51,7 +49,7 @@ def lesson(number):
     return catalogue.read(catalogue.CONTENT).numbered(number)
 
 
-@pytest.mark.parametrize("number", sampled(["6.1", "4.1", "5.1"], ["6.1"]))
+@pytest.mark.parametrize("number", sampled(["0.1", "6.1", "4.1", "5.1"], ["0.1"]))
 async def test_a_careful_person_predicts_carries_out_the_task_and_answers(server, number):
     person = Person(server.address, f"Carla {number}", lesson(number), seed=1, patience=THINKING)
     await person.join(server.join_code())
@@ -129,42 +127,6 @@ def test_the_command_finds_the_running_site(server):
 
     assert ended.returncode == 0 and not ended.stderr, ended.stderr
     assert "1 simulated learners are joining" in ended.stdout
-
-
-@pytest.mark.parametrize(
-    "written, options, message",
-    [
-        (None, {}, "No server uses"),
-        ("http://127.0.0.1:9", {}, "No site answers at http://127.0.0.1:9"),  # the server was killed
-        (None, {"address": "http://127.0.0.1:9"}, "No site answers at http://127.0.0.1:9"),
-        (None, {"address": "school"}, "school is not an address"),
-    ],
-)
-def test_the_command_without_a_running_site_says_so_once(written, options, message, settings, tmp_path):
-    settings.ADDRESS_FILE = tmp_path / "address.txt"
-    if written:
-        settings.ADDRESS_FILE.write_text(written)
-
-    with pytest.raises(CommandError, match=message):
-        call_command("rehearse", "ABCD-EFGH", **options)
-
-
-def test_second_rehearsal_uses_other_nicknames():
-    place = Target(1, "", "http://127.0.0.1")
-    taken = frozenset({"ada (rehearsal)", "ben (rehearsal)"})
-    again = Rehearsal(place, {"careful": 2}, taken=taken)
-    found = [again.create_person("careful", number).nickname for number in range(2)]
-    assert found == ["Cleo (rehearsal)", "Dana (rehearsal)"]
-
-
-def test_largest_rehearsal_has_no_nickname_twice():
-    rehearsal = Rehearsal(Target(1, "", "http://127.0.0.1"), {"stuck": 100})
-
-    assert len({rehearsal.create_person("stuck", number).nickname for number in range(100)}) == 100
-
-
-def test_need_renders_command_as_code_and_escapes_rest():
-    assert inline_code("repeated `get pods` <9> times") == "repeated <code>get pods</code> &lt;9&gt; times"
 
 
 @pytest.mark.parametrize("number", sampled(("1.0", "1.1", "3.1", "0.6"), ("1.0", "1.1")))

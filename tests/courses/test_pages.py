@@ -45,14 +45,17 @@ def test_page_responds_without_inline_script_or_style(page):
     assert not re.search(r"(src|href)=[\"']?(https?:)?//", text)
 
 
-@pytest.mark.parametrize("view", ROUTES)
-def test_every_url_refuses_other_methods(view: str, signed_in):
+def url_of(view: str) -> str:
+    """The URL of a view, with something in its gaps."""
     kinds = {name: kind or "str" for kind, name in re.findall(r"<(?:(\w+):)?(\w+)>", ROUTES[view])}
-    gaps = {name: ARGUMENTS.get(name, OTHERS[kind]) for name, kind in kinds.items()}
-    url = reverse(view, kwargs=gaps)
+    return reverse(view, kwargs={name: ARGUMENTS.get(name, OTHERS[kind]) for name, kind in kinds.items()})
 
-    assert signed_in.generic("TRACE", url).status_code == 405
-    assert signed_in.delete(url).status_code == 405
+
+@pytest.mark.parametrize("method", ["TRACE", "DELETE"])
+def test_every_url_refuses_other_methods(method, signed_in):
+    accepting = [view for view in ROUTES if signed_in.generic(method, url_of(view)).status_code != 405]
+
+    assert ROUTES and accepting == []
 
 
 def finish(owner: str, lesson) -> None:

@@ -21,6 +21,9 @@ from tests.support.patience import PATIENCE
 
 TOOL = "http://localhost"  # another site than 127.0.0.1
 
+# Otherwise each request for an access token checks our private key again, which takes most of its time.
+jwt.algorithms.load_pem_private_key = cache(jwt.algorithms.load_pem_private_key)
+
 
 class Component(SimpleNamespace):
     """A place for the tool in a course, with one line item: `id`, `context_id`, `line_item_url`,

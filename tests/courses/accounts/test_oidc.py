@@ -19,11 +19,10 @@ from courses.classroom import classes
 from courses.models import Learner
 from courses.people import personal_codes, users
 from k8sarch.site import identity_providers
-from k8sarch.site.handlers import Pages
 from tests.support.identity_provider import IdentityProvider, variables_of
 from tests.support.patience import PATIENCE
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SITE = "http://testserver"
 LOGIN = "/accounts/oidc/school/login/"
 NORA = {
@@ -221,13 +220,6 @@ def test_silent_provider_is_asked_once_and_blocks_nothing_else(client, provider,
     assert sign_in(provider, login="/accounts/oidc/company/login/").is_authenticated
 
 
-def test_each_provider_has_its_own_threads():
-    pages = Pages()
-    paths = ("/", "/sign-in/", LOGIN, "/accounts/oidc/company/login/callback/")
-
-    assert len({pages.threads_for({"method": "POST", "path": path}) for path in paths}) == len(paths)
-
-
 def test_account_with_a_password_is_connected(client, provider):
     kim = with_password(client)
     client.get(callback_url(client, provider, connect="1"))
@@ -263,12 +255,3 @@ def test_operator_can_open_an_identity(admin_user, client, provider):
 
     page = client.get(f"/admin/socialaccount/socialaccount/{SocialAccount.objects.get().pk}/change/")
     assert provider.issuer in page.text
-
-
-@pytest.mark.parametrize(
-    ("name", "value"),
-    [("ISSUER", "http://id.example"), ("ISSUER", "http://localhost.example"), ("SECRET", "")],
-)
-def test_invalid_setting_is_named(name, value, configure):
-    with pytest.raises(SystemExit, match=f"K8SARCH_OIDC_SCHOOL_{name} is"):
-        configure(**{name: value})

@@ -69,6 +69,7 @@ async def test_generated_names_typing_errors_and_thinking_are_not_recorded():
     assert "-l app=mailer" in ines.variant.solution[0] and ines.variant.spec["warm_up"] < 60
 
 
+@pytest.mark.slow
 async def test_ssh_session_with_the_editor_becomes_single_lines():
     ines = Instructor()
     ines.do("ssh cp-1 -MS 1 pwd")
@@ -86,6 +87,7 @@ async def test_ssh_session_with_the_editor_becomes_single_lines():
     assert line.startswith("ssh cp-1 'cd /etc/kubernetes/manifests; sed -i")
 
 
+@pytest.mark.slow
 async def test_checks_wait_for_a_retry_and_can_protect_a_quota():
     ines, untaint = Instructor(), "kubectl taint node worker-1 maintenance-"
     ines.do("kubectl create quota budget --hard=pods=2")

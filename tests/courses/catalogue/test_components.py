@@ -81,6 +81,7 @@ def printed_after(cluster: Cluster, line: str, wait: int = 1) -> str:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "output", "waiting", "not_ready", "requests_fail"),
     [

@@ -60,7 +60,6 @@ def test_every_term_of_the_real_glossary_is_a_sentence(settings):
         assert word.message.endswith(".") and len(word.message.split()) > 4, word.term
 
 
-@pytest.mark.slow
 def test_lesson_page_explains_terms_without_javascript(client, db, settings):
     settings.LESSON_CONTENT = catalogue.CONTENT
     lesson = catalogue.current().numbered("6.1")

@@ -109,6 +109,7 @@ async def pages(room, instructor, pass_time, monkeypatch):
     presence.expect_learner(AMARA, 0)
 
 
+@pytest.mark.slow
 async def test_model_follows_learners_instructor_and_time(pages, room, instructor, choice_lesson, pass_time):
     amara, lesson, quiz = await Membership.objects.aget(), choice_lesson, choice_lesson.quizzes[0]
     wrong = next(index for index, choice in enumerate(quiz.choices) if not choice.is_right)

@@ -293,7 +293,10 @@ async def test_never_check_sees_what_the_journal_has_dropped(verb, task, monkeyp
     assert not criteria.needs_replay(sandbox.cluster)
     monkeypatch.setattr(journal, "DECISIONS_KEPT", 30)
     monkeypatch.setattr(evidence, "CHANGES_KEPT", 30)
-    await work(task, *(f"kubectl create configmap c{number}" for number in range(30)))
+    last_of_work = sandbox.cluster.world.journal.count
+    many_changes = "; ".join(f"kubectl create configmap c{number}" for number in range(30))
+    await work(task, many_changes, "kubectl get ns")
+    assert sandbox.cluster.world.journal.decisions[0] > last_of_work
     await host.saver.write_checkpoint(sandbox)
 
     found = await sandboxes.assess(sandbox.id, criteria, task.learner_id, "")

@@ -27,7 +27,6 @@ def amara(room, choice_lesson):
     return member
 
 
-@pytest.mark.slow
 def test_actions_update_need_in_learner_row(room, amara):
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods")] * 9)
 

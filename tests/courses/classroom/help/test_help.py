@@ -27,23 +27,23 @@ from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SECOND = 1_000_000
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
+SPEC = ClusterSpec(control_planes=1, workers=2, zones=1, seed=7, app="none").plain()
 ORIGIN = [(b"origin", b"http://testserver"), (b"host", b"testserver")]
 
 
 @pytest.fixture
 def amara(room, join):
-    """A learner of the room whose lesson's cluster lost a worker at 40 s and stands at 60 s."""
+    """A learner of the room whose lesson's cluster lost a worker at 31 s and stands at 34 s."""
     client = join(room, "Amara")
     membership = room.memberships.get(nickname="Amara")
-    spec = ClusterSpec(workers=2, zones=1).plain()
-    record = sandboxes.get_or_create_for_lesson(membership.learner_id, "1.1", "A lesson", spec)
-    SandboxRecord.objects.filter(id=record.id).update(position=60 * SECOND)
+    record = sandboxes.get_or_create_for_lesson(membership.learner_id, "1.1", "A lesson", SPEC)
+    SandboxRecord.objects.filter(id=record.id).update(position=34 * SECOND)
     branch = record.branches.get()
-    TapeLine.objects.create(branch=branch, index=0, at=40 * SECOND, line=CUT)
-    branch.end = 60 * SECOND
+    TapeLine.objects.create(branch=branch, index=0, at=31 * SECOND, line=CUT)
+    branch.end = 34 * SECOND
     branch.save()
     return Learned(client, membership, record)
 
@@ -84,7 +84,7 @@ def test_copy_is_read_only_and_identical_to_learners_cluster(room, signed_in, am
     made = open_copy(signed_in, room, amara)
 
     page = signed_in.get(f"/teach/classes/{room.pk}/help/{made.pk}/").content.decode()
-    assert (made.source, made.attempt, made.branch, made.at) == (amara.record.id, 1, "A", 60 * SECOND)
+    assert (made.source, made.attempt, made.branch, made.at) == (amara.record.id, 1, "A", 34 * SECOND)
     assert digest_of(made.sandbox) == digest_of(amara.record.id)
     assert "Work in a fork" in page and "Send the fork back" not in page
     assert f"/ws/sandboxes/{made.sandbox}/" in page
@@ -96,13 +96,13 @@ def test_a_raised_hand_opens_its_own_moment(room, signed_in, amara):
         sandbox=amara.record.id,
         attempt=1,
         branch="A",
-        at=45 * SECOND,
+        at=33 * SECOND,
         of="machines/worker-2",
     )
 
     response = post(signed_in, room, "help/", membership=amara.membership.pk, hand=hand.pk)
 
-    assert Help.objects.get().at == 45 * SECOND
+    assert Help.objects.get().at == 33 * SECOND
     assert response["Location"].endswith("/#see=machines/worker-2")
 
 
@@ -116,8 +116,8 @@ def test_same_moment_reuses_copy_until_it_is_forked(room, signed_in, amara):
 
 
 def test_moment_from_replay_opens_only_members_sandbox(room, signed_in, amara, other_room, join):
-    named = {"sandbox": amara.record.id, "attempt": 1, "branch": "A", "at": 42 * SECOND}
-    assert open_copy(signed_in, room, amara, **named).at == 42 * SECOND
+    named = {"sandbox": amara.record.id, "attempt": 1, "branch": "A", "at": 32 * SECOND}
+    assert open_copy(signed_in, room, amara, **named).at == 32 * SECOND
     foreign = SandboxRecord.objects.create(
         owner="somebody else", kind=SandboxRecord.OWN, name="x", spec=ClusterSpec().plain(), release=""
     )
@@ -225,12 +225,12 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
 
     offer = Offer.objects.get(kind=OfferKind.FORK)
     line = class_bar_of(amara.membership.learner_id)
-    assert "Amara has it as branch B, which begins at 60.0 s" in response
+    assert "Amara has it as branch B, which begins at 34.0 s" in response
     assert (offer.membership, offer.message) == (amara.membership, "Look at the taint")
     assert line.asks == "fork" and line.offer == offer
     own = TapeLine.objects.filter(branch__sandbox=amara.record.id, branch__letter="A")
     assert [(each.at, each.line) for each in own] == before
-    assert "branch B, which forks from yours at 60.0 s" in amara.client.get("/lessons/").content.decode()
+    assert "branch B, which forks from yours at 34.0 s" in amara.client.get("/lessons/").content.decode()
 
     response = amara.post(f"/class/forks/{offer.pk}/", answer="taken")
 
@@ -348,7 +348,7 @@ def test_pointer_opens_learners_own_branch(room, signed_in, amara):
     post(signed_in, room, "help/point/", membership=amara.membership.pk, help=made.pk, **late)
 
     first, second = Offer.objects.filter(kind=OfferKind.POINTER).order_by("id")
-    assert first.content["at"] == second.content["at"] == 60 * SECOND
+    assert first.content["at"] == second.content["at"] == 34 * SECOND
     assert first.content["of"] == "nodes/worker-2" and first.content["branch"] == "A"
     assert first.message == "The taint" and first.membership == amara.membership
 
@@ -426,9 +426,7 @@ def test_one_cluster_at_most_is_in_the_spotlight(room, amara, join):
     birk = room.memberships.get(nickname="Birk")
     with pytest.raises(Refused, match="has not opened a cluster"):
         spotlight.ask(membership=birk)
-    sandboxes.get_or_create_for_lesson(
-        birk.learner_id, "1.1", "A lesson", ClusterSpec(workers=2, zones=1).plain()
-    )
+    sandboxes.get_or_create_for_lesson(birk.learner_id, "1.1", "A lesson", SPEC)
     first, second = spotlight.ask(membership=amara.membership), spotlight.ask(membership=birk)
     spotlight.agree(spotlight=first)
     spotlight.agree(spotlight=second)
@@ -499,7 +497,7 @@ def test_help_part_shows_selected_learner(room, signed_in, amara):
         sandbox=amara.record.id,
         attempt=1,
         branch="A",
-        at=45 * SECOND,
+        at=33 * SECOND,
         message="Why?",
     )
 

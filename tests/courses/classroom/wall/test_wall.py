@@ -34,7 +34,6 @@ def since(owner: str, **ago: float) -> None:
     LessonProgress.objects.filter(learner_id=owner).update(progressed_at=timezone.now() - timedelta(**ago))
 
 
-@pytest.mark.slow
 def test_tiles_are_ordered_by_last_progress_with_finished_last(room, choice_lesson):
     quiz = choice_lesson.quizzes[0]
     right = next(index for index, choice in enumerate(quiz.choices) if choice.is_right)

@@ -40,14 +40,34 @@ POSTGRESQL_OPTIONS = [
     "--reuse-db",  # the whole server is removed at the end
     "--override-ini=cache_dir=.pytest_cache/postgresql",  # it has its own list of what failed last
 ]
+# The tests in which the database can differ: locks, transactions, JSON, binary fields and raw SQL.
 POSTGRESQL_TESTS = [
-    *("tests/test_access.py", "tests/courses", "tests/database", "tests/gateway", "tests/postgresql"),
-    *("tests/sandbox", "-m", "database and not server"),
-    # These run long simulations, and other files reach the same queries.
-    "--ignore=tests/sandbox/test_copies.py",
-    "--ignore=tests/sandbox/test_moments.py",
-    "--ignore=tests/sandbox/test_scheduled_faults.py",
-    "--ignore=tests/sandbox/test_saving.py",  # fills the disk of this process
+    "tests/test_access.py::test_pages_match_the_matrix",  # runs the queries of every page
+    "tests/courses/accounts/test_join.py",
+    "tests/courses/accounts/test_people.py",
+    "tests/courses/accounts/test_retention.py",
+    "tests/courses/classroom/recording/test_sessions.py",
+    "tests/courses/classroom/test_class_cache.py",
+    "tests/courses/exams/test_class_exams.py",
+    "tests/courses/gradebook/test_gradebook.py",
+    "tests/courses/insights/test_insights_pages.py",
+    "tests/courses/learning/test_progress.py",
+    "tests/courses/lti/test_score_delivery.py",
+    "tests/courses/people/test_browser_sessions.py",
+    "tests/courses/term/test_assignments.py",
+    "tests/courses/test_rights.py",
+    "tests/database",
+    "tests/gateway/test_sandbox_clients.py",
+    "tests/postgresql",
+    "tests/sandbox/test_failed_commands.py",
+    "tests/sandbox/test_host.py",
+    "tests/sandbox/test_manifest.py",
+    "tests/sandbox/test_moments.py",
+    "tests/sandbox/test_store.py",
+    "tests/sandbox/test_upgrades.py",
+    "tests/sandbox/test_visitor_limits.py",
+    "tests/sandbox/test_watchdog.py",
+    "tests/sandbox/test_writing.py",
 ]
 STORY = "tests/test_stories.py::test_story_output_matches"
 
@@ -101,7 +121,8 @@ def run(arguments: list[str]) -> int:
         expanded = [test for argument in pytest_arguments for test in with_tests_of(argument)]
         return run_pytest([*database, *selection, *expanded])
     if options.postgresql:
-        return run_pytest([*database, *POSTGRESQL_TESTS, *parallel(CORES), *pytest_arguments])
+        tests = [*POSTGRESQL_TESTS, "-m", "database"]
+        return run_pytest([*database, *tests, *parallel(CORES), *pytest_arguments])
     if options.selection is None:
         return run_quick_tests(pytest_arguments)
     frontend.install_packages(frontend.OIDC_PROVIDER)

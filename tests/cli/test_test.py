@@ -35,6 +35,6 @@ def test_story_test_exists_under_the_expected_name():
 
 
 def test_postgresql_list_names_existing_files():
-    paths = [each.removeprefix("--ignore=") for each in test.POSTGRESQL_TESTS if "/" in each]
+    paths = [name.partition("::")[0] for name in test.POSTGRESQL_TESTS]
 
     assert [path for path in paths if not (test.ROOT / path).exists()] == []

@@ -57,6 +57,7 @@ BACKEND = "django.contrib.auth.backends.ModelBackend"
 # Another site posts to these, so they have no CSRF token. They refuse a form that is not from an LMS.
 FROM_AN_LMS = {f"courses:lti_{name}" for name in ("login", "launch", "window", "pick")}
 WITH_A_SECRET_URL = "courses:lti_register"  # it is in a frame of the LMS, and uses no cookie
+MARKUP = "<xss>"  # in the names of the class and its learner; every page must escape it
 # One without a session, one with a session, and one with an account and a permission.
 KINDS_OF_PERSON = ("anonymous", "learner", "instructor")
 
@@ -107,7 +108,7 @@ def world_without_moment() -> World:
         accounts[person], people[person] = signed_in(name, **staff)
     for person in ("instructor", "outsider"):
         allow_creating_classes(accounts[person])
-    room = classes.create(instructor=accounts["instructor"], name="Monday course")
+    room = classes.create(instructor=accounts["instructor"], name=f"Monday course {MARKUP}")
     room.instructors.add(accounts["assistant"])
     room.assistants.add(accounts["assistant"])
     other_room = classes.create(instructor=accounts["outsider"], name="Tuesday course")
@@ -115,7 +116,7 @@ def world_without_moment() -> World:
         if person != "anonymous":
             client.get("/sandboxes/")
             client.get("/join/")
-    amara = joined(people["learner"], room, "Amara")
+    amara = joined(people["learner"], room, f"Amara {MARKUP}")
     joined(people["account"], room, "Kim")
     joined(people["stranger"], other_room, "Birk")
     course = catalogue.current().course
@@ -261,6 +262,8 @@ def wrong_cells(world: World, is_tried: Callable[[Who | None, str], bool]) -> It
                     yield f"{cell}, and no `{verb.lower()}` is entered"
                 elif row is not None and got != row[person]:
                     yield f"{cell}, the matrix says {row[person]!r}"
+                if "html" in response.get("Content-Type", "") and MARKUP.encode() in response.content:
+                    yield f"{cell}, with a name that is not escaped"
 
 
 def copy_of(client: Client) -> Client:

@@ -5,12 +5,14 @@ from decimal import Decimal
 from uuid import uuid4
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from courses import catalogue
 from courses.accounts import merging
 from courses.catalogue.point import points_in
+from courses.classroom import team
 from courses.gradebook.scores import scores_of
 from courses.learning import challenges, points, progress
 from courses.models import (
@@ -235,6 +237,21 @@ def test_a_comment_leads_the_learner_to_its_moment(amara, work, browser, signed_
         == f"{work['lesson'].url}?at=5&of=nodes%2Fworker-1&branch=A"
     )
     assert "Look here" not in post(signed_in, amara, f"comments/{comment.pk}/delete")
+
+
+def test_an_assistant_deletes_only_their_own_comments(room, amara, work, signed_in, other_instructor):
+    team.set_role(classroom=room, user=other_instructor, is_assistant=True)
+    assistant = Client()
+    assistant.force_login(other_instructor, backend="django.contrib.auth.backends.ModelBackend")
+    post(signed_in, amara, "comments", message="From the instructor")
+    post(assistant, amara, "comments", message="From the assistant")
+    comments = list(ScoreComment.objects.all())
+
+    for comment in comments:
+        post(assistant, amara, f"comments/{comment.pk}/delete")
+
+    assert len(comments) == 2
+    assert ScoreComment.objects.get().text == "From the instructor"
 
 
 def test_own_points_give_no_open_question_away(work, browser):

@@ -224,3 +224,12 @@ def test_the_shipped_plan_is_applied_with_one_form(
         assert all(QuestionForm(each, week=week).is_valid() for each in week.questions.values())
     with django_assert_max_num_queries(7):
         assert all(each.message and each.url for each in schedule.items_of(room, amara))
+
+
+def test_term_page_opens_the_week_that_the_address_names(room, week, signed_in):
+    later = weeks.add(classroom=room, title="Nodes", starts_at=STARTS + 7 * DAY)
+
+    for asked in (week, later):
+        page = signed_in.get(f"/teach/classes/{room.pk}/term/", {"week": asked.pk})
+
+        assert page.context["opened"] == asked

@@ -9,6 +9,7 @@ from django.core.cache import caches
 from django.core.cache.utils import make_template_fragment_key
 from django.test import Client
 from django.urls import get_resolver, reverse
+from django.utils.html import escape
 
 from courses import catalogue
 from courses.catalogue import warming
@@ -324,3 +325,16 @@ def test_strip_with_progress_is_not_cached():
 
     assert "Look at the timers." not in before
     assert "Look at the timers." in client.get(url).content.decode()
+
+
+@pytest.mark.needs("Graphviz")
+def test_every_shipped_lesson_can_be_read_without_javascript(client, settings):
+    settings.LESSON_CONTENT = catalogue.CONTENT
+    for lesson in catalogue.current().lessons:
+        page = client.get(lesson.url).text
+
+        assert escape(lesson.title) in page, lesson.number
+        if lesson.predict:
+            assert f'action="{lesson.url}predict/"' in page, lesson.number
+        if lesson.task:
+            assert "needs JavaScript" in page, lesson.number

@@ -40,6 +40,18 @@ describe('projection', () => {
     assert.deepEqual(readProjection({ tables, at: 0, number: 0 }).tables, { pods: { b: {} } });
   });
 
+  test('a frame cannot change a prototype', () => {
+    const rows = JSON.parse(`[
+      ["pods", "__proto__", {"hit": 1}], ["__proto__", "hit", {"x": 1}], ["pods", "constructor", {"x": 1}],
+      ["pods", "b", {"__proto__": {"hit": 1}}], ["pods", "c", {"x": 2}]
+    ]`);
+
+    const { tables } = applyFrame({ tables: { pods: {} }, at: 0, number: 1 }, { rows, at: 1, number: 2 });
+
+    assert.deepEqual(tables, { pods: { c: { x: 2 } } });
+    assert.equal({}.hit, undefined);
+  });
+
   test('rows are sorted in natural order', () => {
     const machines = { 'worker-10': {}, 'worker-2': {}, 'cp-1': {} };
     const keys = rowsOf({ tables: { machines } }, 'machines').map(([key]) => key);

@@ -7,13 +7,33 @@ from playwright.sync_api import Page
 
 # Without these, axe also describes the thousands of elements that pass, and computes a selector for each.
 ONLY_VIOLATIONS = {"resultTypes": ["violations"], "selectors": False}
-# WCAG 2.5.3. axe calls the rule experimental, and leaves it out by default.
-LABEL_IN_NAME = {"rules": {"label-content-name-mismatch": {"enabled": True}}}
+# WCAG 2.5.3 is an experimental rule, which axe leaves out by default.
+ALL_RULES = {"rules": {"label-content-name-mismatch": {"enabled": True}}}
+# A theme changes only colours, so the second one is checked by these rules.
+COLOUR_RULES = {"runOnly": ["color-contrast", "link-in-text-block"]}
+# A narrow window hides labels, and makes parts of a page scroll.
+PHONE_RULES = {"runOnly": ["button-name", "link-name", "summary-name", "scrollable-region-focusable"]}
+RUN = "async ([within, options]) => (await axe.run(within, options)).violations"
 
 
-def find_violations(page: Page, options: dict[str, Any] | None = None) -> list[dict[str, Any]]:
-    """Return the `violations` of `axe.run(options)`. The script is loaded once for each document."""
+def run_axe(page: Page, rules: dict[str, Any], within: str = "html") -> list[str]:
+    """Return the violations inside the selector `within`, each with its rule, its count and the first element."""
     if not page.evaluate("'axe' in window"):
         page.evaluate(Axe().axe_script)
-    run = "async options => (await axe.run(options)).violations"
-    return page.evaluate(run, {**ONLY_VIOLATIONS, **(options or LABEL_IN_NAME)})
+    descriptions = []
+    for violation in page.evaluate(RUN, [within, {**ONLY_VIOLATIONS, **rules}]):
+        first = violation["nodes"][0]
+        descriptions.append(
+            f"{page.url} {violation['id']} on {len(violation['nodes'])}: "
+            f"{first['html'][:200]} ({first['failureSummary'][:300]})"
+        )
+    return descriptions
+
+
+def axe_violations(page: Page, within: str = "html") -> list[str]:
+    """Return the violations of any impact, in both themes."""
+    violations = []
+    for scheme, rules in (("light", ALL_RULES), ("dark", COLOUR_RULES)):
+        page.emulate_media(color_scheme=scheme)
+        violations += [f"{scheme}: {violation}" for violation in run_axe(page, rules, within)]
+    return violations

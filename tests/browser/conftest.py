@@ -24,6 +24,7 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
+from tests.browser.people import Classroom
 from tests.support.browsers import start_chromium
 from tests.support.patience import PATIENCE
 from tests.support.servers import Server
@@ -32,6 +33,8 @@ ROOT = Path(__file__).parents[2]
 DESKTOP = {"width": 1440, "height": 900}
 PHONE = {"width": 390, "height": 844}
 SCREENSHOTS = Path(__file__).parent / "screenshots"
+# A page of a test is closed before optimised JavaScript has paid for its compilation.
+NO_OPTIMISING_COMPILERS = "--js-flags=--max-opt=1"
 
 expect.set_options(timeout=1000 * PATIENCE)
 
@@ -47,7 +50,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 @pytest.fixture(scope="package")
 def chromium() -> Iterator[Browser]:
     with sync_playwright() as playwright:
-        browser = start_chromium(playwright)
+        browser = start_chromium(playwright, NO_OPTIMISING_COMPILERS)
         yield browser
         browser.close()
 
@@ -156,6 +159,12 @@ def new_page(chromium: Browser) -> Iterator[Callable[..., Page]]:
 def page(new_page: Callable[..., Page]) -> Page:
     """A page of 1440x900."""
     return new_page()
+
+
+@pytest.fixture
+def classroom(site: Server, new_page: Callable[..., Page]) -> Classroom:
+    """A new class that is at lesson 6.1."""
+    return Classroom(site, new_page, lesson="6.1")
 
 
 @pytest.fixture

@@ -1,8 +1,24 @@
-"""Joining the demo class as a learner, and signing in as its instructor."""
+"""Joining a class as a learner, and signing in as an instructor."""
 
-from playwright.sync_api import Page, expect
+import re
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from urllib.parse import urljoin
 
+from playwright.sync_api import APIResponse, Page, expect
+
+from tests.browser.stage import LESSON, Stage
+from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+
+
+def post(page: Page, url: str, **fields: object) -> APIResponse:
+    """Send a form with the cookies of a page, and follow its redirect. That is much cheaper than filling it in."""
+    token = "t" * 32  # Django only compares it with the cookie
+    page.context.add_cookies([{"name": "k8sarch_csrf", "value": token, "url": urljoin(url, "/")}])
+    response = page.request.post(url, form={"csrfmiddlewaretoken": token, **fields})
+    assert response.ok, f"{url} answers {response.status}"
+    return response
 
 
 def join(page: Page, site: Server, nickname: str) -> None:
@@ -23,3 +39,60 @@ def sign_in(page: Page, site: Server) -> None:
     page.keyboard.press("Enter")
     page.get_by_role("link", name="Demo class").first.click()
     page.locator("#wall").wait_for()
+
+
+class Classroom:
+    """A new class, so that a test does not meet what others have left. `console` is its instructor's page, which
+    stays blank until `open_console()`."""
+
+    def __init__(
+        self, site: Server, new_page: Callable[..., Page], name: str = "An hour", lesson: str = ""
+    ) -> None:
+        self.site, self.new_page = site, new_page
+        self.console = new_page()
+        username, password = site.login()
+        post(self.console, f"{site.address}/sign-in/", username=username, password=password)
+        created = post(self.console, f"{site.address}/teach/classes/new/", name=name)
+        self.address = created.url.partition("?")[0]
+        self.code = re.search(r'class="code">([^<]+)', created.text())[1]
+        if lesson:
+            post(self.console, f"{self.address}lesson/", lesson=lesson)
+
+    def open_console(self) -> Page:
+        self.console.goto(self.address)
+        return self.console
+
+    def open_projector(self) -> Page:
+        projector = self.console.context.new_page()
+        projector.set_default_timeout(1000 * PATIENCE)
+        projector.goto(f"{self.address}projector/")
+        return projector
+
+    def add_learner(self, nickname: str = "Amara", **options: object) -> Page:
+        """Return the blank page of a new member. `options` are those of `new_page`."""
+        page = self.new_page(**options)
+        post(page, f"{self.site.address}/join/", code=self.code, nickname=nickname)
+        return page
+
+    def open_lesson(self, nickname: str = "Amara", **options: object) -> Stage:
+        """Return the stage of a new member in lesson 6.1."""
+        page = self.add_learner(nickname, **options)
+        page.goto(self.site.address + LESSON)
+        return Stage(page).wait_until_live()
+
+    def plan_term(self) -> None:
+        """Apply the plan of twelve weeks, so that the class is in its second week."""
+        starts = datetime.now(UTC) - timedelta(days=10)
+        post(
+            self.console,
+            f"{self.address}term/plan/",
+            time_zone="Europe/Berlin",
+            starts=f"{starts:%Y-%m-%d}T10:00",
+            points=10,
+            participation_percent=30,
+            late_penalty=10,
+        )
+
+    def press(self, name: str) -> None:
+        """Click a button of the console."""
+        self.console.get_by_role("button", name=name).click()

@@ -297,14 +297,6 @@ class Stage:
             passed.append(message)
             assert message, f"nothing more happens after {passed}"
 
-    def instant_of(self, text: str) -> float:
-        """Look up the instant of an event in the Events tab, and go back to the causes."""
-        self.open_tab("events")
-        event = self.root.locator("[data-part='drawer'] li", has_text=text).first
-        at = float(event.locator("time").inner_text().split()[0])
-        self.open_tab("because")
-        return at
-
     @property
     def acts(self) -> list[str]:
         """The learner's commands, oldest first. The Events tab must be open."""

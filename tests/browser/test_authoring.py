@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from .axe import axe_violations
 from .people import sign_in
 from .stage import Stage
-from .test_axe import axe_violations
 
 pytestmark = pytest.mark.browser
 PROOF = 240_000  # milliseconds; the server gives it only a share of one core
@@ -15,8 +15,8 @@ def test_from_a_sandbox_to_an_assigned_exercise(page, site, take_pictures):
     def press(name):
         page.get_by_role("button", name=name, exact=True).click()
 
-    def look(name):
-        assert axe_violations(page) == []
+    def look(name, within="html"):
+        assert axe_violations(page, within) == []
         take_pictures(page, f"authoring-{name}")
 
     ended = page.locator(".proof:is(.is-proved, .is-failed)")
@@ -44,7 +44,7 @@ def test_from_a_sandbox_to_an_assigned_exercise(page, site, take_pictures):
         page.keyboard.press(key)
     press("Save and close")
     expect(stage.outputs.last).to_contain_text("service/ledger edited")
-    look("sandbox")
+    look("sandbox", "#authoring")
     press("Solved")
 
     check = page.get_by_role("checkbox", name="The Service ledger accepts connections on port 80.")

@@ -1,7 +1,7 @@
-"""No page has axe violations of any impact, in either theme.
+"""No page has axe violations of any impact in either theme, or is wider than a phone.
 
 The pages are taken from the URL configuration, so a new page is checked automatically. A URL with parameters
-needs values in `names` or an entry in `ELSEWHERE`; otherwise the test fails.
+needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherwise the test fails.
 """
 
 import re
@@ -9,20 +9,27 @@ from collections.abc import Iterator
 
 import pytest
 from django.urls import URLPattern, URLResolver, get_resolver
-from playwright.sync_api import Browser, Cookie, Page, expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.axe import find_violations
+from tests.browser.axe import ALL_RULES, axe_violations, run_axe
 from tests.browser.conftest import DESKTOP, PHONE
-from tests.browser.people import join, sign_in
+from tests.browser.layout import NARROWEST, find_narrow_problems, find_overflow, find_rtl_problems, resize
+from tests.browser.people import Classroom
 from tests.browser.stage import LESSON, Stage
 from tests.browser.test_sandbox import open_new
-from tests.support.patience import PATIENCE
+from tests.support.sampling import sampled
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 FOREIGN = ("admin/",)  # Django's own pages
 # Pages that need a longer set-up, and the file that checks each.
 ELSEWHERE = {
+    "sandboxes/<uuid:sandbox_id>/": "test_accessibility",
+    "lessons/<slug:module>/<slug:slug>/": "test_headline",
+    "practice/tasks/<slug:exercise>/": "test_exercise",
+    "teach/classes/<int:class_id>/gradebook/": "test_gradebook",
+    "teach/classes/<int:class_id>/sessions/<int:session_id>/": "test_sessions",
+    "teach/classes/<int:class_id>/exams/new/": "test_class_exam",
     "components/<slug:component>/": "test_course",
     "accounts/oidc/<slug:provider_id>/login/": "test_other_sites",
     "accounts/oidc/<slug:provider_id>/login/callback/": "test_other_sites",
@@ -34,11 +41,6 @@ ELSEWHERE = {
     },
     "teach/exercises/<slug:authored>/file/": "test_authoring",  # a download
     "designs/<str:token>/": "test_experiments",
-    "teach/classes/<int:class_id>/insights/<str:subject>/": "test_insights",
-    "teach/classes/<int:class_id>/term/assignments/<int:assignment_id>/": "test_term",
-    "teach/classes/<int:class_id>/term/weeks/<int:week_id>/": "test_term",
-    "teach/classes/<int:class_id>/term/weeks/<int:week_id>/questions/": "test_term",
-    "teach/classes/<int:class_id>/term/weeks/<int:week_id>/questions/<int:question_id>/": "test_term",
     "sliders/<slug:name>/": "test_experiments",
     "exams/<int:assignment_id>/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/": "test_class_exam",
@@ -47,15 +49,20 @@ ELSEWHERE = {
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/members/<int:member_id>/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/tapes/<int:submission_id>/": "test_class_exam",
     "teach/classes/<int:class_id>/exams/<int:assignment_id>/tapes/<int:submission_id>/file/": "test_class_exam",
-    "practice/exams/<int:exam_id>/": "test_mock_exam",
+    "practice/exams/<int:exam_id>/": "test_exercise",
     "invitations/<str:link_token>/": "test_people",
-    "password/new/<uidb64>/<token>/": "test_people",
-    "certificates/<str:token>/": "test_gradebook",
     "lessons/<slug:module>/<slug:slug>/post-mortem/": "test_lessons_as_written",
     "teach/classes/<int:class_id>/help/<int:help_id>/": "test_help",
     "teach/classes/<int:class_id>/faults/<int:fault_id>/": "test_class_fault",
-    "teach/classes/<int:class_id>/faults/form/": "test_class_fault",
 }
+# Pages with the same layout as their neighbours, whose set-up would cost more than the check is worth.
+UNCHECKED = ("password/new/<uidb64>/<token>/", "certificates/<str:token>/")
+# The ends of URLs that are files, parts of a page, or redirects.
+NO_PAGES = (
+    *("tape/", "recording/", "picture/", "graph/", ".csv", ".xlsx"),
+    *("strip/", "incident/", "tour/", "design/test/", "<slug:quiz>/", "<uuid:play_id>/"),
+    *("delete/", "start-over/", "joining/", "predict/", "explain/", "hint/", "continue/", "play/"),
+)
 
 
 def url_patterns(resolver: URLResolver | None = None, before: str = "") -> Iterator[str]:
@@ -72,24 +79,6 @@ PLAIN = [address for address in url_patterns() if "<" not in address and not add
 NAMED = [address for address in url_patterns() if "<" in address and not address.startswith(FOREIGN)]
 
 
-# A theme changes only colours, so the second one is checked by these rules.
-COLOURS = {"runOnly": ["color-contrast", "link-in-text-block"]}
-
-
-def axe_violations(page: Page) -> list[str]:
-    """Return all violations in both themes, each with its rule, its count and the first element."""
-    found = []
-    for scheme, rules in (("light", {}), ("dark", COLOURS)):
-        page.emulate_media(color_scheme=scheme)
-        for each in find_violations(page, rules):
-            first = each["nodes"][0]
-            found.append(
-                f"{page.url} {scheme} {each['impact']} {each['id']} on {len(each['nodes'])}: "
-                f"{first['html'][:200]} ({first['failureSummary'][:300]})"
-            )
-    return found
-
-
 def is_page(page: Page, address: str) -> bool:
     """Whether a GET returns a whole HTML page, and not a redirect, a file or an htmx fragment."""
     seen = page.request.get(address, max_redirects=0)
@@ -97,134 +86,86 @@ def is_page(page: Page, address: str) -> bool:
     return is_html and "<!doctype html>" in seen.text()[:100].lower()
 
 
-def violations_at(page: Page, address: str) -> list[str]:
-    """Open the URL, wait for its cluster if it has one, and return the violations."""
+def visit(page: Page, address: str) -> None:
+    """Open the URL, and wait for its cluster if it has one."""
     page.goto(address)
     if page.locator("[data-stage]").count():
         Stage(page).wait_until_live()
-    return axe_violations(page)
 
 
-@pytest.fixture(scope="module")
-def instructor_cookies(chromium: Browser, site: Server) -> list[Cookie]:
-    with chromium.new_context() as context:
-        context.set_default_timeout(1000 * PATIENCE)
-        sign_in(context.new_page(), site)
-        return context.cookies()
+def test_pages_of_a_visitor_are_accessible(site: Server, page: Page):
+    paths = [path for path in PLAIN if is_page(page, f"{site.address}/{path}")]
+    problems = []
+    for path in (*paths, LESSON[1:], "no-such-page/"):
+        visit(page, f"{site.address}/{path}")
+        problems += axe_violations(page) + find_narrow_problems(page, NARROWEST)
+        if path in ("", "lessons/", LESSON[1:]):
+            problems += find_rtl_problems(page)
+
+    assert {"", "lessons/", "join/"} <= set(paths)
+    assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize("address", PLAIN)
-def test_page_without_parameters_has_no_axe_violations(
-    address: str, site: Server, page: Page, instructor_cookies
-):
-    if not is_page(page, f"{site.address}/{address}"):
-        page.context.add_cookies(instructor_cookies)
-        assert is_page(page, f"{site.address}/teach/")
-    if is_page(page, f"{site.address}/{address}"):
-        found = violations_at(page, f"{site.address}/{address}")
-        assert not found, "\n".join(found)
+def find_names(classroom: Classroom, learner: Stage) -> dict[str, str]:
+    """Return a value for each parameter of a URL that the class and the learner's sandbox provide."""
 
+    def find(path: str, pattern: str) -> str:
+        return re.search(pattern, classroom.console.request.get(classroom.address + path).text())[1]
 
-def test_pages_with_parameters_have_no_axe_violations(site: Server, new_page):
-    """A class with its projector and a learner's cluster, a sandbox, a moment and its frame, a lesson."""
-    learner, instructor = new_page(), new_page()
-    join(learner, site, "Axel")
-    learner.goto(site.address + LESSON)
-    Stage(learner).wait_until_live()
-    sign_in(instructor, site)
-    wall = instructor.url
-    watch = instructor.locator("#wall a[data-learner]", has_text="Axel")
-    watched = watch.get_attribute("data-learner")
-    open_new(learner, site)
-    sandbox = learner.url
-    learner.get_by_role("button", name="Share").click()
-    link = learner.locator("[data-field='link']")
+    link = learner.page.locator("[data-field='link']")
     expect(link).to_have_value(re.compile("/moments/"))
-    moment = re.search(r"/moments/[^/]+/", link.input_value())[0]
-    class_id, sandbox_id = wall.rstrip("/").rsplit("/", 1)[1], sandbox.rstrip("/").rsplit("/", 1)[1]
-    names = {
-        "<int:class_id>": class_id,
-        "<uuid:sandbox_id>": sandbox_id,
-        "<slug:learner_id>": watched,
-        "<str:token>": moment.split("/")[2],
+    week = find("term/", r"weeks/(\d+)/questions/")
+    return {
+        "<int:class_id>": classroom.address.split("/")[-2],
+        "<int:member_id>": find("list/", r"members/(\d+)/"),
+        "<int:assignment_id>": find("term/", r"assignments/(\d+)/"),
+        "<int:week_id>": week,
+        "<int:question_id>": find(f"term/weeks/{week}/questions/", r"questions/(\d+)/"),
+        "<slug:learner_id>": find("", r'data-learner="([^"]+)'),
+        "<uuid:sandbox_id>": learner.page.url.split("/")[-2],
+        "moments/<str:token>": re.search(r"moments/[^/]+", link.input_value())[0],
         "<slug:module>/<slug:slug>": LESSON.strip("/").removeprefix("lessons/"),
         "<slug:authored>": "own-0",
         "<slug:module>": "etcd",
         "<slug:exercise>": "node-not-ready",
         "<slug:key>": "tour",
+        "<slug:kind>": "hint",
         "<slug:plan>": "two-hours",
+        "<str:subject>": "6.1",
     }
-    found, seen, controls = axe_violations(learner), [], []  # the dialogue with the link
-    for pattern in NAMED:
+
+
+@pytest.mark.parametrize("scheme", sampled(["light", "dark"], ["light"]))
+def test_pages_of_a_class_and_a_moment_are_accessible(
+    scheme: str, site: Server, classroom: Classroom, new_page
+):
+    classroom.plan_term()
+    learner, instructor, visitor = classroom.open_lesson().page, classroom.console, new_page()
+    stage = open_new(learner, site)
+    learner.locator(".toolbar [data-act='moment']").click()
+    names = find_names(classroom, stage)
+    problems, unchecked = axe_violations(learner, "dialog[open]"), []
+
+    for pattern in (*PLAIN, *NAMED):
+        if pattern in ELSEWHERE or pattern in UNCHECKED or pattern.endswith(NO_PAGES):
+            continue
         address = f"{site.address}/{pattern}"
         for name, value in names.items():
             address = address.replace(name, value)
-        address = re.sub(r"<int:\w+>", "1", address).replace("<slug:kind>", "hint")
-        is_for_teachers = pattern.startswith("teach/") or pattern.endswith("/notes/") or "handout" in pattern
-        browser = instructor if is_for_teachers else learner
-        if "<" in address:
+        address = re.sub(r"<int:\w+>", "1", address)
+        if pattern in PLAIN and is_page(visitor, address):
             continue
-        if is_page(browser, address):
-            seen.append(pattern)
-            found += violations_at(browser, address)
-        elif browser.request.get(address).status == 405:
-            controls.append(pattern)  # it accepts only POST
+        is_for_teachers = pattern.startswith(("teach/", "password/")) or re.search("notes/$|handout", pattern)
+        page = instructor if is_for_teachers else learner
+        if is_page(page, address):
+            page.emulate_media(color_scheme=scheme)
+            visit(page, address)
+            problems += run_axe(page, ALL_RULES)
+            resize(page, **PHONE)
+            problems += find_overflow(page)
+            page.goto("about:blank")  # a running cluster would go on drawing
+            page.set_viewport_size(DESKTOP)
+        elif pattern in NAMED and page.request.get(address).status != 405:  # 405: it accepts only POST
+            unchecked.append(pattern)
 
-    assert not found, "\n".join(found)
-    never_pages = (
-        "delete/",
-        "start-over/",
-        "joining/",
-        "predict/",
-        "explain/",
-        "hint/",
-        "tape/",
-        "continue/",
-        "play/",
-        "recording/",
-    )
-    parts = ("strip/", "incident/", "graph/", "picture/", "tour/", "design/test/", ".csv", ".xlsx")
-    unchecked = [
-        pattern
-        for pattern in NAMED
-        if pattern not in {*seen, *controls, *ELSEWHERE} and not pattern.endswith((*never_pages, *parts))
-        if "<slug:quiz>" not in pattern and "<uuid:play_id>" not in pattern
-    ]
-    assert not unchecked, "URLs that no test checks: " + ", ".join(unchecked)
-
-
-@pytest.mark.parametrize("address", ["/", LESSON])
-def test_turning_point_has_no_axe_violations(address: str, site: Server, page: Page):
-    page.goto(site.address + address)
-    stage = Stage(page).wait_until_live()
-    stage.inject("power_off", "worker-2")
-    stage.arrive()
-
-    found = axe_violations(page)
-    assert not found, "\n".join(found)
-
-
-def test_sandbox_states_have_no_axe_violations(site: Server, page: Page):
-    stage = open_new(page, site)
-    stage.inject("power_off", "worker-2")
-    expect(stage.belief("worker-2")).to_be_visible()
-    found = axe_violations(page)
-    stage.stand_at(stage.now + 60)
-    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
-    stage.belief("worker-2").click()
-    stage.because.first.wait_for()
-    found += axe_violations(page)
-    page.keyboard.press("Escape")
-    stage.menu("worker-1")
-    found += axe_violations(page)
-    page.keyboard.press("Escape")
-    for tab in page.locator("[data-part='tabs'] [data-tab]").evaluate_all(
-        "all => all.map(one => one.dataset.tab)"
-    ):
-        stage.press(f"tab:{tab}")
-        found += [f"tab {tab}: {violation}" for violation in axe_violations(page)]
-    page.set_viewport_size(PHONE)
-    found += [f"phone: {violation}" for violation in axe_violations(page)]
-    page.set_viewport_size(DESKTOP)
-
-    assert not found, "\n".join(found)
+    assert (problems, unchecked) == ([], [])

@@ -3,13 +3,13 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import WITHOUT_POWER, Stage, box_of
+from tests.browser.stage import WITHOUT_POWER, Stage
 from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 
-NOTICED = 130  # seconds after the cut by which the node is believed lost
+NOTICED = 60  # seconds after the cut by which the node is believed lost
 COMMAND = "You cut the power of worker-2"
 
 
@@ -27,15 +27,6 @@ def ask(stage: Stage, reference: str) -> None:
     """Click a shape and wait for its causes."""
     stage.thing(reference).click(position={"x": 20, "y": 10})  # other shapes cover parts of a machine
     stage.root.locator(f"[data-because='{reference}']").wait_for()
-
-
-def test_clicking_a_pod_shows_its_causes(page, site):
-    stage = open_new(page, site)
-    pod = sorted(stage.pods_on("worker-2"))[0]
-
-    stage.thing(pod).click()
-
-    expect(stage.root.locator(f"[data-because='{pod}']")).to_be_visible()
 
 
 def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
@@ -74,6 +65,9 @@ def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
 def test_effects_of_a_command_are_shown_as_a_tree(lost):
     panel = lost.root.locator("[data-part='because']")
     ask(lost, "machines/worker-2")
+    status = panel.get_by_role("status")
+    expect(status).to_contain_text("Why is worker-2 without power?")
+    expect(status).to_contain_text(f"The first cause: {COMMAND}")
     panel.locator("[data-caused]").click()
     total = panel.locator("[data-caused-total]")
     expect(total).to_contain_text("changes so far")
@@ -96,21 +90,12 @@ def test_effects_of_a_command_are_shown_as_a_tree(lost):
     expect(lost.because.last).to_contain_text(COMMAND)
 
 
-def test_causes_are_announced_and_usable_on_a_phone(lost):
+def test_panel_explains_why_nothing_has_happened_yet(lost):
     ask(lost, "machines/worker-2")
-    status = lost.root.locator("[data-part='because'] [role='status']")
-    expect(status).to_contain_text("Why is worker-2 without power?")
-    expect(status).to_contain_text(f"The first cause: {COMMAND}")
 
     lost.root.locator("[data-waiting]").click()
+
     expect(lost.root.locator("[data-because-title]")).to_have_text(
         "Why has nothing happened yet to worker-2?"
     )
     expect(lost.root.locator("[data-absent]")).to_contain_text("believed: node worker-2 is Ready=Unknown")
-    lost.press("back")
-    lost.root.locator("[data-because='machines/worker-2']").wait_for()
-
-    lost.page.set_viewport_size({"width": 390, "height": 844})
-    expect(lost.because.last).to_contain_text(COMMAND)
-    for button in lost.root.locator("[data-part='because'] .chain .sentence").all():
-        assert box_of(button)["height"] >= 44

@@ -8,9 +8,9 @@ from contextlib import closing
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.axe import axe_violations
 from tests.browser.people import join, sign_in
 from tests.browser.stage import Stage
-from tests.browser.test_axe import axe_violations
 from tests.support.exams import EXERCISE, window
 from tests.support.patience import PATIENCE
 from tests.support.servers import Server
@@ -110,7 +110,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     look_at(teacher, "evidence")
     teacher.get_by_role("button", name="Replay").click()
     Stage(teacher).wait_until_live()
-    look_at(teacher, "replay")
+    take_pictures(teacher, "class-exam-replay")
 
     second.goto(link)
     second.get_by_role("link", name="Handed in").click()

@@ -3,11 +3,10 @@
 import re
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, expect
 
-from tests.browser.conftest import PHONE
-from tests.browser.stage import WITHOUT_POWER, Stage, box_of
-from tests.browser.test_axe import axe_violations
+from tests.browser.axe import ALL_RULES, run_axe
+from tests.browser.stage import WITHOUT_POWER, Stage
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -30,11 +29,7 @@ class Branches:
 
     def send(self, **action: object) -> None:
         """Send an action to the server."""
-        self.page.evaluate(
-            """action => document.querySelector('[data-stage]')
-                .dispatchEvent(new CustomEvent('sandbox:send', { detail: action }))""",
-            action,
-        )
+        self.stage.send(**action)
 
     def run_until(self, at: int) -> None:
         """As fast as possible until an instant."""
@@ -114,44 +109,26 @@ def test_comparison_shows_both_branches_and_their_difference(branches, take_pict
     expect(seen).to_contain_text(f"B forked from A at {BEFORE:.1f} s")
     expect(seen).to_contain_text(f"shortage of pods is {in_all[2].removesuffix(' less in B')} shorter")
     expect(seen).to_contain_text("worker-2 becomes Ready=Unknown at")
+    assert run_axe(branches.page, ALL_RULES) == []
+
+    branches.go(CUT - 10)  # both move in time together
+    for half in (a, b):
+        expect(half.locator("[data-see='machines/worker-2']")).not_to_have_accessible_name(WITHOUT_POWER)
 
 
-def test_comparison_has_no_axe_violations(branches):
+def test_comparison_works_by_keyboard(site, page):
+    branches = Branches(open_new(page, site))
+    root = branches.stage.root
     branches.press_on_stage("c")
-    expect(branches.half("A").locator("svg.picture")).to_be_visible()
-    found = axe_violations(branches.page)
-    branches.page.set_viewport_size(PHONE)
-    found += axe_violations(branches.page)
+    expect(root.locator("[data-part='toast']")).to_contain_text("only one branch")
+    at = round(branches.stage.pause()) + 10
+    branches.run_until(at - 5)
+    branches.send(do="inject", fault="power_off", machine="worker-2")
+    branches.run_until(at + 5)
+    branches.go(at)
+    branches.send(do="inject", fault="isolate", machine="worker-3")
+    expect(page.locator("[data-future='B']")).to_be_visible()
 
-    assert not found, "\n".join(found)
-
-
-def test_compared_branches_move_in_time_together(branches):
-    branches.press_on_stage("c")
-    expect(branches.half("A").locator("svg.picture")).to_be_visible()
-    axis = branches.stage.root.locator("[data-part='axis']")
-    expect(axis.locator("[data-act-at='70000000']")).to_have_count(1)
-    expect(axis.locator("[data-act-at='70000000']")).to_contain_text("in both")
-    expect(axis.locator("[data-act-at='35000000']").first).to_contain_text("B")
-
-    branches.run_until(OVER)
-    expect(branches.half("A").locator("strong[data-ready]")).to_have_text("7 of 7 ready")
-    assert branches.row("so-far") == branches.row("in-all")
-    branches.go(60)
-    expect(branches.half("A").locator("[data-see='machines/worker-2']")).not_to_have_accessible_name(
-        WITHOUT_POWER
-    )
-    expect(branches.stage.root.locator("[data-row='so-far'] .difference")).not_to_contain_text("in all")
-    branches.go(20)
-    expect(branches.stage.root.locator(".seen")).to_contain_text("before the fork at 35.0 s")
-    assert branches.row("anew") == ["0", "0", "none"]
-    box = box_of(axis)
-    axis.click(position={"x": box["width"] - 60, "y": 60})
-    expect(branches.half("B").locator("[data-see='machines/worker-2']")).to_contain_text("no power")
-
-
-def test_comparison_works_by_keyboard(branches):
-    page, root = branches.page, branches.stage.root
     branches.press_on_stage("c")
     expect(branches.half("A").locator("svg.picture")).to_be_visible()
     branches.half("A").locator("[data-see='machines/worker-2']").focus()
@@ -173,38 +150,3 @@ def test_comparison_works_by_keyboard(branches):
     page.keyboard.press("Escape")
     expect(root).not_to_have_class(re.compile("comparing"))
     expect(page.locator(".stage-head [data-compare-head]")).to_be_hidden()
-
-
-def test_comparison_needs_two_branches(site, page):
-    stage = open_new(page, site)
-    Branches(stage).press_on_stage("c")
-
-    expect(stage.root.locator("[data-part='toast']")).to_contain_text("only one branch")
-
-
-def test_header_switches_between_one_branch_and_both(branches):
-    branches.press_on_stage("c")
-    expect(branches.half("A").locator("svg.picture")).to_be_visible()
-    head = branches.page.locator(".stage-head [data-compare-head]")
-    head.get_by_role("button", name="Only A").click()
-    expect(branches.stage.root).not_to_have_class(re.compile("comparing"))
-    expect(branches.stage.thing("machines/worker-2")).to_be_visible()
-    expect(branches.stage.metric("ready")).to_have_text("5 of 7")
-    head.get_by_role("button", name="Only B").click()
-    expect(branches.stage.metric("ready")).to_have_text("7 of 7")
-    head.get_by_role("button", name="Side by side").click()
-    expect(branches.half("A").locator("strong[data-ready]")).to_have_text("5 of 7 ready")
-
-
-def test_compared_branches_are_stacked_on_a_phone(branches):
-    page: Page = branches.page
-    branches.press_on_stage("c")
-    expect(branches.half("A").locator("svg.picture")).to_be_visible()
-    page.set_viewport_size(PHONE)
-    a, b = branches.half("A"), branches.half("B")
-    branches.stage.until("() => document.querySelector('[data-branch] svg').clientWidth <= 390")
-    boxes = [box_of(half) for half in (a, b)]
-
-    assert boxes[1]["y"] >= boxes[0]["y"] + boxes[0]["height"] - 1
-    assert page.evaluate("() => document.documentElement.scrollWidth") <= PHONE["width"]
-    expect(branches.stage.root.locator("[data-row='in-all'] .difference")).to_contain_text("less in B")

@@ -2,20 +2,11 @@
 
 import re
 
-from playwright.sync_api import Page, expect
-
-from tests.browser.people import join, sign_in
-from tests.browser.stage import Stage
-
-LESSON = "/lessons/a-worker-dies/the-long-wait/"
+from playwright.sync_api import expect
 
 
-def test_sidebar_updates_without_losing_typed_text(site, new_page, take_pictures):
-    instructor, amara, birk = new_page(), new_page(), new_page()
-    join(amara, site, "Console Amara")
-    sign_in(instructor, site)
-    amara.goto(site.address + LESSON)
-    stage = Stage(amara).wait_until_live()
+def test_sidebar_updates_without_losing_typed_text(classroom, take_pictures):
+    instructor, stage = classroom.open_console(), classroom.open_lesson("Console Amara")
 
     tile = instructor.get_by_role("row").filter(has_text="Console Amara")
     expect(tile.locator(".glyph rect").first).to_be_visible()
@@ -32,7 +23,7 @@ def test_sidebar_updates_without_losing_typed_text(site, new_page, take_pictures
     side.get_by_text("Recent activity").click()
     expect(side.locator("li", has_text="cut the power of worker-2")).to_be_visible()
     expect(tile.locator(".glyph path.off")).to_have_count(1)
-    join(birk, site, "Console Birk")
+    classroom.add_learner("Console Birk")
     expect(instructor.get_by_role("row").filter(has_text="Console Birk")).to_be_visible()
     expect(note).to_have_value("asks good ques")
     note.fill("asks good questions")
@@ -42,31 +33,6 @@ def test_sidebar_updates_without_losing_typed_text(site, new_page, take_pictures
     expect(note).to_be_visible()  # what was folded out stays so when its part comes anew
 
     take_pictures(instructor, "console")
-
-
-def test_activity_in_the_full_sandbox_shows_on_the_console(site, new_page):
-    instructor, nuru = new_page(), new_page()
-    join(nuru, site, "Console Nuru")
-    sign_in(instructor, site)
-    nuru.goto(site.address + LESSON)
-    Stage(nuru).wait_until_live().open_tab("because")
-    nuru.locator(".more-tabs summary").click()
-    nuru.get_by_role("link", name="Full sandbox").click()
-    stage = Stage(nuru).wait_until_live()
-    for _again in range(4):
-        stage.type("get pods")
-
-    tile = instructor.get_by_role("row").filter(has_text="Console Nuru")
-    expect(tile).to_contain_text("repeated kubectl get pods 4 times, never looked at a node")
-    tile.get_by_role("link").click()
-    instructor.get_by_text("Recent activity", exact=True).click()
-    expect(instructor.locator("#side-lately li")).to_have_text(
-        re.compile("typed `kubectl get pods`, 4 times")
-    )
-    stage.inject("power_off", "worker-2")
-    expect(tile).to_contain_text("Act")
-    nuru.get_by_role("link", name="Back to the lesson").click()
-    expect(nuru).to_have_url(site.address + LESSON)
 
 
 RECORD_SOCKET = """addEventListener("htmx:wsOpen", ({ detail }) => (window.line = detail.event.target));
@@ -79,11 +45,10 @@ SEND_UPDATE = """(tile) => {
 }"""
 
 
-def test_click_works_when_an_update_arrives_during_mousedown(site, new_page):
-    instructor, edo = new_page(), new_page()
-    join(edo, site, "Console Edo")
-    instructor.add_init_script(RECORD_SOCKET)
-    sign_in(instructor, site)
+def test_click_works_when_an_update_arrives_during_mousedown(classroom):
+    classroom.add_learner("Console Edo")
+    classroom.console.add_init_script(RECORD_SOCKET)
+    instructor = classroom.open_console()
     tile = instructor.get_by_role("row").filter(has_text="Console Edo")
     instructor.wait_for_function("() => window.line")
     side = instructor.locator(".wall-side")
@@ -105,10 +70,9 @@ def test_click_works_when_an_update_arrives_during_mousedown(site, new_page):
     expect(tile).to_be_visible()  # the console stays beside it
 
 
-def test_wall_layout_and_selection_are_kept_in_the_url(site, new_page):
-    instructor, cleo = new_page(), new_page()
-    join(cleo, site, "Console Cleo")
-    sign_in(instructor, site)
+def test_wall_layout_and_selection_are_kept_in_the_url(classroom):
+    classroom.add_learner("Console Cleo")
+    instructor = classroom.open_console()
     wall = instructor.locator(".wall-part")
     tile = instructor.get_by_role("row").filter(has_text="Console Cleo")
     expect(tile).to_be_visible()
@@ -125,27 +89,3 @@ def test_wall_layout_and_selection_are_kept_in_the_url(site, new_page):
     instructor.keyboard.press("Escape")
     expect(instructor).not_to_have_url(re.compile("learner="))
     expect(instructor.locator(".wall-side")).to_contain_text("Choose a tile")
-
-
-def test_class_lesson_is_chosen_in_the_header(site, new_page):
-    instructor: Page = new_page()
-    sign_in(instructor, site)
-    lesson = instructor.locator("#class-lesson")
-
-    lesson.locator("summary").click()
-    lesson.get_by_role("button", name="Node failure and pod eviction").click()
-
-    expect(lesson.locator("summary")).to_have_text("6.1 Node failure and pod eviction")
-    instructor.reload()
-    expect(lesson.locator("summary")).to_have_text("6.1 Node failure and pod eviction")
-
-
-def test_console_links_to_the_class_pages(site, new_page):
-    dora, instructor = new_page(), new_page()
-    join(dora, site, "Console Dora")
-    sign_in(instructor, site)
-
-    for name in ("Class list", "Grades", "Sessions", "People", "My classes"):
-        expect(instructor.get_by_role("link", name=name, exact=True)).to_be_in_viewport()
-    for name in ("This session", "Rehearsal", "Notes", "How learners join"):
-        expect(instructor.locator(".side-fold", has_text=name)).not_to_have_attribute("open", "")

@@ -2,6 +2,8 @@
 
 controls.py finds the controls, and the pages come from the URL configuration, so new ones are covered without a
 change here. Add a `View` for a state that no press leads to while the cluster stands still.
+
+CI presses the controls of one page of each kind, on a desktop. `--exhaustive` adds all others, and the phone.
 """
 
 import re
@@ -21,7 +23,6 @@ from tests.browser.stage import LESSON, Stage, explain
 from tests.browser.test_axe import NAMED, PLAIN, is_page
 from tests.browser.test_lesson import Lesson, answer_quizzes
 from tests.browser.test_sandbox import open_new
-from tests.support.sampling import sampled
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -44,7 +45,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     server.stop()
 
 
-@pytest.fixture(params=sampled([DESKTOP, PHONE], [DESKTOP]), ids=["desktop", "phone"])
+@pytest.fixture(params=[DESKTOP, PHONE], ids=["desktop", "phone"])
 def crawler(request: pytest.FixtureRequest, new_page: Callable[..., Page]) -> Crawler:
     return Crawler(new_page(viewport=request.param))
 
@@ -138,6 +139,29 @@ def test_crawler_finds_a_dead_control_and_a_menu_outside_the_window(page: Page, 
     ]
 
 
+def test_page_without_a_cluster(page: Page, site: Server):
+    crawler = Crawler(page)
+    explore_pages(crawler, site, ["join/"])
+
+    assert_sound(crawler, "/join/", "/sign-in/")
+
+
+def test_page_with_a_cluster(page: Page, site: Server):
+    crawler, address = Crawler(page), site.address + LESSON
+    crawler.explore(View("lesson", address, partial(restart, page, address), skip=COMMANDS))
+
+    assert_sound(crawler, "/predict/", "gloss", "scene etcd")
+
+
+def test_pace_and_wall_of_the_console(classroom):
+    classroom.add_learner()
+    crawler = Crawler(classroom.console)
+    crawler.explore(View("console", classroom.address, within=".head-pace, .wall-part"))
+
+    assert_sound(crawler, "/pace/")
+
+
+@pytest.mark.exhaustive
 def test_pages_of_a_visitor(crawler: Crawler, site: Server):
     page, home = crawler.page, f"{site.address}/"
     crawler.explore(View("home", home, partial(restart, page, home), skip=COMMANDS))
@@ -150,6 +174,7 @@ def test_pages_of_a_visitor(crawler: Crawler, site: Server):
     assert_sound(crawler, "scene etcd", "/join/", "/sign-in/", "/search/")
 
 
+@pytest.mark.exhaustive
 def test_sandbox(crawler: Crawler, site: Server):
     page = crawler.page
     open_new(page, site)
@@ -160,6 +185,7 @@ def test_sandbox(crawler: Crawler, site: Server):
     assert_sound(crawler, "tab raft", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"]))
 
 
+@pytest.mark.exhaustive
 def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
     page = crawler.page
     open_new(page, site)
@@ -183,6 +209,7 @@ def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
     assert_sound(crawler, "/continue/", "/delete/", "tab events")
 
 
+@pytest.mark.exhaustive
 def test_lesson_at_each_step(crawler: Crawler, site: Server):
     page, address = crawler.page, site.address + LESSON
     crawler.explore(View("predict", address, partial(restart, page, address), skip=COMMANDS))
@@ -208,6 +235,7 @@ def test_lesson_at_each_step(crawler: Crawler, site: Server):
     assert_sound(crawler, "/predict/", "gloss", "scene etcd", "card")
 
 
+@pytest.mark.exhaustive
 def test_incident(crawler: Crawler, site: Server):
     address = site.address + INCIDENT
     terminal = "#story, .stage-place, .side"
@@ -250,6 +278,7 @@ class Classroom:
             sign_in(self.teacher, self.site)
 
 
+@pytest.mark.exhaustive
 def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
     classroom = Classroom(site, crawler.page, new_page())
     path = classroom.address.removeprefix(f"{site.address}/")
@@ -275,6 +304,7 @@ def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
     assert_sound(crawler, "/pace/", "/term/assign/", "/people/add/", "/sign-out/")
 
 
+@pytest.mark.exhaustive
 def test_pages_of_a_learner_in_a_class(crawler: Crawler, site: Server, new_page):
     classroom = Classroom(site, new_page(), crawler.page)
     address = site.address + LESSON

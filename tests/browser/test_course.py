@@ -3,28 +3,27 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import DESKTOP, PHONE
-from tests.browser.test_axe import axe_violations
+from tests.browser.axe import axe_violations
+from tests.browser.conftest import PHONE
 
 pytestmark = pytest.mark.browser
 
 
-@pytest.mark.parametrize("viewport", [DESKTOP, PHONE], ids=["desktop", "phone"])
-def test_keyboard_leads_from_the_map_to_a_reference_page(site, new_page, viewport):
-    page = new_page(viewport=viewport)
+def test_keyboard_leads_from_the_map_to_a_reference_page(site, new_page):
+    page = new_page(viewport=PHONE)
     page.goto(f"{site.address}/course/")
 
     page.get_by_role("button", name="Module 5 kubelet").press("Enter")
     lessons = page.get_by_role("dialog", name="kubelet")
     expect(lessons.get_by_role("link", name="Memory limits and OOMKilled")).to_be_in_viewport()
-    found = axe_violations(page)
+    found = axe_violations(page, ":popover-open, dialog[open]")
     lessons.get_by_role("link", name="Reference: kubelet").press("Enter")
 
     expect(page.get_by_role("heading", level=1)).to_have_text("kubelet")
     expect(page.get_by_role("switch")).to_be_enabled()
     found += axe_violations(page)
     assert not found, "\n".join(found)
-    assert page.evaluate("document.documentElement.scrollWidth") == viewport["width"]
+    assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
 
 
 def test_the_switch_stops_the_component_of_this_page_only(site, page):

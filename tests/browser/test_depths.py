@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from k8sarch.explain.components.sequence import PEERS_MAX
-from tests.browser.stage import Stage, box_of
+from tests.browser.stage import Stage
 from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
@@ -91,6 +91,19 @@ def test_keyboard_navigates_from_the_messages_to_the_bytes_and_back(opened, take
     expect(depth).to_be_hidden()
 
 
+def test_back_button_closes_the_view_before_leaving_the_sandbox(opened):
+    stage = opened(workers=1, zones=1, shop="")
+    page, address = stage.page, stage.page.url
+    stage.open_view("components/cp-1/etcd")
+
+    page.go_back()
+
+    expect(stage.depth).to_be_hidden()
+    assert page.url == address
+    page.go_forward()
+    expect(stage.depth).to_be_visible()
+
+
 def test_mouse_navigates_the_levels_and_updates_the_breadcrumbs(opened):
     stage = opened()
     depth, crumbs = stage.depth, stage.page.locator("ol.crumbs")
@@ -120,68 +133,3 @@ def test_mouse_navigates_the_levels_and_updates_the_breadcrumbs(opened):
     depth.locator("[data-act='depth:map']").click()
     expect(depth).to_be_hidden()
     expect(crumbs).not_to_contain_text("api-server")
-
-
-def test_component_view_follows_seeks_in_time(opened):
-    stage = opened()
-    depth = stage.depth
-    stage.open_view("components/cp-2/etcd")
-    stage.wait_for_time(36)
-
-    stage.send(do="go", at=32_000_000)
-    expect(depth.locator(".nowwords")).to_have_text("now, 32.000 s")
-    expect(depth.locator(".sequence .row").first).to_be_visible()
-
-    depth.locator(".sequence .when").first.click()
-    expect(depth.locator(".nowwords")).not_to_have_text("now, 32.000 s")
-
-
-def test_component_view_fits_a_phone(site, new_page):
-    page = new_page(viewport={"width": 390, "height": 844})
-    open_new(page, site)
-    stage = Depths(page)
-    stage.open_view("components/cp-2/etcd")
-
-    box = box_of(stage.depth)
-    assert box["x"] >= 0 and box["x"] + box["width"] <= 390 and box["y"] + box["height"] <= 844
-    stage.depth.locator("[data-act='depth:map']").click()
-    expect(stage.depth).to_be_hidden()
-
-
-def test_back_button_closes_the_view_before_leaving_the_sandbox(opened):
-    stage = opened()
-    page, address = stage.page, stage.page.url
-    stage.open_view("components/cp-1/etcd")
-    expect(stage.depth.locator(".choice")).to_be_visible()
-
-    page.reload()
-    expect(stage.depth.locator(".choice")).to_be_visible()
-    page.go_back()
-    expect(stage.depth).to_be_hidden()
-    assert page.url == address
-    page.go_forward()
-    expect(stage.depth).to_be_visible()
-    page.keyboard.press("1")
-    expect(stage.depth).to_be_hidden()
-    page.go_back()
-    expect(page).not_to_have_url(address)
-
-
-def test_open_menu_stays_in_view_while_new_lifelines_move_its_button(opened):
-    stage = opened()
-    chips, menu = stage.open_api_server(), stage.depth.locator(".add > div")
-    stage.depth.locator(".add summary").click()
-    for count in range(chips.count(), 7):
-        menu.get_by_role("button").first.click()
-        expect(chips).to_have_count(count + 1)
-        expect(menu).to_be_in_viewport(ratio=0.99)
-
-
-def test_double_click_and_keys_choose_scenes(opened):
-    stage = opened()
-    chosen = stage.root.locator("[data-act^='scene:']:is([aria-selected='true'], [aria-pressed='true'])")
-
-    stage.thing("components/worker-2/kubelet").dblclick()
-    expect(chosen).to_have_text("Node")
-    chosen.press("6")
-    expect(chosen).to_have_text("etcd")

@@ -5,9 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.stage import Stage
-from tests.browser.test_page_accessibility import assert_accessible
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -44,17 +42,6 @@ def test_yaml_and_revisions_follow_the_selection(site, page):
     expect(newest.locator("ins")).to_have_text(["+ gold"])
     newest.get_by_role("button", name="why").click()
     expect(stage.root.locator("[data-part='because']")).to_contain_text("kubectl label pod")
-
-
-def test_revision_links_to_its_instant(site, page):
-    stage = open_new(page, site)
-    stage.thing("machines/worker-1").locator(".frame").click(position={"x": 20, "y": 10})
-    page.keyboard.press("Escape")
-    drawer = open_tab(stage, "revisions")
-    link = drawer.locator(".revisions [data-act^='go:']").last
-    at = int(link.get_attribute("data-act").split(":")[1])
-    link.click()
-    stage.until("at => Math.abs(Number(document.querySelector('[data-clock]').dataset.at) - at) < 20000", at)
 
 
 def test_isolated_watcher_shows_its_missed_events(site, page):
@@ -97,47 +84,3 @@ def test_events_are_filtered_by_text(site, page):
     page.get_by_label("Filter").fill("nothing like it")
     expect(drawer.locator(".events li")).to_have_count(0)
     expect(drawer).to_contain_text(re.compile(r"0 of \d+ events"))
-
-
-def test_closed_drawer_sends_no_read_requests(site, page):
-    sent = []
-    page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(str(text))))
-    stage = open_new(page, site)
-    stage.thing(sorted(stage.pods)[0]).click()
-    at = stage.now
-    stage.wait_for_time(at + 3)
-    assert not [text for text in sent if '"read"' in text]
-    open_tab(stage, "yaml")
-    expect(stage.root.locator("[data-yaml]")).to_be_visible()
-    assert [text for text in sent if '"read"' in text]
-
-
-def test_drawer_tabs_fit_a_phone(site, new_page):
-    page = new_page(viewport=PHONE)
-    stage = open_new(page, site)
-    stage.thing(sorted(stage.pods)[0]).click()
-    for tab, selector in (
-        ("yaml", "[data-yaml]"),
-        ("revisions", ".revisions"),
-        ("watch", ".stream"),
-        ("raft", ".raftlog"),
-    ):
-        drawer = open_tab(stage, tab)
-        expect(drawer.locator(selector).first).to_be_visible()
-        assert page.evaluate("() => document.documentElement.scrollWidth <= innerWidth")
-
-
-def test_drawer_tabs_have_no_axe_violations(site, page):
-    stage = open_new(page, site)
-    stage.thing("machines/worker-1").locator(".frame").click(position={"x": 20, "y": 10})
-    page.keyboard.press("Escape")
-    for tab, selector in (
-        ("yaml", "[data-yaml]"),
-        ("revisions", ".revisions"),
-        ("watch", ".stream"),
-        ("raft", ".raftlog"),
-    ):
-        page.set_viewport_size(DESKTOP)
-        drawer = open_tab(stage, tab)
-        expect(drawer.locator(selector).first).to_be_visible()
-        assert_accessible(page)

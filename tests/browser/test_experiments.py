@@ -4,8 +4,8 @@ from playwright.sync_api import expect
 
 from courses import catalogue
 
+from .axe import axe_violations
 from .stage import Stage
-from .test_axe import axe_violations
 from .test_lesson import Lesson
 
 
@@ -58,7 +58,7 @@ def test_design_is_tested_improved_and_replayed(page, site, take_pictures):
     test.click()
     expect(outcome).to_contain_text("Checkout survived both outages")
     expect(lesson.strip).to_contain_text("Lesson complete")
-    assert axe_violations(page) == []
+    assert axe_violations(page, "#story") == []
     take_pictures(page, "challenge-passed", "[data-challenge-outcome]")
 
     page.get_by_role("link", name="Share your best result").click()

@@ -12,7 +12,6 @@ from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
 from tests.browser.test_class_exam import SLOW
 from tests.browser.test_moments import link_of, open_after_power_cut
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import fill
 from tests.support.shared_site import SharedSite, SiteServer
 
@@ -67,10 +66,9 @@ def test_pages_continue_without_a_reload_after_failover(
     operator = instructor.context.new_page()
     operator.goto(f"{site.address}/operators/")
     expect(instructor.locator("#wall")).to_contain_text("Iris")
-    lesson, sandbox = learner.context.new_page(), learner.context.new_page()
+    lesson = learner.context.new_page()
     lesson.goto(site.address + LESSON)
-    open_new(sandbox, site)
-    pages = {"lesson": lesson, "sandbox": sandbox, "console": instructor}
+    pages = {"lesson": lesson, "console": instructor}
     for page in pages.values():
         expect(page.locator(".served-by")).to_have_text(f"Served by {owner.name}")
     instructor.evaluate("window.isFirstLoad = true")

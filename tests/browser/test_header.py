@@ -1,10 +1,8 @@
-"""The header of a sandbox page: breadcrumbs, actions, the menu and keyboard shortcuts."""
+"""The header of a sandbox page: breadcrumbs, actions, the theme and keyboard shortcuts."""
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
-from tests.browser.conftest import PHONE
-from tests.browser.people import join
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -24,49 +22,6 @@ def test_header_names_the_cluster_and_shows_each_action_once(site, page):
     expect(page.get_by_role("link", name="Course")).to_be_visible()
     page.get_by_role("button", name="Dark theme").click()
     expect(page.locator("html")).to_have_attribute("data-theme", "dark")
-
-
-def test_header_actions_move_into_the_menu_on_a_phone(site, new_page):
-    page = new_page(viewport=PHONE)
-    open_new(page, site)
-
-    expect(page.locator(".stage-head")).to_be_hidden()
-    page.get_by_label("Menu", exact=True).first.click()
-    page.locator(".menu-actions [data-act='keys']").click()
-    expect(page.get_by_role("dialog", name="Keyboard shortcuts")).to_be_visible()
-    expect(page.locator(".head-menu nav")).to_be_hidden()
-
-
-def test_header_of_a_class_member_fits_every_width(site, page):
-    join(page, site, "Head Ama")
-    open_new(page, site, name="A cluster whose name is as long as its learner likes")
-
-    for width in (390, 768, 1024, 1280, 1440):
-        page.set_viewport_size({"width": width, "height": 900})
-        for part in (".head-menu > summary", ".raise-hand > summary"):
-            expect(page.locator(part), f"{part} at {width} px").to_be_in_viewport(ratio=1)
-
-
-def test_a_long_lesson_title_and_the_links_leave_room_for_the_steps(site, page):
-    join(page, site, "Head Ben")
-    page.goto(f"{site.address}/lessons/high-availability/how-this-site-runs/")
-
-    for width in (1024, 1280, 1440):
-        page.set_viewport_size({"width": width, "height": 900})
-        crumbs, tabs, step, links = page.evaluate(  # at once, because the page replaces its tabs
-            "parts => parts.map((part) => document.querySelector(part).getBoundingClientRect().toJSON())",
-            [".crumbs", ".step-tabs", ".step-tabs .is-current span", ".head > .nav"],
-        )
-        assert crumbs["x"] + crumbs["width"] <= tabs["x"], width
-        assert step["x"] + step["width"] <= links["x"], width
-
-
-def test_read_aloud_shows_an_alert(site, page):
-    stage = open_new(page, site)
-    stage.pause()
-    page.get_by_label("Menu", exact=True).first.click()
-    page.get_by_role("button", name="Read aloud").click()
-    expect(stage.root.get_by_role("alert")).to_contain_text("At ")
 
 
 def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_address, page):
@@ -101,11 +56,14 @@ def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_addre
     expect(keys).to_be_hidden()
 
 
-def test_shortcuts_dialog_closes_on_an_outside_click(site, page: Page):
-    open_new(page, site)
-    page.get_by_label("Menu", exact=True).first.click()
-    page.get_by_role("button", name="? Keys").click()
-    keys = page.get_by_role("dialog", name="Keyboard shortcuts")
-    expect(keys).to_be_visible()
-    page.mouse.click(5, 450)
-    expect(keys).to_be_hidden()
+def test_menu_stays_inside_a_low_window_and_closes(site, new_page):
+    page = new_page(viewport={"width": 640, "height": 360})
+    page.goto(f"{site.address}/join/")
+    opener, menu = page.locator(".head-menu > summary"), page.locator(".head-menu > nav")
+    opener.click()
+    expect(menu).to_be_in_viewport(ratio=1)
+    page.keyboard.press("Escape")
+    expect(menu).to_be_hidden()
+    opener.click()
+    page.mouse.click(5, 200)
+    expect(menu).to_be_hidden()

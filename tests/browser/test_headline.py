@@ -2,8 +2,11 @@
 it.
 """
 
+import re
+
 from playwright.sync_api import Page, expect
 
+from tests.browser.axe import axe_violations
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage, explain
 
@@ -33,7 +36,10 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     learner.goto(site.address + LESSON)
     stage = Stage(learner).wait_until_live()
     expect(tile).to_contain_text("Predict")
-    learner.locator("#strip [data-scale] input").fill("350")
+    strip = learner.locator("#strip")
+    expect(strip.locator("[data-scale] input:invalid"), "the page makes no guess of its own").to_be_visible()
+    strip.locator("[data-scale] input").fill("350")
+    expect(strip.locator("output")).to_have_text("350 s")
     learner.locator("#strip").get_by_text("New pods replace them").click()
     learner.get_by_role("button", name="Predict", exact=True).click()
     expect(learner.locator("#strip .pinned")).to_contain_text("5 min 50 s")
@@ -44,11 +50,12 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     assert before
     take_pictures(learner, "lesson-before")
 
-    stage.inject("power_off", "worker-2")
+    stage.root.locator("svg [data-invitation]").click()
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "True")
     assert stage.arrive() == "A request waits for an answer that will not come."
     expect(visitors).to_contain_text("got an error")
+    expect(stage.root.locator("[data-part=timeline]")).to_contain_text("you said 5 min 50 s")
     others = set(stage.pods) - before
 
     while "Unknown" not in stage.go_on():
@@ -65,6 +72,12 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     assert stage.now >= unknown + TOLERATION - 2
     assert stage.go_on() == "All replacements are ready."
     assert {stage.pods[pod] for pod in before} == {"ending"}
+    both = re.compile(r"(5|6)\smin( \d+\ss)?\.\s+You said\s+5\smin 50\ss")
+    expect(stage.root.locator("[data-part^=result]").first).to_contain_text(both)
+    expect(strip.locator("[data-score=number] .headline")).to_contain_text(both)
+    expect(strip.locator("[data-happened] button:not(.you) span").last).to_have_text(
+        "All replacements are ready."
+    )
     take_pictures(learner, "lesson-after", phone_at="#strip")
 
     new = sorted(set(stage.pods) - before - others)
@@ -77,14 +90,14 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     take_pictures(learner, "lesson-because", phone_at="#stage")
 
     stage.go_on_until("document.getElementById('strip').dataset.step === '4'")
-    explain(learner.locator("#strip"))
+    assert axe_violations(learner) == []
+    explain(strip)
     for quiz in ("do-pods-move", "why-wait"):
         answer(learner, quiz)
     expect(learner.locator("#strip")).to_contain_text("Lesson complete")
+    expect(learner.locator("#marks .is-earned")).to_have_text(
+        ["predicted", "experiment checked", "explained"]
+    )
     expect(tile).to_contain_text("all 5 steps")
     take_pictures(learner, "lesson-done", phone_at="#strip")
     take_pictures(instructor, "class", phone_at="#wall")
-    with instructor.expect_popup() as opened:
-        instructor.get_by_role("link", name="Open the projector").click()
-    expect(opened.value.locator(".projector-foot")).to_be_visible()
-    take_pictures(opened.value, "projector")

@@ -1,13 +1,10 @@
-"""The headline experiment with the keyboard alone, and that arrows reach every part of the picture.
-
-Nothing here is clicked, and no element is given the focus by the test: Tab, arrows, letters, Enter and
-Escape.
-"""
+"""The headline experiment with the keyboard alone, and what a screen reader is told."""
 
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.stage import WITHOUT_POWER, Stage
+from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -104,22 +101,23 @@ def test_headline_experiment_works_by_keyboard(site: Server, page: Page):
     expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
 
 
-def test_arrow_keys_reach_every_shape(site: Server, page: Page):
-    page.goto(f"{site.address}/sandboxes/")
-    page.get_by_role("button", name="Create sandbox").click()
-    stage = Stage(page).wait_until_live()
+def test_arrow_keys_reach_every_shape_and_the_table_names_every_pod(site: Server, page: Page):
+    stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
-    expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     stage.stand_at(stage.now + 60)
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
-
     assert page.evaluate(REACHED) == []
+
+    stage.open_tab("table")
+    row = stage.root.locator("[data-twin='machines'] tr", has=page.get_by_role("rowheader", name="worker-2"))
+    expect(row).to_contain_text("no power")
+    expect(row).to_contain_text("Ready=Unknown")
+    named = set(stage.root.locator("[data-twin='pods'] tbody th").all_inner_texts())
+    assert named == set(stage.root.locator("[data-see^='pods/'] > title").all_text_contents())
 
 
 def test_narration_is_throttled_and_available_on_request(site: Server, page: Page):
-    page.goto(f"{site.address}/sandboxes/")
-    page.get_by_role("button", name="Create sandbox").click()
-    stage = Stage(page).wait_until_live()
+    stage = open_new(page, site)
     page.evaluate(
         """() => {
           globalThis.announcements = [];
@@ -144,28 +142,3 @@ def test_narration_is_throttled_and_available_on_request(site: Server, page: Pag
     stage.thing("machines/worker-1").focus()
     page.keyboard.press("r")
     expect(stage.root.get_by_role("alert")).to_contain_text(" s")
-
-
-def test_table_tab_matches_the_stage(site: Server, page: Page):
-    page.goto(f"{site.address}/sandboxes/")
-    page.get_by_role("button", name="Create sandbox").click()
-    stage = Stage(page).wait_until_live()
-    stage.inject("power_off", "worker-2")
-    stage.press("tab:table")
-    tables = stage.root.locator("[data-part='drawer'] table")
-    expect(tables).to_have_count(6)
-    row = stage.root.locator("[data-twin='machines'] tr", has=page.get_by_role("rowheader", name="worker-2"))
-    expect(row).to_contain_text("no power")
-    expect(row).to_contain_text("Ready=True")
-    stage.pause()
-    named = set(stage.root.locator("[data-twin='pods'] tbody th").all_inner_texts())
-    drawn = set(stage.root.locator("[data-see^='pods/'] > title").all_text_contents())
-    assert named == drawn
-    for caption in ("Machines", "Pods", "Components", "Services", "Running timers", "The latest events"):
-        assert page.get_by_role("table", name=caption).count() == 1
-    headless = stage.root.locator("[data-part='drawer']").evaluate(
-        "body => [...body.querySelectorAll('th')].filter(one => !one.scope).length + [...body.querySelectorAll('tr')].filter(row => !row.querySelector('th')).length"
-    )
-    assert headless == 0
-    page.set_viewport_size({"width": 390, "height": 844})
-    expect(stage.root.locator(".tabs > [aria-pressed='true']")).to_have_text("Table")

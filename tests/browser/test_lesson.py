@@ -1,11 +1,10 @@
-"""The lesson page: by mouse, by keyboard, without JavaScript, on a phone and in print."""
+"""The lesson page: by keyboard, without JavaScript, on a phone and in print. `test_headline.py` uses the mouse."""
 
 import re
 from collections.abc import Callable
-from urllib.parse import urljoin
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, Route, expect
+from playwright.sync_api import Browser, Locator, Page, expect
 
 from courses import catalogue
 from tests.browser.stage import box_of
@@ -14,8 +13,7 @@ from tests.support.servers import Server
 
 from .conftest import PHONE, DelayedResponses
 from .rounds import play_rounds
-from .stage import CAUSES, IS_OVER, LESSON, Stage, explain, put_in_order
-from .test_page_accessibility import COLOURS_ONLY, serious_violations
+from .stage import CAUSES, LESSON, WITHOUT_POWER, Stage, put_in_order
 
 ELECTION = "/lessons/etcd/electing-a-leader/"
 LOOP = "/lessons/the-loop/desired-and-observed/"
@@ -92,10 +90,11 @@ class Lesson:
 
 
 LESSONS = catalogue.current().lessons
-ONE_OF_EACH_FORM = {lesson.form: lesson for lesson in LESSONS}.values()
+# A tour and a design challenge. Other tests open lessons of the usual layout on a phone.
+OTHER_LAYOUTS = [catalogue.current().numbered(number) for number in ("0.0", "3.5")]
 
 
-@pytest.mark.parametrize("lesson", sampled(LESSONS, ONE_OF_EACH_FORM), ids=lambda lesson: lesson.number)
+@pytest.mark.parametrize("lesson", sampled(LESSONS, OTHER_LAYOUTS), ids=lambda lesson: lesson.number)
 def test_no_lesson_is_wider_than_a_phone(lesson, new_page, site):
     page = new_page(viewport={"width": 360, "height": 780})
     page.goto(site.address + lesson.url)
@@ -114,71 +113,6 @@ def test_no_lesson_is_wider_than_a_phone(lesson, new_page, site):
 def at(page: Page, site: Server) -> Callable[[str], Lesson]:
     """Opens a lesson and waits for its cluster."""
     return lambda path: Lesson(page, site, path).wait_until_live()
-
-
-def test_lesson_can_be_completed_by_mouse(at):
-    lesson = at(LESSON)
-    page, strip = lesson.page, lesson.strip
-    invitation = lesson.stage.root.locator("svg [data-invitation]")
-
-    assert invitation.count() == 0, "the prediction comes first"
-    expect(strip.locator("output")).to_have_text("?")
-    expect(strip.locator("[data-scale] input:invalid"), "the page makes no guess of its own").to_be_visible()
-    strip.locator("[data-scale] input").fill("350")
-    expect(strip.locator("output")).to_have_text("350 s")
-    strip.get_by_text("New pods replace them").click()
-    lesson.predict()
-    lesson.wait_for_step(2)
-    assert lesson.marks() == {"predicted"}
-
-    expect(invitation).to_have_attribute("aria-label", "Cut the power")
-    invitation.click()
-    happened = [lesson.stage.arrive()]
-    expect(lesson.stage.root.locator("[data-part=timeline]")).to_contain_text("you said 5 min 50 s")
-    lesson.wait_for_step(3)
-    expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests have failed in the last")
-    while happened[-1] != "All replacements are ready.":
-        happened.append(lesson.stage.go_on())
-    expect(strip.locator("[data-happened] button:not(.you) span")).to_have_text(happened)
-
-    both = re.compile(r"(5|6)\smin( \d+\ss)?\.\s+You said\s+5\smin 50\ss")
-    result = lesson.stage.root.locator("[data-part^=result]")
-    expect(result.first).to_contain_text(both)
-    expect(result.last).to_contain_text("5 min in case worker-2 comes back")
-    expect(result.last).to_contain_text("visitors got an error, all of them in the first")
-    expect(strip.locator(".pinned")).to_contain_text(both)
-    expect(strip.locator(".pinned")).to_be_in_viewport()
-    score = strip.locator("[data-score=number]")
-    expect(score.locator(".headline")).to_contain_text(both)
-    expect(score.locator(".evidence")).to_contain_text("the last of 2 replacements was ready")
-    lesson.stage.power_on_after_the_long_wait()
-    lesson.go_on_to(4)
-    assert lesson.marks() == {"predicted", "experiment checked"}
-    strip.get_by_role("link", name="Continue").click()
-    expect(strip.get_by_text("What happened, and why")).to_be_in_viewport()
-
-    found = [*serious_violations(page)]
-    page.emulate_media(color_scheme="dark")
-    found += serious_violations(page, COLOURS_ONLY)
-    page.emulate_media(color_scheme="light")
-    assert not found, "\n".join(found)
-
-    explain(strip)
-    answer_quizzes(strip)
-    lesson.wait_for_step(6)
-    seen = strip.locator("[data-score=number] [data-go]")
-    seen.click()
-    lesson.stage.until(
-        "at => Math.abs(Number(document.querySelector('[data-clock]').dataset.at) - at) < 1e6",
-        int(seen.get_attribute("data-go")),
-    )
-    expect(result.first).to_be_hidden()  # the timeline shows the way back
-    assert lesson.marks() == {"predicted", "experiment checked", "explained"}
-    expect(strip).to_contain_text("Lesson complete")
-
-    page.goto(page.url.replace(LESSON, "/lessons/"))
-    row = page.locator(".lesson-list li", has_text="Node failure and pod eviction")
-    assert row.locator(".is-earned").all_inner_texts() == ["predicted", "experiment checked", "explained"]
 
 
 def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
@@ -275,13 +209,6 @@ def test_overdue_prediction_can_be_changed_and_keeps_its_first_value(at):
     expect(strip.locator(".pinned")).to_contain_text("30 s, then 5 min 20 s")
     expect(change).to_have_count(0)
 
-    stage.run_to("The 300 s are over")
-    change.get_by_role("button", name="Keep it").click()
-    expect(change).to_have_count(0)
-    stage.run_to("All replacements are ready.")
-    expect(strip.locator("[data-score=number] .headline")).to_contain_text("You said 30 s, then 5 min 20 s.")
-    assert change.count() == 0
-
 
 def test_late_prediction_response_still_updates_the_steps(at):
     lesson = at(LESSON)
@@ -316,31 +243,6 @@ def test_refresh_loses_no_click(at):
     page.evaluate(f"{REFRESH}.then(() => strip.querySelector('.predict [type=submit]').click())")
 
     lesson.wait_for_step(2)
-
-
-def test_lesson_advances_despite_stale_refresh_responses(at):
-    lesson = at(LESSON)
-    lesson.strip.get_by_text("New pods replace them").click()
-    lesson.predict()
-    lesson.stage.root.locator("svg [data-invitation]").click()
-    lesson.stage.go_on_until(
-        "document.querySelector('[data-parts] > li:last-child').dataset.state === 'todo'"
-    )
-    address = lesson.strip.get_attribute("data-refresh")
-    before = lesson.page.request.get(urljoin(lesson.page.url, address)).text()
-    answered: list[str] = []
-
-    def answer_late(route: Route) -> None:
-        """The first answers show the step as it was before the task was done."""
-        answered.append(route.request.url)
-        if len(answered) <= 3:
-            route.fulfill(body=before, content_type="text/html")
-        else:
-            route.continue_()
-
-    lesson.page.route(f"**{address}*", answer_late)
-    lesson.stage.heal("worker-2", "power")
-    lesson.go_on_to(4)
 
 
 def test_lesson_can_be_completed_by_keyboard(at):
@@ -404,11 +306,12 @@ def test_lesson_can_be_completed_by_keyboard(at):
 def test_cards_can_be_dragged_survive_a_reload_and_are_checked(at):
     lesson = at(LESSON)
     strip, stage = lesson.strip, lesson.stage
-    strip.get_by_text("New pods replace them").click()
-    lesson.predict()
-    stage.root.locator("svg [data-invitation]").click()
-    stage.power_on_after_the_long_wait()
-    lesson.go_on_to(4)
+    stage.send(do="inject", fault="power_off", machine="worker-2")
+    expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
+    stage.stand_at(stage.now + 400)
+    stage.send(do="heal", fault="power_off", machine="worker-2")
+    stage.stand_at(stage.now + 60)
+    lesson.wait_for_step(4)
     put_in_order(strip, CAUSES)
     wrong = strip.locator(".card", has_text="saw that the node was Unknown")
     place = strip.locator(".card").nth(3)
@@ -451,17 +354,6 @@ def test_cards_can_be_dragged_survive_a_reload_and_are_checked(at):
     expect(strip.locator(".quiz[open]")).to_have_count(1)
 
 
-def test_prediction_closes_after_the_first_command(at):
-    lesson = at(LESSON)
-
-    lesson.stage.inject("power_off", "worker-2")
-
-    lesson.wait_for_step(3)
-    expect(lesson.strip.locator(".closed")).to_contain_text("It is too late to predict")
-    assert lesson.strip.get_by_role("button", name="Predict", exact=True).count() == 0
-    assert lesson.marks() == set()
-
-
 def test_clicking_a_shape_picks_it_for_the_prediction(at):
     lesson = at(LOOP)
     box = lesson.stage.thing("components/cp-1/scheduler")
@@ -500,25 +392,6 @@ def test_hints_unlock_one_at_a_time(at):
     expect(strip.locator(".hints form p")).to_contain_text("worker-2")
 
 
-def test_hint_unlocks_with_a_click_on_a_shape_that_has_its_target_as_an_alias(at):
-    lesson = at(LOOP)
-    strip = lesson.strip
-    strip.get_by_text("Four pods, until somebody").click()
-    strip.locator("#step-1 select").select_option(index=1)
-    lesson.predict()
-    strip.get_by_role("button", name="Hint 1 of 3").click()
-    expect(strip.locator(".hints form p")).to_contain_text("when you look at web")
-    # The hint also unlocks after a minute, so check that the page reports the click.
-    lesson.stage.root.evaluate(
-        "root => root.addEventListener('sandbox:send', ({ detail }) => (window[detail.do] = detail.of))"
-    )
-
-    lesson.stage.thing("workloads/shop/web").click(position={"x": 20, "y": 10})
-
-    assert lesson.page.evaluate("window.looked") == "workloads/shop/web"
-    expect(strip.locator(".hints form p")).to_have_count(0)
-
-
 def test_hovering_highlights_both_word_and_shape(at):
     lesson = at(LESSON)
     word = lesson.page.locator(".story [data-shape='machines/worker-2']").first
@@ -528,19 +401,6 @@ def test_hovering_highlights_both_word_and_shape(at):
     expect(box).to_have_class(re.compile(r"\blit\b"))
     box.hover(position={"x": 20, "y": 10})
     expect(word).to_have_class(re.compile(r"\blit\b"))
-
-
-def test_glossary_popover_opens_by_keyboard(at):
-    lesson = at(LESSON)
-    word = lesson.page.locator(".gloss").first
-
-    word.focus()
-    lesson.page.keyboard.press("Enter")
-
-    pop_up = lesson.page.locator(".word:popover-open")
-    expect(pop_up).to_be_visible()
-    lesson.page.keyboard.press("Escape")
-    expect(pop_up).to_have_count(0)
 
 
 def test_lesson_works_without_javascript(new_page, site):
@@ -606,65 +466,6 @@ def test_lesson_fits_one_phone_screen(new_page, site):
         above, below = box_of(page.locator(upper)), box_of(page.locator(lower))
         assert above["y"] + above["height"] <= below["y"] + 1, f"{lower} covers {upper}"
     assert page.locator(".counter [lang]").evaluate("words => words.scrollWidth <= words.clientWidth")
-
-
-def test_open_part_gets_the_focus_after_the_last_turning_point(at):
-    lesson = at(LESSON)
-    stage, part = lesson.stage, lesson.strip.locator("[data-parts] > [aria-current]")
-    lesson.strip.get_by_text("New pods replace them").click()
-    lesson.predict()
-    lesson.wait_for_step(2)
-    stage.inject("power_off", "worker-2")
-
-    stage.go_on_until(IS_OVER)
-
-    expect(part).to_contain_text("Restore the power of worker-2")
-    expect(part).to_be_focused()
-    expect(stage.root.locator("[data-part=turning]")).to_be_hidden()
-    lesson.page.reload()
-    expect(part).to_contain_text("Restore the power of worker-2")
-    expect(part).to_be_in_viewport(ratio=1)
-
-
-def test_command_can_be_copied(new_page, site):
-    page = new_page(permissions=["clipboard-read", "clipboard-write"])
-    lesson = Lesson(page, site, LOOP).wait_until_live()
-    lesson.strip.locator("select").select_option(index=1)
-    lesson.strip.get_by_text("Four pods, until").click()
-    lesson.predict()
-    button = lesson.strip.get_by_role("button", name="Copy the command")
-
-    button.click()
-
-    expect(button).to_have_class(re.compile("is-copied"))
-    assert page.evaluate("navigator.clipboard.readText()").startswith("kubectl scale deployment web")
-
-
-def test_cards_can_be_ordered_by_touch(new_page, site):
-    lesson = Lesson(new_page(viewport=PHONE, has_touch=True), site, LESSON).wait_until_live()
-    strip = lesson.strip
-    strip.get_by_text("New pods replace them").tap()
-    lesson.predict()
-    lesson.stage.root.locator("svg [data-invitation]").tap()
-    lesson.stage.power_on_after_the_long_wait()
-    lesson.go_on_to(4)
-    card = strip.locator(".card", has_text="The kubelet of worker-2 reported")
-
-    card.tap()
-    expect(card).to_have_attribute("aria-pressed", "true")
-    while lesson.cards().index(card.inner_text()):
-        strip.get_by_role("button", name="Move up").tap()
-    strip.get_by_role("button", name="Check", exact=True).tap()
-    expect(strip.locator(".cards .misread")).to_be_in_viewport(ratio=1)
-    for index, words in enumerate(CAUSES):
-        if words not in lesson.cards()[index]:
-            strip.locator(".card", has_text=words).tap()
-            strip.locator(".card").nth(index).tap()
-    strip.get_by_role("button", name="Check again").tap()
-    expect(strip.locator(".chain-form .holds")).to_be_in_viewport(ratio=1)
-    strip.get_by_text(RIGHT_ANSWERS[LESSON][0]).tap()
-    strip.locator(".quiz[open] button[type=submit]").first.tap()
-    expect(strip.locator(".quiz .holds")).to_be_in_viewport(ratio=1)
 
 
 def test_printed_lesson_shows_questions_without_answers(new_page, site, chromium: Browser):

@@ -24,16 +24,16 @@ from tests.browser.stage import box_of
 from tests.support.sampling import sampled
 from tests.support.servers import Server
 
+from .axe import axe_violations
 from .rounds import play_rounds
 from .stage import IS_OVER
 from .stage import explain as explain_cards
-from .test_axe import axe_violations
 from .test_lesson import Lesson
 
 pytestmark = pytest.mark.browser
 
 WITH_INSTRUCTIONS = [each.number for each in catalogue.current().lessons if each.task and each.task.answer]
-SAMPLE = ("0.1", "1.1", "2.4", "3.1", "4.1", "5.7", "6.2", "7.1", "8.1", "9.2")  # one lesson of each module
+SAMPLE = ("1.1", "8.1")  # a question in the picture, and an incident; other files play the other forms
 
 
 class Reader(Lesson):

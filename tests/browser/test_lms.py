@@ -9,9 +9,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from courses import catalogue
+from tests.browser.axe import axe_violations
 from tests.browser.conftest import DESKTOP, PageErrors
 from tests.browser.stage import LESSON, Stage
-from tests.browser.test_axe import axe_violations
 from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT, Server
 

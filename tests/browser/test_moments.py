@@ -1,4 +1,4 @@
-"""Moments in the browser: sharing, embedding, replaying and continuing. Download and import of tapes."""
+"""Moments in the browser: sharing, embedding, replaying and continuing."""
 
 import threading
 from collections.abc import Iterator
@@ -7,8 +7,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from playwright.sync_api import Frame, Page, expect
 
-from tests.browser.conftest import PHONE
-from tests.browser.stage import WITHOUT_POWER, Stage, box_of
+from tests.browser.stage import WITHOUT_POWER, Stage
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -30,10 +29,10 @@ def drawn(page: Page | Frame) -> list[str]:
 
 
 def open_after_power_cut(page: Page, site) -> Stage:
-    """Open a sandbox and pause it two minutes after worker-2 lost its power."""
+    """Open a sandbox and pause it a minute after worker-2 lost its power."""
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
-    stage.stand_at(stage.now + 120)
+    stage.stand_at(stage.now + 65)
     page.keyboard.press("Escape")
     return stage
 
@@ -74,7 +73,7 @@ def other_site() -> Iterator[list]:
     server.server_close()
 
 
-def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_page, take_pictures):
+def test_moment_is_shown_replayed_and_continued_in_another_browser(site, page, new_page, take_pictures):
     stage = open_after_power_cut(page, site)
     at = stage.now
     link = link_of(page)
@@ -82,6 +81,7 @@ def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_pag
     other = new_page()
     other.goto(link)
     moment = Stage(other).wait_until_live()
+    moment.wait_for_time(at)  # the machines are drawn before the first projection
 
     assert moment.now == at and drawn(other) == expected
     expect(moment.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
@@ -89,56 +89,35 @@ def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_pag
     expect(other.locator(".moment-line")).to_contain_text(f"A saved cluster at {at:.1f} s")
     expect(other.locator(".moment-line")).to_contain_text("Somebody cut the power of worker-2.")
     expect(moment.root.locator("[data-act='pause'], [data-act='play']")).to_be_hidden()
-    stage.play()
-    stage.wait_for_time(at + 30)
-    other.reload()
-    assert drawn(Stage(other).wait_until_live().page) == expected
     take_pictures(other, "moment")
+    moment.thing(min(moment.pods_on("worker-2"))).click()
+    expect(moment.because.last).to_contain_text("You cut the power of worker-2")
+
+    other.get_by_role("button", name="Replay").click()
+    expect(other.locator(".outcome")).to_contain_text("it is identical")
+    other.get_by_role("button", name="Continue from here").click()
+    other.wait_for_url("**/sandboxes/*/")
+    own = Stage(other).wait_until_live()
+    own.wait_for_time(at)
+    assert own.now == at and drawn(other) == expected
 
 
-def test_link_is_copied_or_selected_without_a_clipboard(site, page, new_page):
-    open_after_power_cut(page, site)
+def test_link_is_copied_or_selected_without_a_clipboard(site, page):
+    open_new(page, site, workers=1, zones=1, shop="")
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     link = link_of(page)
     assert page.evaluate("() => navigator.clipboard.readText()") == link
 
-    other = new_page()
     # Plain http in a classroom: such a page has no clipboard at all, and no command copies.
-    other.add_init_script("""
+    page.evaluate("""() => {
         Object.defineProperty(Navigator.prototype, 'clipboard', { get: () => undefined });
         document.execCommand = () => false;
-    """)
-    open_new(other, site)
-    other.locator(".toolbar [data-act='moment']").click()
-    box = other.get_by_role("dialog", name="Link to this moment")
+    }""")
+    page.locator(".toolbar [data-act='moment']").click()
+    box = page.get_by_role("dialog", name="Link to this moment")
     expect(box).to_contain_text("copy it by hand")
-    assert box.get_by_label("Link", exact=True).evaluate("field => document.activeElement === field")
-    assert other.evaluate("() => getSelection().toString()").startswith(site.address)
-
-
-def test_causal_chains_work_in_a_moment(site, page, new_page):
-    stage = open_after_power_cut(page, site)
-    reference = sorted(stage.pods_on("worker-2"))[0]
-    stage.thing(reference).click()
-    stage.root.locator(f"[data-because='{reference}']").wait_for()
-    expect(stage.because.last).to_contain_text("You cut the power of worker-2")
-    links = stage.because.all_inner_texts()
-    title = stage.root.locator("[data-because-title]").inner_text()
-    link = link_of(page)
-
-    other = new_page()
-    other.goto(link)
-    moment = Stage(other).wait_until_live()
-    expect(moment.root.locator("[data-because-title]")).to_have_text(title)
-    assert moment.because.all_inner_texts() == links
-    moment.because.nth(1).click()
-    expect(moment.root.locator("[data-because-title]")).not_to_have_text(title)
-    expect(moment.because.last).to_contain_text("You cut the power of worker-2")
-    moment.press("back")
-    expect(moment.root.locator("[data-because-title]")).to_have_text(title)
-    moment.thing("machines/worker-3").focus()
-    other.keyboard.press("Enter")
-    expect(moment.root.locator("[data-because-title]")).to_contain_text("worker-3")
+    expect(box.get_by_label("Link", exact=True)).to_be_focused()
+    assert page.evaluate("() => getSelection().toString()").startswith(site.address)
 
 
 def test_embedded_moment_works_on_another_site_without_cookies(
@@ -184,58 +163,3 @@ def test_embedded_moment_works_on_another_site_without_cookies(
     frame.locator(".xterm").wait_for()
     take_pictures(other, "moment-live")
     assert other.context.cookies() == []
-
-
-def test_moment_can_be_replayed_and_continued(site, page, new_page):
-    stage = open_after_power_cut(page, site)
-    at, link, expected = stage.now, link_of(page), drawn(page)
-    other = new_page()
-    other.goto(link)
-    Stage(other).wait_until_live()
-    other.get_by_role("button", name="Replay").click()
-    expect(other.locator(".outcome")).to_contain_text("it is identical")
-    expect(other.get_by_role("button", name="Replay")).to_be_hidden()
-
-    other.get_by_role("button", name="Continue from here").click()
-    own = Stage(other).wait_until_live()
-    assert own.now == at and drawn(other) == expected
-    own.play()
-    own.inject("power_off", "worker-3")
-    expect(own.thing("machines/worker-3")).to_have_accessible_name(WITHOUT_POWER)
-    expect(stage.thing("machines/worker-3")).not_to_have_accessible_name(WITHOUT_POWER)
-
-
-def test_tape_can_be_downloaded_and_imported(site, page, new_page, tmp_path):
-    stage = open_after_power_cut(page, site)
-    at, expected = stage.now, drawn(page)
-    page.goto(f"{site.address}/sandboxes/")
-    with page.expect_download() as download:
-        page.get_by_label("Download the tape of Mine").click()
-    file = tmp_path / "mine.txt"
-    download.value.save_as(file)
-
-    other = new_page()
-    other.goto(f"{site.address}/sandboxes/")
-    other.get_by_label("Tape file").set_input_files(file)
-    other.get_by_role("button", name="Import").click()
-    own = Stage(other).wait_until_live()
-    expect(other.locator(".notice")).to_contain_text("The replay is identical")
-    assert own.now == at and drawn(other) == expected
-
-    file.write_text(file.read_text().replace("power_off", "meteor"))
-    other.goto(f"{site.address}/sandboxes/")
-    other.get_by_label("Tape file").set_input_files(file)
-    other.get_by_role("button", name="Import").click()
-    expect(other.locator(".error")).to_contain_text("line 5")
-
-
-def test_moment_page_fits_a_phone(site, page, new_page):
-    open_after_power_cut(page, site)
-    link = link_of(page)
-    phone = new_page(viewport=PHONE)
-    phone.goto(link)
-    Stage(phone).wait_until_live()
-
-    assert phone.evaluate("() => document.documentElement.scrollWidth") <= PHONE["width"]
-    for name in ("Continue from here", "Replay"):
-        assert box_of(phone.get_by_role("button", name=name))["height"] >= 44

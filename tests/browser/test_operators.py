@@ -5,13 +5,11 @@ from collections.abc import Callable, Iterator
 from contextlib import closing
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
 from k8sarch.cli import backup
+from tests.browser.axe import axe_violations
 from tests.browser.conftest import PHONE
-from tests.browser.people import join, sign_in
-from tests.browser.stage import LESSON, Stage
-from tests.browser.test_axe import axe_violations
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -21,8 +19,8 @@ TWO_SERVERS = """
     SELECT lower(hex(randomblob(16))), column1, column1, 'abc', datetime('now', '+1 day'), 0, 0, 0, 0
     FROM (VALUES ('one'), ('<i>two'));
 """
-DEMO_CLASS_GOES_TO = """
-    REPLACE INTO sharding_shard (key, process_id) SELECT 'class/1', id FROM sharding_process WHERE name = '{}';
+CLASS_GOES_TO = """
+    REPLACE INTO sharding_shard (key, process_id) SELECT 'class/{}', id FROM sharding_process WHERE name = '{}';
 """
 
 
@@ -37,22 +35,16 @@ def write(site: Server) -> Iterator[Callable[[str], object]]:
         )
 
 
-def test_page_shows_a_class_moving_from_a_dead_server(
-    site: Server, page: Page, new_page, write, take_pictures
-):
-    learner = new_page()
-    join(learner, site, "Opal")
-    learner.goto(site.address + LESSON)
-    Stage(learner).wait_until_live()
-    sign_in(page, site)
-    page.goto(f"{site.address}/teach/")
-    page.get_by_role("link", name="Servers").click()
+def test_page_shows_a_class_moving_from_a_dead_server(site: Server, classroom, write, take_pictures):
+    classroom.open_lesson()
+    page, class_id = classroom.console, classroom.address.split("/")[-2]
+    page.goto(f"{site.address}/operators/")
     summary, text = page.locator("[data-summary]"), page.locator("[data-text]")
     expect(summary).to_have_text("1 server is ready.")
     expect(page.locator("[data-class]").first).to_be_visible()
     take_pictures(page, "operators-sqlite")
 
-    write(TWO_SERVERS + DEMO_CLASS_GOES_TO.format("one"))
+    write(TWO_SERVERS + CLASS_GOES_TO.format(class_id, "one"))
     page.reload()
     one, two = page.locator("[data-process='one']"), page.locator("[data-process='<i>two']")
     expect(one.locator("[data-class]")).to_have_count(1)
@@ -64,12 +56,12 @@ def test_page_shows_a_class_moving_from_a_dead_server(
     expect(summary).to_have_text("1 server is ready. one: heartbeat late.")
     expect(one.locator("[data-class].is-unknown")).to_have_count(1)
 
-    write(DEMO_CLASS_GOES_TO.format("<i>two") + "DELETE FROM sharding_process WHERE name = 'one'")
+    write(CLASS_GOES_TO.format(class_id, "<i>two") + "DELETE FROM sharding_process WHERE name = 'one'")
     expect(one.locator(".host.lost")).to_contain_text("dead")
     expect(two.locator("[data-class]")).to_contain_text("was on one")
     take_pictures(page, "operators-moved")
     page.get_by_text("The picture as text").click()
-    expect(text.locator("section", has_text="<i>two, Ready")).to_contain_text("Demo class, ")
+    expect(text.locator("section", has_text="<i>two, Ready")).to_contain_text("An hour, ")
 
     page.set_viewport_size(PHONE)
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]

@@ -11,8 +11,8 @@ import pytest
 from playwright.sync_api import expect
 
 from k8sarch.cli.backup import DATABASE
+from tests.browser.axe import axe_violations
 from tests.browser.conftest import DESKTOP
-from tests.browser.test_axe import axe_violations
 from tests.support.identity_provider import IdentityProvider, variables_of
 from tests.support.patience import PATIENCE
 from tests.support.registrar import Registrar

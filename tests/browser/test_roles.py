@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from courses import catalogue
+from tests.browser.axe import axe_violations
 from tests.browser.rounds import panel_of
 from tests.browser.stage import box_of
-from tests.browser.test_axe import axe_violations
 from tests.browser.test_lessons_as_written import Reader, predict
 
 pytestmark = pytest.mark.browser
@@ -41,7 +41,7 @@ def test_pods_are_bound_in_the_scene_and_a_wrong_move_is_taken_back(site, new_pa
     expect(panel).to_contain_text("the kubelet refused the pod: Failed, OutOfcpu")
     expect(lesson.strip.locator("[data-state='missed']")).to_be_visible()
     expect(lesson.strip.locator("[data-moves] li").first).to_contain_text("POST …/pods/report/binding")
-    assert axe_violations(page) == []
+    assert axe_violations(page, "[data-part='role'], [data-moves]") == []
     take_pictures(page, "role-wrong")
 
     panel.get_by_role("button", name="Go back one move").click()

@@ -13,13 +13,22 @@ from courses import catalogue
 from k8sarch import frontend
 from k8sarch.explain.scenes import SCENES
 from tests.browser.conftest import PHONE, ROOT
-from tests.browser.stage import box_of
-from tests.browser.test_axe import axe_violations
-from tests.browser.test_lesson import Lesson
+from tests.browser.layout import resize
 from tests.browser.test_sandbox import open_new
+from tests.support.sampling import sampled
 from tests.support.scenes import lesson_stops, recorded_steps, sample
 
 pytestmark = pytest.mark.browser
+WITH_ANSWERS = [lesson.number for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
+TOURS = [lesson.number for lesson in catalogue.current().lessons if lesson.form == "tour"]
+ONE_FOR_EACH_SCENE = {
+    "cluster": "0.2",
+    "objects": "0.3",
+    "etcd": "2.1",
+    "scheduler": "3.3",
+    "node": "5.2",
+    "network": "5.9",
+}
 # The stage of a lesson on a phone, at 1440x900 and at 1920x1080.
 SIZES = [(390, 520), (960, 710), (1320, 890)]
 TOUR_SIZES = [(390, 414), (960, 800)]
@@ -58,9 +67,7 @@ def bare(chromium: Browser) -> Iterator[Page]:
     context.close()
 
 
-@pytest.mark.parametrize(
-    "number", [lesson.number for lesson in catalogue.current().lessons if lesson.task and lesson.task.answer]
-)
+@pytest.mark.parametrize("number", sampled(WITH_ANSWERS, ONE_FOR_EACH_SCENE.values()))
 def test_every_stop_is_readable_and_shows_what_it_names(number, bare: Page):
     problems = []
     for trial, point in lesson_stops(number):
@@ -76,9 +83,7 @@ def test_every_stop_is_readable_and_shows_what_it_names(number, bare: Page):
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize(
-    "number", [each.number for each in catalogue.current().lessons if each.form == "tour"]
-)
+@pytest.mark.parametrize("number", sampled(TOURS, ["0.0"]))
 def test_every_step_of_a_tour_is_readable_and_shows_what_it_names(number, bare: Page):
     problems, introduced = [], []
     for step, recorded in recorded_steps(number):
@@ -89,6 +94,12 @@ def test_every_step_of_a_tour_is_readable_and_shows_what_it_names(number, bare: 
             problems += [f"{width} px, {step.title!r}: {each}" for each in found]
 
     assert not problems, "\n".join(problems)
+
+
+def test_sample_has_a_lesson_for_each_scene():
+    assert ONE_FOR_EACH_SCENE.keys() == set(SCENES)
+    for scene, number in ONE_FOR_EACH_SCENE.items():
+        assert scene in {point.scene for point in catalogue.current().numbered(number).task.turning_points}
 
 
 def test_check_finds_text_that_is_too_long(bare: Page):
@@ -102,27 +113,13 @@ def test_check_finds_text_that_is_too_long(bare: Page):
     assert "leaves its shape" in " ".join(bare.evaluate("textProblems(document.querySelector('svg'))"))
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_every_scene_opens_by_keyboard_and_is_accessible(scheme, site, new_page):
-    page = new_page(color_scheme=scheme)
-    stage = open_new(page, site)
-    stage.inject("power_off", "worker-2")
-    stage.run_to("Unknown")
-    for name in SCENES:
-        stage.root.locator(f".scene-tabs [data-act='scene:{name}']").press("Enter")
-        stage.wait_for_scene(name)
-
-        expect(stage.root.locator("[data-part='description'] li").first).to_be_attached()
-        assert not (found := axe_violations(page)), f"{name}: " + "\n".join(found)
-
-
-@pytest.mark.parametrize("viewport", [None, PHONE], ids=["desktop", "phone"])
-def test_caption_covers_nothing_and_its_subject_is_in_view(viewport, site, page):
+def test_caption_covers_nothing_and_its_subject_is_in_view(site, page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-4")
-    if viewport:
-        page.set_viewport_size(viewport)
     stage.run_to("Unknown")
+    assert page.evaluate(COVERED) == []
+
+    resize(page, **PHONE)
 
     expect(stage.root.locator(".named[data-see='machines/worker-4']")).to_be_in_viewport()
     assert page.evaluate(COVERED) == []
@@ -161,37 +158,3 @@ def test_request_of_kubectl_travels_with_a_label(site, new_page):
 
     stage.until("() => labels.some((text) => text.includes('create configmaps'))")
     expect(stage.root.locator(".things")).to_contain_text("create ConfigMap")
-
-
-def test_lesson_stops_at_every_step_and_shows_its_scene(site, page):
-    """The first three stops are within 20 ms of the command, which is typed while the clock runs."""
-    written = catalogue.current().numbered("0.2")
-    lesson = Lesson(page, site, written.url).wait_until_live()
-    lesson.strip.locator("#step-1 label.choice").first.click()
-    lesson.predict()
-    lesson.wait_for_step(2)
-    stage = lesson.stage
-    stage.press("scene:etcd")
-    stage.type(written.task.answer[0])
-
-    assert [stage.arrive(), stage.go_on(), stage.go_on()] == [
-        stop.message for stop in written.task.turning_points[:3]
-    ]
-    stage.wait_for_scene("cluster")
-
-
-def test_terminal_leaves_the_scene_its_room_unless_an_output_needs_it(site, page):
-    stage = Lesson(page, site, catalogue.current().numbered("0.3").url).wait_until_live().stage
-    viewport, panel = (stage.root.locator(f"[data-part='{name}']") for name in ("viewport", "panel"))
-    whole = box_of(viewport)
-    stage.open_tab("kubectl")
-    expect(stage.screen).to_contain_text("workstation$")
-    assert box_of(viewport) == whole
-
-    stage.type("kubectl get pods -n shop -o wide")
-    expect(panel).to_have_css("width", f"{page.viewport_size['width']}px")
-    expect(stage.screen.locator("div", has_text="NAME").first).to_contain_text("READINESS GATES")
-
-    stage.type("kubectl scale deployment web --replicas=4 -n shop")
-    expect(stage.root.get_by_role("button", name="Enlarge")).to_be_visible()
-    assert box_of(viewport) == whole

@@ -1,14 +1,11 @@
 """The terminal and the editor."""
 
 import re
-from collections.abc import Callable
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
-from tests.browser.conftest import DESKTOP, PHONE
-from tests.browser.stage import LESSON, Stage, box_of
+from tests.browser.stage import box_of
 from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
@@ -97,18 +94,6 @@ def test_watch_redraws_while_another_tab_changes_the_cluster(site: Server, page:
     expect(stage.screen).to_contain_text("^C")
 
 
-def test_shell_of_a_container_lasts_until_exit(site: Server, page: Page):
-    stage = open_new(page, site)
-    for line, shown in (
-        ("kubectl exec -it deploy/web -n shop -- sh", "/ #"),
-        ("cd /etc", "/etc #"),
-        ("ls | grep hosts", "grep hostshosts"),
-        ("exit", "# exitworkstation$"),
-    ):
-        stage.type(line)
-        expect(stage.screen).to_contain_text(re.compile(r"\s*".join(map(re.escape, shown))))
-
-
 def test_a_session_on_a_machine_edits_its_files(site: Server, page: Page, take_pictures):
     stage, keys = open_new(page, site), page.keyboard
 
@@ -134,33 +119,7 @@ def test_a_session_on_a_machine_edits_its_files(site: Server, page: Page, take_p
     enter("reboot", "Broken pipeworkstation$")
 
 
-def test_vi_and_kubectl_edit_open_the_editor_and_return(site: Server, page: Page, take_pictures):
-    stage, keys = open_new(page, site), page.keyboard
-    stage.paste("vi note.txt")
-    keys.press("Enter")
-    expect(stage.editor).to_be_focused()
-    keys.type("iit's $HOME")
-    keys.press("Escape")
-    keys.type(":wq\n")
-    expect(stage.prompt).to_be_focused()
-    expect(stage.type("cat note.txt")).to_contain_text("it's $HOME")
-
-    stage.paste("kubectl edit namespace shop")
-    keys.press("Enter")
-    stage.editor.get_by_text("labels", exact=True).click()
-    keys.press("End")
-    keys.insert_text("\n    tier: gold")
-    take_pictures(page, "kubectl-edit", at_own_size=True)
-    page.get_by_role("button", name="Save and close").click()
-    expect(stage.screen).to_contain_text("namespace/shop edited")
-    expect(stage.type("kubectl get namespaces -l tier=gold")).to_contain_text("shop")
-
-
-@pytest.mark.parametrize("viewport", [DESKTOP, PHONE])
-def test_manifest_is_edited_corrected_and_applied(
-    site: Server, new_page: Callable[..., Page], viewport: dict[str, int], take_pictures
-):
-    page = new_page(viewport=viewport)
+def test_manifest_is_edited_corrected_and_applied(site: Server, page: Page, take_pictures):
     stage, keys = open_new(page, site), page.keyboard
     stage.open_tab("editor")
     expect(stage.editor).to_be_focused()
@@ -194,18 +153,3 @@ def test_manifest_is_edited_corrected_and_applied(
     stage.wait_until_live().open_tab("editor")
     stage.editor.press("Control+End")
     expect(stage.editor).to_contain_text("imagePullPolicy: Always")
-
-
-def test_failing_line_in_a_lesson_leaves_the_clock_running(site: Server, page: Page, take_pictures):
-    page.goto(f"{site.address}{LESSON}")
-    stage = Stage(page).wait_until_live()
-    for line, why in (
-        ("kubectl scale deployment web -replicas=5 -n shop", "unknown shorthand flag"),
-        ("kubectl delete pod web -n shop", "not found"),
-    ):
-        expect(stage.type(line)).to_contain_text(why)
-        expect(stage.root.locator(".live")).to_have_text("Live")
-    take_pictures(page, "lesson-terminal", at_own_size=True)
-
-    picture, panel = (box_of(stage.root.locator(part)) for part in (".stage", ".side"))
-    assert panel["x"] + panel["width"] <= picture["x"] + 1, "the panel is left of the picture"

@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from courses import catalogue
 from courses.catalogue.tour import tour_of
+from tests.browser.axe import axe_violations
 from tests.browser.conftest import DESKTOP, PHONE
-from tests.browser.test_axe import axe_violations
 
 pytestmark = pytest.mark.browser
 

@@ -1,4 +1,4 @@
-"""The page's WebSocket: reconnecting, acknowledgements, hidden tabs and lag.
+"""The page's WebSocket: reconnecting, acknowledgements and hidden tabs.
 
 The server keeps running. Only this page's socket is cut, and another page keeps the cluster's clock going.
 """
@@ -102,7 +102,8 @@ def test_page_acknowledges_messages_and_reports_its_visibility(site, new_page):
     proxy = SocketProxy(page)
     stage = open_new(page, site, workers=2, zones=1)
     stage.run_at(10)
-    stage.until("() => Number(document.querySelector('[data-clock]').dataset.at) > 140e6")
+    while not any(message["do"] == "seen" for message in proxy.sent):
+        stage.wait_for_time(stage.now + 5)
     page.evaluate("() => { globalThis.isAway = true; document.dispatchEvent(new Event('visibilitychange')) }")
     page.evaluate(
         "() => { globalThis.isAway = false; document.dispatchEvent(new Event('visibilitychange')) }"
@@ -115,34 +116,3 @@ def test_page_acknowledges_messages_and_reports_its_visibility(site, new_page):
     assert levels[:3] == ["hidden", "map", "closer"]
     counts = [message["number"] for message in proxy.sent if message["do"] == "seen"]
     assert counts == sorted(set(counts)) and counts and counts[-1] <= len(proxy.received)
-
-
-def test_prototype_pollution_keys_are_ignored(static_address, new_page):
-    page = new_page()
-    page.goto(f"{static_address}/static/")
-    kept = page.evaluate(
-        """async () => {
-          const { readProjection, applyFrame } = await import('/static/js/sandbox/state/projection.js');
-          const evil = JSON.parse('{"pods": {"__proto__": {"hit": 1}, "a": {"x": 1}}, "__proto__": {"b": {"hit": 1}}}');
-          const first = readProjection({ tables: evil, at: 0, number: 1 });
-          const rows = JSON.parse('[["pods", "__proto__", {"hit": 1}], ["__proto__", "hit", {"x": 1}], ["pods", "constructor", {"x": 1}],'
-            + '["pods", "b", {"__proto__": {"hit": 1}}], ["pods", "c", {"x": 2}]]');
-          const second = applyFrame(first, { rows, at: 1, number: 2 });
-          return { keys: Object.keys(second.tables.pods), hit: [({}).hit, second.tables.pods.hit, second.tables.hit, second.tables.pods.a.hit] };
-        }"""
-    )
-
-    assert kept == {"keys": ["a", "c"], "hit": [None, None, None, None]}
-
-
-def test_lagging_page_shows_its_delay(site, new_page):
-    page = new_page()
-    stage = open_new(page, site, workers=2, zones=1)
-    stage.run_at(10)
-    # The page is kept busy, as a slow machine is: what came meanwhile is read late.
-    page.evaluate("() => { const until = performance.now() + 3000; while (performance.now() < until); }")
-
-    status = stage.root.locator("[data-live]")
-    expect(status).to_contain_text("s behind; nothing is lost.")
-    expect(stage.root.locator("[data-part='connection']")).to_be_hidden()  # it would lie over the machines
-    expect(status).to_contain_text("Live")

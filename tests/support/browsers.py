@@ -16,6 +16,6 @@ OPTIONS = (
 )
 
 
-def start_chromium(playwright: Playwright) -> Browser:
+def start_chromium(playwright: Playwright, *options: str) -> Browser:
     """Start the Chromium that K8SARCH_CHROMIUM names, one on the PATH, or Playwright's own."""
-    return playwright.chromium.launch(executable_path=find_chromium(), args=OPTIONS)
+    return playwright.chromium.launch(executable_path=find_chromium(), args=(*OPTIONS, *options))

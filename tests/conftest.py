@@ -98,7 +98,7 @@ def applies_to_its_lesson(item: pytest.Item) -> bool:
 
 def rank(item: pytest.Item) -> int:
     """A lower rank runs earlier. Browser tests share a server as long as they follow one another."""
-    if item.path.name == "test_lessons_as_written.py":  # the longest file
+    if item.path.name == "test_axe.py":  # the longest file
         return 0
     markers = ("browser", "server", "slow")
     return next(

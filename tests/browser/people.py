@@ -87,7 +87,7 @@ class Classroom:
             self.console,
             f"{self.address}term/plan/",
             time_zone="Europe/Berlin",
-            starts=f"{starts:%Y-%m-%d}T10:00",
+            starts_at=f"{starts:%Y-%m-%d}T10:00",
             points=10,
             participation_percent=30,
             late_penalty=10,

@@ -24,12 +24,6 @@ pytest_plugins = ["tests.support.plugin"]
 
 TESTS = Path(__file__).parent
 
-# No test may fail because the machine is busy.
-hypothesis.settings.register_profile(
-    "k8sarch", deadline=None, suppress_health_check=[hypothesis.HealthCheck.too_slow]
-)
-hypothesis.settings.load_profile("k8sarch")
-
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("k8sarch")
@@ -47,6 +41,17 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         default=15,
         help="how many virtual minutes a storm of the swarm lasts (default: 15)",
     )
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Hypothesis tries new examples only with --exhaustive, and never fails because the machine is busy."""
+    hypothesis.settings.register_profile(
+        "k8sarch",
+        derandomize=not config.getoption("--exhaustive"),
+        deadline=None,
+        suppress_health_check=[hypothesis.HealthCheck.too_slow],
+    )
+    hypothesis.settings.load_profile("k8sarch")
 
 
 def pytest_ignore_collect(collection_path: Path) -> bool | None:

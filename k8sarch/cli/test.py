@@ -30,9 +30,16 @@ from k8sarch.paths import PROGRAM, ROOT
 
 MISSING = "not installed: "  # the reason for a skip starts with this, and lists the programs
 CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-WORKERS_MAX = 8  # each worker collects all tests, and some start a browser and servers
-PARALLEL = ["--dist=loadfile", "--no-loadscope-reorder", "--quiet"]  # tests/conftest.py orders the files
-SLOW_FOLDERS = ("browser", "fuzz", "system")
+# Tests of sockets and pages often wait, so one more process than cores keeps all cores busy. The number is
+# limited because each process collects all tests, and may start a browser and servers.
+WORKERS = min(CORES + 1, 8)
+PARALLEL = [
+    f"--numprocesses={WORKERS}",
+    "--dist=loadfile",
+    "--no-loadscope-reorder",  # tests/conftest.py puts the longest files first
+    "--quiet",
+]
+SLOW_FOLDERS = ("browser", "differential", "fuzz", "system")
 QUICK = ["-m", "not slow", *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS)]
 SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}
 POSTGRESQL_OPTIONS = [
@@ -122,13 +129,12 @@ def run(arguments: list[str]) -> int:
         return run_pytest([*database, *selection, *expanded])
     if options.postgresql:
         tests = [*POSTGRESQL_TESTS, "-m", "database"]
-        return run_pytest([*database, *tests, *parallel(CORES), *pytest_arguments])
+        return run_pytest([*database, *tests, *PARALLEL, *pytest_arguments])
     if options.selection is None:
         return run_quick_tests(pytest_arguments)
     frontend.install_packages(frontend.OIDC_PROVIDER)
     missing = programs.install(programs.PROGRAMS.values())
-    # Tests of servers and pages often wait, so one more process than cores keeps all cores busy.
-    selection = [*selection, *parallel(CORES + 1), "--durations=10"]
+    selection = [*selection, *PARALLEL, "--durations=10"]
     if pytest_arguments:
         return run_pytest([*selection, *pytest_arguments])
     return run_everything(selection, has_postgresql=programs.POSTGRESQL not in missing)
@@ -137,11 +143,6 @@ def run(arguments: list[str]) -> int:
 def is_path(argument: str) -> bool:
     """Whether an argument names files, such as `tests/js` or `tests/test_x.py::test_y`."""
     return not argument.startswith("-") and ("/" in argument or argument.endswith(".py"))
-
-
-def parallel(workers: int) -> list[str]:
-    """Return the options with which pytest runs in that many processes."""
-    return [f"--numprocesses={min(workers, WORKERS_MAX)}", *PARALLEL]
 
 
 def run_pytest(arguments: list[str]) -> int:
@@ -155,7 +156,7 @@ def run_pytest(arguments: list[str]) -> int:
 def run_quick_tests(arguments: list[str]) -> int:
     """Run the tests that are not marked `slow`, and return the exit code."""
     print("Running the quick tests, which take up to five minutes on two cores …", flush=True)
-    code = run_pytest([*QUICK, *parallel(CORES), "--durations=5", *arguments])
+    code = run_pytest([*QUICK, *PARALLEL, "--durations=5", *arguments])
     print(
         f"For browsers, PostgreSQL, every lesson and lint: {PROGRAM} test --all. "
         f"Before a release: {PROGRAM} test --exhaustive"

@@ -2,7 +2,11 @@
 
 import gc
 
+import pytest
+
 from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+
+pytestmark = pytest.mark.slow
 
 FAULTS = (
     "fault power_off machine=worker-2",

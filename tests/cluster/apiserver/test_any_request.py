@@ -3,6 +3,7 @@ nothing."""
 
 from functools import cache
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as any_
 
@@ -12,6 +13,8 @@ from k8sarch.cluster.apiserver.first_objects import first_objects
 from k8sarch.cluster.apiserver.routes import PATCH_TYPES, parse
 from tests.cluster.apiserver.test_definitions import DEFINITION, LAMPS, lamp
 from tests.cluster.apiserver.worlds import Context, deployment, pod, service
+
+pytestmark = pytest.mark.slow
 
 WORDS = [
     "metadata",

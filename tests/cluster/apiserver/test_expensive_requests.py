@@ -14,6 +14,8 @@ from k8sarch.cluster.api.patterns import Patterns
 from k8sarch.cluster.kernel.clock import seconds
 from tests.cluster.apiserver.calls import APPLY, JSON_PATCH, MERGE, STRATEGIC, Caller, path_of
 
+pytestmark = pytest.mark.slow
+
 THINGS = "/apis/example.com/v1/namespaces/default/things"
 STRING, ANY = {"type": "string"}, {"x-kubernetes-preserve-unknown-fields": True}
 RULES = "x-kubernetes-validations"

@@ -9,6 +9,8 @@ from k8sarch.cluster.kernel.clock import ms
 from k8sarch.cluster.kubectl.flags import COMMANDS, flags_of
 from k8sarch.cluster.kubectl.verbs import VERBS
 
+pytestmark = pytest.mark.slow
+
 SETUP = (
     "kubectl create deployment web --image=nginx --port=80; kubectl run a --image=nginx; "
     "kubectl create cm a --from-literal=a=b; kubectl create rolebinding a --role=a; "

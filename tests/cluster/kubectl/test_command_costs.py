@@ -18,6 +18,8 @@ from k8sarch.cluster.kubectl.verb import TOO_LARGE
 from k8sarch.cluster.kubectl.verbs.diff import hunks_of
 from tests.cluster.runtime.worlds import costliest_event
 
+pytestmark = pytest.mark.slow
+
 NAMES = [f"a{number}" for number in range(200)]
 CONFIG_MAPS = {
     "text": "an ordinary line of text\n" * 30_000,
@@ -168,7 +170,7 @@ def test_one_wide_cell_does_not_multiply_a_table():
     assert len(aligned([["x" * 100_000, "b"], *[["a", "b"]] * 1_000])) < 2 * OUTPUT_MAX
 
 
-@settings(max_examples=300, derandomize=True)
+@settings(max_examples=300)
 @given(st.text("ab \t\\'\"", max_size=10))
 def test_words_are_split_as_shlex_splits_them(text):
     try:
@@ -180,7 +182,7 @@ def test_words_are_split_as_shlex_splits_them(text):
         assert words_of(text) == wanted
 
 
-@settings(max_examples=100, derandomize=True)
+@settings(max_examples=100)
 @given(st.text("abc", max_size=20), st.text("abc", max_size=20))
 def test_a_difference_is_printed_as_difflib_prints_it(before, after):
     assert list(hunks_of(list(before), list(after))) == list(unified_diff(before, after, lineterm=""))[2:]

@@ -76,7 +76,7 @@ WORDS = (
 )
 
 
-@settings(max_examples=500, derandomize=True)
+@settings(max_examples=500)
 @given(st.lists(st.sampled_from(WORDS), max_size=5))
 def test_any_words_give_a_text_or_a_reason(words):
     with suppress(Invalid):

@@ -129,7 +129,9 @@ def test_several_objects_are_a_list():
     assert [item["metadata"]["name"] for item in json.loads(text)["items"]] == ["web-1", "web-2"]
 
 
-TEXTS = st.text(min_size=1, max_size=12) | st.sampled_from(
+# kubectl prints these two without quotes, as we do, and PyYAML cannot read that.
+ANY_TEXT = st.text(min_size=1, max_size=12).filter(lambda text: text not in ("=", "<<"))
+TEXTS = ANY_TEXT | st.sampled_from(
     ["no", "1e3", "a: b", "- a", "x\ny", "? ", "y" * 130, "2026-01-01", "true ", "#"]
 )
 VALUES = st.recursive(

@@ -80,7 +80,7 @@ PIECES = {
 
 
 @pytest.mark.parametrize("program", PIECES)
-@settings(max_examples=100, derandomize=True)
+@settings(max_examples=100)
 @given(data=st.data())
 def test_no_program_raises_an_exception(program, data):
     pieces = data.draw(st.lists(st.sampled_from(PIECES[program].split()), max_size=8))

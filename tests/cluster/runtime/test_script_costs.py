@@ -15,6 +15,8 @@ from k8sarch.cluster.runtime.shell.credit import SPEED
 from k8sarch.cluster.runtime.shell.parser import parse
 from tests.cluster.runtime.worlds import costliest_event, printed, run_command, workers
 
+pytestmark = pytest.mark.slow
+
 LONG = "a=xxxxxxxxxxxxxxxx; for i in 1 2 3 4 5 6 7 8 9; do a=$a$a; done; "  # 8,192 letters
 EXCEEDED = "CPU time limit exceeded\n"
 ENDLESS = "while :; do :; done"

@@ -142,7 +142,7 @@ PIECES = [
 ]  # fmt: skip
 
 
-@settings(max_examples=150, derandomize=True)
+@settings(max_examples=150)
 @given(st.lists(st.sampled_from(PIECES) | st.sampled_from(WORDS).map("{} ".format), max_size=12).map("".join))
 def test_no_script_fails_or_stops_the_cluster(script):
     _, containers, process = run_command("sh", "-c", script, until=20)

@@ -23,6 +23,7 @@ from tests.support.teardown import database_teardown
 pytest_plugins = ["tests.support.plugin"]
 
 TESTS = Path(__file__).parent
+LONGEST_FILES = ("test_access.py", "test_axe.py", "test_lessons.py", "test_stories.py")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -101,14 +102,11 @@ def applies_to_its_lesson(item: pytest.Item) -> bool:
     )
 
 
-def rank(item: pytest.Item) -> int:
+def rank(item: pytest.Item) -> tuple[bool, ...]:
     """A lower rank runs earlier. Browser tests share a server as long as they follow one another."""
-    if item.path.name == "test_axe.py":  # the longest file
-        return 0
-    markers = ("browser", "server", "slow")
-    return next(
-        (rank for rank, name in enumerate(markers, 1) if item.get_closest_marker(name)), len(markers) + 1
-    )
+    markers = {marker.name for marker in item.iter_markers()}
+    is_long = item.path.name in LONGEST_FILES
+    return "browser" not in markers, not is_long, "server" not in markers, "slow" not in markers
 
 
 def pytest_collection_finish() -> None:

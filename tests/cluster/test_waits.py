@@ -10,6 +10,8 @@ from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.explain.story import Player
 from k8sarch.explain.view import ClusterView
 
+pytestmark = pytest.mark.slow
+
 SCALE = "kubectl scale deployment web --replicas=5 -n shop"
 DELETE = "kubectl delete pod {pod:web} -n shop"
 

@@ -30,6 +30,8 @@ from k8sarch.sandbox.timeline import branches, stretch
 from tests.sandbox.test_host import sandbox_of
 from tests.support.workers import SMALL, new_worker
 
+pytestmark = pytest.mark.slow
+
 CUT = "fault power_off machine=worker-2"
 LATER = (Named(TIME, seconds=80),)
 PARTS = (
@@ -129,7 +131,6 @@ def playing(after: int = seconds(40)) -> Page:
     return page
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("hidden", ["", "machines"])
 def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
     page, plain = Page(scenes=SCENES, hidden=hidden), Page(hidden=hidden)
@@ -381,7 +382,6 @@ def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
     assert verdict_of(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
 
 
-@pytest.mark.slow
 def test_turning_point_is_found_later_than_the_lesson_expects():
     page = Page()
     parts = (Part("pods_replaced_elsewhere", {"machine": "worker-2"}),)

@@ -19,7 +19,7 @@ from k8sarch.sandbox.timeline.branches import Branch, Snapshot, Snapshots
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.workers import SMALL
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
 SECOND = 1_000_000
 

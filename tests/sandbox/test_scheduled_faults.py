@@ -22,7 +22,7 @@ from k8sarch.sandbox.timeline import look_ahead
 from tests.sandbox.test_branches import replay
 from tests.support.patience import PATIENCE
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=2, seed=5)
 CUT = ["fault power_off machine=worker-2"]
 GIVEN = f"instructor {CUT[0]}"  # as it is written on a tape
@@ -288,7 +288,6 @@ async def test_preparations_are_read_after_all_due_events(outcomes, monkeypatch)
     assert unread == [(0, 0)], "all that was due has happened, and is in the projection"
 
 
-@pytest.mark.slow
 async def test_recovery_curve_follows_the_faulted_branch(outcomes):
     record = await record_of("a")
     at = await schedule([record], event=6)
@@ -307,7 +306,6 @@ async def test_recovery_curve_follows_the_faulted_branch(outcomes):
     assert (await BranchRecord.objects.aget()).end >= at
 
 
-@pytest.mark.slow
 async def test_recovery_marks_ignore_the_learners_own_fault(outcomes):
     record = await record_of("a")
     sandbox = await host.open(record.id)
@@ -395,7 +393,6 @@ def events_of(sandbox, at: int) -> list[str]:
     return [row["event"] for row in scheduled_faults.events_since(sandbox, sandbox.branch, at, ())]
 
 
-@pytest.mark.slow
 async def test_class_steps_to_the_same_event_from_any_position(outcomes):
     records = [await record_of(owner) for owner in "abc"]
     at = await schedule(records)
@@ -416,7 +413,6 @@ async def test_class_steps_to_the_same_event_from_any_position(outcomes):
     assert {each.cluster.now for each in sandboxes_of} == {was}
 
 
-@pytest.mark.slow
 async def test_branch_without_the_fault_is_stepped_only_if_the_clock_is_held(outcomes):
     record = await record_of("a")
     at = await schedule([record])
@@ -448,7 +444,6 @@ async def test_held_clock_keeps_running_when_no_event_follows(outcomes, monkeypa
     assert sandbox.playback.is_over and not sandbox.playback.stands
 
 
-@pytest.mark.slow
 async def test_clusters_with_the_same_history_share_one_look_ahead(outcomes):
     records = [await record_of(owner) for owner in "abc"]
     await host.act(records[2].id, command_from("kubectl scale deployment web --replicas=1 -n shop"))

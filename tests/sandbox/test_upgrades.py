@@ -21,7 +21,7 @@ from tests.courses.sockets import open_lesson
 from tests.support.workers import SMALL
 from tests.tapes.record import FOLDER
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CORDON, SCALE = "kubectl cordon worker-1", "kubectl scale deployment/web --replicas=4 -n shop"
 
 
@@ -90,7 +90,6 @@ async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
     assert await shown_difference(record) == {"branch": "A", "after": seconds(50), "by": seconds(50)}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("has_digest", [True, False])
 async def test_a_sandbox_of_version_1_0_0_is_told_as_exactly_as_its_digest_allows(has_digest):
     """That version saved a digest only for the end of a branch, and only when the learner had left it."""

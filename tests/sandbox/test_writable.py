@@ -5,6 +5,8 @@ import pytest
 from k8sarch.cluster import ClusterSpec, command_from, seconds
 from tests.support.workers import clone_warm_cluster
 
+pytestmark = pytest.mark.slow
+
 WRITE = "kubectl label node worker-1 tried=yes --overwrite"
 
 

@@ -11,6 +11,8 @@ from k8sarch.cluster.apiserver.first_objects import first_objects
 from tests.cluster.apiserver.upstream.cases import FOLDER, MANIFESTS, MISTAKES, accepted, defaults, errors
 from tests.cluster.apiserver.worlds import Context
 
+pytestmark = pytest.mark.slow
+
 REAL = {path.stem: json.loads(path.read_text()) for path in (FOLDER / "answers").glob("*.json")}
 # Upstream accepts these in a dry run, and we refuse them.
 STRICTER = {

@@ -11,7 +11,7 @@ from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, Tape, TerminalPrint
 from k8sarch.sandbox.checks.exercises import command_of
 from k8sarch.sandbox.web.manifest import command_line
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 class Instructor:
@@ -69,7 +69,6 @@ async def test_generated_names_typing_errors_and_thinking_are_not_recorded():
     assert "-l app=mailer" in ines.variant.solution[0] and ines.variant.spec["warm_up"] < 60
 
 
-@pytest.mark.slow
 async def test_ssh_session_with_the_editor_becomes_single_lines():
     ines = Instructor()
     ines.do("ssh cp-1 -MS 1 pwd")
@@ -87,7 +86,6 @@ async def test_ssh_session_with_the_editor_becomes_single_lines():
     assert line.startswith("ssh cp-1 'cd /etc/kubernetes/manifests; sed -i")
 
 
-@pytest.mark.slow
 async def test_checks_wait_for_a_retry_and_can_protect_a_quota():
     ines, untaint = Instructor(), "kubectl taint node worker-1 maintenance-"
     ines.do("kubectl create quota budget --hard=pods=2")

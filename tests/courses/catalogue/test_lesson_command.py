@@ -9,6 +9,8 @@ from django.core.management import CommandError, call_command
 
 from courses.catalogue import CONTENT
 
+pytestmark = pytest.mark.slow
+
 FILE = CONTENT / "kubernetes-architecture/00-the-loop/05-the-container-that-keeps-stopping.md"
 
 

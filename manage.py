@@ -2,8 +2,8 @@
 """Runs Django's commands and those of `k8sarch.cli`: `python3 manage.py up`, `python3 manage.py test` and
 others.
 
-This file and `k8sarch/cli/environment.py` need only Python itself. Commands run in a virtual environment with
-their packages, which is created if necessary.
+It needs only Python itself. Commands run in a virtual environment with their packages, which is created if
+necessary.
 """
 
 import sys

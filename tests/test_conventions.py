@@ -167,7 +167,9 @@ def test_bootstrap_code_imports_only_the_standard_library():
         f"{place(path, node)} imports {name}"
         for path in (
             ROOT / "manage.py",
+            ROOT / "k8sarch/install_lock.py",
             ROOT / "k8sarch/cli/environment.py",
+            ROOT / "k8sarch/cli/installer.py",
             ROOT / "k8sarch/cli/__init__.py",
         )
         for node, name in imported(tree(path))

@@ -43,7 +43,7 @@ class Installer:
             return True
         if self.pip is None:
             return False
-        print("uv cannot be used here. Trying pip, which takes longer …", flush=True)
+        print("The installation with uv failed. Trying pip, which takes longer …", flush=True)
         return self._run_pip([*arguments, "--ignore-installed"] if reinstall else arguments)
 
     @cached_property
@@ -75,7 +75,9 @@ class Installer:
         """Return what `pip install` would take from its files and variables, such as {"index-url": …}."""
         if self.pip is None:
             return {}
-        output = subprocess.run([*self.pip, "config", "list"], capture_output=True, text=True).stdout
+        variables = {**os.environ, "PIP_QUIET": "0"}  # a quiet pip would list nothing
+        command = [*self.pip, "config", "list"]
+        output = subprocess.run(command, env=variables, capture_output=True, text=True).stdout
         listed = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
         settings = {}
         for section in ("global.", "install.", ":env:."):  # a later one takes precedence
@@ -86,16 +88,6 @@ class Installer:
 
     def _run_uv(self, uv: str, arguments: list[str], *, reinstall: bool) -> bool:
         settings = self.read_pip_settings()
-        variables = {
-            # Like pip, trust the system's certificates, and look for a version in every index.
-            "UV_NATIVE_TLS": "1",
-            "UV_INDEX_STRATEGY": "unsafe-first-match",
-            **{
-                variable: " ".join(value.split())
-                for name, value in settings.items()
-                for variable in UV_VARIABLES.get(name, ())
-            },
-        }
         command = [uv, "pip", "install", "--python", self.python, "--no-python-downloads", *arguments]
         for place in settings.get("find-links", "").split():
             if "://" in place or os.path.exists(place):  # pip ignores a missing folder, but uv does not
@@ -107,14 +99,14 @@ class Installer:
         if sys.dont_write_bytecode:  # otherwise every start would compile the packages again
             command.append("--compile-bytecode")
         try:
-            return subprocess.run(command, env={**variables, **os.environ}).returncode == 0
+            return subprocess.run(command, env=uv_environment(settings)).returncode == 0
         except OSError:  # a program for another system
             return False
 
     def _run_pip(self, arguments: list[str]) -> bool:
         assert self.pip is not None
-        options = ["--disable-pip-version-check", "--no-input", "--root-user-action=ignore"]
-        return subprocess.run([*self.pip, "install", *options, *arguments]).returncode == 0
+        command = [*self.pip, "install", "--disable-pip-version-check", "--no-input", *arguments]
+        return subprocess.run(command, env={**os.environ, "PIP_ROOT_USER_ACTION": "ignore"}).returncode == 0
 
     def _find_pip_wheel(self) -> Path | None:
         """Return the wheel of pip that comes with Python, with the system, or from `_unpack_debian_pip`."""
@@ -136,6 +128,19 @@ class Installer:
             bundle.write_bytes(certificates)
             (self.venv / "pip.conf").write_text(f"[global]\ncert = {bundle}\n", encoding="utf-8")
         unfinished.rename(folder)
+
+
+def uv_environment(pip_settings: dict[str, str]) -> dict[str, str]:
+    """Return the environment in which uv reaches the index as pip would. The user's UV_ variables stay."""
+    variables = {**os.environ, "UV_NATIVE_TLS": "1"}  # like pip, trust the certificates of the system
+    if bundle := os.environ.get("REQUESTS_CA_BUNDLE") or os.environ.get("CURL_CA_BUNDLE"):
+        variables["SSL_CERT_FILE"] = bundle
+    if "extra-index-url" in pip_settings:
+        variables["UV_INDEX_STRATEGY"] = "unsafe-first-match"  # look in every index; the hashes make it safe
+    for name, value in pip_settings.items():
+        for variable in UV_VARIABLES.get(name, ()):
+            variables[variable] = " ".join(value.split())
+    return variables | {name: value for name, value in os.environ.items() if name.startswith("UV_")}
 
 
 def python_of(venv: Path) -> Path:

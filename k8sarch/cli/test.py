@@ -8,6 +8,7 @@
     python3 manage.py test k8sarch/cluster/etcd/raft.py  the tests of a source file or folder
 
 All other arguments go to pytest; with any of them, lint and the second run on PostgreSQL are left out.
+`-k NAME` looks only among the quick tests, and `--all -k NAME` among all.
 `--all`, `--slow` and `--exhaustive` first install missing programs, as far as this user may. Tests that need
 a program which is still missing are skipped, and the last line says how to install it.
 """
@@ -19,6 +20,7 @@ import subprocess
 import sys
 import time
 from functools import cache
+from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryFile
 
@@ -41,6 +43,7 @@ PARALLEL = [
 ]
 SLOW_FOLDERS = ("browser", "differential", "fuzz", "system")
 QUICK = ["-m", "not slow", *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS)]
+OPTIONS_WITH_A_PATH = ("--basetemp", "--deselect", "--ignore", "--junitxml", "-k")
 SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}
 POSTGRESQL_OPTIONS = [
     "--ds=tests.postgresql_settings",
@@ -117,32 +120,39 @@ def run(arguments: list[str]) -> int:
     options, pytest_arguments = parser.parse_known_args(arguments)
     if {"-h", "--help"}.intersection(pytest_arguments):
         print(__doc__)
+        return 0
     os.chdir(ROOT)
     # Tests start dozens of processes. Without compiled files, each of them would compile the project again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     # Now, because several test servers start at the same time, and later lint runs beside them.
     frontend.install_packages(with_linters=options.selection is not None)
     selection = SELECTIONS.get(options.selection, [])
-    database = POSTGRESQL_OPTIONS if options.postgresql else []
-    if any(is_path(argument) for argument in pytest_arguments):
-        expanded = [test for argument in pytest_arguments for test in with_tests_of(argument)]
-        return run_pytest([*database, *selection, *expanded])
+    missing = []
+    if options.selection is not None:
+        frontend.install_packages(frontend.OIDC_PROVIDER)
+        missing = programs.install(programs.PROGRAMS.values())
     if options.postgresql:
-        tests = [*POSTGRESQL_TESTS, "-m", "database"]
-        return run_pytest([*database, *tests, *PARALLEL, *pytest_arguments])
+        selection = [*POSTGRESQL_OPTIONS, *selection]
+    if names_files(pytest_arguments):
+        expanded = [test for argument in pytest_arguments for test in with_tests_of(argument)]
+        return run_pytest([*selection, *expanded])
+    if options.postgresql:
+        return run_pytest([*POSTGRESQL_TESTS, "-m", "database", *selection, *PARALLEL, *pytest_arguments])
     if options.selection is None:
         return run_quick_tests(pytest_arguments)
-    frontend.install_packages(frontend.OIDC_PROVIDER)
-    missing = programs.install(programs.PROGRAMS.values())
     selection = [*selection, *PARALLEL, "--durations=10"]
     if pytest_arguments:
         return run_pytest([*selection, *pytest_arguments])
     return run_everything(selection, has_postgresql=programs.POSTGRESQL not in missing)
 
 
-def is_path(argument: str) -> bool:
-    """Whether an argument names files, such as `tests/js` or `tests/test_x.py::test_y`."""
-    return not argument.startswith("-") and ("/" in argument or argument.endswith(".py"))
+def names_files(arguments: list[str]) -> bool:
+    """Whether the arguments name what to test, such as `tests/js` or `tests/test_x.py::test_y`."""
+    return any(
+        "/" in argument or argument.endswith(".py")
+        for previous, argument in pairwise(["", *arguments])
+        if not argument.startswith("-") and previous not in OPTIONS_WITH_A_PATH
+    )
 
 
 def run_pytest(arguments: list[str]) -> int:

@@ -57,6 +57,10 @@ def run(arguments: list[str]) -> int:
     os.environ["DJANGO_SETTINGS_MODULE"] = "k8sarch.settings"
     if options.classroom:
         os.environ["K8SARCH_HOSTS"] = ",".join(others)
+    # Most of the work for the front end is done by other processes, so it runs beside the rest.
+    front_end = ThreadPoolExecutor(1)
+    if not paths.IS_PREBUILT and not (paths.ROOT / "node_modules").exists():
+        front_end.submit(frontend.install_packages)  # if this fails, the build tries again and reports it
     import django
 
     django.setup()
@@ -83,15 +87,16 @@ def run(arguments: list[str]) -> int:
         check_database(settings.DATA_DIR)
         schema.refuse_later_database()
     needs_migrations = not settings.IS_SHARDED and schema.has_pending_migrations()
-    # Most of the work for the front end is done by other processes, so it runs beside the rest.
-    with ThreadPoolExecutor(1) as pool:
-        front_end = pool.submit(collect_static_files)
+    with front_end:
+        build = front_end.submit(collect_static_files)
         if needs_migrations:
             with step("Preparing the database"):
                 call_command("migrate", verbosity=0, interactive=False)
         prepare_release(settings.DATA_DIR)
         demo = None if settings.IS_SHARDED else seed_demo_class()
-        front_end.result()
+        if options.warm_up or settings.IS_SHARDED:
+            load_site()
+        build.result()
 
     from twisted.internet.task import LoopingCall
 
@@ -112,8 +117,6 @@ def run(arguments: list[str]) -> int:
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server
 
-    if options.warm_up or settings.IS_SHARDED:
-        load_site()
     steps = warming.warming_up(warming.expected_lessons() if options.warm_up else [])
 
     def warm_up() -> None:

@@ -5,6 +5,7 @@ import subprocess
 import threading
 import zipfile
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from hashlib import sha256
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -13,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from k8sarch.cli import environment
-from k8sarch.cli.installer import UV_LOCK, Installer, python_of
+from k8sarch.cli.installer import UV_LOCK, Installer, python_of, uv_environment
 
 WHEEL = {
     "sample.py": "print('installed')\n",
@@ -75,6 +76,19 @@ def test_both_locks_agree():
     }
 
 
+def test_settings_of_pip_replace_general_variables_but_not_those_of_uv(monkeypatch):
+    monkeypatch.setenv("HTTPS_PROXY", "http://general.example")
+    monkeypatch.setenv("UV_INDEX_URL", "https://uv.example")
+
+    variables = uv_environment(
+        {"proxy": "http://pip.example", "index-url": "https://pip.example", "cert": "a"}
+    )
+
+    assert variables["HTTPS_PROXY"] == "http://pip.example"
+    assert variables["SSL_CERT_FILE"] == "a"
+    assert variables["UV_INDEX_URL"] == "https://uv.example"
+
+
 @pytest.fixture
 def lock(tmp_path, monkeypatch) -> Iterator[Path]:
     """A lock file with one package, from an index that only the configuration file of pip names."""
@@ -95,7 +109,9 @@ def lock(tmp_path, monkeypatch) -> Iterator[Path]:
     monkeypatch.setenv("PIP_CONFIG_FILE", str(tmp_path / "pip.conf"))
     handler = partial(SimpleHTTPRequestHandler, directory=tmp_path / "index")
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as index:
-        (tmp_path / "pip.conf").write_text(f"[global]\nindex-url = http://127.0.0.1:{index.server_port}/\n")
+        (tmp_path / "pip.conf").write_text(
+            f"[global]\nquiet = 1\nindex-url = http://127.0.0.1:{index.server_port}/\n"
+        )
         threading.Thread(target=index.serve_forever).start()
         yield lock
         index.shutdown()
@@ -103,7 +119,6 @@ def lock(tmp_path, monkeypatch) -> Iterator[Path]:
 
 @pytest.fixture
 def venv(tmp_path) -> Path:
-    environment.make(tmp_path / "venv")
     return tmp_path / "venv"
 
 
@@ -120,6 +135,14 @@ def test_uv_installs_from_the_index_of_pip(venv, lock, capfd):
     assert installer_of_sample(venv) == "uv"
     assert environment.stamp(venv, lock).exists()
     assert "requirements.txt took " in capfd.readouterr().out
+
+
+@pytest.mark.slow
+def test_two_starts_at_once_install_one_after_the_other(venv, lock):
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(environment.install, [venv, venv], [lock, lock]))
+
+    assert installer_of_sample(venv) == "uv"
 
 
 @pytest.mark.slow

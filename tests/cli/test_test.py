@@ -23,6 +23,14 @@ def test_other_arguments_pass_through_to_pytest(argument):
     assert test.with_tests_of(argument) == [argument]
 
 
+@pytest.mark.parametrize(
+    ("arguments", "names_files"),
+    [(["-x", "tests/js"], True), (["--ignore", "tests/js"], False), (["--ignore=tests/js", "-x"], False)],
+)
+def test_value_of_an_option_does_not_select_files(arguments, names_files):
+    assert test.names_files(arguments) == names_files
+
+
 def test_file_without_tests_is_reported():
     with pytest.raises(SystemExit, match="templates/base.html"):
         test.with_tests_of("templates/base.html")

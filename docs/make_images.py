@@ -2,7 +2,8 @@
 
     .venv/bin/python -m docs.make_images [recording] [class] [grades] [scenes]
 
-Run `manage.py test` once before, which installs Pillow and Chromium. Look at the images before you commit.
+Run `manage.py test --all` once before, which installs Pillow and Chromium. Look at the images before
+you commit.
 """
 
 import io

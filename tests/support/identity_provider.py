@@ -1,4 +1,4 @@
-"""The npm package oidc-provider as a child process. `manage.py test` installs it in tests/oidc_provider/."""
+"""The npm package oidc-provider as a child process. `test --all` installs it in tests/oidc_provider/."""
 
 import fcntl
 import json

@@ -39,8 +39,9 @@ def ensure(*lists: Path) -> None:
     if not is_inside(VENV) and all(has_packages(packages) for packages in lists):
         return
     if not all(stamp(VENV, packages).exists() for packages in lists):
-        for packages in lists:
-            install(VENV, packages)
+        # Meanwhile, another core compiles the project, which the first import would have to do.
+        with subprocess.Popen([sys.executable, "-m", "compileall", "-qq", "k8sarch", "courses"], cwd=ROOT):
+            install(VENV, *lists)
     if not is_inside(VENV):
         enter(VENV)
 
@@ -119,22 +120,22 @@ def is_usable(folder: Path) -> bool:
     return answer.stdout.strip() == f"{sys.version_info[:2]}"
 
 
-def install(venv: Path, packages: Path) -> None:
-    """Install the locked list `packages` into `venv`, which is created if necessary. Exits if that fails."""
-    finished = stamp(venv, packages)
-    if finished.exists():
-        return
-    with step(f"Installing the packages of {os.path.relpath(packages, ROOT)}"), install_lock(venv.parent):
-        if finished.exists():  # by another process, while this one waited
-            return
+def install(venv: Path, *lists: Path) -> None:
+    """Install the locked `lists` into `venv`, which is created if necessary. Exits if that fails."""
+    with step("Installing the Python packages"), install_lock(venv.parent):
         make(venv)
-        started = finished.with_suffix(".unfinished")
-        was_interrupted = started.exists()  # then a package may lack some of its files
-        started.touch()
+        missing = [packages for packages in lists if not stamp(venv, packages).exists()]
+        if not missing:  # another process has installed them while this one waited
+            return
+        markers = [stamp(venv, packages).with_suffix(".unfinished") for packages in missing]
+        was_interrupted = any(marker.exists() for marker in markers)  # then a package may lack files
+        for marker in markers:
+            marker.touch()
         installer = Installer(venv)
-        if not installer.install(packages, reinstall=was_interrupted):
+        if not installer.install(missing, reinstall=was_interrupted):
             sys.exit(describe_failure(installer))
-        started.rename(finished)
+        for marker in markers:
+            marker.rename(marker.with_suffix(""))
 
 
 def describe_failure(installer: Installer) -> str:
@@ -160,7 +161,7 @@ def install_separately(packages: Path) -> None:
     with step(f"Installing the packages of {packages.relative_to(ROOT)}"), install_lock(ROOT):
         make(VENV)
         shutil.rmtree(unfinished, ignore_errors=True)
-        if not folder.exists() and Installer(VENV).install(packages, "--target", str(unfinished)):
+        if not folder.exists() and Installer(VENV).install([packages], "--target", str(unfinished)):
             unfinished.rename(folder)
 
 

@@ -35,10 +35,11 @@ class Installer:
         self.venv = venv
         self.python = str(python_of(venv))
 
-    def install(self, lock: Path, *options: str, reinstall: bool = False) -> bool:
-        """Install the packages of `lock`, and return whether that succeeded. uv and pip must both know the
+    def install(self, locks: list[Path], *options: str, reinstall: bool = False) -> bool:
+        """Install the packages of `locks`, and return whether that succeeded. uv and pip must both know the
         `options`. With `reinstall`, packages that seem to be installed are written again."""
-        arguments = ["--quiet", "--require-hashes", "--no-deps", "--requirement", str(lock), *options]
+        arguments = ["--quiet", "--require-hashes", "--no-deps", *options]
+        arguments += [f"--requirement={lock}" for lock in locks]
         if self.uv is not None and self._run_uv(self.uv, arguments, reinstall=reinstall):
             return True
         if self.pip is None:

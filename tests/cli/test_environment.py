@@ -134,7 +134,7 @@ def test_uv_installs_from_the_index_of_pip(venv, lock, capfd):
 
     assert installer_of_sample(venv) == "uv"
     assert environment.stamp(venv, lock).exists()
-    assert "requirements.txt took " in capfd.readouterr().out
+    assert "Installing the Python packages took " in capfd.readouterr().out
 
 
 @pytest.mark.slow

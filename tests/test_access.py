@@ -295,7 +295,7 @@ async def test_pages_match_the_matrix(monkeypatch):
     assert await sync_to_async(list)(wrong) == []
 
 
-@pytest.mark.slow
+@pytest.mark.exhaustive
 @pytest.mark.django_db(transaction=True)
 async def test_public_pages_answer_every_person():
     world = await whole_world()

@@ -31,9 +31,11 @@ from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.tasks import OpenTask
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.web.trial import Trial
+from tests.support.sampling import sampled
 
 LESSONS = catalogue.current().lessons
 WITH_ANSWER = [lesson for lesson in LESSONS if lesson.task and lesson.task.answer]
+NUMBERS = [lesson.number for lesson in WITH_ANSWER]
 QUICK = ("0.1", "1.4", "8.12")  # a causal chain, a question on the stage and an incident, in small clusters
 CASES = [
     pytest.param(lesson, id=lesson.number, marks=() if lesson.number in QUICK else pytest.mark.slow)
@@ -203,7 +205,10 @@ def test_incident_answer_earns_every_mark(lesson):
     assert [mark.message for mark in marks if not mark.is_earned] == []
 
 
-def test_answer_without_its_last_command_fails(lesson):
+@pytest.mark.slow
+@pytest.mark.parametrize("number", sampled(NUMBERS, NUMBERS[::6]))
+def test_answer_without_its_last_command_fails(number):
+    lesson = catalogue.current().numbered(number)
     acts = [index for index, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
     # The last command of an exercise's solution may be optional, so leave out all of them.
     shorter = ("solved",) if lesson.variant else lesson.task.answer[: acts[-1]]

@@ -17,7 +17,7 @@ from tests.support.learner import DeadEnd, Learner
 from tests.support.sampling import sampled
 from tests.support.status_lines import Truth, false_sentence
 
-EVERY = 13  # the sample has one deviation in so many
+EVERY = 23  # the sample has one deviation in so many
 LESSONS = [
     each for each in catalogue.current().lessons if each.task and each.task.answer and not each.variant
 ]

@@ -3,7 +3,8 @@
 controls.py finds the controls, and the pages come from the URL configuration, so new ones are covered without a
 change here. Add a `View` for a state that no press leads to while the cluster stands still.
 
-CI presses the controls of one page of each kind, on a desktop. `--exhaustive` adds all others, and the phone.
+CI presses the controls of a plain page and of the console, on a desktop. `--exhaustive` adds all others, and
+the phone.
 """
 
 import re
@@ -146,6 +147,7 @@ def test_page_without_a_cluster(page: Page, site: Server):
     assert_sound(crawler, "/join/", "/sign-in/")
 
 
+@pytest.mark.exhaustive
 def test_page_with_a_cluster(page: Page, site: Server):
     crawler, address = Crawler(page), site.address + LESSON
     crawler.explore(View("lesson", address, partial(restart, page, address), skip=COMMANDS))

@@ -27,7 +27,7 @@ from k8sarch.sandbox.storage.tape_files import tape_of
 from tests.sandbox.test_moments import client_of, post_and_wait
 from tests.support.workers import SMALL, TINY
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 HEADER = b'cluster {"control_planes": 1, "workers": 1, "zones": 1, "app": "none"}\n'
 CUT = "fault power_off machine=worker-1"
 
@@ -236,7 +236,6 @@ async def test_markup_in_a_tape_is_escaped():
     assert "&lt;script&gt;" in response.content.decode() and "<script>alert" not in response.content.decode()
 
 
-@pytest.mark.slow
 async def test_tape_with_the_maximum_number_of_commands_is_replayed():
     lines = b"".join(
         b"@%ds kubectl get pods\n" % (31 + index // 100) for index in range(limits.TAPE_LINES_MAX)

@@ -12,6 +12,8 @@ from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.projection.timers import Timers, routine_rows
 from tests.support.workers import new_worker
 
+pytestmark = pytest.mark.slow
+
 
 def sandbox_at(at: int, *commands: tuple[int, str]) -> Sandbox:
     """Return a shop at `at` seconds, after the commands, each (second, line)."""

@@ -20,6 +20,8 @@ from k8sarch.sandbox.timeline import look_ahead
 from k8sarch.sandbox.web.consumers import HOME_TURNING_POINTS
 from tests.support.workers import SMALL, clone_warm_cluster, new_worker
 
+pytestmark = pytest.mark.slow
+
 CUT = "fault power_off machine=worker-2"
 SHOP = ClusterSpec(seed=7)
 AFTER_A_CUT = [
@@ -66,7 +68,6 @@ def test_power_cut_has_the_expected_turning_points():
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
 
 
-@pytest.mark.slow
 def test_captions_of_the_home_page_follow_the_flags():
     flag = "s/--leader-elect=true/--node-monitor-grace-period=30s/"
     edit = f"sed -i {flag} /etc/kubernetes/manifests/kube-controller-manager.yaml"
@@ -160,7 +161,6 @@ def short_look_ahead(monkeypatch):
     monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(60))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("real_seconds", [4, 0])
 def test_clock_stops_at_each_turning_point_and_reports_the_end(monkeypatch, real_seconds):
     clock = Clock()
@@ -222,7 +222,6 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(shor
     assert clock.sandbox.playback.is_over
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("hidden", "runs_on"), [("", True), ("machines", False)])
 def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(monkeypatch, hidden, runs_on):
     monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(400))

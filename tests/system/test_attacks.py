@@ -653,7 +653,7 @@ def urls(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("who", ["nobody", "instructor"])
-@pytest.mark.parametrize("verb", sampled(VERBS, {"GET", "HEAD", "POST", "PUT", "\u00c4"}))
+@pytest.mark.parametrize("verb", sampled(VERBS, {"GET", "POST", "\u00c4"}))
 def test_no_method_on_any_url_causes_a_server_error(who, verb):
     client = Client()
     if who == "instructor":

@@ -9,6 +9,8 @@ import pytest
 from k8sarch.cluster import Cluster, ClusterSpec, command_typed, seconds
 from k8sarch.cluster.kernel.facts import TerminalPrinted
 
+pytestmark = pytest.mark.slow
+
 GUIDE = (Path(__file__).parents[3] / "docs/how-to/kubeadm.md").read_text(encoding="utf-8")
 INSTALL, INIT, NETWORK, COPY, NEW_KUBEADM, APPLY, NEW_KUBELET = re.findall(
     r"```shell\n(.*?)\n```", GUIDE, re.S

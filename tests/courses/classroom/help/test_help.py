@@ -27,7 +27,7 @@ from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SECOND = 1_000_000
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=1, seed=7, app="none").plain()

@@ -196,7 +196,7 @@ def test_stored_documents_are_never_mutated(busy):
     for machine in cluster.world.machines.values():
         server = machine.components.get("api-server")
         if server is not None:
-            machine.kill("api-server")  # a server looks at its start whether documents are guarded
+            machine.stop("api-server")  # a server looks at its start whether documents are guarded
             machine.start("api-server")
     BUSY.play(BUSY_END, cluster)
     documents = [

@@ -27,7 +27,6 @@ from .api.wall_time import listed_part, moved, moved_body, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
 from .apiserver.discovery import discovered
 from .apiserver.facts import ObjectStored, OverloadBegan, OverloadEnded, RequestRefused, RequestsRejected
-from .apiserver.health import HEALTH, health_text
 from .apiserver.openapi import openapi
 from .apiserver.proxied import PROXY_PATH
 from .client.facts import LeadershipAcquired, LeadershipLost
@@ -65,6 +64,7 @@ from .faults import FAULTS
 from .fingerprint import load_release, release
 from .installation.versions import LATEST_PATCHES
 from .kernel import cost
+from .kernel.binary import KILLED
 from .kernel.clock import format_instant, minutes, ms, parse_duration, seconds
 from .kernel.facts import (
     INTERRUPTED,
@@ -102,6 +102,7 @@ from .kubelet.facts import (
     MemoryRanShort,
     PodAccepted,
     PodKilled,
+    ProbeFailed,
 )
 from .outside.facts import (
     ApiAnswered,
@@ -124,7 +125,6 @@ from .tape import Tape, TapeError, tape_from
 __all__ = [
     "EPOCH",
     "FAULTS",
-    "HEALTH",
     "INTERRUPTED",
     "KINDS_WITHOUT_EFFECT",
     "LATEST_PATCHES",
@@ -199,6 +199,8 @@ __all__ = [
     "PodAccepted",
     "PodKilled",
     "PodUnschedulable",
+    "KILLED",
+    "ProbeFailed",
     "ProcessFailed",
     "ProcessFrozen",
     "ProcessStarted",
@@ -235,7 +237,6 @@ __all__ = [
     "documents_in_yaml",
     "find_condition",
     "format_instant",
-    "health_text",
     "in_short",
     "json_problem",
     "listed_part",

@@ -24,9 +24,9 @@ from .commands import ByColleague, ByInstructor, Command, CommandError, EndFault
 from .controllers.manager import ControllerManager
 from .etcd.member import QUOTA, EtcdMember
 from .faults import Fault
-from .faults.kill_process import KillProcess
+from .faults.stop_process import StopProcess
 from .installation.configuration import ClusterConfiguration
-from .installation.pki import VALID_FOR, admin_kubeconfig
+from .installation.pki import SUPER_ADMIN_CONF, VALID_FOR, admin_kubeconfig
 from .installation.versions import VERSIONS
 from .kernel.clock import Instant, seconds
 from .kernel.component import Component
@@ -94,6 +94,8 @@ class Cluster:
         role, _, of = spec.role.partition(" ")
         self.rounds = Rounds(ROLES[role](self.world, of), len(spec.rounds)) if role else None
         self.configuration = ClusterConfiguration(spec.version, extra_args=extra_args(spec))
+        if spec.control_planes == 1 and not spec.is_bare:
+            self.configuration = self.configuration._replace(endpoint="")
         self.installed = seconds(spec.certificates) - VALID_FOR  # when the certificates were made
         names = (*spec.control_plane_names(), *spec.worker_names())
         self.world.because = (self.world.journal.enter(0, (), ClusterRacked(spec.seed, names)),)
@@ -133,9 +135,10 @@ class Cluster:
             }
             self.install_node(machine)
             machines.append(machine)
-        balancer = self.world.add_machine("load-balancer", OUTSIDE, "a")
-        balancer.programs = {"balancer": (LoadBalancer, {"backends": servers})}
-        machines.append(balancer)
+        if self.configuration.endpoint:
+            balancer = self.world.add_machine("load-balancer", OUTSIDE, "a")
+            balancer.programs = {"balancer": (LoadBalancer, {"backends": servers})}
+            machines.append(balancer)
         registry = self.world.add_machine("registry", OUTSIDE, "a")
         registry.programs = {"images": (ImageRegistry, {})}
         machines.append(registry)
@@ -232,12 +235,12 @@ class Cluster:
 
     def plan_accident(self, command: Command | None) -> None:
         """Let the next accident of the spec follow on the first command, or on the repair of the last one.
-        A crashed process can also be started in a terminal, so it is polled every second."""
+        A stopped process can also be started in a terminal, so it is polled every second."""
         if not self.accidents:
             return
         last, self.past = self.accident, tuple(each for each in self.past if each[1] is not None)
         is_over = isinstance(command, EndFault) and command.fault == last and not self.past
-        if isinstance(last, KillProcess) and not is_over and not self.past:
+        if isinstance(last, StopProcess) and not is_over and not self.past:
             is_over = self.world.process(f"{last.machine}/{last.process}") is not None
             self.past = () if is_over else ((self.now + seconds(1), None),)
         if last is None or is_over:
@@ -300,7 +303,7 @@ class Cluster:
             if self.spec.is_bare:
                 text = self.world.machines[names[0]].files.read("/etc/kubernetes/admin.conf")
             else:
-                text = admin_kubeconfig(self.configuration, names, -VALID_FOR // 2)
+                text = admin_kubeconfig(self.configuration, names, -VALID_FOR // 2, SUPER_ADMIN_CONF)
             shell.files.write(ADMIN_CONFIG, text)
             shell.task.variables["KUBECONFIG"], shell.task.exported["KUBECONFIG"] = ADMIN_CONFIG, None
 

@@ -16,7 +16,7 @@ from .installation.configuration import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAIN
 from .installation.manifests import ETCD_DATA, manifests
 from .installation.node_files import KUBELET_CONFIG, Tree, kubelet_files, package_files, system_files
 from .installation.packages import BARE_FILES, repository_files
-from .installation.pki import prepared_files
+from .installation.pki import prepared_files, server_url
 from .kernel.clock import Instant
 from .kernel.cost import unmetered
 from .kernel.machine import Machine
@@ -29,13 +29,14 @@ CONTROL_PLANE_IMAGES = ("etcd", "kube-apiserver", "kube-controller-manager", "ku
 
 
 def addon_objects(config: ClusterConfiguration) -> list[Document]:
+    endpoint = server_url(config, "cp-1").removeprefix("https://")
     return [
         *addons.coredns(config),
-        *addons.kube_proxy(config),
+        *addons.kube_proxy(config._replace(endpoint=endpoint)),
         *addons.network_plugin(),
         *kubeadm_objects.kubeadm_config(config),
         *kubeadm_objects.kubelet_config(kubelet_files()[KUBELET_CONFIG] or ""),
-        *kubeadm_objects.cluster_info(config.endpoint, CERTIFICATE),
+        *kubeadm_objects.cluster_info(endpoint, CERTIFICATE),
         *kubeadm_objects.bootstrap_rights(),
         kubeadm_objects.admin_binding(),
     ]

@@ -54,7 +54,7 @@ class Scope(NamedTuple):
             return self.omits_object(fact.service) or self.omits_node(fact.node)
         if name in ("ConnectionLost", "Relisted", "BackendSilent"):
             return self.omits_process(fact.client)
-        if name in ("PodAccepted", "PodKilled") and component_of(fact.pod):
+        if name in ("PodAccepted", "PodKilled", "ProbeFailed") and component_of(fact.pod):
             return False  # they tell why a component does not run
         if name in ("ManifestRejected", "ImagePullFailed"):
             return False

@@ -25,7 +25,6 @@ from django.http.request import split_domain_port, validate_host
 
 from k8sarch.cluster import (
     EPOCH,
-    HEALTH,
     PROXY_PATH,
     ApiAnswered,
     ApiCall,
@@ -51,7 +50,6 @@ from k8sarch.cluster import (
     cost,
     discovered,
     documents_in_yaml,
-    health_text,
     json_problem,
     listed_part,
     moved,
@@ -199,10 +197,6 @@ class Gateway:
         """Answer from the discovery documents, or ask the cluster. Raises StatusError."""
         headers = dict(scope["headers"])
         check_sender(headers)
-        if path in HEALTH:
-            text = health_text(path, query)
-            await respond(send, 200, None, text.encode(), b"text/plain; charset=utf-8")
-            return
         method = scope["method"]
         if SOCKET.fullmatch(path):
             await self.refuse(path, query, _identity(scope["headers"]), send)

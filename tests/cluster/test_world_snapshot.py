@@ -13,7 +13,7 @@ def started() -> Cluster:
 
 def test_a_snapshot_can_contain_the_timers_of_a_process_that_has_ended():
     cluster = started()
-    cluster.world.machines["worker-1"].kill("kubelet")
+    cluster.world.machines["worker-1"].stop("kubelet")
 
     (copy,) = WorldSnapshot([cluster]).restore()
     copy.run(seconds(10))

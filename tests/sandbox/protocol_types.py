@@ -42,7 +42,9 @@ class ComponentRow(TypedDict):
     word: str
     change: int
     left_out: NotRequired[bool]
-    why: NotRequired[Literal["", "stopped", "starting", "failed", "gone", "invalid", "image"]]
+    why: NotRequired[
+        Literal["", "stopped", "starting", "failed", "gone", "invalid", "image", "exited", "unhealthy"]
+    ]
     error: NotRequired[str]
 
 

@@ -20,7 +20,8 @@ from k8sarch.cluster import FAULTS, ClusterSpec, ControllerManager
 
 PAST_TENSE: Mapping[str, str | Promise] = {
     "power_off": gettext_lazy("%(where)s lost its power"),
-    "kill_process": gettext_lazy("%(process)s on %(where)s crashed"),
+    "crash_process": gettext_lazy("%(process)s on %(where)s crashed"),
+    "kill_process": gettext_lazy("%(process)s on %(where)s was stopped"),
     "isolate": gettext_lazy("the network cable of %(where)s was pulled"),
     "slow_link": gettext_lazy("the network of %(where)s became slow"),
     "packet_loss": gettext_lazy("the network of %(where)s began to lose packets"),
@@ -36,7 +37,8 @@ PAST_TENSE: Mapping[str, str | Promise] = {
 
 IMPERATIVE: Mapping[str, str | Promise] = {
     "power_off": gettext_lazy("Cut the power of %(where)s"),
-    "kill_process": gettext_lazy("Crash %(process)s on %(where)s"),
+    "crash_process": gettext_lazy("Crash %(process)s on %(where)s"),
+    "kill_process": gettext_lazy("Stop %(process)s on %(where)s"),
     "isolate": gettext_lazy("Pull the network cable of %(where)s"),
     "slow_link": gettext_lazy("Slow down the network of %(where)s"),
     "packet_loss": gettext_lazy("Drop packets of %(where)s"),

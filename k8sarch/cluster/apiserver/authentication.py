@@ -12,6 +12,7 @@ from typing import NamedTuple
 from ..api.errors import Unauthorized
 
 AUTHENTICATED, UNAUTHENTICATED, MASTERS = "system:authenticated", "system:unauthenticated", "system:masters"
+ADMINS = "kubeadm:cluster-admins"
 NODES = "system:nodes"
 ANONYMOUS = "system:anonymous"
 APISERVER = "system:apiserver"  # the API server itself, over loopback
@@ -57,7 +58,9 @@ def user_named(name: str) -> User:
         raise Unauthorized()
     if name == ANONYMOUS:
         return User(name, (UNAUTHENTICATED,))
-    if name in ("kubernetes-admin", APISERVER) or name.startswith(ADD_ON_PREFIX):
+    if name == "kubernetes-admin":
+        return User(name, (ADMINS, AUTHENTICATED))
+    if name == APISERVER or name.startswith(ADD_ON_PREFIX):
         return User(name, (MASTERS, AUTHENTICATED))
     if name.startswith(NODE_PREFIX):
         return User(name, (NODES, AUTHENTICATED))

@@ -7,7 +7,7 @@ controller-manager must be restarted.
 Source: kubernetes.io, "Certificate Management with kubeadm"; apiserver `pkg/authentication/request/x509` and
 `pkg/endpoints/filters/authentication.go`; etcd.io, "Transport security model".
 Simplified: pods do not check the certificates of API servers, and neither do kubelets when an API server
-calls them. The group kubeadm:cluster-admins in a certificate counts as system:masters.
+calls them.
 """
 
 from ..api.errors import Unauthorized
@@ -16,9 +16,7 @@ from ..kernel.component import Component
 from ..kernel.impairments import SKEWS
 from ..kernel.journal import merge
 from ..kernel.tls import Certificate, verify_client
-from .authentication import ANONYMOUS, AUTHENTICATED, MASTERS, User, authenticated
-
-ADMINS = "kubeadm:cluster-admins"
+from .authentication import ANONYMOUS, AUTHENTICATED, User, authenticated
 
 
 def authenticate(server: Component, name: str, certificate: Certificate | None, client: str) -> User:
@@ -44,5 +42,4 @@ def authenticate(server: Component, name: str, certificate: Certificate | None, 
         raise Unauthorized()
     if name != certificate.common_name or not name:  # a controller has its own account
         return authenticated(name)
-    groups = certificate.organizations
-    return User(name, (MASTERS, AUTHENTICATED) if ADMINS in groups else (*groups, AUTHENTICATED))
+    return User(name, (*certificate.organizations, AUTHENTICATED))

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from .server import APIServer
 
 
+NO_ETCD = "error getting data from etcd: context deadline exceeded"
 PORTS = {"controller-manager": 10257, "scheduler": 10259}
 
 
@@ -34,7 +35,7 @@ def status(name: str, refusal: str) -> Document:
 
 def statuses(server: APIServer) -> list[Document]:
     """The status of each component, by name."""
-    found = [status("etcd-0", "" if server.is_following else "etcdserver: server stopped")]
+    found = [status("etcd-0", NO_ETCD if server.failed_checks("/healthz") else "")]
     for name, port in PORTS.items():
         is_there = name in server.machine.components
         address = f"127.0.0.1:{port}"

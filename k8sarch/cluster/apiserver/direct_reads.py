@@ -13,7 +13,6 @@ import orjson
 from ..api.document import Document
 from ..api.errors import MethodNotAllowed, NoSuchPath, NotFound, StatusError
 from ..api.sizes import charge_document
-from ..etcd.member import EtcdMember
 from ..kernel.clock import Duration
 from ..kernel.component import RUNNING
 from ..kernel.cost import Cost, charge_bytes, meter
@@ -26,7 +25,7 @@ from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
 from .flow_control.levels import Ticket
 from .flow_control.reports import REPORTS, report
 from .flow_control.work import CONTAINER
-from .health import HEALTH, health_text
+from .health import HEALTH, health_answer
 from .limits import request_budget
 from .messages import Request
 from .rbac import Asked
@@ -86,17 +85,10 @@ class DirectRead:
                 if path in REPORTS:
                     return 200, report(server.flow_control, path)
             if path in HEALTH:
-                failed = "" if can_read_etcd(server) else "etcd"
-                return 500 if failed else 200, health_text(path, query, failed)
+                return health_answer(path, "verbose" in query, server.failed_checks(path))
             return 200, indented(discovered(path))
         except StatusError as error:
             return error.code, indented(error.status())
-
-
-def can_read_etcd(server: APIServer) -> bool:
-    """Return whether the read of a health check would succeed."""
-    member = server.world.process_as(server.etcd, EtcdMember) if server.is_following else None
-    return member is not None and member.alive == RUNNING and bool(member.state.leader)
 
 
 def next_server(world: World, client: str) -> APIServer | None:

@@ -5,7 +5,7 @@ A new server exits if it cannot connect to any of them within 20 s.
 Source: apiserver `pkg/storage/storagebackend/factory/etcd3.go` (dialTimeout, keepaliveTime).
 
 Simplified: an API server uses one member of etcd at a time; a real one spreads its requests over all that it
-can reach. While a fault keeps etcd switched off, a new API server waits for it instead of exiting.
+can reach.
 """
 
 from __future__ import annotations
@@ -94,9 +94,7 @@ class EtcdClient(Part):
                     f'ServerName: "{target}", }}. Err: connection error: desc = "{error}"'
                 )
                 self.log("W", "logging.go:55", message)
-        if self.deadline is not None and server.machine.is_held("etcd"):
-            self.deadline = server.now + DIAL_TIMEOUT
-        elif self.deadline is not None and server.now >= self.deadline:
+        if self.deadline is not None and server.now >= self.deadline:
             server.after(0, self.give_up, None, self.causes())
 
     def causes(self) -> tuple[int, ...]:

@@ -138,6 +138,7 @@ class EtcdReflector(Part):
     def watch_started(self, message: WatchCreated) -> None:
         """The watch has started. The next read shows whether etcd answers."""
         self.is_following = True
+        self.server.machine.health_changed(self.server.name)
         self.do_housekeeping(None)
         self.server.restoration.start()
 
@@ -281,6 +282,7 @@ class EtcdReflector(Part):
         """The connection to etcd is lost. Answer the writes that wait for their revision, because they are
         stored."""
         self.is_following = False
+        self.server.machine.health_changed(self.server.name)
         done, self.server.writes.done = self.server.writes.done, {}
         for operations in done.values():
             for operation in operations:

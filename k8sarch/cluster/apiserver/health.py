@@ -1,18 +1,26 @@
 """What `/livez`, `/readyz` and `/healthz` say.
 
 Source: apiserver `pkg/server/healthz/healthz.go`.
+
+Simplified: an API server lists six of its health checks. A real one also has one for each task of its start.
 """
 
 HEALTH = ("/healthz", "/livez", "/readyz")
-CHECKS, READY_CHECKS = ("ping", "log", "etcd"), ("informer-sync", "shutdown")
+CHECKS, READY_CHECKS = ("ping", "log", "etcd"), ("etcd-readiness", "informer-sync", "shutdown")
+ETCD_CHECKS = ("etcd", "etcd-readiness")
 
 
-def health_text(path: str, query: str, failed: str = "") -> str:
-    """Return the answer of a server. It lists the checks with `?verbose`, or if the check `failed` fails."""
-    if "verbose" not in query and not failed:
-        return "ok"
-    checks = (*CHECKS, *(READY_CHECKS if path == "/readyz" else ()))
+def checks_at(path: str) -> tuple[str, ...]:
+    return (*CHECKS, *READY_CHECKS) if path == "/readyz" else CHECKS
+
+
+def health_answer(path: str, is_verbose: bool, failed: tuple[str, ...]) -> tuple[int, str]:
+    """Return the status and the text of an answer. It lists the checks with `?verbose`, or if one fails."""
+    if not is_verbose and not failed:
+        return 200, "ok"
     lines = "".join(
-        f"[-]{check} failed: reason withheld\n" if check == failed else f"[+]{check} ok\n" for check in checks
+        f"[-]{check} failed: reason withheld\n" if check in failed else f"[+]{check} ok\n"
+        for check in checks_at(path)
     )
-    return f"{lines}{path.removeprefix('/')} check {'failed' if failed else 'passed'}\n"
+    verdict = "failed" if failed else "passed"
+    return 500 if failed else 200, f"{lines}{path.removeprefix('/')} check {verdict}\n"

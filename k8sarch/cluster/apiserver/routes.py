@@ -13,6 +13,7 @@ from ..api.resources import BY_PLURAL, RESOURCES
 from ..api.times import SECONDS_MAX
 from .definitions import defined_kind
 from .flow_control.reports import REPORTS
+from .health import HEALTH
 from .log_options import is_true
 from .messages import Request
 from .options import with_checked_options
@@ -90,7 +91,7 @@ def parse(
         split = urlsplit(target, allow_fragments=False)  # a "#" must not hide the token that follows
     except ValueError as error:  # "//[" has an invalid host
         raise NoSuchPath() from error
-    if method == "GET" and split.path in REPORTS:
+    if method == "GET" and split.path in (*HEALTH, *REPORTS):
         return Request(
             number, "get", "", options={**options_of(split.query), "forPath": (split.path,)}, user=user
         )

@@ -19,6 +19,7 @@ from ..api.resource import Resource
 from ..api.resources import BY_PLURAL
 from ..api.resources.reviews import ComponentStatus
 from ..api.sizes import charge_document, size_of
+from ..etcd.member import EtcdMember
 from ..etcd.messages import (
     COMPACTED,
     CancelWatch,
@@ -34,12 +35,12 @@ from ..etcd.messages import (
     WatchResponse,
 )
 from ..kernel.clock import Instant, ms, seconds
-from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.component import RUNNING, Component, ConnectionClosed, ConnectionRefused
 from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from ..kernel.tls import Certificate
-from . import component_status, storage
+from . import component_status
 from .api_services import Availability, check_available
 from .audit import Audit
 from .authentication import ANONYMOUS, User, authenticated
@@ -56,6 +57,7 @@ from .flow_control.levels import Ticket
 from .flow_control.overload import Overload
 from .flow_control.reports import report
 from .flow_control.work import SPEED, Processor
+from .health import ETCD_CHECKS, HEALTH, checks_at, health_answer
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
 from .kubelets import Kubelets
 from .limits import WORKSTATION, check_values, limited_warnings, request_budget
@@ -84,7 +86,6 @@ from .watches import BOOKMARK_PERIOD, THEN_BOOKMARKS, Watches
 from .writes import Writes
 
 WORKERS_MAX = 8  # for a cluster without a quota
-ETCD_CHECK_TIMEOUT = seconds(2)  # --etcd-readycheck-timeout
 ETCD_RETRY = seconds(1)
 OPERATION_COST = 50  # of one of many operations, besides what it charges itself
 SLICE_PAUSE = ms(1)
@@ -121,9 +122,7 @@ class APIServer(Component):
         "handlers",
         "pending",
         "last_id",
-        "etcd_answered",
         "etcd_trouble",
-        "checks",
     )
 
     def __init__(
@@ -171,10 +170,7 @@ class APIServer(Component):
         self.pending: dict[int, Operation] = {}  # number of a request to etcd → its operation, oldest first
         # distinguishes our requests from those of earlier processes at this address
         self.last_id = machine.starts << 24
-        self.etcd_answered: Instant = -ETCD_CHECK_TIMEOUT
         self.etcd_trouble: Causes = ()  # causes of etcd's last missing answer
-        # number of a request to etcd → health check that it answers
-        self.checks: dict[int, tuple[str, int]] = {}
 
     @property
     def is_following(self) -> bool:
@@ -202,7 +198,7 @@ class APIServer(Component):
             case Request() if sender in self.connections:
                 self.handle(message, sender)
             case TxnReply() | RangeReply():
-                self.etcd_answered, self.etcd_trouble = self.world.now, ()
+                self.etcd_trouble = ()
                 self.answered(message)
             case Request() | Ping() if sender not in self.connections:
                 # The request belongs to a connection of an earlier process. TCP answers with a reset.
@@ -219,6 +215,8 @@ class APIServer(Component):
                 self.kubelets.answered(message, sender)
             case Ping():
                 self.answer(sender, Pong(message.id), ())
+            case OpenConnection() | ReadyCheck() if not self.is_listening:
+                self.send(sender, ConnectionRefused(self.address, message), self.health_causes())
             case OpenConnection():
                 self.send(sender, ConnectionOpened(self.address), ())
             case ReadyCheck():
@@ -272,8 +270,7 @@ class APIServer(Component):
                     authorize(user, request, objects)
                 stage = "routing"
                 if not request.resource and "forPath" in request.options:
-                    text = report(self.flow_control, request.options["forPath"][0])
-                    self.answer(client, Response(request.id, 200, {"text": text}), self.world.because)
+                    self.answer_path(request, client)
                     return
                 if "." in request.resource:  # not a built-in kind
                     check_available(request.resource.partition(".")[2], self.cache)
@@ -437,16 +434,13 @@ class APIServer(Component):
         operation = self.pending.pop(message.id, None)
         if operation is not None:
             self.proceed(operation, operation.step, message)
-        elif message.id in self.checks:
-            balancer, number = self.checks.pop(message.id)
-            self.answer(balancer, Readiness(number, 200), ())
 
     def failed(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
         """etcd refused a request or cannot be reached."""
         operation = self.pending.pop(number, None)
         if operation is None:
-            self.check_failed(number)
-        elif operation.kind is Resource:
+            return
+        if operation.kind is Resource:
             # the server's own request for all objects
             self.refill_later()
         else:
@@ -516,24 +510,40 @@ class APIServer(Component):
 
     # Health
 
-    def check_ready(self, check: ReadyCheck, sender: str) -> None:
-        """Handle `/readyz`: the cache must be filled and up to date, and etcd must answer or have answered
-        recently."""
-        if not self.is_ready:
-            self.answer(sender, Readiness(check.id, 500, "informer-sync"), self.etcd_trouble)
-        elif self.world.now - self.etcd_answered < ETCD_CHECK_TIMEOUT:
-            self.answer(sender, Readiness(check.id, 200), ())
-        else:
-            number = self.next_id()
-            self.checks[number] = (sender, check.id)
-            self.send(self.etcd, Range(number, storage.HEALTH_KEY), ())
-            self.after(ETCD_CHECK_TIMEOUT, self.check_failed, number, ())
+    @property
+    def is_listening(self) -> bool:
+        """A server opens its port when it has read its objects from etcd. Those of a new cluster count as
+        running for a long time."""
+        return bool(self.cache.revision) or self.now < self.world.prepared_until
 
-    def check_failed(self, number: int) -> None:
-        """etcd did not answer the request of a health check."""
-        if number in self.checks:
-            balancer, check = self.checks.pop(number)
-            self.answer(balancer, Readiness(check, 500, "etcd"), self.etcd_trouble)
+    def failed_checks(self, path: str) -> tuple[str, ...]:
+        """The checks of etcd are a read, which needs the member and its leader."""
+        member = self.world.process_as(self.etcd, EtcdMember) if self.is_following else None
+        if member is not None and member.alive == RUNNING and member.state.leader:
+            return ()
+        return tuple(check for check in checks_at(path) if check in ETCD_CHECKS)
+
+    def health_causes(self) -> Causes:
+        member = self.world.process(self.etcd)
+        if member is not None and member.alive == RUNNING:
+            return member.health_causes() if self.is_following else self.etcd_client.causes()
+        return self.changed_since(0, self.etcd, self.etcd.partition("/")[0])
+
+    def check_ready(self, check: ReadyCheck, balancer: str) -> None:
+        if failed := self.failed_checks("/readyz"):
+            self.answer(balancer, Readiness(check.id, 500, failed[0]), self.health_causes())
+        else:
+            self.answer(balancer, Readiness(check.id, 200), ())
+
+    def answer_path(self, request: Request, client: str) -> None:
+        """Answer a request for a health endpoint, or for a report of flow control."""
+        path = request.options["forPath"][0]
+        if path in HEALTH:
+            code, text = health_answer(path, "verbose" in request.options, self.failed_checks(path))
+        else:
+            code, text = 200, report(self.flow_control, path)
+        because = self.world.because if code == 200 else merge(self.health_causes(), self.world.because)
+        self.answer(client, Response(request.id, code, {"text": text}), because)
 
 
 def error_of(refusal: Refused) -> StatusError:

@@ -1,5 +1,5 @@
 """A client of the API server. All requests and watches of a component share one connection: to the server
-that its kubeconfig names, which is usually the load balancer.
+that its kubeconfig names, which is an API server or the load balancer in front of several.
 
 The component passes every message to `takes` first. For each call, `then(reply, argument)` is called exactly
 once, even if the connection is lost. A call without a connection waits for one until it times out. Health
@@ -7,7 +7,7 @@ checks are those of client-go (golang.org/x/net/http2, ReadIdleTimeout 30 s and 
 without data the connection is pinged, and 15 s later it is closed. Calls that time out do not close it: the
 kubelet closes only idle connections then (CloseIdleConnectionsFor), and watches keep this one in use.
 A connection is opened with one message each way. Like a TCP SYN, the request is repeated after 1, 2, 4 and
-8 s without an answer.
+8 s without an answer. A frozen server's machine does answer, so then the TLS handshake times out after 10 s.
 A call that is rejected with Retry-After is repeated up to ten times (client-go `rest/with_retry.go`).
 """
 
@@ -35,13 +35,12 @@ from ..apiserver.messages import (
 )
 from ..apiserver.server import APIServer
 from ..kernel.clock import Duration, Instant, ms, seconds
-from ..kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
+from ..kernel.component import FROZEN, Component, ConnectionClosed, ConnectionRefused, Part
 from ..kernel.impairments import SILENCING, SKEWS
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
 from ..kernel.tls import Certificate, Endpoint
-from .dialing import BALANCER as BALANCER
-from .dialing import connection_refused, distrust, resolve
+from .dialing import BALANCER, NO_HANDSHAKE, connection_refused, default_server, distrust, resolve
 from .facts import ConnectionFailed, ConnectionLost, RequestFailed
 
 CALL_TIMEOUT = seconds(10)
@@ -51,6 +50,7 @@ THEN_PING = "Then it asks whether its API server still answers."
 THEN_EXPIRE = "Then the call that waits longest is given up."
 DIAL_PATIENCE_FIRST = seconds(1)
 DIAL_PATIENCE_MAX = seconds(8)
+HANDSHAKE_TIMEOUT = seconds(10)
 REDIAL_FIRST = ms(100)
 REDIAL_MAX = seconds(5)
 RETRIES_MAX = 10
@@ -132,7 +132,7 @@ class Client(Part):
         "failed",
         "agent",
         "users",
-        "balancer",
+        "target",
         "server",
         "given_up",
         "is_stopped",
@@ -147,7 +147,7 @@ class Client(Part):
         "has_deadline_timer",
     )
 
-    def __init__(self, component: Component, user: str, balancer: str = BALANCER) -> None:
+    def __init__(self, component: Component, user: str) -> None:
         self.component = component
         self.user = user
         invocation = component.machine.invocations.get(component.name)
@@ -159,8 +159,8 @@ class Client(Part):
         self.failed: Causes = ()  # the ConnectionFailed since the last connection
         self.agent = ""  # the part of the program that sends requests now
         self.users: dict[str, str] = {}  # agent → its user, for parts that have an identity of their own
-        self.balancer = balancer  # or the API server that it dials directly
-        self.via: str | None = balancer  # None for a direct connection
+        self.target = ""  # the load balancer, or the API server that it dials directly
+        self.via: str | None = None  # the load balancer, if there is one
         self.server: str | None = None  # the address of the connected API server
         self.given_up = ""  # the address of the previous one
         self.is_stopped = True
@@ -201,28 +201,36 @@ class Client(Part):
         self.given_up, self.dial_patience, self.redial_delay = "", DIAL_PATIENCE_FIRST, REDIAL_FIRST
 
     def dial(self, _: None) -> None:
-        """Ask the load balancer for a server, and repeat the request if it does not answer."""
+        """Ask for a connection, and repeat the request if nobody answers."""
         if self.server is not None or self.is_stopped:
             return
         component = self.component
+        address, error = default_server(component.world), ""
         if self.endpoint is not None:
             address, error = resolve(self.origin, self.endpoint)
-            if error:
-                component.arm(
-                    "client: dial", ms(1), self.dial_failed, error, then="Then its connection fails."
-                )
-                return
-            self.balancer, self.via = address, address if address == BALANCER else None
-        component.arm(
-            "client: dial",
-            self.dial_patience,
-            self.dial_again,
-            then="Then it asks the load balancer again which API server to use.",
-        )
-        component.send(self.balancer, OpenConnection(self.given_up))
+        if error:
+            component.arm("client: dial", ms(1), self.dial_failed, error, then="Then its connection fails.")
+            return
+        self.target, self.via = address, address if address == BALANCER else None
+        if not self.waits_for_handshake(address):
+            then = "Then it asks for a connection again."
+            component.arm("client: dial", self.dial_patience, self.dial_again, then=then)
+            component.send(address, OpenConnection(self.given_up))
+
+    def waits_for_handshake(self, address: str) -> bool:
+        """If the process at `address` is frozen, wait for it to resume, and return True."""
+        component, world = self.component, self.component.world
+        via = None if address == self.via else self.via
+        process = world.process(address)
+        if process is None or process.alive != FROZEN or not world.reaches(component.address, address, via):
+            return False
+        then = "Then its TLS handshake times out."
+        component.arm("client: dial", HANDSHAKE_TIMEOUT, self.dial_failed, NO_HANDSHAKE, then=then)
+        component.send(address, OpenConnection(self.given_up), via=via)
+        return True
 
     def dial_again(self, _: None) -> None:
-        """The load balancer did not answer."""
+        """Nobody answered."""
         self.log_failure(None, "it does not answer")
         self.dial_patience = min(self.dial_patience * 2, DIAL_PATIENCE_MAX)
         self.dial(None)
@@ -232,6 +240,8 @@ class Client(Part):
         component, machine = self.component, self.component.machine
         if self.endpoint is not None and component.name in machine.invocations and not self.failed:
             edited = machine.last_file_change(self.endpoint.path)
+            is_down = bool(self.target) and component.world.is_down(self.target)
+            edited = 0 if is_down else edited
             because = machine.impaired_by(*SKEWS) or ((edited,) if edited else self.path_failure())
             self.failed = (component.record(ConnectionFailed(component.address, error), because),)
             if edited:  # whoever misses the component finds the file among the causes
@@ -252,10 +262,10 @@ class Client(Part):
         self.fail_calls(why)
 
     def connected(self, server: str) -> None:
-        """The load balancer chose a server: send the waiting calls, and resume the informers."""
+        """The connection to a server is open: send the waiting calls, and resume the informers."""
         component = self.component
         component.disarm("client: dial")
-        if self.server is not None or self.is_stopped:
+        if self.server is not None or self.is_stopped or self.waits_for_handshake(server):
             return
         if error := distrust(self.origin, self.endpoint, server):
             self.given_up = server
@@ -367,7 +377,7 @@ class Client(Part):
                 if message.by == self.server:
                     self.disconnected("it was closed")
                 return (
-                    sender == self.balancer
+                    sender == self.target
                     or isinstance(message.by, str)
                     and message.by.endswith("/api-server")
                 )
@@ -377,11 +387,11 @@ class Client(Part):
 
     def refused(self, message: ConnectionRefused) -> bool:
         """The load balancer or the server refused a connection."""
-        if message.to == self.balancer != self.server:
-            if self.server is None and self.via is None and self.endpoint is not None:
+        if message.to == self.target != self.server:
+            if self.server is None and self.endpoint is not None:
                 self.dial_failed(connection_refused(self.endpoint))
             elif self.server is None:
-                self.redial("the load balancer refuses connections")
+                self.redial("it refuses connections")
             return True
         if message.to == self.server:
             self.disconnected("it refuses connections", redial_at_once=False)
@@ -626,13 +636,14 @@ class Client(Part):
         """Ignores the result of a call without `then`."""
 
     def path_names(self) -> tuple[str, ...]:
-        """The names of everything that our requests can pass: our machine and process, the load balancer, the
-        API servers and the members of etcd."""
+        """The names of everything that our requests can pass: our machine and process, the load balancer and
+        the API servers behind it, or the one that we dial, and the members of etcd."""
         component = self.component
-        names = [component.machine.name, component.address, self.balancer.partition("/")[0], self.balancer]
+        names = [component.machine.name, component.address, self.target.partition("/")[0], self.target]
         for machine in component.world.machines.values():
             if machine.role == "control-plane":
-                names += (machine.name, f"{machine.name}/api-server", f"{machine.name}/etcd")
+                servers = (f"{machine.name}/api-server",) if self.via else ()
+                names += (machine.name, *servers, f"{machine.name}/etcd")
         return tuple(names)
 
     def path_failure(self) -> Causes:
@@ -665,7 +676,7 @@ class Client(Part):
                 then=THEN_EXPIRE,
             )
         trouble = self.path_failure() if late else ()
-        if late and isinstance(server := component.world.process(self.server or self.balancer), APIServer):
+        if late and isinstance(server := component.world.process(self.server or self.target), APIServer):
             trouble = merge(server.overload.began, trouble)
         for call in late:
             because = component.world.because = merge(trouble, call.because)

@@ -8,13 +8,20 @@ there. Errors name the server as the kubeconfig does, not by its address.
 from ..kernel.addresses import node_address
 from ..kernel.machine import Machine
 from ..kernel.tls import UNTRUSTED, Endpoint, is_address, verify
+from ..kernel.world import World
 
-BALANCER = "load-balancer/balancer"
+BALANCER, FIRST_SERVER = "load-balancer/balancer", "cp-1/api-server"
 PORT = 6443
 HOSTS_MAX = 2_000  # characters that are read of /etc/hosts
 DIAL = "dial tcp"
 REFUSED = ": connect: connection refused"
+NO_HANDSHAKE = "net/http: TLS handshake timeout"
 PLAIN_HTTP = "the server rejected our request for an unknown reason"
+
+
+def default_server(world: World) -> str:
+    """Return the address for a client without a kubeconfig. A single API server has no load balancer."""
+    return BALANCER if BALANCER.partition("/")[0] in world.machines else FIRST_SERVER
 
 
 def connection_refused(endpoint: Endpoint) -> str:

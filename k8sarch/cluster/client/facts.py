@@ -49,7 +49,7 @@ class Relisted(Fact):
 
 @dataclass(frozen=True, slots=True)
 class ConnectionLost(Fact):
-    """A client closed its connection to an API server and asks the load balancer for another one."""
+    """A client closed its connection to an API server and opens another one."""
 
     routine: ClassVar[bool] = True
 

@@ -1,7 +1,8 @@
-"""Leader election: the process that renews a Lease is the leader. It stops by itself before another one can
-take over.
+"""Leader election: the process that renews a Lease is the leader.
 
-`on_started()` is called when this process gets the lease, `on_stopped()` when it may no longer act as leader.
+`on_started()` is called when this process gets the lease. If a renewal has not succeeded 10 s after it began,
+the process exits with code 1. Until then it acts as leader, even if it has read that another one holds the
+lease. So a leader that was frozen works beside its successor for 10 s.
 A standby takes over when the lease has not changed for 15 s by the standby's own clock, so the clocks need
 not agree.
 Source: client-go, tools/leaderelection/leaderelection.go; lease 15 s, renew deadline 10 s, retry period 2 s
@@ -13,9 +14,7 @@ asked to terminate can release its lease.
 Source: cmd/kube-scheduler/app/options/options.go and cmd/kube-controller-manager/app/controllermanager.go
 (v1.34): hostname, "_" and a new UUID.
 
-Simplified: a process that loses its lease does not exit and restart. It clears its memory and becomes a
-standby with a new identity, which has the same effect. A lease is released with one write; upstream reads it
-first and retries for up to 10 s.
+Simplified: a lease is released with one write; upstream reads it first and retries for up to 10 s.
 """
 
 from collections.abc import Callable
@@ -36,6 +35,7 @@ LEASE_DURATION = seconds(15)
 RENEW_DEADLINE = seconds(10)
 RETRY_PERIOD = seconds(2)
 NAMESPACE = "kube-system"
+LOST_EXIT_CODE = 1
 
 
 class ElectionSettings(NamedTuple):
@@ -50,6 +50,11 @@ class ElectionSettings(NamedTuple):
     def jitter_max(self) -> Duration:
         return self.retry_period * 12 // 10
 
+    @property
+    def request_timeout(self) -> Duration:
+        """Source: client-go, tools/leaderelection/resourcelock (NewFromKubeconfig)."""
+        return max(self.renew_deadline // 2, seconds(1))
+
 
 class Candidate(Protocol):
     """A process that takes part in a leader election."""
@@ -59,7 +64,7 @@ class Candidate(Protocol):
 
 
 def holder_of(world: World, lease: Document) -> Component | None:
-    """The process that holds a leader's Lease. None if it has ended or has a new identity."""
+    """The process that holds a leader's Lease. None if it has ended."""
     process = world.process(holder_address(lease))
     election = getattr(process, "election", None)
     return process if election is not None and election.identity == Lease.holder.of(lease) else None
@@ -72,17 +77,14 @@ class LeaderElection(Part):
         "client",
         "lease",
         "settings",
-        "identity_rng",
         "identity",
         "on_started",
-        "on_stopped",
         "leads",
         "record",
         "record_changed",
         "record_change",
         "must_read",
         "silence",
-        "lost",
         "refused",
     )
 
@@ -91,7 +93,6 @@ class LeaderElection(Part):
         client: Client,
         lease: str,
         on_started: Callable[[], None],
-        on_stopped: Callable[[], None],
         settings: ElectionSettings | None = None,
     ) -> None:
         self.client = client
@@ -99,12 +100,9 @@ class LeaderElection(Part):
         self.settings = settings or ElectionSettings()
         component = client.component
         # a separate random stream, so that identities do not influence other decisions
-        self.identity_rng = Rng(
-            component.world.seed, f"{component.address}#{component.machine.starts} identity"
-        )
-        self.identity = self.new_identity()
+        rng = Rng(component.world.seed, f"{component.address}#{component.machine.starts} identity")
+        self.identity = f"{component.machine.name}_{rng.uuid()}"
         self.on_started = on_started
-        self.on_stopped = on_stopped
         self.leads = False
         self.record: Document | None = None  # the Lease as last seen
         self.record_changed: Instant = 0  # when it last changed, by our own clock
@@ -113,12 +111,7 @@ class LeaderElection(Part):
         self.must_read = True  # the lease must be read before the next write
         # causes of a takeover: the last sign of life of the previous leader, and what ended it
         self.silence: tuple[int, ...] = ()
-        self.lost: tuple[int, ...] = ()  # how our last leadership ended
         self.refused: tuple[int, ...] = ()  # why the server did not permit our last write
-
-    def new_identity(self) -> str:
-        """A new identity, unique on this machine over all starts."""
-        return f"{self.client.component.machine.name}_{self.identity_rng.uuid()}"
 
     def start(self) -> None:
         """Start to compete for the lease."""
@@ -157,6 +150,8 @@ class LeaderElection(Part):
     def attempt(self, _: None) -> None:
         """Try to acquire or renew the lease. The response schedules the next attempt."""
         if self.leads and not self.must_read:
+            # The deadline begins only now, however long the process was frozen.
+            self.arm_deadline(self.settings.renew_deadline)
             # fast path: a conflict shows whether another process has written
             self.write(self.record)
         else:
@@ -166,7 +161,7 @@ class LeaderElection(Part):
                 NAMESPACE,
                 then=self.read,
                 because=(),
-                timeout=self.settings.renew_deadline,
+                timeout=self.settings.request_timeout,
             )
 
     def read(self, reply: Reply, _: None) -> None:
@@ -210,39 +205,30 @@ class LeaderElection(Part):
                 "leases",
                 document,
                 then=self.written,
-                argument=self.identity,
                 because=(),
-                timeout=self.settings.renew_deadline,
+                timeout=self.settings.request_timeout,
             )
         else:
             self.client.update(
                 "leases",
                 {**lease, "spec": spec},
                 then=self.written,
-                argument=self.identity,
                 because=(),
-                timeout=self.settings.renew_deadline,
+                timeout=self.settings.request_timeout,
             )
 
-    def written(self, reply: Reply, identity: str) -> None:
-        """The write succeeded, another process was faster, there was no answer, or `identity` is outdated."""
+    def written(self, reply: Reply, _: None) -> None:
+        """The write succeeded, another process was faster, or there was no answer."""
         component = self.client.component
         self.refused = reply.because if reply.code in (401, 403) else ()
-        if not reply.ok or identity != self.identity:
+        if not reply.ok:
             self.must_read = True
             self.try_again()
             return
         waited = 0 if self.leads else self.held_for
         self.observe(reply)
         self.must_read = False
-        component.arm(
-            "lease: renew deadline",
-            self.settings.retry_period + self.settings.renew_deadline,
-            self.give_up,
-            None,
-            (),
-            f"Then {component.address} no longer leads: it could not renew {self.lease}.",
-        )
+        self.arm_deadline(self.settings.retry_period + self.settings.renew_deadline)
         component.arm(
             "lease: attempt",
             self.settings.retry_period,
@@ -259,6 +245,11 @@ class LeaderElection(Part):
             component.world.because = (number,)
             self.on_started()
 
+    def arm_deadline(self, delay: Duration) -> None:
+        component = self.client.component
+        then = f"Then {component.address} exits: it could not renew {self.lease}."
+        component.arm("lease: renew deadline", delay, self.give_up, then=then)
+
     def try_again(self) -> None:
         """Schedule the next attempt after the retry period, with jitter for a standby."""
         component = self.client.component
@@ -273,36 +264,32 @@ class LeaderElection(Part):
 
     def observe(self, reply: Reply) -> None:
         """Remember the lease, and when it last changed by our own clock."""
-        lease = reply.body
+        lease, component = reply.body, self.client.component
+        if self.record is None:
+            component.machine.health_changed(component.name)
         if self.record is None or self.record["spec"] != lease["spec"]:
-            self.record_changed = self.client.component.now
+            self.record_changed = component.now
         self.record = lease
         self.record_change = reply.because[0] if reply.because else 0
 
     def give_up(self, _: None) -> None:
-        """The lease was not renewed in time: stop before another process can take over."""
-        if not self.leads:
-            return
-        self.leads = False
-        self.must_read = True
+        """The lease was not renewed in time: exit, which ends all work of the leader."""
         component = self.client.component
         why = f"it could not renew the lease for {self.settings.renew_deadline // seconds(1)} s"
         lost = LeadershipLost(self.lease, component.address, why)
         number = component.record(lost, self.why_unrenewed())
         component.world.details[f"lost {self.lease} {component.address}"] = (number,)
-        self.lost = (number,)
-        self.identity, self.record = self.new_identity(), None
         component.world.because = (number,)
-        self.on_stopped()
+        component.machine.exit(component.name, LOST_EXIT_CODE)
 
     def why_silent(self, lease: Document) -> tuple[int, ...]:
         """Why the holder stopped renewing: its last renewal, and the change that ended it. That can be its
         own resignation, a change on its machine, or a failure between it and the store. Only the simulation
         knows the second one."""
         component, seen, holder = self.client.component, self.record_change, holder_address(lease)
-        if self.lost and holder == component.address:  # this process itself, and the servers answer again
-            return merge(self.lost, self.client.path_change(self.lost[0]))
         lost = component.world.details.get(f"lost {self.lease} {holder}", (0,))
+        if lost[0] > seen and holder == component.address:  # our predecessor, and the server answers again
+            return merge(lost, self.client.path_change(lost[0]))
         names = (holder.partition("/")[0], holder)
         # our own restart is known; other processes stopped renewing when they ended
         ended = component.ended_since(seen, *names) if holder != component.address else ()

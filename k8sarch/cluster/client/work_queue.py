@@ -40,7 +40,6 @@ class WorkQueue:
         "collected",
         "refilled_at",
         "is_woken",
-        "is_stopped",
     )
 
     def __init__(
@@ -59,7 +58,6 @@ class WorkQueue:
         self.collected: dict[str, dict[str, tuple[Causes, bool]]] = {}
         self.refilled_at: Instant = 0  # when the token bucket of the retries is full again
         self.is_woken = False
-        self.is_stopped = False
 
     def add(
         self, key: str, because: Causes, source: str = "", is_important: bool = True, delay: Duration = 0
@@ -136,16 +134,6 @@ class WorkQueue:
         if self.pending:
             self.wake()
 
-    def stop(self) -> None:
-        """Stop handing out keys."""
-        self.is_stopped = True
-        self.work = None  # breaks a reference cycle
-        self.pending.clear()
-        self.collected.clear()
-        for key in self.later:
-            self.component.disarm(self.timer(key))
-        self.later.clear()
-
     def delay_over(self, entry: tuple[str, Instant]) -> None:
         """The delay of a key is over: add it to the queue."""
         key, due = entry
@@ -156,7 +144,7 @@ class WorkQueue:
 
     def wake(self) -> None:
         """Schedule `hand_out` as a separate event, so that keys added by the same event are merged."""
-        if not self.is_woken and not self.is_stopped and len(self.working) < self.workers:
+        if not self.is_woken and len(self.working) < self.workers:
             self.is_woken = True
             self.component.after(0, self.hand_out, None, ())
 

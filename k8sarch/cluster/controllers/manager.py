@@ -10,7 +10,7 @@ from typing import Any
 
 from ..api.resources import BY_PLURAL
 from ..apiserver.authentication import CONTROLLER_MANAGER
-from ..client.client import BALANCER, Client
+from ..client.client import Client
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
 from ..client.leader_election import ElectionSettings, LeaderElection
@@ -36,16 +36,15 @@ class ControllerManager(Component):
         self,
         machine: Machine,
         name: str,
-        balancer: str = BALANCER,
         controllers_off: tuple[str, ...] = (),
         election: ElectionSettings | None = None,
         node_lifecycle: LifecycleSettings | None = None,
     ) -> None:
         super().__init__(machine, name)
         self.controllers_off = controllers_off  # as in --controllers=*,-NAME
-        self.client = Client(self, CONTROLLER_MANAGER, balancer)
+        self.client = Client(self, CONTROLLER_MANAGER)
         self.client.users = USERS
-        self.election = LeaderElection(self.client, LEASE, self.begin, self.end, election)
+        self.election = LeaderElection(self.client, LEASE, self.begin, election)
         self.node_lifecycle = node_lifecycle or LifecycleSettings()
         self.informers: dict[str, Informer] = {}
         self.runners: dict[str, Runner] = {}
@@ -119,11 +118,3 @@ class ControllerManager(Component):
         if all(each.synced for resource, each in self.informers.items() if resource in BY_PLURAL):
             for runner in self.runners.values():
                 runner.open(self.began)
-
-    def end(self) -> None:
-        """Stop to lead: stop everything and drop all state."""
-        for informer in self.informers.values():
-            informer.stop()
-        for runner in self.runners.values():
-            runner.stop()
-        self.informers, self.runners = {}, {}

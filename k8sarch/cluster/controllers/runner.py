@@ -106,7 +106,6 @@ class Runner:
         self.expected: dict[str, Expectation] = {}
         self.deferred: dict[str, Causes] = {}  # key → causes of a `reconcile` that had to wait
         self.timers: dict[str, bool] = {}
-        self.is_stopped = False
         self.is_open = False  # whether all informers have synced
         self.began: Causes = ()  # the change that made this process the leader
         self.needed: list[str] = []  # the built-in resources that it follows
@@ -141,18 +140,8 @@ class Runner:
         if self.controller.tick:
             self.component.after(0, self.tick, None, ())
 
-    def stop(self) -> None:
-        """Stop for good. Later replies are ignored."""
-        self.is_stopped = True
-        self.queue.stop()
-        self.component.disarm(f"tick: {self.controller.name}")
-        for timer in self.timers:
-            self.component.disarm(timer)
-
     def tick(self, _: None) -> None:
         """Enqueue the keys that the controller returns from `due_keys`."""
-        if self.is_stopped:
-            return
         self.component.arm(
             f"tick: {self.controller.name}",
             self.controller.tick,
@@ -305,8 +294,7 @@ class Runner:
         """Enqueue the key of a timer that has ended."""
         timer, key = entry
         self.timers.pop(timer, None)
-        if not self.is_stopped:
-            self.queue.add(key, self.component.world.because, timer)
+        self.queue.add(key, self.component.world.because, timer)
 
     def send_batch(self, plan: Plan, together: InParallel) -> None:
         """Send the next batch of parallel steps."""
@@ -394,8 +382,6 @@ class Runner:
     def handle_reply(self, reply: Reply, argument: tuple[Plan, RequestStep]) -> None:
         """Handle the reply to one step."""
         plan, step = argument
-        if self.is_stopped:
-            return
         plan.answers_due -= 1
         plan.has_effect = plan.has_effect or not changed_nothing(plan, step, reply)
         if reply.ok and contradicts_cache(step, reply.body):

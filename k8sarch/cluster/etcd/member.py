@@ -485,6 +485,13 @@ class EtcdMember(Component):
             case _:
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
+    def failed_checks(self, path: str) -> tuple[str, ...]:
+        """/livez needs only the member's own store. Source: etcd `server/etcdserver/api/etcdhttp`."""
+        return () if self.state.leader or path == "/livez" else ("linearizable_read",)
+
+    def health_causes(self) -> Causes:
+        return (self.last_role_change,) if self.last_role_change else ()
+
     # Plans
 
     def carry_out(self, plan: raft.Plan) -> None:
@@ -601,6 +608,7 @@ class EtcdMember(Component):
         if fact.routine:
             return
         self.last_role_change = number
+        self.machine.health_changed(self.name)
         self.world.because = (number,)
         if isinstance(fact, LeaderFollowed | LeaderElected):
             self.followed = number

@@ -4,22 +4,24 @@ A fault acts on machines, network links and processes. It writes no API object a
 components must detect it themselves. FAULTS is in the order of the fault menu.
 """
 
+from .crash_process import CrashProcess
 from .fault import Fault, FaultError
 from .freeze import Freeze
 from .full_disk import FullDisk
 from .isolate import Isolate
-from .kill_process import KillProcess
 from .memory_pressure import MemoryPressure
 from .packet_loss import PacketLoss
 from .power_off import PowerOff
 from .slow_link import SlowLink
+from .stop_process import StopProcess
 from .switch_off import SwitchOff
 from .switch_off_controller import SwitchOffController
 from .wrong_clock import ClockAhead, ClockBehind
 
 FAULTS: tuple[type[Fault], ...] = (
     PowerOff,
-    KillProcess,
+    CrashProcess,
+    StopProcess,
     Isolate,
     SlowLink,
     PacketLoss,

@@ -1,9 +1,8 @@
 """The certificates, keys and kubeconfig files that kubeadm writes. Each function returns path → content.
 
 Source: kubernetes.io, "PKI certificates and requirements"; kubeadm `phases/certs`, `phases/kubeconfig`.
-Simplified: the authorities of all clusters have the same keys, also after `kubeadm reset`. The scheduler, the
-controller manager and every kubelet use the control plane endpoint, not the API server on their own machine.
-A kubelet does not rotate its certificate.
+Simplified: the authorities of all clusters have the same keys, also after `kubeadm reset`. A kubelet does
+not rotate its certificate.
 """
 
 from collections.abc import Callable
@@ -13,7 +12,7 @@ from typing import NamedTuple
 
 from ..api.document import Document
 from ..api.x509 import authority, derive_key, issue, key_text, public_key_text
-from ..apiserver.certificates import ADMINS
+from ..apiserver.authentication import ADMINS
 from ..client.kubeconfig import Kubeconfig, encode
 from ..cni.address_plan import node_address
 from ..kernel.clock import Duration, Instant, days
@@ -25,6 +24,7 @@ Read = Callable[[str], str | None]  # path → content, such as `Files.content`
 
 VALID_FOR = days(365)
 ADMIN_CONF, KUBELET_CONF = f"{KUBERNETES}/admin.conf", f"{KUBERNETES}/kubelet.conf"
+SUPER_ADMIN_CONF = f"{KUBERNETES}/super-admin.conf"
 HOME_CONFIG = "/root/.kube/config"
 KUBELET_PEM = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 SERVICE = (
@@ -124,21 +124,31 @@ def embed(certificate: str, key: str) -> Document:
 
 
 def server_url(config: ClusterConfiguration, node: str) -> str:
+    """Return the URL of the control plane endpoint, or without one that of the API server on `node`."""
     host, _, port = (config.endpoint or node_address(node)).partition(":")
     return f"https://{host}:{port or 6443}"
 
 
+def local_server_url(node: str) -> str:
+    return f"https://{node_address(node)}:6443"
+
+
 def kubeconfig_files(
-    name: str, read: Read, config: ClusterConfiguration, node: str, now: Instant
+    name: str, read: Read, config: ClusterConfiguration, node: str, now: Instant, server: str = ""
 ) -> dict[str, str]:
-    """`name`: one of KUBECONFIGS, or kubelet.conf. Raises TLSError."""
+    """`name`: one of KUBECONFIGS, or kubelet.conf. By default, administrators get the control plane
+    endpoint as their `server`, and components the API server on `node`. Raises TLSError.
+
+    Source: `kubeadm init phase kubeconfig all` of v1.34.3, with a controlPlaneEndpoint.
+    """
+    server = server or (server_url(config, node) if name.endswith("admin.conf") else local_server_url(node))
     profile = KUBECONFIGS.get(name) or Profile(f"system:node:{node}", ("system:nodes",))
     pair, files = sign(read, profile, node, now), {}
     credentials = embed(*pair)
     if name not in KUBECONFIGS:
         files[KUBELET_PEM] = "".join(pair)
         credentials = {"client-certificate": KUBELET_PEM, "client-key": KUBELET_PEM}
-    text = kubeconfig_text(read, server_url(config, node), profile.common_name, credentials)
+    text = kubeconfig_text(read, server, profile.common_name, credentials)
     return files | {f"{KUBERNETES}/{name}": text}
 
 
@@ -159,7 +169,8 @@ def prepared_files(
 ) -> dict[str, str]:
     """Return all files of a node in a cluster that was installed at `made`."""
     shared = shared_files(made)
-    files = kubeconfig_files("kubelet.conf", shared.get, config, node, 0)
+    server = "" if node in members else server_url(config, members[0])
+    files = kubeconfig_files("kubelet.conf", shared.get, config, node, 0, server)
     if node not in members:
         return files | {f"{PKI}/ca.crt": shared[f"{PKI}/ca.crt"]}
     for name in CERTIFICATES:
@@ -170,6 +181,8 @@ def prepared_files(
     return shared | files | {HOME_CONFIG: files[ADMIN_CONF]}
 
 
-def admin_kubeconfig(config: ClusterConfiguration, members: tuple[str, ...], made: Instant) -> str:
-    """Return admin.conf of the first machine in a prepared cluster."""
-    return prepared_files(config, members[0], members, made)[ADMIN_CONF]
+def admin_kubeconfig(
+    config: ClusterConfiguration, members: tuple[str, ...], made: Instant, path: str = ADMIN_CONF
+) -> str:
+    """Return a kubeconfig of the first machine in a prepared cluster."""
+    return prepared_files(config, members[0], members, made)[path]

@@ -120,6 +120,20 @@ class Component:
         """Called when the process is asked to end (SIGTERM). Messages sent here still go out. `die` follows
         immediately."""
 
+    @property
+    def is_listening(self) -> bool:
+        """Whether the process has opened its ports."""
+        return True
+
+    def failed_checks(self, path: str) -> tuple[str, ...]:
+        """Return the checks that fail at a health endpoint, such as /livez. Call `Machine.health_changed`
+        whenever the answer may have changed."""
+        return ()
+
+    def health_causes(self) -> Causes:
+        """Return the changes that explain why a check fails, if they are known."""
+        return ()
+
     def file_changed(self, path: str) -> None:
         """Called when a file or a folder of the machine was written or removed (inotify).
 

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from .binary import KILLED
 from .impairments import SENTENCES
 from .journal import Fact, Notice
 
@@ -165,12 +166,18 @@ class ProcessStarted(Fact):
 
 @dataclass(frozen=True, slots=True)
 class ProcessStopped(Fact):
+    """`is_held`: a fault keeps it from being restarted."""
+
     machine: str
     process: str
     exit_code: int = 0
+    is_held: bool = False
 
     def describe(self) -> str:
-        return f"{self.process} on {self.machine} stopped"
+        if self.is_held or not self.exit_code:
+            return f"{self.process} on {self.machine} stopped"
+        how = "was killed" if self.exit_code == KILLED else f"exited with code {self.exit_code}"
+        return f"{self.process} on {self.machine} {how}"
 
 
 @dataclass(frozen=True, slots=True)

@@ -79,7 +79,7 @@ class Machine:
         "changed_files",
         "binaries",
         "invocations",
-        "crashed",
+        "stopped",
         "waiting",
     )
 
@@ -104,7 +104,7 @@ class Machine:
         self.changed_files: dict[str, None] = {}  # paths whose changes are not reported yet
         self.binaries: dict[str, Binary] = {}
         self.invocations: dict[str, Invocation] = {}  # of the running binaries
-        self.crashed: dict[str, bool] = {}  # programs that a fault keeps from being restarted
+        self.stopped: dict[str, bool] = {}  # programs that a fault keeps from being restarted
         self.waiting: dict[str, tuple[Component, Callback, object]] = {}  # see `when_released`
 
     def component(self, name: str, kind: type[C]) -> C:
@@ -133,7 +133,7 @@ class Machine:
         for component in self.components.values():
             component.die()
         self.components.clear()
-        self.invocations, self.crashed, self.waiting = {}, {}, {}
+        self.invocations, self.stopped, self.waiting = {}, {}, {}
         self.disk = self.disk.lose_power()
         self.world.state_changed(self.name, MachineWentDown(self.name))
 
@@ -147,15 +147,15 @@ class Machine:
         self.off.pop(process, None)
         self.start(process)
 
-    def kill(self, process: str) -> None:
+    def stop(self, process: str) -> None:
         """End the process (SIGKILL), and keep its supervisor from restarting it until `start` is called."""
         if process in self.components:
-            self.crashed[process] = True
+            self.stopped[process] = True
             self.exit(process, KILLED)
 
     def start(self, process: str) -> None:
-        """Undo `kill`: start the program, or let its supervisor start it."""
-        self.crashed.pop(process, None)
+        """Undo `stop`: start the program, or let its supervisor start it."""
+        self.stopped.pop(process, None)
         if not self.power or process in self.components:
             return
         if process not in self.binaries:
@@ -167,7 +167,7 @@ class Machine:
 
     def is_held(self, process: str) -> bool:
         """Whether a fault keeps the program from being restarted."""
-        return process in self.off or process in self.crashed
+        return process in self.off or process in self.stopped
 
     def when_released(self, process: str, owner: Component, then: Callback, argument: object = None) -> None:
         """Call `then(argument)` in `owner` when a user asks for the program to be started again."""
@@ -180,7 +180,7 @@ class Machine:
     def execute(self, process: str, invocation: Invocation) -> None:
         """Start a binary. Raises StartError, after the supervisor has got its message."""
         world = self.world
-        self.crashed.pop(process, None)
+        self.stopped.pop(process, None)
         try:
             settings = self.configure(process, invocation)
         except StartError as error:
@@ -239,7 +239,9 @@ class Machine:
             return
         address = component.address
         component.die()
-        self.world.state_changed(address, ProcessStopped(self.name, process, exit_code))
+        self.world.state_changed(
+            address, ProcessStopped(self.name, process, exit_code, self.is_held(process))
+        )
         for peer, via in component.connections.items():
             self.world.post(address, peer, ConnectionClosed(address), self.world.because, via)
         self.world.close_connections_through(address)
@@ -264,9 +266,13 @@ class Machine:
             self.invocations[process].supervisor.write(text)
 
     def health_changed(self, process: str) -> None:
-        """Let the probes of a process run again. They rest while their result cannot change."""
-        if process in self.invocations:
-            self.invocations[process].supervisor.health_changed()
+        """Let the probes of a process and of its peers run again. They rest while their result cannot
+        change."""
+        component = self.components[process]
+        for address in (component.address, *component.connections):
+            peer = self.world.process(address)
+            if peer and (invocation := peer.machine.invocations.get(peer.name)):
+                invocation.supervisor.health_changed()
 
     def freeze(self, process: str) -> None:
         """Pause the process (SIGSTOP). Messages and timers queue up."""
@@ -283,6 +289,7 @@ class Machine:
             return
         component.alive = RUNNING
         self.world.state_changed(component.address, ProcessThawed(self.name, process))
+        self.health_changed(process)
         backlog, component.backlog = component.backlog, []
         for function, argument, because in backlog:
             self.world.enter(0, component, function, argument, because)

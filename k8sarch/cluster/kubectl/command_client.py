@@ -29,7 +29,7 @@ class CommandClient(Client):
     def __init__(self, verb: Verb, endpoint: Endpoint, identity: Options, timeout: Duration) -> None:
         self.verb = verb
         self.client = verb.kubectl.client
-        self.target = endpoint
+        self.config = endpoint
         self.error = ""  # why its server cannot be used
         self.user = endpoint.certificate.common_name if endpoint.certificate else ""
         self.identity = identity
@@ -54,11 +54,11 @@ class CommandClient(Client):
         options, logged = {**writing, **(options or {}), **self.identity}, None
         if self.verb.verbosity >= LOGS_REQUESTS:
             request = Request(0, verb, resource, namespace, name, subresource, body, options)
-            logged = LoggedRequest(request, self.verb.kubectl.now, self.target.url)
+            logged = LoggedRequest(request, self.verb.kubectl.now, self.config.url)
         if self.error:
             self.verb.kubectl.after(0, self.fail_call, (then or self.ignore_reply, argument, logged))
             return
-        self.client.sign_in(self.target)
+        self.client.sign_in(self.config)
         self.client.call(
             verb,
             resource,
@@ -88,7 +88,7 @@ class CommandClient(Client):
 
     def open_watch(self, informer: Watcher, options: Options | None, *rest: Any, **named: Any) -> None:
         """Start a watch."""
-        self.client.sign_in(self.target)
+        self.client.sign_in(self.config)
         self.client.open_watch(informer, {**(options or {}), **self.identity}, *rest, **named)
 
     def close_watch(self, informer: Watcher) -> None:

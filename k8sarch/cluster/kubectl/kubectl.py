@@ -13,7 +13,7 @@ from hashlib import blake2b
 from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import rank
 from ..client.client import Client
-from ..client.dialing import distrust, resolve
+from ..client.dialing import DIAL, distrust, resolve
 from ..client.kubeconfig import Kubeconfig
 from ..installation.pki import HOME_CONFIG
 from ..kernel.clock import seconds
@@ -29,7 +29,6 @@ from .output import joined
 from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
 from .raw_request import Raw
-from .refusals import NO_ANSWER_TO_DIAL
 from .remote_lines import leaves_machines_unchanged, unwrap
 from .script import SCRIPTS_MAX, Script, Shell
 from .tools.kubectl import Run
@@ -142,7 +141,7 @@ class Kubectl(Component):
             for text in arguments.notices:
                 verb.notice(text)
             if isinstance(own := getattr(verb, "client", None), CommandClient):
-                own.error = self.connect(run.host.machine if run else self.machine, own.target)
+                own.error = self.connect(run.host.machine if run else self.machine, own.config)
             self.running.append(verb)
             self.after(DIAL_TIMEOUT, self.dial_timed_out, verb.number, ())
             try:
@@ -164,7 +163,8 @@ class Kubectl(Component):
     def dial_timed_out(self, number: int) -> None:
         """Fail all waiting requests if a command has no connection after the dial time-out."""
         if self.client.server is None and any(verb.number == number for verb in self.running):
-            self.client.fail_calls(NO_ANSWER_TO_DIAL)
+            assert self.client.endpoint is not None
+            self.client.fail_calls(f"{DIAL} {self.client.endpoint.server}: i/o timeout")
 
     def ended(self, verb: Verb, text: str, exit_code: int) -> None:
         """Record the output of a finished command. After the last one, close the connection."""

@@ -80,7 +80,7 @@ class MachineHost(Host):
         is_local = host in LOCALHOSTS
         if is_local and (forwarded := self.ask_local_port(request)):
             return forwarded
-        if host == BALANCER.partition("/")[0]:
+        if host == BALANCER.partition("/")[0] and host in world.machines:
             return self.ask_balancer(request)._replace(address=host)
         if (host, port) == (API_ADDRESS, HTTPS_PORT):
             server = next_server(world, self.containers.address)
@@ -130,6 +130,8 @@ class MachineHost(Host):
 
     def ask_component(self, component: Component, request: HttpRequest) -> HttpResponse:
         path = request.path.partition("?")[0]
+        if not component.is_listening:
+            return HttpResponse(error=REFUSED)
         if component.alive == FROZEN:
             return NO_ANSWER
         if isinstance(component, APIServer):
@@ -146,6 +148,9 @@ class MachineHost(Host):
             if not component.state.leader:
                 return HttpResponse(503, '{"health":"false","reason":"RAFT NO LEADER"}\n')
             return HttpResponse(200, '{"health":"true","reason":""}')
+        if path in HEALTH_PATHS and (failed := component.failed_checks(path)):
+            status = 503 if isinstance(component, EtcdMember) else 500
+            return HttpResponse(status, f"[-]{failed[0]} failed: reason withheld\n")
         if path in HEALTH_PATHS:
             return HttpResponse(200, "ok")
         return HttpResponse(404, "404 page not found\n")

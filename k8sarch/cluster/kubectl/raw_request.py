@@ -11,7 +11,7 @@ from ..apiserver import routes
 from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import VERSION, discovered, served_version
 from ..apiserver.flow_control.reports import REPORTS
-from ..apiserver.health import HEALTH, health_text
+from ..apiserver.health import HEALTH
 from ..apiserver.proxied import PROXY_PATH
 from ..client.client import Reply
 from .local_port import reply_from
@@ -35,11 +35,11 @@ class RawRequest:
     def send(self, method: str, target: str, text: str = "", media: str = "application/json") -> None:
         """Send it. `text`: its body. Raises StatusError."""
         content, user = None, self.verb.client.user
-        path, _, query = target.partition("?")
+        path = target.partition("?")[0]
         through = PROXY_PATH.fullmatch(target)
         if method == "GET":
-            self.known = self.found_by_discovery(path, query)
-        is_served = path.startswith(("/api/", "/apis/")) or path in REPORTS
+            self.known = self.found_by_discovery(path)
+        is_served = path.startswith(("/api/", "/apis/")) or path in (*HEALTH, *REPORTS)
         is_plain = self.known is not None or (method == "GET" and not is_served)
         if is_plain:  # send another request, to find out whether a server answers, and allows the path
             method, target = "GET", "/api/v1/namespaces/default"
@@ -60,10 +60,8 @@ class RawRequest:
             raise BadRequest("only kubectl get -w and kubectl logs -f follow something in this terminal")
         self.verb.client.send(request, self.answered, None, self.verb.because, REQUEST_TIMEOUT)
 
-    def found_by_discovery(self, path: str, query: str) -> Any:
+    def found_by_discovery(self, path: str) -> Any:
         """Return what a server says about itself at a path, or None."""
-        if path in HEALTH:
-            return health_text(path, query)
         if path == "/":
             return {"paths": list(ROOT)}
         try:
@@ -107,7 +105,13 @@ class Raw(Verb):
             self.fail(f"Error from server ({error.reason}): {error.message}")
 
     def answered(self, reply: Reply, body: Any, _: object) -> None:
-        if not reply.ok:
+        if not reply.ok and isinstance(body, str):
+            text = orjson.dumps(body.strip()).decode()
+            self.fail(
+                f"Error from server (InternalError): an error on the server ({text}) "
+                "has prevented the request from succeeding"
+            )
+        elif not reply.ok:
             self.print_refusal(reply)
         elif isinstance(body, dict):
             is_proxied = "response" in body and "kind" not in body

@@ -8,14 +8,11 @@ from ..client import dialing
 from ..client.client import Reply
 from ..kernel.tls import UNTRUSTED
 
-SERVER = "load-balancer:6443"
-NO_ANSWER_TO_DIAL = "nobody answered"
 REFUSED = "The connection to the server {} was refused - did you specify the right host or port?"
 UNABLE = "Unable to connect to the server: "
 CONNECTION_LOST = "http2: client connection lost"
 TROUBLES = {  # error of the client's connection → what kubectl prints
-    NO_ANSWER_TO_DIAL: f"{UNABLE}dial tcp {SERVER}: i/o timeout",
-    "the load balancer refuses connections": REFUSED.format(SERVER),
+    dialing.NO_HANDSHAKE: f"{UNABLE}{dialing.NO_HANDSHAKE}",
     "it did not answer a ping for 15 s": f"{UNABLE}{CONNECTION_LOST}",
 }
 NOT_ANSWERED = f"{UNABLE}net/http: request canceled (Client.Timeout exceeded while awaiting headers)"

@@ -131,6 +131,12 @@ class ProbeFailed(Fact):
     container: str
     probe: str
     why: str
+    failures: int = 1  # in a row
+    threshold: int = 3
+
+    @property
+    def ends_container(self) -> bool:
+        return self.probe != "readiness" and self.failures == self.threshold
 
     def describe(self) -> str:
         return (

@@ -560,7 +560,7 @@ class PodWorkers:
             return
         machine = kubelet.machine
         program = component_in(machine, image_named(container.spec["image"]), config)
-        if program in machine.off or (program in machine.crashed and container.attempt >= 0):
+        if program in machine.off or (program in machine.stopped and container.attempt >= 0):
             container.crash_back_off = BackOff()  # so that it starts as soon as the fault ends
             machine.when_released(program, kubelet, self.resume, (worker, container))
             return

@@ -118,9 +118,9 @@ class Prober:
             self.plan(worker, container, probe)
             return
         if not message.is_ok:
-            failed = ProbeFailed(
-                kubelet.machine.name, worker.key, worker.uid, container.name, probe.kind, message.output
-            )
+            where = kubelet.machine.name, worker.key, worker.uid, container.name
+            failures = probe.row + 1 if probe.last is False else 1
+            failed = ProbeFailed(*where, probe.kind, message.output, failures, probe.failure_threshold)
             because = (kubelet.record(failed),)
             text = f"{probe.kind.capitalize()} probe failed: {message.output}"
             container.probe_failure = text

@@ -46,7 +46,7 @@ SCHEDULER: Table = {
     ),
     CandidacyBegan: (ATTEMPTING,),
     LeadershipAcquired: {True: (ACQUIRED,)},
-    LeadershipLost: (NOT_RENEWED, 'E server.go:319 "Leaderelection lost"', ATTEMPTING),
+    LeadershipLost: (NOT_RENEWED, 'E server.go:319 "Leaderelection lost"'),
     RequestFailed: CANDIDATE,
     BindingFailed: (
         r'E schedule_one.go:1079 "Error scheduling pod; retrying" '
@@ -67,7 +67,7 @@ CONTROLLER_MANAGER: Table = {
     ),
     CandidacyBegan: (ATTEMPTING,),
     LeadershipAcquired: {True: (ACQUIRED,)},
-    LeadershipLost: (NOT_RENEWED, 'E controllermanager.go:343 "leaderelection lost"', ATTEMPTING),
+    LeadershipLost: (NOT_RENEWED, 'E controllermanager.go:343 "leaderelection lost"'),
     RequestFailed: CANDIDATE
     | {
         "create events": (),

@@ -29,7 +29,6 @@ METHODS = {"create": "Post", "update": "Put", "patch": "Patch", "delete": "Delet
 REFUSED = "dial tcp {}: connect: connection refused"
 GO_ERRORS = {  # by the reason that Client gives
     "no API server is reachable": "EOF",
-    "the load balancer refuses connections": REFUSED,
     "it refuses connections": REFUSED,
     "it was closed": "unexpected EOF",
     "it does not answer": "dial tcp {}: i/o timeout",

@@ -11,7 +11,7 @@ from ..etcd.facts import VoteGranted, machine_of
 from ..etcd.member import EtcdMember
 from ..etcd.messages import PreVoteReply, PreVoteRequest, VoteReply, VoteRequest
 from ..etcd.plan import LISTEN, Record, Save, Send
-from ..faults.kill_process import KillProcess
+from ..faults.stop_process import StopProcess
 from ..kernel.clock import ms
 from ..kernel.component import RUNNING
 from ..kernel.journal import Causes, merge
@@ -100,8 +100,8 @@ class EtcdRole(Role):
         for each in self.members():
             each.intercept = None
         for name, machine in self.world.machines.items():
-            if "etcd" in machine.crashed:
-                KillProcess(name, "etcd").end(self.world)
+            if "etcd" in machine.stopped:
+                StopProcess(name, "etcd").end(self.world)
 
     def intercept(self, member: EtcdMember, message: object, sender: str) -> bool:
         """Keep a message or a time-out for the learner. Returns whether the member must leave it alone."""

@@ -1,8 +1,7 @@
 """Containers whose program is a component of the cluster, such as the scheduler or kube-proxy.
 
 Simplified: the image of a component does its work only in a pod with `hostNetwork`, and that of a control
-plane component only on a control plane machine. Elsewhere it runs, and does nothing. A component passes
-the probes of the kubelet as long as its process runs, so an API server without etcd is not restarted.
+plane component only on a control plane machine. Elsewhere it runs, and does nothing.
 """
 
 from __future__ import annotations
@@ -12,7 +11,8 @@ from typing import TYPE_CHECKING
 
 from ..kernel.binary import Invocation, LogEntry, StartError
 from ..kernel.clock import ms
-from ..kernel.component import FROZEN
+from ..kernel.component import FROZEN, Component
+from ..kernel.journal import Causes
 from ..kernel.machine import Machine
 from .container_config import ContainerConfig
 from .image import Image
@@ -59,8 +59,12 @@ class Shim:
             process.shim, process.ports, process.is_serving = self, invocation.ports, True
 
     @property
+    def component(self) -> Component:
+        return self.containers.machine.components[self.name]
+
+    @property
     def is_frozen(self) -> bool:
-        return self.containers.machine.components[self.name].alive == FROZEN
+        return self.component.alive == FROZEN
 
     def terminate(self, why: str) -> None:
         """Send SIGTERM."""
@@ -71,15 +75,31 @@ class Shim:
         """Return why an HTTP or TCP probe fails, or ""."""
         address = f"{probe.host or ip}:{probe.port}"
         request = f'Get "{probe.protocol}://{address}{probe.path}": ' if probe.path else ""
-        if probe.port not in self.process.ports:
+        if probe.port not in self.process.ports or not self.component.is_listening:
             return f"{request}dial tcp {address}: connect: connection refused"
-        if probe.path and self.is_frozen:
+        if not probe.path:
+            return ""
+        if self.is_frozen:
             return f"{request}{TOO_SLOW}"
-        if probe.path and (status := self.containers.machine.invocations[self.name].probe_status) != 200:
-            return f"HTTP probe failed with statuscode: {status}"
-        if probe.path and probe.path.partition("?")[0] not in HEALTH_PATHS:
-            return "HTTP probe failed with statuscode: 404"
-        return ""
+        status = self.status_at(probe.path.partition("?")[0])
+        return "" if status == 200 else f"HTTP probe failed with statuscode: {status}"
+
+    def status_at(self, path: str) -> int:
+        """Return the HTTP status of a request without credentials."""
+        status = self.containers.machine.invocations[self.name].probe_status
+        if status != 200:
+            return status
+        if path not in HEALTH_PATHS:
+            return 404
+        if not self.component.failed_checks(path):
+            return 200
+        return 503 if self.name == "etcd" else 500
+
+    def failure_causes(self) -> Causes:
+        """Return why a probe fails."""
+        if self.is_frozen:
+            return self.containers.changed_since(0, self.component.address)
+        return self.component.health_causes() or (self.process.change,)
 
     def write(self, text: str) -> None:
         self.process.log.write(self.containers.now, text)

@@ -670,11 +670,12 @@ class Containers(Component):
         is_steady = True
         if sandbox and process and process.shim and not probe.command:
             output = process.shim.check(probe, sandbox.ip)
-            is_ok = is_steady = not output
-            if output and process.shim.is_frozen:
-                result = ProbeResult(probe.uid, probe.container, probe.probe, False, output, False)
-                frozen = self.changed_since(0, f"{self.machine.name}/{process.shim.name}")
-                self.after(probe.timeout, self.time_out_probe, (process, result), frozen)
+            is_ok = not output
+            if output:
+                is_late = process.shim.is_frozen
+                result = ProbeResult(probe.uid, probe.container, probe.probe, False, output, not is_late)
+                causes = process.shim.failure_causes()
+                self.after(probe.timeout if is_late else 0, self.fail_probe, (process, result), causes)
                 return
         elif sandbox and process and process.state == RUNNING and answers_by_path(process, probe):
             is_ok, output = check(self.programs, sandbox, process, probe)
@@ -688,7 +689,7 @@ class Containers(Component):
             (process.change,) if process else (),
         )
 
-    def time_out_probe(self, entry: tuple[Process, ProbeResult]) -> None:
+    def fail_probe(self, entry: tuple[Process, ProbeResult]) -> None:
         process, result = entry
         if process.state == RUNNING:
             self.send(process.prober, result)

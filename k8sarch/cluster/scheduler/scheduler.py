@@ -18,7 +18,7 @@ from ..api.errors import shortened
 from ..api.pod_state import is_finished
 from ..api.times import timestamp
 from ..api.volumes import claim_names
-from ..client.client import BALANCER, Client, Reply
+from ..client.client import Client, Reply
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
 from ..client.leader_election import ElectionSettings, LeaderElection
@@ -72,12 +72,10 @@ class AssumedPod(NamedTuple):
 class Scheduler(Component):
     """One scheduler process. Only the holder of the Lease schedules pods."""
 
-    def __init__(
-        self, machine: Machine, name: str, balancer: str = BALANCER, election: ElectionSettings | None = None
-    ) -> None:
+    def __init__(self, machine: Machine, name: str, election: ElectionSettings | None = None) -> None:
         super().__init__(machine, name)
-        self.client = Client(self, "system:kube-scheduler", balancer)
-        self.election = LeaderElection(self.client, LEASE, self.begin, self.end, election)
+        self.client = Client(self, "system:kube-scheduler")
+        self.election = LeaderElection(self.client, LEASE, self.begin, election)
         self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.rng)
         self.retry_on = {plugin.name: plugin.retry_on for plugin in self.framework.filters}
         self.events = EventRecorder(self.client, NAME, instance=f"{NAME}-{machine.name}")
@@ -93,8 +91,6 @@ class Scheduler(Component):
         self.gated: dict[str, bool] = {}  # pods that enter the queue when their ResourceClaims exist
         self.is_busy = False  # whether a scheduling cycle is planned or running
         self.is_manual = False  # a learner chooses the nodes; see roles/
-        # Counts the terms as leader. Replies that belong to an earlier term are ignored.
-        self.term = 0
         self.elected_by: tuple[int, ...] = ()  # the change that made this process the leader
 
     def start(self) -> None:
@@ -109,13 +105,16 @@ class Scheduler(Component):
         taken = self.client.takes(message, sender)
         assert taken, f"{self.address} cannot be sent {message!r}"
 
+    def failed_checks(self, path: str) -> tuple[str, ...]:
+        """A scheduler is ready when it has read the cluster, which a real standby does, too."""
+        has_read = self.election.leads or self.election.record is not None
+        return () if has_read or path != "/readyz" else ("sched-handler-sync",)
+
     # Leading
 
     def begin(self) -> None:
-        """Start to lead: create the informers and an empty queue."""
-        self.term += 1
+        """Start to lead: create the informers."""
         self.elected_by = self.world.because
-        self.snapshot, self.queue, self.is_busy = Snapshot(), SchedulingQueue(), False
         handlers = {"nodes": self.node_changed, "pods": self.pod_changed}
         for resource in WATCHED:
             self.informers[resource] = Informer(
@@ -147,15 +146,6 @@ class Scheduler(Component):
         """Start to watch the namespaces when the first pod selects them by their labels."""
         if pod.terms is not None and pod.terms.need_namespaces and "namespaces" not in self.informers:
             self.informers["namespaces"] = Informer(self.client, "namespaces", then_synced=self.synced)
-
-    def end(self) -> None:
-        """Stop to lead: drop the informers and all state."""
-        self.nominated, self.refused, self.gated = {}, {}, {}
-        for informer in self.informers.values():
-            informer.stop()
-        self.informers, self.waiting = {}, {}
-        self.snapshot, self.queue = Snapshot(), SchedulingQueue()
-        self.disarm("scheduler: flush")
 
     def synced(self, informer: Informer) -> None:
         """Called when an informer has its first complete list. Scheduling starts with the last of them."""
@@ -312,12 +302,10 @@ class Scheduler(Component):
         """Start the next scheduling cycle, unless one is planned or nothing is queued."""
         if not self.is_busy and not self.is_manual and self.queue.states and self.is_ready():
             self.is_busy = True
-            self.after(CYCLE_TIME, self.schedule_one, self.term, ())
+            self.after(CYCLE_TIME, self.schedule_one, None, ())
 
-    def schedule_one(self, term: int) -> None:
+    def schedule_one(self, _: None) -> None:
         """Schedule the next pod of the queue."""
-        if term != self.term or not self.election.leads:
-            return
         self.is_busy = False
         queued = self.queue.pop() if self.is_ready() else None
         if queued is None:
@@ -344,7 +332,7 @@ class Scheduler(Component):
 
     def assume(self, pod: PodInfo, queued: QueuedPod, choice: Choice, claims: list[Document]) -> None:
         """Count the pod on its node, and bind it when its claims are bound."""
-        # A pod that is older than this term was waiting for a leader, so the election is a cause as well.
+        # A pod that is older than the election was waiting for a leader, so that is a cause as well.
         waited = self.elected_by if self.elected_by > queued.because[:1] else ()
         because = self.record(
             PodScheduledTo(
@@ -376,30 +364,28 @@ class Scheduler(Component):
                 document["metadata"].get("namespace"),
                 changes,
                 then=self.claim_answered,
-                argument=(self.term, decided),
+                argument=decided,
                 because=decided.because,
             )
         self.arm(
             f"volumes: {decided.pod.key}",
             VOLUMES_TIMEOUT,
             self.volumes_overdue,
-            (self.term, decided),
+            decided,
             decided.because,
             f"Then it stops waiting for the volumes of {decided.pod.key}.",
         )
 
-    def claim_answered(self, reply: Reply, argument: tuple[int, AssumedPod]) -> None:
+    def claim_answered(self, reply: Reply, decided: AssumedPod) -> None:
         """Handle the reply to a decision about a claim."""
-        term, decided = argument
-        if term == self.term and not reply.ok and self.waiting.pop(decided.pod.key, None) is not None:
+        if not reply.ok and self.waiting.pop(decided.pod.key, None) is not None:
             self.disarm(f"volumes: {decided.pod.key}")
             self.volumes.forget(decided.pod)
             self.binding_failed(decided, reply.message or reply.reason)
 
-    def volumes_overdue(self, argument: tuple[int, AssumedPod]) -> None:
+    def volumes_overdue(self, decided: AssumedPod) -> None:
         """Give up on a pod whose claims were not bound in time."""
-        term, decided = argument
-        if term == self.term and self.waiting.pop(decided.pod.key, None) is not None:
+        if self.waiting.pop(decided.pod.key, None) is not None:
             self.volumes.forget(decided.pod)
             self.binding_failed(decided, "binding volumes: context deadline exceeded")
 
@@ -429,16 +415,13 @@ class Scheduler(Component):
             name,
             "binding",
             then=self.binding_answered,
-            argument=(self.term, decided),
+            argument=decided,
             because=decided.because,
         )
 
-    def binding_answered(self, reply: Reply, argument: tuple[int, AssumedPod]) -> None:
+    def binding_answered(self, reply: Reply, decided: AssumedPod) -> None:
         """Handle the reply to a binding."""
-        term, decided = argument
         pod, _, node, because = decided
-        if term != self.term or not self.election.leads:
-            return
         if reply.ok:
             self.events.record(
                 with_kind(pod.document),
@@ -470,15 +453,14 @@ class Scheduler(Component):
             f"back-off: {pod.key}",
             delay,
             self.recover,
-            (self.term, pod.key),
+            pod.key,
             (number,),
             f"Then it tries again to place {pod.key}.",
         )
 
-    def recover(self, argument: tuple[int, str]) -> None:
+    def recover(self, key: str) -> None:
         """End the back-off after a failed binding."""
-        term, key = argument
-        if term == self.term and self.queue.recover(key):
+        if self.queue.recover(key):
             self.start_cycle()
 
     def reserve_nominated(self, pod: PodInfo) -> list[str]:

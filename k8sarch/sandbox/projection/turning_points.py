@@ -52,6 +52,7 @@ from k8sarch.cluster import (
     OverloadBegan,
     OverloadEnded,
     PodUnschedulable,
+    ProbeFailed,
     ProcessFailed,
     ProcessStarted,
     ProcessStopped,
@@ -67,7 +68,7 @@ from k8sarch.cluster import (
     seconds,
     typed_in,
 )
-from k8sarch.explain import STATIC_PODS, without_header
+from k8sarch.explain import STATIC_PODS, component_of, without_header
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
@@ -486,11 +487,18 @@ class TurningPoints:
     def _process_stopped(self, fact: ProcessStopped) -> Found | None:
         key = f"{fact.machine}/{fact.process}"
         why = self.tables["components"].get(key, {}).get("why")
-        if not why or why == "failed":
+        if why == "failed":
             return None
-        self.broken[key] = why
-        words = {"gone": "stops: its manifest is gone", "stopped": "is stopped"}.get(why)
+        self.broken[key] = why or "crashed"
+        words = {"gone": "stops: its manifest is gone", "stopped": "is stopped"}.get(why or "")
         return self._of_process("process_stopped", fact.machine, fact.process, words) if words else None
+
+    def _probe_failed(self, fact: ProbeFailed) -> Found | None:
+        machine, _, process = component_of(fact.pod).partition("/")
+        if not fact.ends_container or not process:
+            return None
+        words = f"has failed {fact.failures} probes: its kubelet ends it"
+        return self._of_process("process_unhealthy", machine, process, words)
 
     def _process_failed(self, fact: ProcessFailed) -> Found | None:
         key, error = f"{fact.machine}/{fact.process}", without_header(fact.message)
@@ -500,9 +508,12 @@ class TurningPoints:
         return self._of_process("process_failed", fact.machine, fact.process, "exits with an error")
 
     def _process_started(self, fact: ProcessStarted) -> Found | None:
-        if self.broken.pop(f"{fact.machine}/{fact.process}", None) is None:
+        why = self.broken.pop(f"{fact.machine}/{fact.process}", None)
+        if why is None:
             return None
-        return self._of_process("process_started", fact.machine, fact.process, "starts")
+        supervisor = "systemd" if fact.process in ("kubelet", "runtime") else "its kubelet"
+        words = f"is restarted by {supervisor}" if why in ("crashed", "exited", "unhealthy") else "starts"
+        return self._of_process("process_started", fact.machine, fact.process, words)
 
     def _manifest_rejected(self, fact: ManifestRejected) -> Found | None:
         message = f"The kubelet on {fact.node} rejects {fact.path.rpartition('/')[2]}: it is invalid."
@@ -538,7 +549,7 @@ class TurningPoints:
 
     def _lease_lost(self, fact: LeadershipLost) -> Found:
         machine, _, program = fact.leader.partition("/")
-        message = f"The {program} on {machine} cannot renew its Lease and stops acting."
+        message = f"The {program} on {machine} cannot renew its Lease, and exits."
         return Found("lease_lost", f"components/{fact.leader}", message, program)
 
     def _backend_down(self, fact: BackendDown) -> Found:
@@ -617,6 +628,7 @@ FINDERS: dict[str, Finder] = {
     "EvictionCancelled": TurningPoints._eviction_cancelled,
     "FileChanged": TurningPoints._file_changed,
     "ManifestRejected": TurningPoints._manifest_rejected,
+    "ProbeFailed": TurningPoints._probe_failed,
     "ProcessFailed": TurningPoints._process_failed,
     "ProcessStarted": TurningPoints._process_started,
     "ProcessStopped": TurningPoints._process_stopped,
@@ -650,6 +662,7 @@ USUAL = frozenset(
         "errors_over",
         "image_pull_failed",
         "leader_elected",
+        "lease_lost",
         "lease_taken",
         "manifest_rejected",
         "memory_short",
@@ -661,6 +674,7 @@ USUAL = frozenset(
         "process_failed",
         "process_started",
         "process_stopped",
+        "process_unhealthy",
         "request_failed",
         "shop_complete",
     }
@@ -691,7 +705,6 @@ EVENTS = USUAL | {
     "file_changed",
     "job_finished",
     "leader_lost",
-    "lease_lost",
     "name_looked_up",
     "namespace_removed",
     "node_registered",

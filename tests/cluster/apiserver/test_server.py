@@ -517,7 +517,7 @@ def test_without_a_majority_writes_fail_and_old_lists_are_served():
 def test_a_server_that_starts_again_knows_everything_again():
     context = Context(control_planes=3).open_shop()
     context.ask("create", "pods", "shop", body=pod())
-    context.world.machine("cp-1").kill("api-server")
+    context.world.machine("cp-1").stop("api-server")
     context.run(seconds(1))
     context.world.machine("cp-1").start("api-server")
     context.run(seconds(1))
@@ -537,7 +537,7 @@ def test_each_revision_is_recorded_once_whatever_server_sees_it():
         if number == 5:
             for name in ("cp-1", "cp-2", "cp-3"):
                 context.run(ms(3))
-                context.world.machine(name).kill("api-server")
+                context.world.machine(name).stop("api-server")
             context.run(seconds(1))
             for name in ("cp-1", "cp-2", "cp-3"):
                 context.world.machine(name).start("api-server")
@@ -598,7 +598,7 @@ def test_a_server_follows_on_after_its_etcd_came_back():
     context = Context(control_planes=3).open_shop()
     watch = context.send("watch", "configmaps", "shop", resourceVersion="0")
     context.run(ms(50))
-    context.world.machine("cp-1").kill("etcd")
+    context.world.machine("cp-1").stop("etcd")
     context.run(seconds(2))
     code, body = context.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
     assert code == 500 and "connection refused" in body["message"]

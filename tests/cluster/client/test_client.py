@@ -19,7 +19,7 @@ def server_of(context):
 def test_a_killed_server_is_replaced_by_another_at_once():
     context = cluster(control_planes=3, workers=1)
     first = server_of(context)
-    context.world.machine(first).kill("api-server")
+    context.world.machine(first).stop("api-server")
     context.run(1)
     assert server_of(context) != first
     context.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "later"}})
@@ -59,7 +59,7 @@ def test_calls_to_a_frozen_server_time_out_until_the_ping_ends_the_connection():
 
 def test_a_call_without_a_server_is_answered_all_the_same():
     context = cluster(control_planes=1, workers=1)
-    context.world.machine("cp-1").kill("api-server")
+    context.world.machine("cp-1").stop("api-server")
     context.run(1)
     reply = context.ask("list", "nodes")
     assert (reply.ok, reply.reason) == (False, "ServiceUnavailable")
@@ -92,7 +92,7 @@ def test_an_informer_misses_nothing_while_its_server_changes():
     context = cluster(control_planes=3, workers=3)
     context.create(deployment(replicas=3))
     context.run(20)
-    context.world.machine(server_of(context)).kill("api-server")
+    context.world.machine(server_of(context)).stop("api-server")
     assert (
         context.ask("patch", "deployments", "web", "shop", {"spec": {"replicas": 5}}).reason
         == "ServiceUnavailable"
@@ -114,7 +114,7 @@ def test_an_informer_knows_the_change_behind_each_object():
     assert context.world.journal.find(number).fact.name == "later"
 
     operator = context.operator
-    context.world.machine("workstation").kill("operator")
+    context.world.machine("workstation").stop("operator")
     context.world.machine("workstation").start("operator")
     context.run(2)
     assert context.operator is not operator

@@ -109,7 +109,7 @@ def test_each_machine_follows_its_own_rules():
 def test_rules_and_containers_outlive_every_process_but_not_the_power():
     world = shop()
     for process in ("runtime", "kubelet"):
-        world.machine("worker-2").kill(process)
+        world.machine("worker-2").stop(process)
 
     (answer,) = ask_at(world, "worker-1")
     assert answer.failure is None

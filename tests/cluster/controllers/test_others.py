@@ -72,7 +72,7 @@ def test_another_controller_manager_takes_over_when_the_leader_dies():
     context.run(20)
     first = context.leader("controller-manager")
     died = context.world.now
-    context.world.machine(first).kill("controller-manager")
+    context.world.machine(first).stop("controller-manager")
     context.run(25)
 
     second = context.leader("controller-manager")

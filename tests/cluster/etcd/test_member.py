@@ -331,7 +331,7 @@ def test_a_killed_process_keeps_what_it_wrote_and_its_client_hears_of_it():
     clients[0].put("/a", 1)
     world.run(world.now + ms(100))
     machine = world.machine("cp-1")
-    machine.kill("etcd")
+    machine.stop("etcd")
     machine.start("etcd")
     world.run(world.now + seconds(1))
 
@@ -384,7 +384,7 @@ def test_an_alarm_and_a_smaller_file_survive_a_restart():
     world.run(world.now + ms(100))
     client.send(client.etcd, Defragment(72))
     world.run(world.now + ms(100))
-    here.machine.kill("etcd")
+    here.machine.stop("etcd")
     here.machine.start("etcd")
     world.run(world.now + seconds(1))
 
@@ -546,7 +546,7 @@ def fault(world, rng):
         case 5:
             machine.freeze("etcd")
         case 6:
-            machine.kill("etcd")
+            machine.stop("etcd")
         case 7:
             machine.slow_cable(ms(rng.below(300)))
 

@@ -16,7 +16,7 @@ EXCHANGE = ms(2)  # a heartbeat and its answer
 FAULTS = {
     "power": Machine.power_off,
     "cable": Machine.cut_cable,
-    "kill": lambda machine: machine.kill("etcd"),
+    "kill": lambda machine: machine.stop("etcd"),
     "freeze": lambda machine: machine.freeze("etcd"),
     "slow": lambda machine: machine.slow_cable(ms(700)),
 }

@@ -212,7 +212,7 @@ def test_a_process_that_ends_clears_its_parts_with_slots():
     world, left, _ = two_machines()
     left.helper = helper = Helper()
     helper.owner = left
-    world.machine("left").kill("talker")
+    world.machine("left").stop("talker")
 
     assert not hasattr(helper, "owner")
 
@@ -231,7 +231,7 @@ def test_nobody_hears_of_a_power_cut():
 def test_a_killed_process_closes_its_connections_and_refuses_messages():
     world, left, _ = two_machines()
     left.open_connection("right/talker")
-    world.machine("right").kill("talker")
+    world.machine("right").stop("talker")
     left.send("right/talker", "hello")
     world.run(seconds(1))
 
@@ -296,7 +296,7 @@ def test_what_was_written_survives_the_death_of_the_process():
     world, left, _ = two_machines()
     left.send("right/talker", "kept")
     world.run(ms(1))
-    world.machine("right").kill("talker")
+    world.machine("right").stop("talker")
     world.machine("right").start("talker")
 
     assert world.process("right/talker").found == ["kept"]
@@ -307,7 +307,7 @@ def test_a_sync_finishes_after_the_death_of_its_process():
     file = right.file("log")
     file.write("kept")
     right.save()
-    world.machine("right").kill("talker")
+    world.machine("right").stop("talker")
     world.run(SYNC_LATENCY)
 
     assert (file.synced, file.written) == (["kept"], [])

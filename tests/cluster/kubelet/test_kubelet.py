@@ -219,7 +219,7 @@ def test_a_pod_that_does_not_fit_is_rejected():
 
 
 def test_a_restarted_kubelet_adopts_what_runs_and_says_nothing_new(small):
-    small.machine().kill("kubelet")
+    small.machine().stop("kubelet")
     small.run(30)
     small.machine().start("kubelet")
     small.run(15)
@@ -237,7 +237,7 @@ def test_a_restarted_kubelet_adopts_what_runs_and_says_nothing_new(small):
 
 
 def test_a_restarted_kubelet_stops_what_the_api_forgot(small):
-    small.machine().kill("kubelet")
+    small.machine().stop("kubelet")
     small.delete("two", grace=0)
     small.run(10)
     small.machine().start("kubelet")
@@ -262,7 +262,7 @@ def test_after_a_power_cut_containers_are_started_again_and_counted(small):
 
 
 def test_containers_run_on_without_a_runtime_and_the_node_is_called_not_ready_after_thirty_seconds(small):
-    small.machine().kill("runtime")
+    small.machine().stop("runtime")
     small.run(20)
     assert small.condition("nodes", "worker-1", "Ready")["status"] == "True"
     small.run(25)
@@ -328,7 +328,7 @@ def test_when_the_api_comes_back_the_status_is_written(small):
 def test_a_world_with_kubelets_pickles_and_goes_on_alike(small):
     twin = pickle.loads(pickle.dumps(small))
     for each in (small, twin):
-        each.machine().kill("runtime")
+        each.machine().stop("runtime")
         each.run(50)
         each.machine().start("runtime")
         each.delete("one")

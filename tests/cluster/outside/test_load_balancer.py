@@ -26,7 +26,7 @@ def test_connections_go_round():
 
 def test_a_refusing_server_is_passed_over_before_any_check():
     context = Context(control_planes=3)
-    context.world.machine("cp-2").kill("api-server")
+    context.world.machine("cp-2").stop("api-server")
 
     assert {connected(context) for _ in range(6)} == {"cp-1/api-server", "cp-3/api-server"}
 

@@ -72,7 +72,7 @@ def test_a_frozen_kube_proxy_makes_only_its_own_nodes_clients_fail(small):
 
 def test_a_killed_kube_proxy_leaves_its_rules_and_a_new_one_sets_them_right(small):
     before = rules(small, "worker-1")
-    small.machine("worker-1").kill("kube-proxy")
+    small.machine("worker-1").stop("kube-proxy")
     small.call("delete", "services", "db", "shop")
     small.run(5)
     assert rules(small, "worker-1") == before and "shop/db" in small.world.process("worker-1/dataplane").rules
@@ -84,7 +84,7 @@ def test_a_killed_kube_proxy_leaves_its_rules_and_a_new_one_sets_them_right(smal
 
 def test_a_killed_runtime_and_kubelet_cost_no_request(small):
     for process in ("runtime", "kubelet"):
-        small.machine("worker-1").kill(process)
+        small.machine("worker-1").stop(process)
     small.run(30)
 
     assert small.facts("RequestFailed") == []

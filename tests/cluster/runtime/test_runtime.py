@@ -142,7 +142,7 @@ def test_one_that_needs_longer_than_its_grace_period_is_killed():
 def test_containers_run_and_answer_while_the_runtime_is_dead_and_are_found_again():
     world, kubelet = started()
     machine = world.machine("worker-1")
-    machine.kill("runtime")
+    machine.stop("runtime")
     kubelet.send("worker-1/containers", Probe("u1", "main", "readiness", port=80))
     world.run(world.now + seconds(1))
     assert received_by(kubelet, ProbeResult)[0].is_ok

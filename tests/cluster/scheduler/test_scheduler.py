@@ -80,7 +80,7 @@ def test_a_full_cluster_schedules_when_somebody_leaves():
 def test_a_new_leader_schedules_what_the_old_one_left():
     context = cluster(control_planes=3, workers=2)
     for machine in ("cp-1", "cp-2", "cp-3"):
-        context.world.machine(machine).kill("scheduler")
+        context.world.machine(machine).stop("scheduler")
     context.create(deployment(replicas=2))
     context.run(30)
     assert all(not pod["spec"].get("nodeName") for pod in context.pods())

@@ -6,16 +6,15 @@ Source: `kubeadm init --dry-run` of v1.34.3.
 from functools import partial
 
 from ...installation import kubeadm_objects, manifests
-from ...installation.configuration import KUBERNETES, MANIFESTS, PKI, dump_yaml
+from ...installation.configuration import MANIFESTS, PKI, dump_yaml
 from ...installation.downloads import PLUGIN_ADVICE
-from ...installation.pki import ADMIN_CONF, KUBELET_CONF
+from ...installation.pki import ADMIN_CONF, KUBELET_CONF, SUPER_ADMIN_CONF
 from ...kernel.tls import PEM_MAX, read_file
 from . import credentials, preflight, steps
 from .run import KubeadmError, Phases, Run, Step, Steps
 from .settings import configure
 from .tokens import join_command, new_token, token_secret
 
-SUPER_ADMIN_CONF = f"{KUBERNETES}/super-admin.conf"
 COPY_KUBECONFIG = f"""\
 you need to run the following as a regular user:
 

@@ -134,8 +134,13 @@ def start_kubelet(run: Run) -> Steps:
     assert run.endpoint is not None
     run.write({AUTHORITY: "".join(each.pem for each in run.endpoint.authorities or ())})
     user, token = "tls-bootstrap-token-user", {"token": run.endpoint.token}
-    run.write({BOOTSTRAP_CONF: pki.kubeconfig_text(run.files.content, run.endpoint.url, user, token)})
-    yield from (steps.start_kubelet, steps.wait_for_kubelet)
+    server = pki.local_server_url(run.node) if run.has("control-plane") else run.endpoint.url
+    run.write({BOOTSTRAP_CONF: pki.kubeconfig_text(run.files.content, server, user, token)})
+    yield steps.start_kubelet
+
+
+def wait_for_bootstrap(run: Run) -> Steps:
+    yield steps.wait_for_kubelet
     yield "[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap"
     yield wait_for_certificate
 
@@ -195,6 +200,7 @@ PHASES: Phases = {
     ),
     "kubelet-start": start_kubelet,
     "etcd-join": for_control_plane(AS_ADMIN, join_etcd),
+    "kubelet-wait-bootstrap": wait_for_bootstrap,
     "control-plane-join/mark-control-plane": for_control_plane(AS_ADMIN, steps.mark_control_plane),
     "wait-control-plane": for_control_plane(steps.wait_for_control_plane),
 }

@@ -62,7 +62,6 @@ UNDRAWN = frozenset(
         "NameLookedUp",
         "NodeReadinessReported",
         "PlanMade",
-        "ProbeFailed",
         "Relisted",
         "RequestTimedOut",
         "RoutineRefused",

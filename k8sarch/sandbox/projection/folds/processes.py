@@ -5,6 +5,7 @@ A component that does not run has a `why`, unless it has crashed, is switched of
     stopped   it was asked to end            gone      its manifest was moved or deleted
     starting  it is about to start           invalid   its manifest is not a valid pod
     failed    it exits with an `error`       image     its image cannot be pulled
+    exited    it has given up by itself      unhealthy it has failed its probes
 """
 
 from __future__ import annotations
@@ -12,12 +13,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import (
+    KILLED,
     Change,
     FileChanged,
     ImagePullFailed,
     ManifestRejected,
     PodAccepted,
     PodKilled,
+    ProbeFailed,
     ProcessFailed,
     ProcessFrozen,
     ProcessStarted,
@@ -80,7 +83,7 @@ def _process_started(projection: Projection, change: Change, fact: ProcessStarte
     if row["word"] if row else not projection.scope.omits_process(key):  # a first start is no event
         projection.add_event(change, "event", f"components/{key}")
     if row is not None:
-        # If the lease of a thawed leader has expired, it will notice soon.
+        # A thawed leader acts until it exits, even if its lease has expired.
         word = "leads" if row["leads"] and fact.process != "etcd" else STARTING_WORDS[fact.process]
         projection.set("components", key, running=True, frozen=False, word=word, change=change.number)
         _set_why(projection, key, "")
@@ -93,8 +96,9 @@ def _process_stopped(projection: Projection, change: Change, fact: ProcessStoppe
         word = "off" if fact.process in projection.tables["switches"] else "stopped"
         fields = {"running": False, "frozen": False, "leads": False}
         projection.set("components", key, **fields, word=word, change=change.number)
-        if not (fact.exit_code or word == "off" or row.get("why")):
-            _set_why(projection, key, "stopped")
+        is_stopped = fact.is_held or not fact.exit_code
+        if word != "off" and not row.get("why") and (is_stopped or fact.exit_code != KILLED):
+            _set_why(projection, key, "stopped" if is_stopped else "exited")
     projection.add_event(change, "event", f"components/{key}", warning=True)
     update_writable(projection, change)
 
@@ -113,6 +117,15 @@ def _process_failed(projection: Projection, change: Change, fact: ProcessFailed)
     row = _row_in_trouble(projection, fact.machine, fact.process)
     if row is None or _set_why(projection, key, "failed", without_header(fact.message)):
         projection.add_event(change, "event", f"components/{key}", warning=True)
+
+
+def _probe_failed(projection: Projection, change: Change, fact: ProbeFailed) -> None:
+    """List the first and the last of the failures that end a component."""
+    key = component_of(fact.pod)
+    if key and fact.probe != "readiness" and fact.failures in (1, fact.threshold):
+        projection.add_event(change, "event", f"components/{key}", warning=True)
+    if fact.ends_container:
+        _set_why(projection, key, "unhealthy")
 
 
 def _file_changed(projection: Projection, change: Change, fact: FileChanged) -> None:
@@ -158,6 +171,7 @@ FOLDS: dict[str, Fold] = {
     "ManifestRejected": _manifest_rejected,
     "PodAccepted": _pod_accepted,
     "PodKilled": _pod_killed,
+    "ProbeFailed": _probe_failed,
     "ProcessFailed": _process_failed,
     "ProcessFrozen": _process_frozen,
     "ProcessStarted": _process_started,

@@ -21,11 +21,11 @@ const SIGNS = [
   [/isolat|cable|cut|partition/, (machine) => !machine.cable],
   [/slow/, (machine) => machine.slow],
 ];
-/** @type {[RegExp, (process: any) => boolean][]} */
-const PROCESS_SIGNS = [
-  [/freeze|frozen|stop/, (process) => process.frozen],
-  [/kill|crash/, (process) => !process.running],
-];
+/** @type {Record<string, (process: any) => boolean>} A crash is missing, because nobody has to end it. */
+const PROCESS_SIGNS = {
+  freeze: (process) => process.frozen,
+  kill_process: (process) => !process.running,
+};
 
 /**
  * The faults that apply to a machine, as {label, preview, act, heals}.
@@ -53,12 +53,9 @@ function linesFor(projection, faults, name) {
     if (!machine.power) return [];
     return processes
       .flatMap(([, row]) =>
-        linesOf(
-          fault,
-          name,
-          row.program,
-          PROCESS_SIGNS.find(([pattern]) => pattern.test(fault.name))?.[1](row) ?? false,
-        ),
+        fault.name in PROCESS_SIGNS
+          ? linesOf(fault, name, row.program, PROCESS_SIGNS[fault.name](row))
+          : [menuLine(fault, name, row.program, false)],
       )
       .filter((line) => line.heals || projection.tables.components[`${name}/${line.program}`].running);
   });

@@ -23,6 +23,8 @@ const REASONS = {
   gone: [t('stopped: its file is gone'), t('its file is gone'), t('no file')],
   invalid: [t('stopped: its file is invalid'), t('invalid file'), t('invalid')],
   image: [t('cannot pull its image'), t('no image')],
+  exited: [t('exited: restart follows'), t('exited')],
+  unhealthy: [t('ended: its probes failed'), t('unhealthy')],
   failed: [t('crash loop'), t('fails')],
 };
 
@@ -34,7 +36,7 @@ export function absenceOf(projection, row) {
   if (row.why === 'failed')
     return { words: [t('crash loop: {error}', row), ...REASONS.failed], tone: 'fail' };
   if (row.why) return { words: REASONS[row.why], tone: row.why === 'starting' ? 'wait' : 'fail' };
-  if (row.word) return { words: [t('crashed')], tone: 'fail' };
+  if (row.word) return { words: [t('crashed: restart follows'), t('crashed')], tone: 'fail' };
   const isExpected = row.program === 'kube-proxy' && rowOf(projection, 'nodes', row.machine);
   return { words: [isExpected ? t('not started') : t('not installed')], tone: 'plain' };
 }

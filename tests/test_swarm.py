@@ -66,6 +66,7 @@ RARE = (
     "CableCut",
     "LinkSlowed",
     "MachineWentDown",
+    "availability checked",
 )
 RARE_WITH_WORKLOADS = (
     "cronjob acted",

@@ -26,7 +26,9 @@ from tests.differential.resources import path_of
 
 Handler = Callable[[str, Document], None]  # takes ADDED, MODIFIED or DELETED, and the object
 KUBECTL_TIMEOUT = 150  # seconds
-OF_KUBEADM = re.compile(r"kubeadm.*|kubelet-config|cluster-info|kube-proxy|kindnet|(system:)?coredns")
+OF_KUBEADM = re.compile(
+    r"kubeadm(?!:cluster-admins).*|kubelet-config|cluster-info|kube-proxy|kindnet|(system:)?coredns"
+)
 NO_END = ("kubectl did not end", 1)
 
 

@@ -20,6 +20,7 @@ from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.sandbox.limits import GC_THRESHOLDS
+from tests.support.invariants.availability import SETTLED_WITHIN
 from tests.support.invariants.cluster import Invariants
 from tests.support.workloads import WorkloadGenerator
 
@@ -32,6 +33,7 @@ STEP_LEAST, STEP_MOST = ms(200), seconds(45)
 # The percentage of storms whose faults are rare enough for a node's grace period and tolerations to end.
 PATIENT = 70
 PATIENT_MOST = seconds(240)
+LASTING = 25  # the percentage of first faults that stay alone until the promise of availability is due
 WITHOUT_KUBELETS = 25  # the percentage of storms with impairments in which all kubelets stop for a while
 EVICTION_WITHIN = seconds(400)  # of silence, of taints, of tolerations
 PROCESSES = {
@@ -89,6 +91,7 @@ class Storm:
         self.deployments: list[str] = []  # Deployments that come and go
         self.count = 0
         self.planned: list[str] = []  # what comes next, without a draw
+        self.waits: list[int] = []  # the next pauses, without a draw
         self.is_long = False  # whether now nothing is done for long
         self.step_most = PATIENT_MOST if rng.below(100) < PATIENT else STEP_MOST
         self.share_of_control_plane = rng.pick((0, 50, 60, 80))
@@ -96,6 +99,8 @@ class Storm:
     def pause(self) -> int:
         """How long until the next command."""
         rng = self.rng
+        if self.waits:
+            return self.waits.pop(0)
         if self.planned:
             return STEP_LEAST
         if self.is_long:
@@ -110,6 +115,9 @@ class Storm:
             return self.planned.pop(0)
         if not self.count:
             return self.create_deployment()
+        if not self.active_faults and rng.below(100) < LASTING:
+            self.planned, self.waits = [self.create_deployment()], [SETTLED_WITHIN + seconds(10), minutes(1)]
+            return "fault " + self.fault()
         self.is_long = not self.active_faults and rng.below(100) < 6
         if self.is_long:
             return f"fault {rng.pick(('power_off', 'isolate'))} machine={rng.pick(self.workers)}"
@@ -140,11 +148,12 @@ class Storm:
                 "isolate",
                 "kill_process",
                 "kill_process",
+                "crash_process",
                 "freeze",
                 "slow_link",
             )
         )
-        if name in ("kill_process", "freeze"):
+        if name in ("kill_process", "crash_process", "freeze"):
             process = rng.pick(PROCESSES["control-plane" if machine.startswith("cp-") else "worker"])
             return f"{name} machine={machine} process={process}"
         return f"{name} machine={machine}"
@@ -238,6 +247,7 @@ def run(
         for fault in generator.active_faults:
             player.give("heal " + fault)
         player.recover(recovery, workloads.completion())
+    result.ledger["availability checked"] = player.invariants.known.availability.checks
     result.digest = cluster.digest
     return result
 

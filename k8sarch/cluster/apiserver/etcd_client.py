@@ -1,6 +1,6 @@
 """Chooses the member of etcd that an API server uses, from those in --etcd-servers.
 
-A new server exits if it cannot connect to any of them within 20 s.
+A new server exits if it cannot connect to any of them within 20 s, or cannot read from it for a minute.
 
 Source: apiserver `pkg/storage/storagebackend/factory/etcd3.go` (dialTimeout, keepaliveTime).
 
@@ -22,10 +22,17 @@ if TYPE_CHECKING:
     from .server import APIServer
 
 DIAL_TIMEOUT = seconds(20)
+START_TIMEOUT = seconds(60)  # of the hook that repairs the addresses of Services
 KEEPALIVE_PERIOD = seconds(30)
 LOG_PERIOD = seconds(10)
 NO_STORAGE = "Error creating leases: error creating storage factory: "
-FATAL = f"{NO_STORAGE}context deadline exceeded"
+# The last lines of a server that gives up, with their places in the source
+NOT_CONNECTED = "instance.go:232", f"{NO_STORAGE}context deadline exceeded"
+NOT_STARTED = (
+    "hooks.go:204",
+    'PostStartHook "start-service-ip-repair-controllers" failed: '
+    "unable to perform initial IP and Port allocation check",
+)
 
 
 class EtcdEndpoint(NamedTuple):
@@ -60,6 +67,8 @@ class EtcdClient(Part):
             self.fail(errors)
             return False
         server.etcd = self.endpoints[errors.index("")].address
+        if self.deadline is not None:
+            server.after(START_TIMEOUT, self.check_start, None, ())
         self.error, self.deadline = "", None
         if server.etcd.partition("/")[0] != server.machine.name:
             self.keep_alive()
@@ -95,17 +104,24 @@ class EtcdClient(Part):
                 )
                 self.log("W", "logging.go:55", message)
         if self.deadline is not None and server.now >= self.deadline:
-            server.after(0, self.give_up, None, self.causes())
+            server.after(0, self.give_up, NOT_CONNECTED, self.causes())
 
     def causes(self) -> tuple[int, ...]:
         """Why there is no connection: what happened to etcd, or how this server was started."""
         changed = self.server.changed_since(0, *(each.address for each in self.endpoints))
         return merge(changed, self.started_by if self.deadline is not None else ())
 
-    def give_up(self, _: None) -> None:
+    def check_start(self, _: None) -> None:
+        server = self.server
+        if not server.has_started:
+            server.world.because = server.health_causes()
+            self.give_up(NOT_STARTED)
+
+    def give_up(self, line: tuple[str, str]) -> None:
         machine, name = self.server.machine, self.server.name
-        self.log("F", "instance.go:232", FATAL)
-        machine.record_failure(name, FATAL)
+        source, message = line
+        self.log("F", source, message)
+        machine.record_failure(name, message)
         machine.exit(name, 255)
 
     def log(self, level: str, source: str, message: str) -> None:

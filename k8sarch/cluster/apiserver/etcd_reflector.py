@@ -138,7 +138,7 @@ class EtcdReflector(Part):
     def watch_started(self, message: WatchCreated) -> None:
         """The watch has started. The next read shows whether etcd answers."""
         self.is_following = True
-        self.server.machine.health_changed(self.server.name)
+        self.server.etcd_connected()
         self.do_housekeeping(None)
         self.server.restoration.start()
 

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from ..api.document import Document
 from ..api.resource import Resource
+from ..etcd.messages import Range, Txn
 from ..kernel.clock import Instant
 from ..kernel.journal import Causes
 from .authentication import User
@@ -23,6 +24,7 @@ class Operation:
         "because",
         "asked",
         "key",
+        "question",
         "step",
         "when_fresh",
         "is_fresh",
@@ -47,6 +49,7 @@ class Operation:
         self.because = because
         self.asked = asked
         self.key = ""
+        self.question: Range | Txn  # its last request to etcd
         self.step: Callable[..., None]  # called with etcd's answer; set when etcd is asked
         self.when_fresh: Callable[..., None]  # of a read: called when the cache has caught up with etcd
         self.is_fresh = False  # whether `current` is known to be the newest version

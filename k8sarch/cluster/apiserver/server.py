@@ -7,7 +7,8 @@ based on an outdated cached object is repeated with the newer one (GuaranteedUpd
 only if it specified a version.
 Source: apiserver `pkg/server/config.go` (DefaultBuildHandlerChain), `pkg/endpoints/handlers`,
 `pkg/storage/etcd3/store.go`, `pkg/storage/cacher`.
-Simplified: there is no audit, and only etcd's own limit compacts the history.
+Simplified: there is no audit, and only etcd's own limit compacts the history. After SIGTERM an API server
+ends at once; a real one stops listening, and keeps its watches for up to a minute.
 """
 
 from collections.abc import Callable
@@ -22,14 +23,12 @@ from ..api.sizes import charge_document, size_of
 from ..etcd.member import EtcdMember
 from ..etcd.messages import (
     COMPACTED,
-    CancelWatch,
     KeyValue,
     Range,
     RangeReply,
     Refused,
     Txn,
     TxnReply,
-    Watch,
     WatchCancelled,
     WatchCreated,
     WatchResponse,
@@ -93,9 +92,10 @@ THEN_REFILL = "Then it reads everything from its etcd member again."
 THEN_OVERDUE = "Then the request that waits longest is answered: timed out."
 WRITES = ("create", "update", "patch", "delete", "deletecollection")
 ROUTINE_REASONS, ROUTINE_RESOURCES = ("Conflict", "AlreadyExists"), ("leases", "events")
-UNREACHABLE = (
-    'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: '
-    'dial tcp 127.0.0.1:2379: connect: connection refused"'
+WRITE_TIMEOUT = seconds(34)  # requestTimeoutUpperBound in pkg/endpoints/handlers
+WRITE_TOO_LATE = "request did not complete within requested timeout - context deadline exceeded"
+READ_TOO_LATE = (
+    "the server was unable to return a response in the time allotted, but may still be processing the request"
 )
 
 
@@ -121,6 +121,8 @@ class APIServer(Component):
         "overload",
         "handlers",
         "pending",
+        "unsent",
+        "handshakes",
         "last_id",
         "etcd_trouble",
     )
@@ -168,6 +170,8 @@ class APIServer(Component):
             "deletecollection": self.writes.delete_collection,
         }
         self.pending: dict[int, Operation] = {}  # number of a request to etcd → its operation, oldest first
+        self.unsent: list[int] = []  # those of the requests that wait for a connection to etcd
+        self.handshakes: dict[str, None] = {}  # the clients that wait until this server has started
         # distinguishes our requests from those of earlier processes at this address
         self.last_id = machine.starts << 24
         self.etcd_trouble: Causes = ()  # causes of etcd's last missing answer
@@ -215,8 +219,8 @@ class APIServer(Component):
                 self.kubelets.answered(message, sender)
             case Ping():
                 self.answer(sender, Pong(message.id), ())
-            case OpenConnection() | ReadyCheck() if not self.is_listening:
-                self.send(sender, ConnectionRefused(self.address, message), self.health_causes())
+            case OpenConnection() if not self.has_started:
+                self.handshakes[sender] = None
             case OpenConnection():
                 self.send(sender, ConnectionOpened(self.address), ())
             case ReadyCheck():
@@ -408,21 +412,30 @@ class APIServer(Component):
     # Asking etcd
 
     def ask(self, operation: Operation, message: Range | Txn, step: Callable[..., None]) -> None:
-        """Send a request to etcd. `step(operation, answer)` handles the answer. Raises StoreError if no
-        connection is possible."""
-        if self.etcd_client.error:
-            operation.because = self.world.because = merge(self.etcd_client.causes(), operation.because)
-            raise StoreError(self.etcd_client.error)
-        operation.step = step
+        """Send a request to etcd, as soon as there is a connection. `step(operation, answer)` handles the
+        answer."""
+        operation.question, operation.step = message, step
         self.pending[message.id] = operation
-        if "requests" not in self.armed:
-            self.arm(
-                "requests",
-                operation.asked + REQUEST_TIMEOUT - self.world.now,
-                self.requests_overdue,
-                then=THEN_OVERDUE,
-            )
-        self.world.post(self.address, self.etcd, message, operation.because, None)
+        self.watch_deadline(deadline_of(operation))
+        if self.etcd_client.error:
+            self.unsent.append(message.id)
+        else:
+            self.world.post(self.address, self.etcd, message, operation.because, None)
+
+    def watch_deadline(self, deadline: Instant) -> None:
+        timer = self.armed.get("requests")
+        if timer is None or deadline < timer.due:
+            self.arm("requests", max(deadline - self.now, 0), self.requests_overdue, then=THEN_OVERDUE)
+
+    def etcd_connected(self) -> None:
+        """Send the requests that have waited for etcd, and accept the clients that have."""
+        unsent, self.unsent = self.unsent, []
+        for operation in filter(None, map(self.pending.get, unsent)):
+            self.send(self.etcd, operation.question, operation.because)
+        handshakes, self.handshakes = self.handshakes, {}
+        for client in handshakes:
+            self.send(client, ConnectionOpened(self.address), ())
+        self.machine.health_changed(self.name)
 
     def next_id(self) -> int:
         """The number of the next request to etcd."""
@@ -447,22 +460,16 @@ class APIServer(Component):
             self.fail(operation, error, trouble)
 
     def requests_overdue(self, _: None) -> None:
-        """Fail the operations that have waited for etcd for a minute. `pending` is in order of arrival."""
-        now = self.world.now
+        """Fail the operations that have waited too long for etcd."""
         for number, operation in list(self.pending.items()):
-            if operation.asked + REQUEST_TIMEOUT > now:
-                self.arm(
-                    "requests",
-                    operation.asked + REQUEST_TIMEOUT - now,
-                    self.requests_overdue,
-                    then=THEN_OVERDUE,
+            if deadline_of(operation) <= self.now:
+                error = (
+                    Timeout(WRITE_TOO_LATE) if operation.request.verb in WRITES else read_timeout(operation)
                 )
-                return
-            self.failed(
-                number,
-                Timeout("request did not complete within requested timeout - context deadline exceeded"),
-                self.silence(0, of=self.machine.name),
-            )
+                self.failed(number, error, self.health_causes() or self.silence(0, of=self.machine.name))
+        self.unsent = [number for number in self.unsent if number in self.pending]
+        if self.pending:
+            self.watch_deadline(min(map(deadline_of, self.pending.values())))
 
     # Connections
 
@@ -485,10 +492,9 @@ class APIServer(Component):
         if peer == self.etcd:
             self.etcd_trouble = (self.record(StoreLost(self.address)),)
             self.reflector.lose_etcd()
-            pending, self.pending = self.pending, {}
-            for operation in pending.values():
-                if operation.kind is not Resource:
-                    self.fail(operation, StoreError("etcdserver: server stopped"), self.etcd_trouble)
+            for number, operation in list(self.pending.items()):
+                if number not in self.unsent:
+                    self.repeat_or_fail(number, operation)
             self.refill_later()
             return
         self.cache.forget(peer)
@@ -499,21 +505,32 @@ class APIServer(Component):
             if operation.client == peer:
                 operation.client = ""
 
+    def repeat_or_fail(self, number: int, operation: Operation) -> None:
+        """etcd has ended without an answer. A write may have happened, so only a read can be repeated."""
+        if isinstance(operation.question, Range) and operation.kind is not Resource:
+            self.unsent.append(number)
+        else:
+            self.failed(number, StoreError("etcdserver: server stopped"), self.etcd_trouble)
+
     def refused_by_etcd(self, refusal: ConnectionRefused) -> None:
         """Nothing listens at the address of etcd or of a client."""
         if refusal.to != self.etcd:
             self.closed(refusal.to)
-        elif isinstance(refusal.message, Watch):
-            self.refill_later()
-        elif not isinstance(refusal.message, CancelWatch):
-            self.failed(refusal.message.id, StoreError(UNREACHABLE), self.silence(0, of=self.etcd))
+            return
+        if isinstance(refusal.message, Range | Txn) and self.cache.is_filled:
+            self.unsent.append(refusal.message.id)
+        self.refill_later()
 
     # Health
 
     @property
-    def is_listening(self) -> bool:
-        """A server opens its port when it has read its objects from etcd. Those of a new cluster count as
-        running for a long time."""
+    def is_serving(self) -> bool:
+        """A server answers when it has read its objects from etcd. Those of a new cluster count as running
+        for a long time."""
+        return super().is_serving and self.has_started
+
+    @property
+    def has_started(self) -> bool:
         return bool(self.cache.revision) or self.now < self.world.prepared_until
 
     def failed_checks(self, path: str) -> tuple[str, ...]:
@@ -526,7 +543,7 @@ class APIServer(Component):
     def health_causes(self) -> Causes:
         member = self.world.process(self.etcd)
         if member is not None and member.alive == RUNNING:
-            return member.health_causes() if self.is_following else self.etcd_client.causes()
+            return self.etcd_client.causes() if self.etcd_client.error else member.health_causes()
         return self.changed_since(0, self.etcd, self.etcd.partition("/")[0])
 
     def check_ready(self, check: ReadyCheck, balancer: str) -> None:
@@ -544,6 +561,19 @@ class APIServer(Component):
             code, text = 200, report(self.flow_control, path)
         because = self.world.because if code == 200 else merge(self.health_causes(), self.world.because)
         self.answer(client, Response(request.id, code, {"text": text}), because)
+
+
+def deadline_of(operation: Operation) -> Instant:
+    return operation.asked + (WRITE_TIMEOUT if operation.request.verb in WRITES else REQUEST_TIMEOUT)
+
+
+def read_timeout(operation: Operation) -> StatusError:
+    """Return the error as kubectl prints it."""
+    request = operation.request
+    subject = " ".join(filter(None, (request.resource, request.name)))
+    error = Timeout("")
+    error.message = f"{READ_TOO_LATE} (get {subject})"
+    return error
 
 
 def error_of(refusal: Refused) -> StatusError:

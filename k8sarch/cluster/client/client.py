@@ -35,7 +35,7 @@ from ..apiserver.messages import (
 )
 from ..apiserver.server import APIServer
 from ..kernel.clock import Duration, Instant, ms, seconds
-from ..kernel.component import FROZEN, Component, ConnectionClosed, ConnectionRefused, Part
+from ..kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
 from ..kernel.impairments import SILENCING, SKEWS
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
@@ -218,11 +218,11 @@ class Client(Part):
             component.send(address, OpenConnection(self.given_up))
 
     def waits_for_handshake(self, address: str) -> bool:
-        """If the process at `address` is frozen, wait for it to resume, and return True."""
+        """If the process at `address` is frozen or still starting, wait for it, and return True."""
         component, world = self.component, self.component.world
         via = None if address == self.via else self.via
         process = world.process(address)
-        if process is None or process.alive != FROZEN or not world.reaches(component.address, address, via):
+        if process is None or process.is_serving or not world.reaches(component.address, address, via):
             return False
         then = "Then its TLS handshake times out."
         component.arm("client: dial", HANDSHAKE_TIMEOUT, self.dial_failed, NO_HANDSHAKE, then=then)

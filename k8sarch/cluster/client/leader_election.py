@@ -18,6 +18,7 @@ Simplified: a lease is released with one write; upstream reads it first and retr
 """
 
 from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple, Protocol
 
 from ..api.document import Document
@@ -79,6 +80,7 @@ class LeaderElection(Part):
         "settings",
         "identity",
         "on_started",
+        "releases",
         "leads",
         "record",
         "record_changed",
@@ -94,7 +96,10 @@ class LeaderElection(Part):
         lease: str,
         on_started: Callable[[], None],
         settings: ElectionSettings | None = None,
+        releases: bool = False,
     ) -> None:
+        """`releases`: ReleaseOnCancel."""
+        self.releases = releases
         self.client = client
         self.lease = lease
         self.settings = settings or ElectionSettings()
@@ -273,14 +278,23 @@ class LeaderElection(Part):
         self.record_change = reply.because[0] if reply.because else 0
 
     def give_up(self, _: None) -> None:
-        """The lease was not renewed in time: exit, which ends all work of the leader."""
+        """The lease was not renewed in time. A process that releases its lease reads it first, which can
+        take until the request times out."""
+        client = self.client
+        if self.releases and client.server is not None:
+            client.get("leases", self.lease, NAMESPACE, self.exit, None, (), self.settings.request_timeout)
+        else:
+            self.exit(None, None)
+
+    def exit(self, reply: Reply | None, _: None) -> None:
+        """End the process, and with it all work of the leader."""
         component = self.client.component
         why = f"it could not renew the lease for {self.settings.renew_deadline // seconds(1)} s"
         lost = LeadershipLost(self.lease, component.address, why)
         number = component.record(lost, self.why_unrenewed())
         component.world.details[f"lost {self.lease} {component.address}"] = (number,)
-        component.world.because = (number,)
-        component.machine.exit(component.name, LOST_EXIT_CODE)
+        # The client may still be handling other replies.
+        component.after(0, partial(component.machine.exit, component.name), LOST_EXIT_CODE, (number,))
 
     def why_silent(self, lease: Document) -> tuple[int, ...]:
         """Why the holder stopped renewing: its last renewal, and the change that ended it. That can be its

@@ -485,6 +485,8 @@ class EtcdMember(Component):
             case _:
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
+    health_paths = ("/health", "/livez", "/readyz")
+
     def failed_checks(self, path: str) -> tuple[str, ...]:
         """/livez needs only the member's own store. Source: etcd `server/etcdserver/api/etcdhttp`."""
         return () if self.state.leader or path == "/livez" else ("linearizable_read",)

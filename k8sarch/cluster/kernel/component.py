@@ -97,6 +97,7 @@ class Component:
     )
 
     parts: tuple[str, ...] = ()  # parts that can be switched off, by name
+    health_paths: tuple[str, ...] = ("/healthz", "/livez", "/readyz")
     logs_as = ""  # the process in whose log its facts appear, if that is another one
 
     def __init__(self, machine: Machine, name: str) -> None:
@@ -121,9 +122,9 @@ class Component:
         immediately."""
 
     @property
-    def is_listening(self) -> bool:
-        """Whether the process has opened its ports."""
-        return True
+    def is_serving(self) -> bool:
+        """Whether the process answers. If not, its machine still accepts connections for it."""
+        return self.alive == RUNNING
 
     def failed_checks(self, path: str) -> tuple[str, ...]:
         """Return the checks that fail at a health endpoint, such as /livez. Call `Machine.health_changed`

@@ -25,7 +25,7 @@ from ..kernel.clock import days
 from ..kernel.component import FROZEN, Component
 from ..kernel.cost import charge
 from ..kernel.machine import Machine
-from ..runtime.components import HEALTH_PATHS
+from ..runtime.components import health_status
 from ..runtime.containers import Containers
 from ..runtime.shell.call import Later, Program
 from ..runtime.shell.commands.network import EMPTY, HttpRequest, HttpResponse
@@ -130,9 +130,7 @@ class MachineHost(Host):
 
     def ask_component(self, component: Component, request: HttpRequest) -> HttpResponse:
         path = request.path.partition("?")[0]
-        if not component.is_listening:
-            return HttpResponse(error=REFUSED)
-        if component.alive == FROZEN:
+        if not component.is_serving:
             return NO_ANSWER
         if isinstance(component, APIServer):
             if not component.is_ready and not (component.cache.is_filled and path in HEALTH):
@@ -148,9 +146,8 @@ class MachineHost(Host):
             if not component.state.leader:
                 return HttpResponse(503, '{"health":"false","reason":"RAFT NO LEADER"}\n')
             return HttpResponse(200, '{"health":"true","reason":""}')
-        if path in HEALTH_PATHS and (failed := component.failed_checks(path)):
-            status = 503 if isinstance(component, EtcdMember) else 500
-            return HttpResponse(status, f"[-]{failed[0]} failed: reason withheld\n")
-        if path in HEALTH_PATHS:
-            return HttpResponse(200, "ok")
-        return HttpResponse(404, "404 page not found\n")
+        status = health_status(component, path)
+        if status == 404:
+            return HttpResponse(404, "404 page not found\n")
+        failed = "".join(f"[-]{check} failed: reason withheld\n" for check in component.failed_checks(path))
+        return HttpResponse(status, failed or "ok")

@@ -133,9 +133,9 @@ class LoadBalancer(Component):
     def is_refused_by(self, backend: Backend) -> bool:
         """Return whether the machine responds but no process listens."""
         world, address = self.world, backend.address
-        server = world.process(address)
-        is_closed = server is None or not server.is_listening or world.has_other_port(address, PORT)
-        return self.reaches(backend) and is_closed
+        return self.reaches(backend) and (
+            world.process(address) is None or world.has_other_port(address, PORT)
+        )
 
     # Checks
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import posixpath
 from typing import TYPE_CHECKING
 
+from ..client.dialing import NO_HANDSHAKE
 from ..kernel.binary import Invocation, LogEntry, StartError
 from ..kernel.clock import ms
 from ..kernel.component import FROZEN, Component
@@ -24,13 +25,21 @@ if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
 
 FAILS_AFTER = ms(50)
-HEALTH_PATHS = ("/health", "/healthz", "/livez", "/readyz")
 
 
 def component_in(machine: Machine, image: Image, config: ContainerConfig) -> str:
     """Return the name of the component that a container runs, or ""."""
     is_own = not config.command or posixpath.basename(config.command[0]) == image.program
     return machine.process_of(image.program) if config.has_host_network and is_own else ""
+
+
+def health_status(component: Component, path: str) -> int:
+    """Return the HTTP status with which a component answers at a path."""
+    if path not in component.health_paths:
+        return 404
+    if not component.failed_checks(path):
+        return 200
+    return 503 if component.name == "etcd" else 500
 
 
 class Shim:
@@ -75,25 +84,18 @@ class Shim:
         """Return why an HTTP or TCP probe fails, or ""."""
         address = f"{probe.host or ip}:{probe.port}"
         request = f'Get "{probe.protocol}://{address}{probe.path}": ' if probe.path else ""
-        if probe.port not in self.process.ports or not self.component.is_listening:
+        if probe.port not in self.process.ports:
             return f"{request}dial tcp {address}: connect: connection refused"
         if not probe.path:
             return ""
         if self.is_frozen:
             return f"{request}{TOO_SLOW}"
-        status = self.status_at(probe.path.partition("?")[0])
-        return "" if status == 200 else f"HTTP probe failed with statuscode: {status}"
-
-    def status_at(self, path: str) -> int:
-        """Return the HTTP status of a request without credentials."""
+        if not self.component.is_serving:
+            return f"{request}{NO_HANDSHAKE}"
         status = self.containers.machine.invocations[self.name].probe_status
-        if status != 200:
-            return status
-        if path not in HEALTH_PATHS:
-            return 404
-        if not self.component.failed_checks(path):
-            return 200
-        return 503 if self.name == "etcd" else 500
+        if status == 200:
+            status = health_status(self.component, probe.path.partition("?")[0])
+        return "" if status == 200 else f"HTTP probe failed with statuscode: {status}"
 
     def failure_causes(self) -> Causes:
         """Return why a probe fails."""

@@ -75,7 +75,7 @@ class Scheduler(Component):
     def __init__(self, machine: Machine, name: str, election: ElectionSettings | None = None) -> None:
         super().__init__(machine, name)
         self.client = Client(self, "system:kube-scheduler")
-        self.election = LeaderElection(self.client, LEASE, self.begin, election)
+        self.election = LeaderElection(self.client, LEASE, self.begin, election, releases=True)
         self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.rng)
         self.retry_on = {plugin.name: plugin.retry_on for plugin in self.framework.filters}
         self.events = EventRecorder(self.client, NAME, instance=f"{NAME}-{machine.name}")

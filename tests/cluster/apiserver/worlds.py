@@ -1,11 +1,12 @@
 """Small worlds that tests of the API server begin with: machines, a load balancer, and somebody who asks."""
 
 from k8sarch.cluster.api.document import guard_documents
-from k8sarch.cluster.apiserver.first_objects import POLICY
+from k8sarch.cluster.apiserver.first_objects import POLICY, stored
 from k8sarch.cluster.apiserver.messages import Request, Response, WatchEvents
 from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.installation.configuration import ClusterConfiguration
+from k8sarch.cluster.installation.kubeadm_objects import admin_binding
 from k8sarch.cluster.installation.pki import admin_kubeconfig
 from k8sarch.cluster.kernel.clock import ms, seconds
 from k8sarch.cluster.kernel.component import Component
@@ -14,6 +15,7 @@ from k8sarch.cluster.kubectl.kubectl import Kubectl
 from k8sarch.cluster.outside.load_balancer import LoadBalancer
 
 WARM_UP, MOMENT, TERMINAL_MOMENT = seconds(4), ms(50), ms(300)
+ADMIN_BINDING = stored(admin_binding())
 
 
 class Asker(Component):
@@ -37,6 +39,7 @@ class Context:
     def __init__(self, control_planes=1, seed=1, warm_up=WARM_UP, quota=None, content=POLICY):
         self.world = world = World(seed)
         guard_documents(world)
+        content = (*content, ADMIN_BINDING)
         names = [f"cp-{number}" for number in range(1, control_planes + 1)]
         for number, name in enumerate(names):
             machine = world.add_machine(name, "control-plane", "abc"[number % 3])

@@ -17,6 +17,7 @@ from k8sarch.cluster.proxy.kube_proxy import KubeProxy
 from k8sarch.cluster.runtime.containers import Containers
 from k8sarch.cluster.runtime.runtime import Runtime
 from k8sarch.cluster.scheduler.scheduler import Scheduler
+from tests.cluster.apiserver.worlds import ADMIN_BINDING
 
 SEEN = ("nodes", "pods", "replicasets", "deployments", "services", "endpointslices", "namespaces", "events")
 
@@ -113,7 +114,10 @@ def cluster(control_planes: int = 1, workers: int = 3, zones: int = 1, seed: int
     for number, name in enumerate(names):
         machine = world.add_machine(name, "control-plane", "abc"[number % zones])
         machine.programs = {
-            "etcd": (EtcdMember, {"peers": tuple(f"{each}/etcd" for each in names), "content": POLICY}),
+            "etcd": (
+                EtcdMember,
+                {"peers": tuple(f"{each}/etcd" for each in names), "content": (*POLICY, ADMIN_BINDING)},
+            ),
             "api-server": (APIServer, {}),
             "scheduler": (Scheduler, {}),
             "controller-manager": (ControllerManager, {}),

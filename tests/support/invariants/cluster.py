@@ -39,8 +39,8 @@ from k8sarch.cluster.runtime.container_states import RUNNING as PROCESS_RUNS
 from k8sarch.cluster.scheduler.snapshot import requests_of
 from k8sarch.explain.view import ClusterView
 
+from . import availability, rollouts, workloads
 from . import etcd as etcd
-from . import rollouts, workloads
 
 Violations = Iterable[str]
 
@@ -94,6 +94,7 @@ class Known:
         self.dark: dict[str, Instant] = {}  # workers without power or cable → since
         self.workloads = workloads.Workloads()  # what the invariants of workloads remember
         self.rollouts = rollouts.Rollouts()
+        self.availability = availability.Availability()
         # The wire
         self.asked: dict[tuple, tuple[Instant, bool]] = {}
         self.updates: dict[tuple, tuple[str, int]] = {}
@@ -908,8 +909,14 @@ AFTER_CHANGE: tuple[Callable[[Known, Change], Violations], ...] = (
     keeps_objects,
     endpoints_follow,
     dark_nodes_lose_their_traffic,
+    availability.notes_faults,
 )
-AFTER_EVENT: tuple[Callable[[Known], Violations], ...] = (etcd_holds, wire_is_true, copies_are_true)
+AFTER_EVENT: tuple[Callable[[Known], Violations], ...] = (
+    etcd_holds,
+    wire_is_true,
+    copies_are_true,
+    availability.one_fault_harms_no_other_node,
+)
 AT_REST: tuple[Callable[[Known], Violations], ...] = (
     control_plane_is_well,
     nodes_are_ready,

@@ -101,7 +101,8 @@ class ClusterView(StoredObjects):
         members = self.etcd_members()
         if not members:
             return None
-        return max(members, key=lambda member: member.store.revision).store
+        era = self.cluster.world.recorded_era  # a restore of some members leaves two clusters
+        return max(members, key=lambda member: (member.era == era, member.store.revision)).store
 
     def stored(self) -> dict[str, Document]:
         """Map the keys of etcd to documents, from the member that has applied the most."""

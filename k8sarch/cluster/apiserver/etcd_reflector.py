@@ -1,6 +1,10 @@
 """Follows etcd with one watch of all keys.
 
 Each event updates the cache, is recorded in the journal, and continues the requests that wait for it.
+
+After a restore without --bump-revision, a server that keeps running watches from a revision that etcd has not
+reached. It misses all changes up to there, and its cache stays wrong until it is restarted (measured with
+v1.34.3). The journal follows the data from which a server has last filled its cache.
 """
 
 from __future__ import annotations
@@ -19,7 +23,6 @@ from ..etcd.messages import (
     WatchCreated,
     WatchResponse,
 )
-from ..etcd.mvcc import ERA
 from ..kernel.clock import minutes
 from ..kernel.component import Part
 from ..kernel.journal import Causes
@@ -48,13 +51,19 @@ Objects = list[tuple[str, str, Document, Causes]]  # each with the plural of its
 class EtcdReflector(Part):
     """The connection of one API server to the changes in etcd."""
 
-    __slots__ = ("server", "is_following", "filled_by", "is_guarded")
+    __slots__ = ("server", "is_following", "filled_by", "era", "is_guarded")
 
     def __init__(self, server: APIServer) -> None:
         self.server = server
         self.is_following = False  # whether the watch of etcd is active
         self.filled_by: Causes = ()  # the change that recorded the filled cache
+        self.era = 0  # of etcd, when the cache was filled
         self.is_guarded = are_guarded(server.world)
+
+    @property
+    def is_recording(self) -> bool:
+        """Whether the revisions that this server gets belong into the journal."""
+        return self.era == self.server.world.recorded_era
 
     def refill(self, _: None) -> None:
         """Watch etcd from the last known revision, or read everything if there is none."""
@@ -70,6 +79,7 @@ class EtcdReflector(Part):
 
     def objects_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned all objects: fill the cache and start to watch."""
+        world, self.era = self.server.world, answer.era
         objects: Objects = []
         for key_value in answer.key_values:
             place = storage.place_of(key_value.key)
@@ -78,9 +88,9 @@ class EtcdReflector(Part):
                 objects.append(
                     (*place, self.guarded(storage.decoded(key_value)), (number,) if number else ())
                 )
-        world = self.server.world
-        if "data replaced" in world.milestones and world.is_new_milestone("era", answer.revision // ERA):
+        if self.era != world.recorded_era and world.recorded_cache is not None:
             self.record_replacement(answer.revision, objects)
+        world.recorded_era = self.era
         self.fill_cache(answer.revision, objects)
         server = self.server
         because = server.changed_since(0, server.machine.name, server.address, server.etcd)
@@ -105,11 +115,11 @@ class EtcdReflector(Part):
     def record_replacement(self, revision: int, objects: Objects) -> None:
         """etcd has other data than before: record the differences."""
         world = self.server.world
-        world.replaced = []
-        because = (world.milestones["data replaced"],)
+        world.replaced, world.revisions, world.rounds = [], {}, {}
+        because = (self.era or world.milestones["data replaced"],)
         before = {
             (plural, key): cached.document
-            for plural, kept in (world.recorded_cache or self.server.cache).objects.items()
+            for plural, kept in world.recorded_cache.objects.items()
             for key, cached in kept.items()
         }
 
@@ -128,7 +138,7 @@ class EtcdReflector(Part):
             old = before.get((plural, key))
             if old != document:
                 record("updated" if old else "created", plural, key, document, "from the new data of etcd")
-        world.is_new_milestone("revision", revision)
+        world.milestones["revision"] = revision
         world.recorded_cache = self.server.cache
 
     def follow_from(self, revision: int) -> None:
@@ -171,7 +181,7 @@ class EtcdReflector(Part):
         answer the requests that wait for it."""
         server = self.server
         world, cache, revision = server.world, server.cache, message.revision
-        is_new = world.is_new_milestone("revision", revision)
+        is_new = self.is_recording and world.is_new_milestone("revision", revision)
         because = world.because
         number = self.change_of(revision)
         # it is already in the cache and only needs to be recorded
@@ -264,15 +274,15 @@ class EtcdReflector(Part):
 
     def change_of(self, revision: int) -> int:
         """The number of the change that recorded a revision, or 0 when it is no longer kept."""
-        return self.server.world.revisions.get(revision, 0)
+        return self.server.world.revisions.get(revision, 0) if self.is_recording else 0
 
     def watch_ended(self, message: WatchCancelled) -> None:
         """The watch ended. If revisions that we have not seen are compacted, read everything again and end
         all watches of our clients."""
         self.lose_etcd()
         if message.compact_revision:
-            # compacted revisions can no longer be recorded
-            self.server.world.is_new_milestone("revision", message.compact_revision - 1)
+            if self.is_recording:  # compacted revisions can no longer be recorded
+                self.server.world.is_new_milestone("revision", message.compact_revision - 1)
             self.server.cache.is_filled = False
             for watcher in self.server.cache.all_watchers():
                 self.server.watches.end_watch((watcher.client, watcher.id))

@@ -17,7 +17,6 @@ from .data_directory import DATABASE, LOG_FILE, WAL
 from .member import EtcdMember
 from .membership import NO_MACHINE, REMOVED, Identity, Members, MembershipError, id_of, new_identity
 from .messages import KeyValue, Member, Snapshot
-from .mvcc import ERA
 from .plan import Save
 from .urls import parse_url, process_at
 
@@ -67,7 +66,8 @@ class InitialCluster(NamedTuple):
 
 
 def restored_wal(initial: InitialCluster, bump: int) -> str:
-    """Return the file in which etcdutl notes the cluster for which it has restored a snapshot."""
+    """Return the file in which etcdutl notes the cluster for which it has restored a snapshot, and
+    --bump-revision."""
     return "\n".join((*initial, str(bump)))
 
 
@@ -92,7 +92,7 @@ def open_directory(
             if data_directory.count_files(world, label) > 1:
                 data_directory.relabel(machine, files, directory)
         return ""
-    records, bump = data_directory.records_of(world, label or ""), 0
+    records = data_directory.records_of(world, label or "")
     if wal is None:
         members = initial.members(machine)
         identity = joined(machine, members) if state == "existing" else founded(machine, members, content)
@@ -103,8 +103,8 @@ def open_directory(
         *flags, number = wal[:10_000].split("\n")
         if len(flags) != len(InitialCluster._fields) or not number.isdecimal() or len(number) > 15:
             raise MembershipError("failed to read WAL, cannot be repaired: walpb: crc mismatch")
-        records, source = restored(machine, records, InitialCluster(*flags)), "a restored snapshot"
-        bump = int(number)
+        records = restored(machine, records, InitialCluster(*flags), bump=int(number))
+        source = "a restored snapshot"
     elif state == "forced":
         alone = initial._replace(cluster=f"{initial.name}={initial.peer_url}")
         records, source = restored(machine, records, alone), "its data, as the only member of a new cluster"
@@ -117,10 +117,6 @@ def open_directory(
     data_directory.write_directory(files, directory, data_directory.current_label(machine))
     data_directory.relabel(machine, files, directory)
     machine.disk.file(LOG_FILE).replace(records)
-    highest = max(world.milestones.get(each, 0) for each in ("revision", "newest era"))
-    if highest and (wal is not None or state != "existing"):
-        era = (max(highest, bump) // ERA + 1) * ERA
-        world.milestones[f"era of {machine.name}/etcd"] = world.milestones["newest era"] = era
     return source
 
 
@@ -174,8 +170,9 @@ def joined(machine: Machine, members: Members) -> Identity:
     return Identity(known.cluster_id, own, peer.members, known.content, index)
 
 
-def restored(machine: Machine, records: list[Any], initial: InitialCluster) -> list[Any]:
-    """Return the log of a new cluster that has the keys in `records`."""
+def restored(machine: Machine, records: list[Any], initial: InitialCluster, bump: int = 0) -> list[Any]:
+    """Return the log of a new cluster that has the keys in `records`, and their revision plus `bump`."""
     members, store = initial.members(machine), data_directory.store_in(records)
+    store.skip_to(store.revision + bump)
     identity = new_identity(members, f"{machine.name}/etcd", f"{store.revision} {store.in_use}")
     return [identity, Snapshot(1, 1, store.frozen(), members), Save(1, "")]

@@ -10,10 +10,6 @@ Source: etcd `server/etcdserver` (raft.go, v3_server.go, server.go, api/v3rpc/qu
 
 After a start, the store is rebuilt from the last snapshot and the log; etcd also keeps the store itself on
 disk. A read without a known leader waits for one, like a write, up to the request time-out.
-
-Simplified: when a member starts from a restored snapshot, or from any other data than it had, the revision
-jumps to the next million and all clients read everything again. Real etcd does so only after a restore with
-`--bump-revision` and `--mark-compacted`. Without them, components keep stale caches until they are restarted.
 """
 
 from collections import deque
@@ -68,7 +64,6 @@ from .messages import (
     AlarmReply,
     AppendReply,
     AskProgress,
-    BumpRevision,
     CancelWatch,
     Command,
     Compact,
@@ -155,6 +150,7 @@ class EtcdMember(Component):
         "member_name",
         "directory",
         "source",
+        "era",
         "listener",
         "log_file",
         "state",
@@ -207,6 +203,7 @@ class EtcdMember(Component):
         self.peers_checked = 0  # the newest change of state at that time
         self.member_name = member_name or machine.name
         self.directory, self.source, self.listener = directory, source, listener
+        self.era = 0  # see `enter_era`
         self.state = raft.RaftState(self.address, ())
         self.store = mvcc.Store(self.identity.content)
         self.quota = quota
@@ -241,6 +238,7 @@ class EtcdMember(Component):
         """Load the state from disk, and start the election timer."""
         if self.source:
             self.world.milestones["data replaced"] = self.record(DataReplaced(self.address, self.source))
+            self.world.milestones[f"new data of {self.address}"] = self.world.milestones["data replaced"]
         self.world.milestones[self.address] = self.identity.cluster_id ^ self.identity.member_id
         self.set_members(self.identity.members)
         self.recover()
@@ -396,16 +394,12 @@ class EtcdMember(Component):
             self.send(mine.client, answer)
 
     def announce(self, _: None) -> None:
-        """Propose our name, and the revision with which replaced data continues, until both are applied."""
-        requests: list[MemberChange | BumpRevision] = []
-        own, revision = self.identity.member_id, self.world.milestones.get(f"era of {self.address}", 0)
-        if self.store.revision < revision:
-            requests.append(BumpRevision(revision))
-        if any(each.id == own and each.name != self.member_name for each in self.members):
-            requests.append(MemberChange(0, "publish", "", own, self.member_name))
-        for request in requests:
+        """Propose our name until it is applied."""
+        own = self.identity.member_id
+        is_unknown = any(member.id == own and member.name != self.member_name for member in self.members)
+        if is_unknown and self.state.leader:
+            request = MemberChange(0, "publish", "", own, self.member_name)
             self.propose(Command(self.address, 0, request), self.world.because)
-        if requests and self.state.leader:
             self.arm(
                 "announce", REQUEST_TIMEOUT, self.announce, then="Then it checks that the others know it."
             )
@@ -742,6 +736,7 @@ class EtcdMember(Component):
         if not self.state.leader:
             return
         self.leader_since = self.world.now
+        self.enter_era()
         self.announce(None)
         held, self.held = self.held, {}
         for number, waiting in held.items():
@@ -750,6 +745,18 @@ class EtcdMember(Component):
             self.propose(Command(self.address, number, waiting.request, cost), waiting.because)
         self.asked_reads = None
         self.ask_read_index()
+
+    def enter_era(self) -> None:
+        """Find out to which history our revisions belong. After a restore, the same numbers are used again.
+
+        An era begins when a member is elected with replaced data, and has the number of that DataReplaced.
+        Only the journal uses it. As in reality, clients cannot tell two eras apart.
+        """
+        milestones, name = self.world.milestones, f"era of {self.identity.cluster_id}"
+        replacement = milestones.pop(f"new data of {self.address}", 0)
+        if replacement and self.state.role == raft.LEADER:
+            milestones[name] = replacement
+        self.era = milestones.get(name, 0)
 
     def apply(self, index: int) -> None:
         """Apply the entries up to `index` to the store, and answer their clients and watchers, each with the
@@ -799,11 +806,6 @@ class EtcdMember(Component):
             return
         if type(request) is MemberChange:
             self.apply_member_change(entry, request, mine)
-            return
-        if type(request) is BumpRevision:
-            if request.revision > self.store.revision:
-                self.store.skip_to(request.revision)
-                self.deliver(self.watchers.catch_all_up(self.store))
             return
         assert isinstance(request, Compact), f"{request!r} is in the log"
         try:
@@ -870,6 +872,8 @@ class EtcdMember(Component):
         it, and which members had it on disk when the leader, which applies it first, counted a majority.
         Members that apply it later add nothing."""
         rounds, state = self.world.rounds, self.state
+        if self.era != self.world.recorded_era:
+            return
         if revision not in rounds and revision > self.world.milestones.get("revision", 0):
             holders = [peer for peer, progress in state.progress.items() if progress.match >= entry.index]
             leads = state.role == raft.LEADER
@@ -989,7 +993,7 @@ class EtcdMember(Component):
         except mvcc.StoreError as error:
             answer: object = Refused(request.id, error.reason, WHY[error.reason], error.compact_revision)
         else:
-            answer = RangeReply(request.id, self.store.revision, found.key_values, found.count)
+            answer = RangeReply(request.id, self.store.revision, found.key_values, found.count, self.era)
         self.send(waiting.client, answer, waiting.because)
 
     def answer_reading_txn(self, waiting: Waiting) -> None:

@@ -25,7 +25,7 @@ class Command:
 
     origin: str
     number: int
-    request: "Txn | Compact | Alarm | MemberChange | BumpRevision"
+    request: "Txn | Compact | Alarm | MemberChange"
     cost: int = 0
 
 
@@ -49,13 +49,6 @@ class Member:
     peer_url: str
     address: str
     is_learner: bool = False
-
-
-@struct
-class BumpRevision:
-    """In the log: continue with this revision, and mark all earlier ones as compacted."""
-
-    revision: int
 
 
 @struct
@@ -280,12 +273,13 @@ class Range:
 @struct
 class RangeReply:
     """`revision` is the revision of the store at the time of the read. `count` is the number of keys without
-    the limit."""
+    the limit. `era`: see `EtcdMember.enter_era`."""
 
     id: int
     revision: int
     key_values: tuple[KeyValue, ...]
     count: int
+    era: int = 0
 
 
 @struct

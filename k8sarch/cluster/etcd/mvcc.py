@@ -47,7 +47,6 @@ LARGE = 64 * 1024  # bytes; SPACE_MAX applies only to larger writes, so that the
 # Revisions kept for watches and old reads; our own limit, see Simplified. In a quiet cluster that is six
 # minutes. Upstream keeps five to ten.
 HISTORY_MAX = 500
-ERA = 1_000_000  # when the data of a member is replaced, revisions continue at the next multiple of this
 HISTORY_CUT = 100  # how many are removed at a time
 
 COMPARED = {"mod": "mod_revision", "create": "create_revision", "version": "version"}  # target → field

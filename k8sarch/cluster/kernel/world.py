@@ -88,6 +88,7 @@ class World:
         "rounds",
         "revisions",
         "recorded_cache",
+        "recorded_era",
         "replaced",
         "wire",
         "records_heartbeats",
@@ -121,6 +122,7 @@ class World:
         ] = {}  # revision of etcd → how it was committed, until it is recorded
         self.revisions: dict[int, int] = {}  # recent revision of etcd → the change that recorded it
         self.recorded_cache: Any = None  # the watch cache of the API server that recorded the last revision
+        self.recorded_era = 0  # the era of etcd whose revisions the journal records
         self.replaced: list[tuple[str, str, Any, Causes]] = []  # the objects that the last restore changed
         # Messages that arrived or were lost, recorded only while a viewer needs them
         self.wire: list[WireRecord] | None = None

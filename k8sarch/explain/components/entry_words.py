@@ -9,7 +9,6 @@ from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver.storage import ROOT, place_of, writer_of
 from k8sarch.cluster.etcd.messages import (
     Alarm,
-    BumpRevision,
     Command,
     Compact,
     Delete,
@@ -26,7 +25,7 @@ EMPTY = "empty"
 def about(command: Command | None) -> dict[str, str]:
     """Return {what, full, verb, key} for the command of a log entry; None is the empty entry of a new leader.
     `what` is short enough for a cell, `full` is a sentence, `verb` is create, update, delete, compact,
-    alarm, member, restore or empty."""
+    alarm, member or empty."""
     if command is None:
         return {
             "what": EMPTY,
@@ -48,9 +47,6 @@ def about(command: Command | None) -> dict[str, str]:
     if isinstance(request, MemberChange):
         full = f"Change the members: {request.action}."
         return {"what": f"member {request.action}", "full": full, "verb": "member", "key": ""}
-    if isinstance(request, BumpRevision):
-        full = f"Continue with revision {request.revision}."
-        return {"what": "restore", "full": full, "verb": "restore", "key": ""}
     operation = main_operation(request)
     if isinstance(operation, Delete):
         name = called(operation.key)

@@ -62,7 +62,7 @@ def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
 
 def from_changes(cluster: Cluster, place: Place) -> dict[int, Written]:
     """Return the recorded revisions by number."""
-    found = {}
+    found: dict[int, Written] = {}
     plural, namespace, name = place.kind.plural, place.namespace, place.name
     for change in cluster.world.journal.recent():
         fact = change.fact
@@ -72,6 +72,8 @@ def from_changes(cluster: Cluster, place: Place) -> dict[int, Written]:
             and fact.resource == plural
             and fact.namespace == namespace
         ):
+            while found and next(reversed(found)) >= fact.revision:  # a restore has undone it
+                found.popitem()
             found[fact.revision] = Written(
                 fact.revision, fact.verb, fact.by, fact.document, change.at, change.number
             )

@@ -78,6 +78,7 @@ def reached_by(member: EtcdMember, members: Members) -> list[str]:
         name
         for name, other in members.items()
         if member.alive == other.alive == RUNNING
+        and member.knows(other.address)
         and (other is member or member.world.links.is_open(member.machine.name, name))
     ]
 

@@ -12,7 +12,6 @@ from k8sarch.cluster.apiserver.storage import FOLDERS, ROOT, place_of, writer_of
 from k8sarch.cluster.etcd.data_directory import LOG_FILE, log_in
 from k8sarch.cluster.etcd.messages import (
     Alarm,
-    BumpRevision,
     Compact,
     Delete,
     Entry,
@@ -94,7 +93,7 @@ def verb_of(key: str, value: object, *, is_new: bool) -> str:
 
 def entry_row(entry: Entry) -> Row:
     """Return {index, term, change, verb}, and for a write of an object the fields of `object_of`. Other verbs
-    are empty (the first entry of a leader), compact, raise, disarm, member and restore."""
+    are empty (the first entry of a leader), compact, raise, disarm and member."""
     row: Row = {"index": entry.index, "term": entry.term, "change": entry.because[0] if entry.because else 0}
     if entry.command is None:
         return row | {"verb": "empty"}
@@ -105,8 +104,6 @@ def entry_row(entry: Entry) -> Row:
         return row | {"verb": request.action}
     if isinstance(request, MemberChange):
         return row | {"verb": "member"}
-    if isinstance(request, BumpRevision):
-        return row | {"verb": "restore"}
     operation = main_operation(request)
     is_new = any(each.key == operation.key and each.value == 0 for each in request.compares)
     value = operation.value if isinstance(operation, Put) else None

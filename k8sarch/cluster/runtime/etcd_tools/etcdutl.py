@@ -3,7 +3,8 @@
 Source: etcd `etcdutl/README.md` of v3.6; etcd.io, "Disaster recovery".
 
 Simplified: a snapshot has no earlier revisions of its keys. If only some members are restored, kubectl gets
-answers from both clusters, as in reality, but the scenes still draw one cluster.
+answers from both clusters, as in reality. The scenes then show the objects of only one of them: that from
+which an API server has last read everything.
 """
 
 from ...etcd import data_directory
@@ -89,10 +90,10 @@ def restore(call: Call, line: CommandLine, name: str) -> None:
     path = call.path(directory)
     if call.files.is_file(path) or call.files.names(path):
         raise ToolError(f'data-dir "{directory}" not empty or could not be read')
-    label, store = read_snapshot(call, name)
+    label, _ = read_snapshot(call, name)
     if not data_directory.is_snapshot(label) and not line.get("skip-hash-check"):
         raise ToolError("snapshot missing hash but --skip-hash-check=false")
-    data_directory.write_directory(call.files, path, label, restored_wal(initial, store.revision + bump))
+    data_directory.write_directory(call.files, path, label, restored_wal(initial, bump))
     for message in ("restoring snapshot", "restored snapshot"):
         call.tasks.write(
             call.task, 2, log(call, "info", message, {"path": name, "data-dir": directory}) + "\n"

@@ -41,7 +41,6 @@ function wordsOf(entry) {
     raise: [[t('raise alarm')], ['NOSPACE']],
     disarm: [[t('disarm alarm')], ['NOSPACE']],
     member: [[t('change')], [t('a member')]],
-    restore: [[t('restore')], [t('the snapshot')]],
   }[entry.verb];
   const verb = verbName(entry.verb);
   return special ?? [[`${verb} ${entry.kind}`, verb], shortNames(entry.name)];

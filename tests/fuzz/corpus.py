@@ -51,6 +51,8 @@ TOOLS = (
     "sysctl -w net.ipv4.ip_forward=1; sysctl --system; modprobe overlay; swapoff -a; swapon --show",
     "etcdctl --endpoints=https://127.0.0.1:2379 --command-timeout=5s endpoint status -w json",
     "etcdctl get /registry/pods --prefix --limit=2 --rev=5 -w json; etcdctl compact 9; etcdctl defrag",
+    "etcdctl put a 1 --prev-kv; timeout 1 etcdctl watch a --rev=1 -w json; etcdctl move-leader 1",
+    "etcdctl del /registry/pods --prefix --prev-kv -w fields",
     "etcdctl member add a --peer-urls=https://192.168.1.2:2380 --learner; etcdctl member remove 1",
     "etcdctl snapshot save s; rm -r /var/lib/etcd; "
     "etcdutl snapshot restore s --data-dir=/var/lib/etcd --bump-revision=9 --mark-compacted; pkill etcd",

@@ -48,6 +48,11 @@ NOBODY = User("", ())
 Objects = list[tuple[str, str, Document, Causes]]  # each with the plural of its kind and its key
 
 
+def is_deletion_of_several(events: tuple[Event, ...]) -> bool:
+    """Whether a revision concerns several objects. The API server writes one at a time, with its claims."""
+    return len(events) > 1 and sum(bool(storage.place_of(event.key_value.key)) for event in events) > 1
+
+
 class EtcdReflector(Part):
     """The connection of one API server to the changes in etcd."""
 
@@ -143,7 +148,8 @@ class EtcdReflector(Part):
 
     def follow_from(self, revision: int) -> None:
         """Watch all keys in etcd from a revision on."""
-        self.server.send(self.server.etcd, Watch(WATCH_ID, storage.ROOT, storage.END, revision), ())
+        watch = Watch(WATCH_ID, storage.ROOT, storage.END, revision, wants_progress=True)
+        self.server.send(self.server.etcd, watch, ())
 
     def watch_started(self, message: WatchCreated) -> None:
         """The watch has started. The next read shows whether etcd answers."""
@@ -186,6 +192,8 @@ class EtcdReflector(Part):
         number = self.change_of(revision)
         # it is already in the cache and only needs to be recorded
         is_known = revision <= cache.revision
+        if not is_new and is_deletion_of_several(message.events):
+            number = 0  # it is the change of only one of the objects that etcdctl has deleted
         for event in message.events:
             place = storage.place_of(event.key_value.key)
             if place is None:
@@ -205,6 +213,8 @@ class EtcdReflector(Part):
             server.watches.notify(plural, cached_event)
             if plural in FLOW_KINDS:
                 server.flow_control.changed(causes)
+        if is_new:
+            world.rounds.pop(revision, None)
         if not is_known:
             cache.revision = revision
         for operation in server.writes.done.pop(revision, ()):
@@ -245,10 +255,10 @@ class EtcdReflector(Part):
             # A routine status report has no causes. If it changes the node, a fault has delayed it.
             because = (self.server.world.newest_state_change,)
         metadata = document["metadata"]
-        asked, round_ = self.server.world.rounds.pop(revision, ((), ()))
+        asked, round_ = self.server.world.rounds.get(revision, ((), ()))
         *request, user = asked or ("",)
         handler = self.server.world.process_as(request[1], type(self.server)) if request else None
-        writer = storage.writer_of(event.key_value.value or {}) if event is not None else ""
+        writer = storage.writer_of(event.key_value.value) if event is not None else ""
         number = self.server.record(
             fact(
                 verb,

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from ..api.document import Document
+from ..etcd.messages import ETCDCTL
 from ..kernel.journal import Fact
 
 
@@ -33,6 +34,8 @@ class ObjectStored(Fact):
 
     def describe(self) -> str:
         named = f"{self.document['kind'].lower()} {self.namespace + '/' if self.namespace else ''}{self.name}"
+        if self.by == ETCDCTL and not self.request:
+            return f"etcdctl deleted {named} in etcd, rev {self.revision}"
         did = "removed" if self.verb == "deleted" else "stored"
         return f"The API server {did} {named}: {self.what}, rev {self.revision}"
 

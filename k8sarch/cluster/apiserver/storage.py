@@ -50,7 +50,9 @@ def folder_named(resource: str, namespace: str | None = None) -> str:
 @lru_cache(maxsize=1_024)
 def place_of(key: str) -> tuple[str, str] | None:
     """The plural of the kind and the key ("shop/web-1") of the object that an etcd key belongs to, or None
-    for a claim. Cached, because every API server asks at each revision."""
+    for any other key. Cached, because every API server asks at each revision."""
+    if not key.startswith(ROOT):
+        return None
     first, _, rest = key[len(ROOT) :].partition("/")
     found = PLURALS.get(first)
     if found is not None:
@@ -107,5 +109,5 @@ def decoded(key_value: KeyValue, revision: int = 0) -> Document:
 
 
 def writer_of(value: Any) -> str:
-    """The user who wrote a value."""
-    return value.get(WRITTEN_BY, "")
+    """The user who wrote a value, or "" if that is no object."""
+    return value.get(WRITTEN_BY, "") if isinstance(value, dict) else ""

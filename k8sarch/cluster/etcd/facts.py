@@ -122,6 +122,16 @@ class LeaderSteppedDown(Fact):
 
 
 @dataclass(frozen=True, slots=True)
+class LeaderTransferStarted(Fact):
+    member: str
+    successor: str
+    term: int
+
+    def describe(self) -> str:
+        return f"{label(self.member)} begins to hand its leadership over to {machine_of(self.successor)}"
+
+
+@dataclass(frozen=True, slots=True)
 class EntryDropped(Fact):
     """The entries `first` … `last` were never committed, and the log of the new leader has different ones."""
 

@@ -55,6 +55,7 @@ from .membership import (
 )
 from .messages import (
     BAD_MEMBER,
+    DROPPED,
     NO_SPACE,
     TIMED_OUT,
     TIMED_OUT_AFTER_LEADER_FAILURE,
@@ -75,6 +76,7 @@ from .messages import (
     KeyValue,
     MemberChange,
     MembersReply,
+    MoveLeader,
     Range,
     RangeReply,
     ReadIndexReply,
@@ -393,6 +395,29 @@ class EtcdMember(Component):
         if mine is not None:
             self.send(mine.client, answer)
 
+    def move_leader(self, request: MoveLeader, client: str) -> None:
+        """Hand the leadership over to a member that can vote."""
+        voters = {member.id: member.address for member in self.members if not member.is_learner}
+        successor = voters.get(request.member_id)
+        if self.state.role != raft.LEADER:
+            self.send(client, Refused(request.id, BAD_MEMBER, "etcdserver: not leader"))
+        elif successor is None:
+            self.send(client, Refused(request.id, BAD_MEMBER, "etcdserver: bad leader transferee"))
+        else:
+            if successor not in (self.address, self.state.successor):
+                if self.quiescence is not None:
+                    self.quiescence.end()
+                self.carry_out(raft.transfer_leadership(self.state, successor, self.now))
+            self.await_successor((Waiting(client, request, self.world.because, self.now), successor))
+
+    def await_successor(self, transfer: tuple[Waiting, str]) -> None:
+        """Check at each tick whether the successor leads. If it never does, the client times out."""
+        waiting, successor = transfer
+        if self.state.leader == successor:
+            self.send(waiting.client, MembersReply(waiting.request.id, (), self.identity.cluster_id))
+        elif self.now < waiting.asked + REQUEST_TIMEOUT:
+            self.after(raft.HEARTBEAT_PERIOD, self.await_successor, transfer)
+
     def announce(self, _: None) -> None:
         """Propose our name until it is applied."""
         own = self.identity.member_id
@@ -444,6 +469,8 @@ class EtcdMember(Component):
                 self.read(message, sender)
             case MemberChange():
                 self.change_members(message, sender)
+            case MoveLeader():
+                self.move_leader(message, sender)
             case SaveSnapshot():
                 label = data_directory.save(self.machine, self.store, message.name)
                 self.send(sender, SnapshotReply(message.id, label))
@@ -694,6 +721,9 @@ class EtcdMember(Component):
                 return
             if self.lacks_space(cost):
                 request, cost = Alarm(request.id, "raise", self.address), 0
+        if self.state.successor:
+            self.send(client, Refused(request.id, DROPPED, WHY[DROPPED]))
+            return
         if len(self.writing) + len(self.held) >= REQUESTS_MAX:
             self.send(client, Refused(request.id, TOO_MANY_REQUESTS, WHY[TOO_MANY_REQUESTS]))
             return
@@ -715,7 +745,7 @@ class EtcdMember(Component):
         another member is dropped."""
         state = self.state
         if state.role == raft.LEADER:
-            if changes_members(command) and self.is_changing_members():
+            if state.successor or (changes_members(command) and self.is_changing_members()):
                 return  # its client times out
             if self.syncing:
                 # Commands that arrive while the disk is busy are sent together.

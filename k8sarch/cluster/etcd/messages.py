@@ -81,11 +81,20 @@ class PreVoteReply:
 
 @struct
 class VoteRequest:
-    """From a candidate to all members. A member grants at most one vote per term."""
+    """From a candidate to all members. A member grants at most one vote per term. `is_transfer`: the leader
+    has asked for this election."""
 
     term: int
     last_log_index: int
     last_log_term: int
+    is_transfer: bool = False
+
+
+@struct
+class TimeoutNow:
+    """From the leader to its successor, which has all entries: stand for election at once."""
+
+    term: int
 
 
 @struct
@@ -194,6 +203,7 @@ class Event:
 
 
 PUT, DELETE = "PUT", "DELETE"
+ETCDCTL = "etcdctl"  # the `note` of its transactions has only this
 
 
 # Requests of clients, and their answers
@@ -339,6 +349,14 @@ class MembersReply:
 
 
 @struct
+class MoveLeader:
+    """Ask the leader to hand over to another member. The answer is a MembersReply."""
+
+    id: int
+    member_id: int
+
+
+@struct
 class SaveSnapshot:
     """Ask a member for a copy of its database. That needs no majority. `name`: only for display."""
 
@@ -370,12 +388,14 @@ class DefragmentReply:
 
 @struct
 class Watch:
-    """Watch the changes in [key, end) from `start_revision` on; 0 means from now on."""
+    """Watch the changes in [key, end) from `start_revision` on; 0 means from now on. `wants_progress`:
+    also report the revisions that change only other keys."""
 
     watch_id: int
     key: str
     end: str = ""
     start_revision: int = 0
+    wants_progress: bool = False
 
 
 @struct
@@ -469,6 +489,8 @@ TOO_LARGE = "too-large"
 NO_SPACE = "no-space"
 BAD_MEMBER = "bad-member"
 SANDBOX_FULL = "sandbox-full"
+TOO_MANY_KEYS = "too-many-keys"
+DROPPED = "dropped"
 
 WHY = {
     COMPACTED: "etcdserver: mvcc: required revision has been compacted",
@@ -479,6 +501,8 @@ WHY = {
     TOO_LARGE: "etcdserver: request is too large",
     NO_SPACE: "etcdserver: mvcc: database space exceeded",
     SANDBOX_FULL: "this sandbox keeps at most 16 MiB of objects and their earlier versions",
+    TOO_MANY_KEYS: "[simulated] A cluster keeps at most 500 keys that are no Kubernetes objects.",
+    DROPPED: "raft proposal dropped",
 }
 TIMED_OUT_AFTER_LEADER_FAILURE = "etcdserver: request timed out, possibly due to previous leader failure"
 

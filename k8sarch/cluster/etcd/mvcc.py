@@ -26,10 +26,12 @@ from .messages import (
     COMPACTED,
     DELETE,
     DUPLICATE_KEY,
+    ETCDCTL,
     FUTURE_REVISION,
     PUT,
     SANDBOX_FULL,
     TOO_LARGE,
+    TOO_MANY_KEYS,
     Compare,
     Delete,
     Event,
@@ -44,6 +46,7 @@ REQUEST_BYTES_MAX = 1_572_864  # --max-request-bytes: 1.5 MiB
 RECORD_BYTES = 256  # kvOverhead: etcd's estimate for the metadata of a key
 SPACE_MAX = 16 * 1024 * 1024  # our own limit, for the memory of the server
 LARGE = 64 * 1024  # bytes; SPACE_MAX applies only to larger writes, so that the cluster keeps working
+TEXTS_MAX = 500  # our own limit for the keys that etcdctl puts
 # Revisions kept for watches and old reads; our own limit, see Simplified. In a quiet cluster that is six
 # minutes. Upstream keeps five to ten.
 HISTORY_MAX = 500
@@ -373,6 +376,10 @@ def check(request: Txn, needed: int, store: Store) -> None:
         raise StoreError(TOO_LARGE)
     if needed > LARGE and store.in_use + needed > SPACE_MAX:
         raise StoreError(SANDBOX_FULL)
+    if needed and request.note == (ETCDCTL,) and request.success[0].key not in store.live:
+        texts = sum(isinstance(found.value, str) for found in store.live.values())
+        if texts >= TEXTS_MAX:
+            raise StoreError(TOO_MANY_KEYS)
     for operations in (request.success, request.failure):
         if len(operations) > 1:
             keys = [operation.key for operation in operations if type(operation) is Put]

@@ -47,7 +47,8 @@ def is_quiescent(leader: EtcdMember) -> bool:
     world, state = leader.world, leader.state
     if state.role != raft.LEADER or leader.syncing or state.log.commit != state.log.last_index:
         return False
-    if state.learners or world.quiescence is not None:  # a world can have several clusters of etcd
+    # A world can have several clusters of etcd.
+    if state.learners or state.successor or world.quiescence is not None:
         return False
     for peer in state.peers:
         member = world.process_as(peer, type(leader))

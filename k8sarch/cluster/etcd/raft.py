@@ -4,12 +4,13 @@ Nothing here sends, writes, waits, draws random numbers or reads a clock; `membe
 updates the given state and returns the plan (`plan.py`). Timers arrive as the messages ElectionDue and
 HeartbeatDue, finished disk writes as Persisted.
 Source: Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", figure 2; Ongaro's thesis,
-sections 6.4 (reads), 9.6 (pre-vote) and 10.2.1 (the leader writes to its disk in parallel with its
-followers); etcd raft `raft.go` for pre-vote with check-quorum and for the leader's view of a follower.
+sections 3.10 (leadership transfer), 6.4 (reads), 9.6 (pre-vote) and 10.2.1 (the leader writes to its disk in
+parallel with its followers); etcd raft `raft.go` for pre-vote with check-quorum and for the leader's view of
+a follower.
 
-Simplified: leadership cannot be transferred. A member does not tick every 100 ms;
-its timers are set to the tick at which it would act. A lost snapshot is sent again after an election
-time-out; etcd's transport reports the loss.
+Simplified: a leader that is shut down does not hand over first, as a real one does, so the others wait for
+their election time-out. A member does not tick every 100 ms; its timers are set to the tick at which it would
+act. A lost snapshot is sent again after an election time-out; etcd's transport reports the loss.
 """
 
 from collections.abc import Callable, Sequence
@@ -24,6 +25,7 @@ from .facts import (
     LeaderFollowed,
     LeaderLost,
     LeaderSteppedDown,
+    LeaderTransferStarted,
     MemberCaughtUp,
     SnapshotInstalled,
     VoteGranted,
@@ -41,6 +43,7 @@ from .messages import (
     ReadIndexReply,
     ReadIndexRequest,
     Snapshot,
+    TimeoutNow,
     VoteReply,
     VoteRequest,
 )
@@ -151,6 +154,8 @@ class RaftState:
         "postponed",
         "attempts",
         "dropped",
+        "successor",
+        "transfer_ends",
     )
 
     def __init__(self, me: str, members: tuple[str, ...]) -> None:
@@ -173,6 +178,8 @@ class RaftState:
         self.round = 0
         self.reads: list[tuple[int, int, str, int]] = []  # leader: (round, index, asking member, its number)
         self.postponed: list[tuple[str, int]] = []  # leader: reads that arrived before its first commit
+        self.successor = ""  # leader: the member to which it is handing over
+        self.transfer_ends: Instant = 0  # leader: when it gives that up
         # The last entries that a leader's log replaced; only for display.
         self.dropped: tuple[Entry, ...] = ()
 
@@ -264,7 +271,7 @@ def on_election_due(state: RaftState, _: ElectionDue, sender: str, now: Instant)
     return plan
 
 
-def start_election(state: RaftState) -> list[Step]:
+def start_election(state: RaftState, is_transfer: bool = False) -> list[Step]:
     """Become a candidate in a new term and vote for ourselves. The vote is on disk before the requests are
     sent."""
     become(state, CANDIDATE, leader="")
@@ -274,7 +281,7 @@ def start_election(state: RaftState) -> list[Step]:
     plan: list[Step] = [Record(ElectionStarted(state.me, state.term, pre=False)), Save(state.term, state.me)]
     if state.quorum == 1:
         return [*plan, *become_leader(state)]
-    request = VoteRequest(state.term, state.log.last_index, state.log.last_term)
+    request = VoteRequest(state.term, state.log.last_index, state.log.last_term, is_transfer)
     return [*plan, LISTEN_FRESH, *[Send(peer, request) for peer in state.peers]]
 
 
@@ -296,7 +303,7 @@ def on_vote_request(state: RaftState, message: VoteRequest, candidate: str, now:
     before the answer is sent."""
     if message.term < state.term:
         return [Send(candidate, VoteReply(state.term, False))]
-    if message.term > state.term and has_leader(state, now):
+    if message.term > state.term and has_leader(state, now) and not message.is_transfer:
         # Check-quorum: a member that was disconnected must not replace a leader that a majority hears.
         return NOTHING
     before = state.term, state.vote
@@ -357,13 +364,30 @@ def may_vote(state: RaftState, candidate: str) -> bool:
     return state.vote == candidate or (state.vote == "" and state.leader == "")
 
 
+def transfer_leadership(state: RaftState, successor: str, now: Instant) -> Plan:
+    """On the leader: accept no more commands, and let `successor` stand for election once it has all entries.
+    Give up after an election time-out."""
+    state.successor, state.transfer_ends = successor, now + ELECTION_TIMEOUT
+    plan: list[Step] = [Record(LeaderTransferStarted(state.me, successor, state.term))]
+    if state.progress[successor].match == state.log.last_index:
+        plan.append(Send(successor, TimeoutNow(state.term)))
+    return plan
+
+
+def on_timeout_now(state: RaftState, message: TimeoutNow, leader: str, now: Instant) -> Plan:
+    """Our leader hands over to us: stand for election without a pre-vote."""
+    if message.term != state.term or state.role != FOLLOWER or state.me in state.learners:
+        return NOTHING
+    return start_election(state, is_transfer=True)
+
+
 # Roles
 
 
 def become(state: RaftState, role: str, leader: str) -> None:
     """Change the role and reset the state that belonged to the old one."""
     state.role = role
-    state.leader = leader
+    state.leader, state.successor = leader, ""
     state.votes, state.progress = {}, {}
     state.reads, state.postponed = [], []
 
@@ -538,6 +562,8 @@ def on_append_reply(state: RaftState, message: AppendReply, peer: str, now: Inst
         progress.mode, progress.paused = REPLICATE, False
         if index > state.log.commit:
             advance_commit(state, plan)
+        if peer == state.successor and index == state.log.last_index:
+            plan.append(Send(peer, TimeoutNow(state.term)))
     if progress.lagging_from is not None and progress.match >= state.log.commit:
         missed = progress.match - progress.lagging_from
         progress.lagging_from = None
@@ -603,6 +629,8 @@ def on_heartbeat_due(state: RaftState, _: HeartbeatDue, sender: str, now: Instan
     if state.role != LEADER:
         return NOTHING
     state.beats += 1
+    if now >= state.transfer_ends:
+        state.successor = ""
     if state.beats % ELECTION_TICKS == 0 and state.peers:
         stepping_down = check_quorum(state, now)
         if stepping_down:
@@ -794,6 +822,7 @@ RULES: dict[type, Callable[..., Plan]] = {
     PreVoteReply: on_pre_vote_reply,
     VoteRequest: on_vote_request,
     VoteReply: on_vote_reply,
+    TimeoutNow: on_timeout_now,
     AppendEntries: on_append,
     AppendReply: on_append_reply,
     Heartbeat: on_heartbeat,
@@ -807,6 +836,7 @@ FROM_PEERS = (
     PreVoteReply,
     VoteRequest,
     VoteReply,
+    TimeoutNow,
     AppendEntries,
     AppendReply,
     Heartbeat,

@@ -5,7 +5,7 @@ module only returns the messages; `member.py` sends them, each with the causes o
 Source: etcd `server/storage/mvcc/watchable_store.go`.
 
 A watcher that is behind catches up at once; etcd synchronizes such watchers every 100 ms, up to
-512 at a time. A watch does not end when its member loses the leader (clients of etcd can ask for that).
+512 at a time. The watch of an API server does not end when its member loses the leader.
 """
 
 from ..kernel.journal import Causes
@@ -26,14 +26,15 @@ class Envelope:
 class Watcher:
     """One watch of one client."""
 
-    __slots__ = ("client", "watch_id", "key", "end", "next_revision")
+    __slots__ = ("client", "watch_id", "key", "end", "next_revision", "wants_progress")
 
-    def __init__(self, client: str, watch_id: int, key: str, end: str, next_revision: int) -> None:
+    def __init__(self, client: str, request: Watch, next_revision: int) -> None:
         self.client = client
-        self.watch_id = watch_id
-        self.key = key
-        self.end = end
+        self.watch_id = request.watch_id
+        self.key = request.key
+        self.end = request.end
         self.next_revision = next_revision  # all changes before it were sent or not requested
+        self.wants_progress = request.wants_progress
 
     def wanted(self, events: tuple[Event, ...]) -> tuple[Event, ...]:
         """The events that concern the watched keys."""
@@ -60,7 +61,7 @@ class Watchers:
         if (client, request.watch_id) in self.watchers:
             return [created]  # the client repeated its request after a time-out; it misses nothing
         start = request.start_revision or store.revision + 1
-        watcher = Watcher(client, request.watch_id, request.key, request.end, start)
+        watcher = Watcher(client, request, start)
         self.watchers[client, request.watch_id] = watcher
         return [created, *self.catch_up(watcher, store)]
 
@@ -76,7 +77,7 @@ class Watchers:
         envelopes = []
         for revision in missed:
             events = watcher.wanted(revision.events)
-            if events:
+            if events or watcher.wants_progress:
                 envelopes.append(
                     Envelope(
                         watcher.client,
@@ -101,7 +102,7 @@ class Watchers:
             if watcher.next_revision <= number:
                 watcher.next_revision = number + 1
                 events = watcher.wanted(revision.events)
-                if events:
+                if events or watcher.wants_progress:
                     envelopes.append(
                         Envelope(
                             watcher.client, WatchResponse(watcher.watch_id, number, events), revision.because

@@ -6,8 +6,9 @@ Leases keep working: whoever watches a Lease measures, with a monotonic clock, h
 Source: client-go `tools/leaderelection/leaderelection.go`; Go `crypto/x509/verify.go`, and the package time
 ("Monotonic Clocks").
 
-Simplified: a wrong clock does not affect etcd, the times in logs, or the startTime of pods. When a clock
-jumps back, its node stays Ready; a real one can be Unknown for a moment, because its Lease seems older.
+Simplified: a wrong clock does not affect the times in logs, or the startTime of pods. Members of etcd ignore
+it; real ones keep their leader too, but log a warning, and check each other's certificates against it. When a
+clock jumps back, its node stays Ready; a real one can be Unknown for a moment, because its Lease seems older.
 """
 
 from dataclasses import dataclass

@@ -17,11 +17,13 @@ READS = (
     r"|openssl(?!.* -(key)?out )|systemctl (status|cat|is-\w+|list-[\w-]+)"
     r"|crictl (ps|pods|images|logs|inspectp?|info|version)"
     r"|kubelet|kubeadm (version|config (print|images list)|certs check-expiration|upgrade plan|token list)"
-    r"|etcd[cu]tl( --\S+)* (get|endpoint|version|(member|alarm) list|snapshot status))"
+    r"|etcd[cu]tl( --\S+)* (get|watch|endpoint|version|(member|alarm) list|snapshot status))"
 )
 READING = re.compile(rf"({READS}|\[|for|done|fi)( |$)")
 REMOTE = re.compile(r"\b(ssh|scp)\s")
-CHANGES_ETCD = re.compile(r"\s(compact(ion)?|defrag|disarm|member (add|promote|remove))\b")
+CHANGES_ETCD = re.compile(
+    r"\s(compact(ion)?|defrag|del|disarm|move-leader|put|member (add|promote|remove))\b"
+)
 SSH = re.compile(r"ssh (?:-[nqtT] )*[^-\s]\S* (?:-M?S \w+ )?(.+)", re.DOTALL)
 IN_SESSION = re.compile(r"ssh (\S+) -S \w+ (.+)", re.DOTALL)
 PREFIXES = re.compile(r"((sudo|watch( -n ?\d+)?|if|then|else|do|while|until|!|\w+=\S*)( |$))*")

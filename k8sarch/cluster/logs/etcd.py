@@ -46,6 +46,9 @@ ETCD: Table = {
         ),
         ...: ('info raft "{self} became follower at term {later_term}"',),
     },
+    facts.LeaderTransferStarted: (
+        'info raft "{self} [term {term}] starts to transfer leadership to {successor:id}"',
+    ),
     facts.SnapshotInstalled: (
         'info etcdserver/server.go:1003 "applied snapshot","incoming-leader-snapshot-index":{index}',
     ),

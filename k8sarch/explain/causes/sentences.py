@@ -10,6 +10,7 @@ from collections.abc import Callable
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.controllers.facts import NodeSilent
+from k8sarch.cluster.etcd.messages import ETCDCTL
 from k8sarch.cluster.kernel.facts import MachineWentDown
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.proxy.facts import RulesSynced
@@ -90,6 +91,8 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
 def stored(records: Records, change: Change, plan: Change | None) -> str:
     """Describe a write by its effect on the object."""
     fact: ObjectStored = change.fact
+    if fact.by == ETCDCTL and not fact.request:
+        return f"etcdctl deleted {fact.document['kind']} {key_of(fact)} in etcd, without the API server"
     special = OBJECTS.get(fact.resource)
     if special is not None:
         text = special(records, change, fact, plan)

@@ -50,10 +50,10 @@ def about(command: Command | None) -> dict[str, str]:
     operation = main_operation(request)
     if isinstance(operation, Delete):
         name = called(operation.key)
-        full = f"Delete {operation.key}{condition(request)}."
+        full = f"Delete {operation.key}{' and what follows' if operation.end else ''}{condition(request)}."
         return {"what": f"delete {name}", "full": full, "verb": "delete", "key": operation.key}
     verb = "create" if any(each.value == 0 for each in request.compares) else "update"
-    writer = writer_of(operation.value) or "nobody"
+    writer = writer_of(operation.value) or "etcdctl"
     return {
         "what": put_words(operation.key, operation.value, verb),
         "full": f"Put {operation.key}{condition(request)}; written by {writer}.",

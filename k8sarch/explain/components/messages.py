@@ -89,6 +89,7 @@ RAFT = (
     etcd.PreVoteReply,
     etcd.VoteRequest,
     etcd.VoteReply,
+    etcd.TimeoutNow,
     etcd.Heartbeat,
     etcd.HeartbeatReply,
     etcd.AppendEntries,
@@ -197,6 +198,7 @@ DESCRIBERS: dict[type, Callable[[Any], str]] = {
         f"MsgVote, term {message.term}, last {message.last_log_index} of term {message.last_log_term}"
     ),
     etcd.VoteReply: lambda message: f"MsgVoteResp: {yes(message)}",
+    etcd.TimeoutNow: lambda message: f"MsgTimeoutNow, term {message.term}",
     etcd.Heartbeat: lambda message: f"MsgHeartbeat, term {message.term}",
     etcd.HeartbeatReply: lambda message: f"MsgHeartbeatResp, term {message.term}",
     etcd.AppendEntries: append,

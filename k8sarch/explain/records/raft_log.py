@@ -69,7 +69,7 @@ def describe_command(command: Command | None) -> tuple[str, str]:
     for operation in request.success:
         if isinstance(operation, Put):
             parts.append(f"put {operation.key.removeprefix(ROOT)}")
-            by = by or (writer_of(operation.value) if isinstance(operation.value, dict) else "")
+            by = by or writer_of(operation.value)
         elif isinstance(operation, Delete):
             parts.append(f"delete {operation.key.removeprefix(ROOT)}")
     return ", ".join(parts) or "reads only", by

@@ -74,15 +74,16 @@ def main_operation(request: Txn) -> Put | Delete | Get:
 
 def object_of(key: str) -> Row:
     """Return {kind, name, key} for a key of etcd. The `key` of the result is "shop/web"."""
-    plural, name = place_of(key) or ("", key.removeprefix(ROOT))
+    plural, name = place_of(key) or ("key", key.removeprefix(ROOT))
     kind = BY_PLURAL[plural].kind if plural in BY_PLURAL else plural.partition(".")[0]
-    return {"kind": kind, "name": name.rpartition("/")[2], "key": name}
+    return {"kind": kind, "name": name.rpartition("/")[2] or key, "key": name}
 
 
 def verb_of(key: str, value: object, *, is_new: bool) -> str:
-    """Return what a write does to an object: create, bind, update, terminate or delete."""
+    """Return what a write does to an object: create, bind, update, terminate or delete.
+    The verb for other values is put."""
     if not isinstance(value, dict):
-        return "delete" if value is None else "update"
+        return "delete" if value is None else "put"
     if is_new:
         return "create"
     if value.get("metadata", {}).get("deletionTimestamp"):

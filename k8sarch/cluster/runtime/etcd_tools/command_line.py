@@ -13,26 +13,43 @@ from ..shell.call import Call
 
 VERSION = "3.6.5"
 SHORT = {"-w": "--write-out", "-h": "--help"}
-VALUE_MAX = 2_000  # characters of an argument that are read
+VALUE_MAX = 2_000  # characters of an argument
 
 
 class ToolError(Exception):
     """The command fails. The text follows "Error: "."""
 
+    status = 1
+
+
+class UsageError(ToolError):
+    status = 128  # ExitBadArgs
+
+
+def not_simulated(what: str) -> ToolError:
+    return ToolError(f"[simulated] {what} is not available in this cluster.")
+
 
 class CommandLine:
-    """Raises ToolError. `valued`, `switches`: the names of the flags with and without a value."""
+    """Raises ToolError. `valued`, `switches`: the names of the flags with and without a value. `missing`:
+    those that only the real program has."""
 
-    def __init__(self, call: Call, valued: str, switches: str) -> None:
+    def __init__(self, call: Call, valued: str, switches: str, missing: str) -> None:
         charge(50 + 5 * len(call.arguments))
         self.words: list[str] = []
         self.flags: dict[str, str] = {}
-        given = (each[:VALUE_MAX] for each in call.arguments)
+        if any(len(argument) > VALUE_MAX for argument in call.arguments):
+            raise ToolError(f"[simulated] An argument can have at most {VALUE_MAX} characters.")
+        given = map(valid_text, call.arguments)
         for word in given:
             if word[:2] in SHORT:
                 word = f"{SHORT[word[:2]]}={word[2:].removeprefix('=')}".removesuffix("=")
             name, equals, value = word[2:].partition("=")
-            if len(word) < 2 or word[0] != "-":
+            if word == "--":
+                self.words += given
+            elif word.lstrip("-").partition("=")[0] in missing.split() and word[0] == "-":
+                raise not_simulated(f"The flag {word.partition('=')[0]}")
+            elif len(word) < 2 or word[0] != "-":
                 self.words.append(word)
             elif word[1] != "-":
                 raise ToolError(f"unknown shorthand flag: '{word[1]}' in {word}")
@@ -44,6 +61,8 @@ class CommandLine:
                 raise ToolError(f"flag needs an argument: --{name}")
             else:
                 self.flags[name] = found
+        if self.get("write-out") == "protobuf":
+            raise not_simulated("The output format protobuf")
         if self.get("write-out", "simple") not in ("simple", "table", "json", "fields"):
             raise ToolError("unsupported output format")
 
@@ -59,9 +78,16 @@ class CommandLine:
         texts = [[str(each).lower() if isinstance(each, bool) else str(each) for each in row] for row in rows]
         if self.get("write-out") == "json":
             return to_json(document)
+        if self.get("write-out") == "fields":
+            raise not_simulated("The output format fields of this command")
         if self.get("write-out") == "table":
             return table(titles.split(","), texts)
         return "\n".join(map(", ".join, texts))
+
+
+def valid_text(text: str) -> str:
+    """Replace the characters that UTF-8 cannot encode."""
+    return text.encode(errors="replace").decode()
 
 
 def to_number(text: str, prefix: str = "") -> int:
@@ -72,6 +98,15 @@ def to_number(text: str, prefix: str = "") -> int:
 
 def to_json(document: object) -> str:
     return orjson.dumps(document).decode()
+
+
+def without_empty(document: dict[str, object]) -> dict[str, object]:
+    return {name: value for name, value in document.items() if value}
+
+
+def field_lines(fields: dict[str, object]) -> str:
+    texts = (f"[{' '.join(each)}]" if isinstance(each, list) else to_json(each) for each in fields.values())
+    return "".join(f'"{name}" : {text}\n' for name, text in zip(fields, texts, strict=True))
 
 
 def version_of(program: str) -> str:

@@ -6,22 +6,23 @@ The command then runs again from its beginning, and gets the answers that have a
 Source: etcd `client/v3` and `etcdctl/ctlv3/command/global.go`.
 
 Simplified: on the workstation, etcdctl needs no certificates and ignores the flags for them. There it reaches
-all members unless `--endpoints` names some, and 127.0.0.1 stands for cp-1. A command tries to connect only
-once.
+all members unless `--endpoints` names some, and 127.0.0.1 stands for cp-1. Only `watch` tries to connect
+more than once, so `--dial-timeout` has no effect.
 """
 
 import re
+from collections import deque
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Protocol, cast
 
 from ...etcd.facts import machine_of
 from ...etcd.member import EtcdMember
-from ...etcd.messages import Refused
+from ...etcd.messages import CancelWatch, Refused, Watch
 from ...etcd.urls import CLIENT_PORT, LOOPBACK, parse_url, process_at
 from ...kernel.addresses import node_address
 from ...kernel.clock import Duration, Instant, minutes, ms, seconds
-from ...kernel.component import Component
+from ...kernel.component import FROZEN, Component
 from ...kernel.cost import charge
 from ...kernel.machine import Machine
 from ...kernel.tls import (
@@ -43,8 +44,14 @@ ENDPOINTS_MAX = 9
 REQUEST_COST = 300
 UNITS = {"ms": ms(1), "s": seconds(1), "m": minutes(1)}
 TIMEOUT_MAX = minutes(2)
+WATCH_PERIOD = seconds(1)  # a command looks at its watch at least this often
+WATCHES_MAX = 16  # of one machine
+UNREAD_MAX = 1_000  # messages of a watch
+WATCH_COST = 3_000  # for the revisions that it has missed
+LEADER_TIMEOUT = seconds(3)  # etcd ends a watch after three election time-outs without a leader
 
 Request = Callable[[int], object]  # makes a message with the given number
+Header = tuple[int, int, int]  # ID of the cluster, ID of the member, term
 
 
 class Place(Protocol):
@@ -65,7 +72,7 @@ class Waiting(Exception):
 
 @dataclass(slots=True)
 class Exchange:
-    """One request to `address`. `failure`: why there is no connection."""
+    """One request to `address`. `failure`: why there is no connection. `header`: see `header_of`."""
 
     endpoint: str
     address: str
@@ -73,6 +80,7 @@ class Exchange:
     sent: Instant
     took: Duration
     reply: Any = None
+    header: Header = (0, 0, 0)
 
     @property
     def error(self) -> str:
@@ -81,15 +89,36 @@ class Exchange:
         return self.reply.why if isinstance(self.reply, Refused) else ""
 
 
-class Session(Later):
-    """The memory of a command. `rounds`: the requests that it has sent together."""
+@dataclass(slots=True)
+class Stream:
+    """A watch. `revision`: the first that the command has not printed. `read_at`: when it last looked.
+    `leader_due`: when it ends unless its member has a leader."""
 
-    __slots__ = ("host", "rounds")
+    revision: int
+    read_at: Instant
+    leader_due: Instant = 0
+    address: str = ""
+    number: int = 0
+    unread: deque[tuple[Any, Header]] = field(default_factory=deque)
+
+
+class Session(Later):
+    """The memory of a command. `rounds`: the requests that it has sent together. `input`: its standard input,
+    once it is read."""
+
+    __slots__ = ("host", "rounds", "input", "stream")
 
     def __init__(self, call: Call) -> None:
         super().__init__()
         self.value, self.task, self.host = self, call.task, cast(Place, call.host)
         self.rounds: list[list[Exchange]] = []
+        self.input: str | None = None
+        self.stream: Stream | None = None
+
+    def wake(self) -> None:
+        """Call the command again, if it still waits."""
+        if self.task and self.task.command and self.task.command.memory is self:
+            self.host.wake(self.task)
 
 
 class EtcdClient(Component):
@@ -97,25 +126,59 @@ class EtcdClient(Component):
 
     def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
-        self.waiting: dict[int, tuple[Session, Exchange]] = {}
+        self.waiting: dict[int, tuple[Session, Exchange | Stream]] = {}
+
+    def enter(self, session: Session, entry: Exchange | Stream, request: Request) -> int:
+        """Send a request. Returns its number."""
+        number = self.world.milestones[PROCESS] = self.world.milestones.get(PROCESS, 0) + 1
+        self.waiting[number] = session, entry
+        self.send(entry.address, request(number))
+        return number
 
     def ask(self, session: Session, exchange: Exchange, request: Request) -> None:
-        number = self.world.milestones[PROCESS] = self.world.milestones.get(PROCESS, 0) + 1
-        self.waiting[number] = session, exchange
-        self.send(exchange.address, request(number))
-        self.after(exchange.took, self.forget, number)
+        self.after(exchange.took, self.forget, self.enter(session, exchange, request))
+
+    def watch(self, session: Session, stream: Stream, key: str, end: str) -> None:
+        """Open a watch, in place of an earlier one of this stream. Raises ToolError."""
+        self.waiting.pop(stream.number, None)
+        if sum(isinstance(entry, Stream) for _, entry in self.waiting.values()) >= WATCHES_MAX:
+            raise ToolError(f"[simulated] A machine can run at most {WATCHES_MAX} watches of etcdctl.")
+        stream.unread.clear()
+        stream.number = self.enter(session, stream, lambda number: Watch(number, key, end, stream.revision))
+        self.check_watch((stream, stream.address, stream.number))
+
+    def check_watch(self, watch: tuple[Stream, str, int]) -> None:
+        """Cancel a watch that was replaced, or whose command has ended or does not keep up."""
+        stream, address, number = watch
+        is_read = self.now - stream.read_at <= 2 * WATCH_PERIOD and len(stream.unread) <= UNREAD_MAX
+        if is_read and number == stream.number:
+            self.after(WATCH_PERIOD, self.check_watch, watch, ())
+        else:
+            self.send(address, CancelWatch(number), ())
+            self.forget(number)
 
     def receive(self, message: Any, sender: str) -> None:
-        if getattr(message, "id", 0) in self.waiting:
-            session, exchange = self.waiting[message.id]
-            exchange.reply, exchange.took = message, self.now - exchange.sent
-            if session.task and session.task.command and session.task.command.memory is session:
-                session.host.wake(session.task)
-            self.forget(message.id)
+        number = getattr(message, "id", 0) or getattr(message, "watch_id", 0)
+        if number not in self.waiting:
+            return
+        session, entry = self.waiting[number]
+        member = self.world.process_as(sender, EtcdMember)
+        header = header_of(member) if member else (0, 0, 0)
+        session.wake()
+        if isinstance(entry, Stream):
+            entry.unread.append((message, header))
+        else:
+            entry.reply, entry.header, entry.took = message, header, self.now - entry.sent
+            self.forget(number)
 
     def forget(self, number: int) -> None:
         if self.waiting.pop(number, None) and not self.waiting:
             self.machine.components.pop(self.name).die()
+
+
+def header_of(member: EtcdMember) -> Header:
+    """Return what a real member adds to each answer."""
+    return member.identity.cluster_id, member.identity.member_id, member.state.term
 
 
 def machine_running(call: Call) -> Machine:
@@ -149,11 +212,42 @@ class Connection:
 
     def ask(self, request: Request) -> Any:
         """Return the answer of the first endpoint that accepts a connection. Raises ToolError or Waiting."""
-        endpoint = next((each for each in self.endpoints if not self.dial(each)[1]), self.endpoints[0])
-        (exchange,) = self.ask_all([endpoint], request)
+        return self.exchange(request).reply
+
+    def exchange(self, request: Request, endpoint: str = "") -> Exchange:
+        """Like `ask`, but return the whole exchange."""
+        (exchange,) = self.ask_all([endpoint or self.first_endpoint()], request)
         if exchange.error:
             raise ToolError(exchange.error)
-        return exchange.reply
+        return exchange
+
+    def first_endpoint(self) -> str:
+        return next((each for each in self.endpoints if not self.dial(each)[1]), self.endpoints[0])
+
+    def follow(self, key: str, end: str) -> Stream:
+        """Return the watch of this command. Open it, or open it again if it was lost. Raises ToolError."""
+        now = self.world.now
+        if self.session.stream is None:
+            self.session.stream = Stream(self.line.number("rev"), read_at=now)
+        stream = self.session.stream
+        stream.read_at = now
+        if not stream.unread and not self.is_open(stream):
+            stream.address, _ = self.dial(self.first_endpoint())
+            if stream.address:
+                charge(WATCH_COST if stream.revision else REQUEST_COST)
+                self.client().watch(self.session, stream, key, end)
+        member = self.world.process_as(stream.address, EtcdMember)
+        if member is None or member.state.leader:
+            stream.leader_due = now + LEADER_TIMEOUT
+        return stream
+
+    def is_open(self, stream: Stream) -> bool:
+        """Whether the member still has the watch. This stands in for the state of the connection."""
+        member = self.world.process_as(stream.address, EtcdMember)
+        client = self.world.process_as(f"{self.machine.name}/{PROCESS}", EtcdClient)
+        if member is None or client is None or stream.number not in client.waiting:
+            return False
+        return member.alive == FROZEN or (client.address, stream.number) in member.watchers.watchers
 
     def ask_all(self, endpoints: list[str], request: Request) -> list[Exchange]:
         """Ask several endpoints at the same time. Raises ToolError or Waiting."""

@@ -1,45 +1,56 @@
-"""etcdctl: the members of etcd, their health, the keys, snapshots, and the space in the database.
+"""etcdctl: the members of etcd, their health, its leader, snapshots, and the space in the database.
 
 Source: etcd `etcdctl/README.md` of v3.6; etcd.io, "Maintenance". The output was compared with etcdctl 3.4.16.
 
-Simplified: etcdctl cannot write, delete or watch keys, and has no commands for leases, users or roles. `get`
-prints an object as JSON with its resourceVersion. In a real cluster most values are protobuf and need a
-decoder. etcdctl and etcdutl are installed on all machines; kubeadm itself does not install them.
+Simplified: etcdctl has no commands for transactions, leases, users or roles. etcdctl and etcdutl are
+installed on all machines; kubeadm itself does not install them.
 """
 
 import re
-from base64 import b64encode
 from collections.abc import Callable
 from functools import partial
+from itertools import pairwise
 
-from ...apiserver.direct_reads import indented
-from ...apiserver.storage import decoded
 from ...etcd.facts import bytes_for_people, machine_of
 from ...etcd.messages import (
     Alarm,
     Compact,
     Defragment,
-    KeyValue,
     Member,
     MemberChange,
+    MoveLeader,
     Range,
     SaveSnapshot,
     Status,
     StatusReply,
 )
 from ...etcd.urls import CLIENT_PORT, parse_url, url_of
-from ...kernel.cost import charge, charge_bytes
+from ...kernel.cost import charge
 from ...kernel.files import FileFault
 from ..shell.call import Call, Outcome, Pause
-from .command_line import VALUE_MAX, CommandLine, ToolError, to_json, to_number, version_of
+from . import keys
+from .command_line import (
+    VALUE_MAX,
+    CommandLine,
+    ToolError,
+    UsageError,
+    field_lines,
+    not_simulated,
+    to_number,
+    version_of,
+    without_empty,
+)
 from .connection import Connection, Exchange, Waiting
 
 GLOBAL_FLAGS = "endpoints cacert cert key command-timeout dial-timeout write-out"
 FLAGS = f"{GLOBAL_FLAGS} rev limit consistency peer-urls"
-SWITCHES = "cluster prefix from-key keys-only print-value-only count-only learner physical debug"
-NOT_SIMULATED = "auth check del downgrade elect lease lock make-mirror move-leader put role txn user watch"
-OUTPUT_MAX = 100_000  # characters
-LAST_CHARACTER = chr(0x10FFFF)
+SWITCHES = "cluster prefix from-key keys-only print-value-only count-only learner physical prev-kv range"
+MISSING_FLAGS = """debug hex user password insecure-skip-tls-verify insecure-transport insecure-discovery d
+    discovery-srv discovery-srv-name keepalive-time keepalive-timeout max-request-bytes max-recv-bytes order
+    sort-by min-create-rev max-create-rev min-mod-rev max-mod-rev lease ignore-value ignore-lease i
+    interactive progress-notify"""
+MISSING_COMMANDS = "auth check completion downgrade elect lease lock make-mirror role txn user"
+MISSING_SUBCOMMANDS = ("endpoint hashkv", "member update")
 SNAPSHOT_COST = 5_000
 STATUS_TITLES = (
     "ENDPOINT,ID,VERSION,STORAGE VERSION,DB SIZE,IN USE,PERCENTAGE NOT IN USE,QUOTA,IS LEADER,IS LEARNER,"
@@ -51,6 +62,10 @@ USAGE = """Usage:
   etcdctl member promote|remove ID
   etcdctl endpoint status|health [--cluster]
   etcdctl get KEY [END] [--prefix] [--keys-only|--print-value-only] [--limit=N] [--rev=N] [--consistency=s]
+  etcdctl put KEY [VALUE] [--prev-kv]
+  etcdctl del KEY [END] [--prefix] [--prev-kv]
+  etcdctl watch KEY [END] [--prefix] [--prev-kv] [--rev=N]
+  etcdctl move-leader ID
   etcdctl alarm list|disarm
   etcdctl compact REVISION
   etcdctl defrag [--cluster]
@@ -71,23 +86,23 @@ def etcdctl(call: Call) -> Outcome:
     output: list[tuple[int, str]] = []
     try:
         connection = Connection(call, read_line(call), output)
-        status = run(connection) or 0
+        outcome = run(connection) or 0
     except Waiting as waiting:
         return Pause(waiting.after, connection.session)
     except ToolError as error:
         output.append((2, f"Error: {error}"))
-        status = 1
+        outcome = error.status
     for descriptor, text in output:
         call.tasks.write(call.task, descriptor, f"{text}\n")
-    return status
+    return outcome
 
 
 def read_line(call: Call) -> CommandLine:
     for word in ("restore", "status"):
-        if "snapshot" in call.arguments and word in call.arguments:
+        if ("snapshot", word) in pairwise(call.arguments):
             advice = f"[simulated] Since etcd 3.6, this is: etcdutl snapshot {word}"
             raise ToolError(f'unknown command "{word}" for "etcdctl snapshot"\n{advice}')
-    line, environment = CommandLine(call, FLAGS, SWITCHES), call.task.environment()
+    line, environment = CommandLine(call, FLAGS, SWITCHES, MISSING_FLAGS), call.task.environment()
     for name in GLOBAL_FLAGS.split():
         variable = f"ETCDCTL_{name.upper().replace('-', '_')}"
         if environment.get(variable):
@@ -100,19 +115,28 @@ def read_line(call: Call) -> CommandLine:
     return line
 
 
-def run(etcd: Connection) -> int | None:
-    words = ["help"] if etcd.line.get("help") else etcd.line.words or ["help"]
+def run(etcd: Connection) -> Outcome:
+    line = etcd.line
+    words = ["help"] if line.get("help") else line.words or ["help"]
     for length in (2, 1):
-        if command := COMMANDS.get(" ".join(words[:length])):
-            return command(etcd, words[length:])
-    if words[0] in NOT_SIMULATED.split():
-        raise ToolError(f"[simulated] etcdctl {words[0]} is not available in this cluster.")
+        name = " ".join(words[:length])
+        if name in MISSING_COMMANDS.split() or name in MISSING_SUBCOMMANDS:
+            raise not_simulated(f"etcdctl {name}")
+        if name in COMMANDS:
+            command, own_flags = COMMANDS[name]
+            known = f"{GLOBAL_FLAGS} {own_flags}".split()
+            for flag in line.flags:
+                if flag not in known and name != "help":
+                    raise ToolError(f"unknown flag: --{flag}")
+            if line.get("consistency", "l") not in ("l", "s"):
+                raise ToolError(f'unknown consistency flag "{line.get("consistency")}"')
+            return command(etcd, words[len(name.split()) :])
     raise ToolError(f'unknown command "{" ".join(words[:2])}" for "etcdctl"\n{USAGE}')
 
 
 def only(words: list[str], error: str) -> str:
     if len(words) != 1:
-        raise ToolError(error)
+        raise UsageError(error)
     return words[0]
 
 
@@ -136,10 +160,6 @@ def list_members(etcd: Connection, _: list[str]) -> None:
     etcd.print(etcd.line.formatted("ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER", rows, whole))
 
 
-def without_empty(document: dict[str, object]) -> dict[str, object]:
-    return {name: value for name, value in document.items() if value}
-
-
 def add_member(etcd: Connection, words: list[str]) -> None:
     name, url = only(words, "member name not provided"), etcd.line.get("peer-urls")
     try:
@@ -156,12 +176,29 @@ def add_member(etcd: Connection, words: list[str]) -> None:
 
 def change_member(action: str, etcd: Connection, words: list[str]) -> None:
     text = only(words, "member ID is not provided")
-    if not re.fullmatch("[0-9a-fA-F]{1,16}", text):
-        why = f'strconv.ParseUint: parsing "{text}": invalid syntax'
-        raise ToolError(f"bad member ID arg ({why}), expecting ID in Hex")
-    reply = etcd.ask(lambda number: MemberChange(number, action, "", int(text, 16)))
+    member = parse_id(text, "bad member ID arg ({}), expecting ID in Hex")
+    reply = etcd.ask(lambda number: MemberChange(number, action, "", member))
     done = "removed from" if action == "remove" else "promoted in"
     etcd.print(f"Member {text:>16} {done} cluster {reply.cluster_id:16x}")
+
+
+def parse_id(text: str, error: str) -> int:
+    """`error`: has {} in place of the reason."""
+    if not re.fullmatch("[0-9a-fA-F]{1,16}", text):
+        raise UsageError(error.format(f'strconv.ParseUint: parsing "{text}": invalid syntax'))
+    return int(text, 16)
+
+
+def move_leader(etcd: Connection, words: list[str]) -> None:
+    successor = parse_id(only(words, "move-leader command needs 1 argument"), "{}")
+    for endpoint in etcd.endpoints:
+        reply = etcd.exchange(Status, endpoint).reply
+        if reply.role == "leader":
+            etcd.exchange(lambda number: MoveLeader(number, successor), endpoint)
+            text = f"Leadership transferred from {member_id(reply, reply.leader):x} to {successor:x}"
+            etcd.print("{}" if etcd.line.get("write-out") == "json" else text)
+            return
+    raise UsageError(f"no leader endpoint given at [{' '.join(etcd.endpoints)}]")
 
 
 # Endpoints
@@ -254,63 +291,6 @@ def status(etcd: Connection, _: list[str]) -> int:
     return int(len(rows) < len(exchanges))
 
 
-def field_lines(fields: dict[str, object]) -> str:
-    texts = (f"[{' '.join(each)}]" if isinstance(each, list) else to_json(each) for each in fields.values())
-    return "".join(f'"{name}" : {text}\n' for name, text in zip(fields, texts, strict=True))
-
-
-# Keys
-
-
-def get(etcd: Connection, words: list[str]) -> None:
-    line = etcd.line
-    if not words:
-        raise ToolError("get command needs one argument as key and an optional argument as range_end")
-    if line.get("count-only") and line.get("write-out") != "fields":
-        raise ToolError("--count-only is only for `--write-out=fields`")
-    key, end, *_ = *words, ""
-    if line.get("prefix") or line.get("from-key"):
-        end = (key if line.get("prefix") else "") + LAST_CHARACTER
-    options = line.number("rev"), line.number("limit"), line.get("consistency") == "s"
-    reply = etcd.ask(lambda number: Range(number, key, end, *options))
-    charge(2 * reply.count)
-    found: list[tuple[KeyValue, str]] = []
-    size = 0
-    for each in () if line.get("count-only") else reply.key_values:
-        if size > OUTPUT_MAX:
-            etcd.print(f"[simulated] {len(reply.key_values) - len(found)} more keys are left out.", 2)
-            break
-        value = "" if line.get("keys-only") else value_text(each)
-        charge_bytes(len(value))
-        size += len(each.key) + len(value)
-        found.append((each, value))
-    if line.get("write-out") == "json":
-        documents = [key_document(*each) for each in found]
-        etcd.print(to_json({"header": {"revision": reply.revision}, "kvs": documents, "count": reply.count}))
-    elif line.get("write-out") == "fields":
-        keys = "".join(key_fields(*each) for each in found)
-        etcd.print(f'"Revision" : {reply.revision}\n{keys}"Count" : {reply.count}')
-    else:
-        has_keys = not line.get("print-value-only")
-        etcd.print("\n".join(f"{each.key}\n{value}" if has_keys else value for each, value in found))
-
-
-def value_text(found: KeyValue) -> str:
-    is_object = isinstance(found.value, dict) and "metadata" in found.value
-    return indented(decoded(found)) if is_object else str(found.value)
-
-
-def key_document(found: KeyValue, value: str) -> dict[str, object]:
-    key, value = (b64encode(each.encode()).decode() for each in (found.key, value))
-    revisions = {"create_revision": found.create_revision, "mod_revision": found.mod_revision}
-    return without_empty({"key": key, **revisions, "version": found.version, "value": value})
-
-
-def key_fields(found: KeyValue, value: str) -> str:
-    revisions = {"CreateRevision": found.create_revision, "ModRevision": found.mod_revision}
-    return field_lines({"Key": found.key, **revisions, "Version": found.version, "Value": value})
-
-
 # Maintenance
 
 
@@ -354,19 +334,24 @@ def save(etcd: Connection, words: list[str]) -> None:
     etcd.print(f"Snapshot saved at {name}")
 
 
-COMMANDS: dict[str, Callable[[Connection, list[str]], int | None]] = {
-    "alarm": alarm,
-    "compact": compact,
-    "compaction": compact,
-    "defrag": defragment,
-    "endpoint health": health,
-    "endpoint status": status,
-    "get": get,
-    "help": lambda etcd, _: etcd.print(USAGE),
-    "member add": add_member,
-    "member list": list_members,
-    "member promote": partial(change_member, "promote"),
-    "member remove": partial(change_member, "remove"),
-    "snapshot save": save,
-    "version": lambda etcd, _: etcd.print(version_of("etcdctl")),
+# Each command with its own flags.
+COMMANDS: dict[str, tuple[Callable[[Connection, list[str]], Outcome], str]] = {
+    "alarm": (alarm, ""),
+    "compact": (compact, "physical"),
+    "compaction": (compact, "physical"),
+    "defrag": (defragment, "cluster"),
+    "del": (keys.delete, "prefix from-key prev-kv range"),
+    "endpoint health": (health, "cluster"),
+    "endpoint status": (status, "cluster"),
+    "get": (keys.get, "prefix from-key keys-only print-value-only count-only rev limit consistency"),
+    "help": (lambda etcd, _: etcd.print(USAGE), ""),
+    "member add": (add_member, "peer-urls learner"),
+    "member list": (list_members, "consistency"),
+    "member promote": (partial(change_member, "promote"), ""),
+    "member remove": (partial(change_member, "remove"), ""),
+    "move-leader": (move_leader, ""),
+    "put": (keys.put, "prev-kv"),
+    "snapshot save": (save, ""),
+    "version": (lambda etcd, _: etcd.print(version_of("etcdctl")), ""),
+    "watch": (keys.watch, "prefix prev-kv rev"),
 }

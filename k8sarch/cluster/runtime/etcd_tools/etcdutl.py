@@ -14,7 +14,7 @@ from ...etcd.membership import TOKEN, MembershipError, id_of
 from ...etcd.mvcc import Store
 from ...kernel.files import FileFault
 from ..shell.call import Call
-from .command_line import CommandLine, ToolError, log, version_of
+from .command_line import CommandLine, ToolError, log, not_simulated, version_of
 from .connection import machine_running
 
 FLAGS = "data-dir name initial-cluster initial-cluster-token initial-advertise-peer-urls bump-revision"
@@ -37,7 +37,7 @@ SINGLE_MEMBER_WARNING = (
 def etcdutl(call: Call) -> int:
     """etcdutl"""
     try:
-        line = CommandLine(call, FLAGS, "mark-compacted skip-hash-check")
+        line = CommandLine(call, FLAGS, "mark-compacted skip-hash-check", "wal-dir initial-memory-map-size")
         match [] if line.get("help") else line.words:
             case [] | ["help", *_] | ["snapshot"]:
                 call.print(f"{USAGE}\n")
@@ -49,6 +49,8 @@ def etcdutl(call: Call) -> int:
                 restore(call, line, name)
             case ["snapshot", "status" | "restore" as verb, *_]:
                 raise ToolError(f"snapshot {verb} requires exactly one argument")
+            case ["defrag" | "hashkv" | "migrate" | "completion" as verb, *_]:
+                raise not_simulated(f"etcdutl {verb}")
             case words:
                 raise ToolError(f'unknown command "{" ".join(words[:2])}" for "etcdutl"\n{USAGE}')
     except (ToolError, MembershipError, FileFault) as error:

@@ -37,6 +37,7 @@ FOLDS: dict[str, Fold] = {
     **dict.fromkeys(
         (
             "ElectionStarted",
+            "LeaderTransferStarted",
             "NodeRegistered",
             "NodeHeardAgain",
             "ZoneStateChanged",

@@ -1,4 +1,4 @@
-# rule: The data directory decides what a member of etcd knows. A restored snapshot or a copy brings back an earlier state, and an empty directory gives an empty cluster.
+# rule: The data directory decides what a member of etcd knows. A restored snapshot or a copy brings back an earlier state, and an empty directory gives an empty cluster. An API server that keeps running notices that only after --bump-revision.
 # source: kubernetes.io, "Operating etcd clusters for Kubernetes" (restoring an etcd cluster)
 # shows: DataReplaced
 
@@ -21,7 +21,7 @@ ssh cp-1 etcdutl --data-dir /var/lib/etcd snapshot restore /var/copy/snapshot.db
 run 1s
 must Error: data-dir "/var/lib/etcd" not empty or could not be read
 
-ssh cp-1 etcdutl --data-dir /var/lib/new snapshot restore /var/copy/snapshot.db
+ssh cp-1 etcdutl --data-dir /var/lib/new snapshot restore /var/copy/snapshot.db --bump-revision=1000000 --mark-compacted
 ssh cp-1 "sed -i 's,path: /var/lib/etcd,path: /var/lib/new,' /etc/kubernetes/manifests/etcd.yaml"
 run 10s
     etcd on cp-1 starts from a restored snapshot
@@ -30,6 +30,10 @@ must The API server removed configmap default/copied*
 ssh cp-1 "sed -i 's,path: /var/lib/new,path: /var/copy,' /etc/kubernetes/manifests/etcd.yaml"
 run 10s
     etcd on cp-1 starts from an earlier data directory
+must not The API server stored configmap default/copied*
+
+ssh cp-1 pkill kube-apiserver
+run 5s
 must The API server stored configmap default/copied*
 must not The API server stored configmap default/late*
 
@@ -37,4 +41,7 @@ ssh cp-1 rm -rf /var/copy/member
 run 50s
     etcd on cp-1 starts from an empty data directory
 must *failed to purge snap db file*
+
+ssh cp-1 pkill kube-apiserver
+run 20s
 must The API server removed deployment kube-system/coredns*

@@ -1,4 +1,4 @@
-# rule: Restoring a snapshot of etcd brings back what was deleted since, and removes what was created since. The kubelets then start and stop containers accordingly.
+# rule: Restoring a snapshot of etcd brings back what was deleted since, and removes what was created since. With --bump-revision, the kubelets then start and stop containers accordingly.
 # source: etcd.io/docs, disaster recovery; kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd (restoring an etcd cluster)
 # shows: DataReplaced
 
@@ -14,7 +14,7 @@ kubectl run new --image=nginx
 run 10s
 kubectl delete pod old
 run 10s
-shell "for m in cp-1 cp-2 cp-3; do scp backup.db $m:; ssh $m etcdutl snapshot restore backup.db --data-dir=restored --name=$m --initial-advertise-peer-urls=https://$m:2380 --initial-cluster=cp-1=https://cp-1:2380,cp-2=https://cp-2:2380,cp-3=https://cp-3:2380; done"
+shell "for m in cp-1 cp-2 cp-3; do scp backup.db $m:; ssh $m etcdutl snapshot restore backup.db --data-dir=restored --bump-revision=1000000000 --mark-compacted --name=$m --initial-advertise-peer-urls=https://$m:2380 --initial-cluster=cp-1=https://cp-1:2380,cp-2=https://cp-2:2380,cp-3=https://cp-3:2380; done"
 run 1s
 must *restored snapshot*
 

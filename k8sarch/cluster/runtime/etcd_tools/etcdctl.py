@@ -51,6 +51,7 @@ MISSING_FLAGS = """debug hex user password insecure-skip-tls-verify insecure-tra
     interactive progress-notify"""
 MISSING_COMMANDS = "auth check completion downgrade elect lease lock make-mirror role txn user"
 MISSING_SUBCOMMANDS = ("endpoint hashkv", "member update")
+PLAIN_COMMANDS = ("alarm", "member add", "member promote", "member remove")  # with only one output format
 SNAPSHOT_COST = 5_000
 STATUS_TITLES = (
     "ENDPOINT,ID,VERSION,STORAGE VERSION,DB SIZE,IN USE,PERCENTAGE NOT IN USE,QUOTA,IS LEADER,IS LEARNER,"
@@ -128,6 +129,8 @@ def run(etcd: Connection) -> Outcome:
             for flag in line.flags:
                 if flag not in known and name != "help":
                     raise ToolError(f"unknown flag: --{flag}")
+            if name in PLAIN_COMMANDS and line.get("write-out", "simple") != "simple":
+                raise not_simulated(f"The flag --write-out of etcdctl {name}")
             if line.get("consistency", "l") not in ("l", "s"):
                 raise ToolError(f'unknown consistency flag "{line.get("consistency")}"')
             return command(etcd, words[len(name.split()) :])
@@ -224,7 +227,7 @@ def health(etcd: Connection, _: list[str]) -> None:
     for each in reads:
         error = "Active Alarm(s): NOSPACE " if each.endpoint in alarmed else each.error
         rows.append((each.endpoint, not error, took(each), error))
-    if etcd.line.get("write-out") in ("table", "json"):
+    if etcd.line.get("write-out") not in ("", "simple"):
         documents = [dict(zip(("endpoint", "health", "took", "error"), row, strict=True)) for row in rows]
         etcd.print(etcd.line.formatted("ENDPOINT,HEALTH,TOOK,ERROR", rows, documents))
     else:

@@ -16,7 +16,7 @@ a-taint-is-a-lock: A taint keeps away only the pods that do not tolerate it.
 admission-checks-stored-objects: Admission checks requests. It never stops or changes what is already stored.
 all-use-raft: Only the members of etcd use Raft. The scheduler and the controller-manager agree on a leader with a Lease, and API servers need no leader.
 allowing-denies-nothing: A policy isolates the pods that it selects. They then accept only what some policy allows.
-an-alarm-is-the-fault: The alarm only reports that the database is full. As long as the database is full, the next large write raises the alarm again.
+an-alarm-is-the-fault: The alarm only reports that the database is full. As long as the database is full, the next write that does not fit raises the alarm again.
 an-average-shows-every-pause: An average over many seconds hides the pauses. A CPU limit works in periods of 100 ms.
 api-server-checks-capacity: The API server stores a pod of any size. The scheduler finds out whether a node has room for it.
 api-server-checks-images: The API server stores the name of an image without asking whether it exists. The worker that needs the image is the first to find out.
@@ -132,7 +132,7 @@ restarts-are-faster: Each restart begins from scratch and takes as long as the f
 restarts-are-immediate: Only the first restart comes at once. Then the kubelet waits 10 s, 20 s, 40 s and so on, up to 5 minutes.
 restarts-replace-pods: A restart replaces only the container. The pod keeps its name, its address and its node.
 restore-merges: A restore brings back exactly what is in the snapshot. All later changes are lost.
-restore-touches-only-etcd: After a restore, the kubelets start what should be running, and stop what should not.
+restore-touches-only-etcd: After a restore, the kubelets that read their pods again start what should be running, and stop what should not.
 rights-follow-the-account: A Role and its RoleBinding apply in their own namespace, wherever the account lives.
 rollouts-cut-the-grace-short: A rollout kills no pod. Each old pod gets its whole grace period, even after the rollout is complete.
 rollouts-replace-all-at-once: A rollout goes step by step. It stops an old pod only when enough others are ready.

@@ -61,9 +61,11 @@ another:
   - ssh cp-1 'systemctl stop kubelet && crictl ps -q | xargs crictl stop'
   - ssh cp-1 'mv /var/lib/etcd{,.old} && etcdutl --data-dir /var/lib/etcd snapshot restore /srv/backup/<file>'
   - ssh cp-1 systemctl start kubelet
+  - ssh worker-1 systemctl restart kubelet
   - run 40s
 wrong:
   - ssh cp-1 etcdutl snapshot restore /srv/backup/<file> --data-dir=/var/lib/etcd-restored
 explanation: >-
   A restore takes the whole cluster back, not one namespace. Clients have cached newer objects. `--bump-revision` and
-  `--mark-compacted` end their watches, so that they list everything again.
+  `--mark-compacted` end their watches, so that they list everything again. Without these flags, restart the control
+  plane and every kubelet, or they keep what they had cached.

@@ -249,6 +249,7 @@ def test_no_file_contains_a_local_path():
         if path.suffix in text
         and path.is_file()
         and path != Path(__file__)
+        and path.name != "restore_without_bump.story"  # its /root is on a simulated machine
         and "node_modules" not in path.parts
         if local_path.search(path.read_text(encoding="utf-8", errors="replace"))
     ]

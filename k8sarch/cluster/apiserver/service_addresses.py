@@ -5,39 +5,23 @@ Source: `pkg/registry/core/service/ipallocator`, `portallocator`. The lower part
 addresses that users choose themselves.
 
 Simplified: a Service gets the lowest free cluster IP and node port, not a random one, which keeps figures
-readable. The cluster has only IPv4.
+readable. The cluster has only IPv4. The range of cluster IPs is always 10.96.0.0/12, and no ServiceCIDR
+stands for it.
 """
 
 from collections.abc import Iterable, Iterator
+from ipaddress import IPv4Address, IPv4Network
 
+from ..api.addresses import family_of
 from ..api.document import Document
 from ..api.errors import InternalError, Invalid, Problem, invalid
 from ..api.resources.service import ADDRESS_CLAIMS, OUTSIDE, PORT_CLAIMS, Service
 from ..kernel.cost import charge
 
-NETWORK = "10.96."  # 10.96.0.0/16
+NETWORK = IPv4Network("10.96.0.0/12")  # kubeadm's default
 DYNAMIC_FROM = 257  # the lower 256 addresses are assigned only on request
-HOSTS = 2**16
 PORTS = range(30000, 32768)
 PORTS_DYNAMIC_FROM = 30086
-
-
-def address_of(number: int) -> str:
-    """The address with this number in the range: 257 is 10.96.1.1."""
-    return f"{NETWORK}{number >> 8}.{number & 255}"
-
-
-def number_of(address: str) -> int | None:
-    """The number of an address in the range, or None for any other address."""
-    parts = address.removeprefix(NETWORK).split(".")
-    if (
-        not address.startswith(NETWORK)
-        or len(parts) != 2
-        or not all(part.isascii() and part.isdigit() and len(part) <= 3 for part in parts)
-    ):
-        return None
-    high, low = (int(part) for part in parts)
-    return high << 8 | low if high < 256 and low < 256 else None
 
 
 def with_addresses(service: Document, services: Iterable[Document], taken: frozenset[str]) -> Document:
@@ -70,9 +54,9 @@ def with_addresses(service: Document, services: Iterable[Document], taken: froze
 
 def free_address(held: dict[str, bool]) -> str:
     """The lowest free address above the reserved part."""
-    for number in range(DYNAMIC_FROM, HOSTS - 1):
-        if ADDRESS_CLAIMS + address_of(number) not in held:
-            return address_of(number)
+    for number in range(DYNAMIC_FROM, NETWORK.num_addresses - 1):
+        if ADDRESS_CLAIMS + (address := str(NETWORK[number])) not in held:
+            return address
     raise AssertionError("a sandbox holds fewer services than the range has addresses")
 
 
@@ -83,14 +67,13 @@ def refused(service: Document, problem: Problem) -> Invalid:
 
 def check_address(service: Document, address: str, held: dict[str, bool]) -> None:
     """Raise Invalid when the address is not available."""
-    if not number_of(address):
+    if family_of(address) != "IPv4" or not NETWORK[0] < IPv4Address(address) < NETWORK[-1]:
         raise refused(
             service,
             invalid(
                 "spec.clusterIPs",
                 [address],
-                f"failed to allocate IP {address}: the provided IP ({address}) is "
-                f"not in the valid range. The range of valid IPs is {NETWORK}0.0/16",
+                f"failed to allocate IP {address}: the provided network does not match the current range",
             ),
         )
     if ADDRESS_CLAIMS + address in held:

@@ -84,7 +84,7 @@ def manifest_texts(call: Call, name: str, is_recursive: bool) -> list[tuple[str,
         return [(name, text)]
     if "://" in name:
         advice = f"\n{PLUGIN_ADVICE}" if OTHER_PLUGINS.search(name) else ""
-        raise UsageError(f'error: unable to read URL "{name}": this workstation has no internet{advice}')
+        raise UsageError(f'error: unable to read URL "{name}": [simulated] there is no internet{advice}')
     if not call.files.is_directory(call.path(name)):
         raise UsageError(f'error: the path "{name}" does not exist')
     names = [each for each in files_in(call, name, is_recursive) if each.endswith(MANIFESTS)]

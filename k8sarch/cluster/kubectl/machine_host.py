@@ -29,7 +29,7 @@ from ..runtime.components import health_status
 from ..runtime.containers import Containers
 from ..runtime.shell.call import Later, Program
 from ..runtime.shell.commands.network import EMPTY, HttpRequest, HttpResponse
-from ..runtime.surroundings import OUTSIDE, PUBLIC
+from ..runtime.surroundings import PUBLIC, ask_internet
 from .host import LOCALHOSTS, PROGRAMS, REQUEST_COST, Host
 from .tools import ON_MACHINES, PACKAGED
 from .tools.network import SSH_PORT, sockets_of
@@ -76,7 +76,7 @@ class MachineHost(Host):
         if text := download(f"https://{request.host}{request.path}"):
             return HttpResponse(200, text)
         if PUBLIC.search(host[:253]):
-            return HttpResponse(200, f"<!DOCTYPE html>\n<title>{host}</title>\n", address=OUTSIDE)
+            return ask_internet(request)
         is_local = host in LOCALHOSTS
         if is_local and (forwarded := self.ask_local_port(request)):
             return forwarded

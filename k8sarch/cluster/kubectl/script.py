@@ -38,6 +38,7 @@ from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
 from ..runtime.shell.tasks import TOO_EXPENSIVE, Tasks
 from ..runtime.shell.words import SyntaxFault
+from ..runtime.surroundings import PUBLIC, ask_internet
 from .host import HOME, LOCALHOSTS, PIPE_MAX, REQUEST_COST, Host, keep_shell, login_shell
 from .local_port import LOCALHOST
 from .printers import PRINTED_MAX
@@ -118,6 +119,8 @@ class Workstation(Host):
             return HttpResponse(200, text)
         if request.host in LOCALHOSTS:
             return self.ask_local_port(request) or HttpResponse(error=REFUSED, address=LOCALHOST)
+        if request.path != "/" and PUBLIC.search(request.host[:253]):
+            return ask_internet(request)
         return self.ask_pod(self.kubectl, request)
 
 

@@ -41,7 +41,7 @@ from .facts import NameLookedUp
 from .image import Image
 from .log import Log
 from .shell.call import Later, Program
-from .shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
+from .shell.commands.network import NO_FILE, UNKNOWN_HOST, HttpRequest, HttpResponse
 from .shell.task import Task
 
 if TYPE_CHECKING:
@@ -76,7 +76,7 @@ PROGRAMS = {  # program of an image → other commands in such an image
 API_SERVER = BUILT_IN["kubernetes.default"]
 API_ENDPOINT = api_server_address(1), API_PORT
 OUTSIDE = "203.0.113.10"  # the address of every host on the internet (RFC 5737)
-PUBLIC = re.compile(r"^[a-z0-9.-]+\.(com|org|net|io|edu|gov|ch|de|uk|eu)\.?$")
+PUBLIC = re.compile(r"^[a-z0-9.-]+\.(com|org|net|io|edu|gov|ch|de|uk|eu|sh)\.?$")
 NAMES_MAX = 50  # of one container, whose lookups are recorded
 NAME_MAX = 253  # characters of a name in DNS
 PACKAGES_MAX = 100  # that are installed in one container
@@ -106,6 +106,15 @@ def with_reply(trace: Trace, reply: HttpResponse) -> Trace:
     if reply.error:
         return trace._replace(fault="refused" if reply.error == REFUSED else "no_pod")
     return trace._replace(status=reply.status)
+
+
+def ask_internet(request: HttpRequest) -> HttpResponse:
+    """Return a stand-in for the home page of a host, with which a connection can be tried. There are no other
+    files. Hosts such as get.docker.com have a script as their home page."""
+    if request.path != "/" or request.host.startswith("get."):
+        return HttpResponse(error=NO_FILE, address=OUTSIDE)
+    text = f"<!DOCTYPE html>\n<title>{request.host}</title>\n[simulated] This is not the real page.\n"
+    return HttpResponse(200 if request.port in (80, 443) else 0, text, address=OUTSIDE, took=ms(50))
 
 
 class Surroundings:
@@ -345,8 +354,7 @@ class Surroundings:
             if not self.may_leave(*target):
                 return HttpResponse(error=TIMED_OUT, address=address)
         if address == OUTSIDE:
-            text = f"<!DOCTYPE html>\n<title>{host}</title>\n"
-            return HttpResponse(200 if port in (80, 443) else 0, text, address=address, took=ms(50))
+            return ask_internet(request)
         if address == API_SERVER and port == 443:
             return self.ask_api_server(request)
         trace = follow(self.containers, self.ip, address, port)

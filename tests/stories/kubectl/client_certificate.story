@@ -5,7 +5,7 @@
 cluster control_planes=1 workers=1 zones=1 seed=7 app=none
 run 10s
 shell "openssl genrsa -out myuser.key 3072"
-    openssl printed nothing
+    [simulated] This is an Ed25519 key. No other algorithm is available here.
 
 run 1s
 shell "openssl req -new -key myuser.key -out myuser.csr -subj \"/CN=myuser\""

@@ -6,6 +6,7 @@ cluster control_planes=1 workers=1 zones=1 seed=7 app=none
 run 10s
 shell "openssl req -x509 -newkey rsa:2048 -nodes -keyout eve.key -out eve.crt -subj /CN=eve/O=system:masters; kubectl get nodes --client-certificate eve.crt --client-key eve.key"
 run 1s
+    [simulated] This is an Ed25519 key. No other algorithm is available here.
     error: You must be logged in to the server (Unauthorized)
 must *You must be logged in*
 

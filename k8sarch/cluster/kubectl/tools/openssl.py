@@ -3,7 +3,8 @@
 Source: the manual pages of OpenSSL 3.0.
 Simplified: openssl has only genrsa, genpkey, req, x509, verify, dgst, and rsa for public keys. Every new key
 is an Ed25519 key, also that of `genrsa`, and is not secret. `req` needs `-subj`. There are no configuration
-files and no passphrases, and the only extension that you can add is subjectAltName.
+files and no passphrases, and the only extension that you can add is subjectAltName. `-CAcreateserial` writes
+no file.
 """
 
 from collections.abc import Callable
@@ -37,6 +38,7 @@ OPTIONS = {  # those with "=" have a value
     "dgst": "sha256 hex",
     "version": "",
 }
+NO_EXTENSION = "req: [simulated] The only extension here is one subjectAltName with DNS and IP names."
 ATTRIBUTES = {"CN": "3", "C": "6", "L": "7", "ST": "8", "O": "10", "OU": "11"}  # below 2.5.4
 
 
@@ -49,7 +51,7 @@ def openssl(call: Call) -> int:
     name = call.arguments[0] if call.arguments else ""
     try:
         if name not in OPTIONS:
-            raise Failure(f"Invalid command '{name}'; this terminal has {', '.join(OPTIONS)}.")
+            raise Failure(f"[simulated] openssl has only these commands here: {', '.join(OPTIONS)}")
         charge(SIGNATURE_COST + sum(map(len, call.arguments)))
         command = Command(call, name)
         return COMMANDS[name](command) or 0
@@ -75,9 +77,15 @@ class Command:
             if option == word:
                 self.operands.append(word)
             elif option in known or f"{option}=" in known:
+                if option == "addext" and option in self.options:
+                    raise Failure(NO_EXTENSION)
                 self.options[option] = "" if option in known else next(words, "")
             else:
-                raise Failure(f"{name}: Unknown option: {word}\n{name}: Use -help for summary.")
+                names = " ".join(f"-{known_option.rstrip('=')}" for known_option in known)
+                raise Failure(f"{name}: [simulated] {word} is not available here. These are: {names}")
+
+    def warn(self, text: str) -> None:
+        self.call.tasks.write(self.call.task, 2, f"{text}\n")
 
     def load(self, name: str | None, what: str, parse: Callable[[str], Any]) -> Any:
         """Parse a file, or the standard input."""
@@ -107,20 +115,32 @@ class Command:
         return f"{self.now} {self.host.random()} {self.host.random()}"
 
     def generate_key(self) -> None:
-        self.write(self.options.get("out"), key_text(derive_key(self.seed())))
+        self.write(self.options.get("out"), key_text(self.create_key("algorithm")))
+
+    def create_key(self, option: str) -> Ed25519PrivateKey:
+        """Return a new key, and warn unless `option` asks for its algorithm."""
+        if self.options.get(option, "").lower() != "ed25519":
+            self.warn("[simulated] This is an Ed25519 key. No other algorithm is available here.")
+        return derive_key(self.seed())
 
     def request(self) -> None:
         options = self.options
         if not any(name in options for name in ("new", "newkey", "x509")):
             self.show(self.load_request())
             return
+        if "days" in options and "x509" not in options:
+            self.warn("Ignoring -days without -x509; not generating a certificate")
         made = x509.CertificateSigningRequestBuilder(parse_subject(options.get("subj", "")))
         if "addext" in options:
             made = made.add_extension(parse_names(options["addext"]), critical=False)
         if "key" in options:
             key = self.load(options["key"], "private key", parse_key)
         else:
-            key = derive_key(self.seed())
+            key = self.create_key("newkey")
+            if "nodes" not in options and "noenc" not in options:
+                self.warn(
+                    "[simulated] The key is not encrypted. Without -noenc, openssl asks for a pass phrase."
+                )
             self.write(options.get("keyout", "privkey.pem"), key_text(key))
         request = made.sign(key, None)
         self.show(self.sign(request, request.subject, key) if "x509" in options else request)
@@ -143,6 +163,8 @@ class Command:
         if "req" in self.options:
             self.show(self.sign_request())
             return 0
+        if any(name in self.options for name in ("CA", "signkey", "days")):
+            raise Failure("x509: [simulated] Only a request can be signed here. Use -req.")
         found = self.load(self.options.get("in"), "certificate", parse_certificates)[0]
         if "checkend" not in self.options:
             self.show(found.load())
@@ -164,8 +186,7 @@ class Command:
             if authority.public_key() != key.public_key():
                 raise Failure("CA certificate and CA private key do not match")
             issuer = authority.subject
-        text = f"Certificate request self-signature ok\nsubject={name_text(request.subject)}\n"
-        self.call.tasks.write(self.call.task, 2, text)
+        self.warn(f"Certificate request self-signature ok\nsubject={name_text(request.subject)}")
         return self.sign(request, issuer, key)
 
     def show(self, signed: Signed) -> None:
@@ -206,6 +227,8 @@ class Command:
 
     def convert_key(self) -> None:
         """Pipes and files hold text, so each byte of DER becomes one character."""
+        if "pubin" not in self.options:
+            raise Failure("rsa: [simulated] Only public keys can be read here. Use -pubin.")
         key = self.load(self.options.get("in"), "public key", lambda text: load_pem_public_key(text.encode()))
         encoding = Encoding.DER if self.options.get("outform", "").lower() == "der" else Encoding.PEM
         content = key.public_bytes(encoding, PublicFormat.SubjectPublicKeyInfo)
@@ -241,7 +264,7 @@ def verify_error(error: str) -> tuple[int, str]:
 
 def parse_subject(text: str) -> x509.Name:
     if not text.startswith("/"):
-        raise Failure('req: this terminal asks no questions. Give the subject: -subj "/CN=NAME/O=GROUP"')
+        raise Failure('req: [simulated] No questions are asked. Give the subject: -subj "/CN=NAME/O=GROUP"')
     pairs = [part.partition("=") for part in text.split("/") if part]
     return x509.Name(
         x509.NameAttribute(x509.ObjectIdentifier(f"2.5.4.{ATTRIBUTES[name]}"), value)
@@ -253,7 +276,7 @@ def parse_names(text: str) -> x509.SubjectAlternativeName:
     extension, _, value = text.replace(" ", "").partition("=")
     pairs = [part.partition(":") for part in value.split(",")]
     if extension != "subjectAltName" or any(kind not in ("DNS", "IP") for kind, _, _ in pairs):
-        raise Failure("Error checking extensions defined using -addext")
+        raise Failure(NO_EXTENSION)
     return x509.SubjectAlternativeName(
         x509.IPAddress(ip_address(name)) if kind == "IP" else x509.DNSName(name) for kind, _, name in pairs
     )

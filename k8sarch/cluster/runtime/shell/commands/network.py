@@ -59,7 +59,7 @@ class HttpRequest(NamedTuple):
 
 
 class HttpResponse(NamedTuple):
-    """The answer of a server. `error`: REFUSED, TIMED_OUT, UNKNOWN_HOST or EMPTY if there was none."""
+    """The answer of a server. `error`: REFUSED, TIMED_OUT, UNKNOWN_HOST, EMPTY or NO_FILE."""
 
     status: int = 0
     text: str = ""
@@ -74,6 +74,7 @@ class HttpResponse(NamedTuple):
 
 UNKNOWN_HOST = "Unknown host"
 EMPTY = "Empty reply from server"
+NO_FILE = "[simulated] The internet is not simulated, so this file cannot be downloaded."
 SERVER_STAGES = STARTING, SERVING = "starting", "serving"  # the memory of the command `serve`
 
 
@@ -137,6 +138,8 @@ def wget(call: Call) -> Outcome:
         return send_request(call, (host, port, path), options.get("header", ""), limit, content=content)
     is_quiet = "q" in options
     target = options.get("O") or path.rpartition("/")[2].partition("?")[0] or "index.html"
+    if reply.error == NO_FILE:
+        return call.print_error(NO_FILE)
     if reply.error == UNKNOWN_HOST:
         return call.print_error(f"bad address '{host}'")
     if not is_quiet:
@@ -184,6 +187,8 @@ def curl(call: Call) -> Outcome:
                 break
         return send_request(call, (host, port, path), header, limit, options.get("X", ""), content)
     is_quiet = "s" in options or "--silent" in options
+    if reply.error == NO_FILE:  # also with --silent
+        return call.print_error(NO_FILE)
     if reply.error:
         waited = reply.took // 1_000
         status, text = {
@@ -364,7 +369,7 @@ def netcat(call: Call) -> Outcome:
         return Pause(limit if reply.error == TIMED_OUT else ms(2), reply)
     if reply.error == UNKNOWN_HOST:
         return call.print_error(f"bad address '{host}'")
-    if reply.error not in ("", EMPTY):
+    if reply.error not in ("", EMPTY, NO_FILE):
         server = f"{host} ({reply.address}:{number}): " if "v" in options else ""
         return call.print_error(server + reply.error)
     if "v" in options:

@@ -233,7 +233,7 @@ projects:
       kind, Configuration: https://kind.sigs.k8s.io/docs/user/configuration/
   - title: Install a cluster, and upgrade it
     about: >-
-      Two virtual machines are enough. You meet what the simulated machines leave out: swap, firewalls and a choice of network plugins.
+      Two virtual machines are enough. You meet what the simulated machines leave out: firewalls and a choice of network plugins.
       Install the second-newest version, so that you can upgrade.
     first: Create two Linux machines with 2 CPUs and 2 GB of memory each, and install a container runtime and `kubeadm` on both.
     lessons: ["6.4", "9.2", "9.5"]

@@ -4,6 +4,7 @@ Source: cmd/kubelet/app/server.go, pkg/kubelet/apis/config (v1beta1/defaults.go,
 pkg/kubelet/eviction/helpers.go.
 
 Simplified: a kubelet's `maxPods` is at most 200. Its eviction thresholds do not reduce what is allocatable.
+It does not renew its certificate.
 """
 
 import posixpath
@@ -14,6 +15,7 @@ from ..api.document import Document
 from ..api.quantity import units
 from ..apiserver.admission.node_restriction import is_restricted
 from ..cni.names import is_address
+from ..kernel import proc
 from ..kernel.binary import Invocation, StartError
 from ..kernel.files import FULL_DISK
 from ..kernel.machine import Machine
@@ -28,6 +30,7 @@ from .startup import PORT_MAX, Startup, check
 
 PODS_MAX = 200  # fewer than the addresses of a node
 FAILED = "failed to run Kubelet: "
+SWAP_ERROR = "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false"
 FIELDS = {  # the settings that have an effect → their type and their flag
     "authentication.x509.clientCAFile": ("string", "client-ca-file"),
     "clusterDNS": ("[]string", "cluster-dns"),
@@ -35,6 +38,7 @@ FIELDS = {  # the settings that have an effect → their type and their flag
     "containerRuntimeEndpoint": ("string", "container-runtime-endpoint"),
     "evictionHard": ("map[string]string", "eviction-hard"),
     "evictionPressureTransitionPeriod": ("duration", "eviction-pressure-transition-period"),
+    "failSwapOn": ("bool", "fail-swap-on"),
     "healthzPort": ("int32", "healthz-port"),
     "maxPods": ("int32", "max-pods"),
     "mergeDefaultEvictionSettings": ("bool", ""),
@@ -78,7 +82,16 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
         settings = kubelet_settings(start, fields)
         if error := cri_error(machine, settings.runtime_endpoint):
             raise StartError(FAILED + error)
+        check_swap(start, fields)
         return {"settings": settings}
+
+
+def check_swap(start: Startup, fields: dict[str, Any]) -> None:
+    if proc.read_swaps(start.invocation.files):
+        table = "".join(f"\t{line}\n" for line in start.read(proc.SWAPS).splitlines())
+        start.log("I", "swap_util.go:115", f'"Swap is on" /proc/swaps contents=<\n{table} >')
+        if fields.get("failSwapOn", True):
+            raise StartError(FAILED + SWAP_ERROR)
 
 
 def parse_flags(invocation: Invocation) -> Flags:

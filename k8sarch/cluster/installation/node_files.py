@@ -9,6 +9,7 @@ import posixpath
 from collections.abc import Mapping
 
 from ..cni.address_plan import DNS_SERVER
+from ..kernel import proc
 from ..kernel.binary import executable
 from ..kernel.files import Files
 from ..systemd.units import FOLDERS, WANTS
@@ -36,7 +37,7 @@ CNI_PLUGINS = {
 }
 EMPTY_FOLDERS = (
     "/home", "/media", "/mnt", "/opt", "/root", "/srv", "/tmp", "/var/tmp", "/var/lib", "/var/log",
-    "/etc/ssl/certs", "/usr/share/ca-certificates", "/usr/local/bin",
+    "/etc/ssl/certs", "/usr/share/ca-certificates", "/usr/local/bin", "/etc/sysctl.d", "/etc/modules-load.d",
 )  # fmt: skip
 DROP_IN = f"""\
 [Service]
@@ -78,6 +79,10 @@ def system_files(machine: str) -> Tree:
         "/etc/hostname": f"{machine}\n",
         "/etc/hosts": f"127.0.0.1 localhost\n127.0.1.1 {machine}\n",
         "/etc/os-release": 'PRETTY_NAME="Simulated Linux"\nID=simulated\nID_LIKE=debian\n',
+        "/etc/fstab": "/dev/sda1 / ext4 defaults 0 1\n",
+        "/etc/sysctl.conf": "",
+        **proc.DEFAULTS,
+        proc.SWAPS: proc.NO_SWAP,
         "/etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n",
         "/usr/bin/containerd": executable("containerd", "v2.1.0"),
         **CNI_PLUGINS,

@@ -5,6 +5,7 @@ Source: kubernetes.io, "Installing kubeadm" and "Container Runtimes".
 
 from ..kernel.binary import identify_executable
 from ..kernel.files import Files
+from ..kernel.proc import FORWARDING
 from .node_files import Tree
 from .versions import VERSION, Version, parse_version
 
@@ -15,11 +16,7 @@ INDEX = "/var/lib/apt/lists/pkgs.k8s.io"  # the minor versions that `apt-get upd
 HELD = "/var/lib/dpkg/held"
 KEY = "234654DA9A296436"
 ARMORED_KEY = f"-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n{KEY}\n-----END PGP PUBLIC KEY BLOCK-----\n"
-FORWARDING = "/proc/sys/net/ipv4/ip_forward"
-BARE_FILES: Tree = {
-    **dict.fromkeys((SOURCES, KEYRINGS, "/etc/sysctl.d", "/etc/modules-load.d")),
-    FORWARDING: "0\n",
-}
+BARE_FILES: Tree = dict.fromkeys((SOURCES, KEYRINGS))
 
 
 def repository_files(series: str) -> Tree:

@@ -229,9 +229,9 @@ class Files:
             return len(self.read(path).encode(errors="replace"))
         return len(content) + place.volume.more.get(name, 0)
 
-    def enlarge(self, path: str, size: int) -> None:
+    def enlarge(self, path: str, size: int, header: str = "") -> None:
         """Write a file of this size, of which only the beginning is stored. Raises FileFault."""
-        self.write(path, "\0" * min(size, CONTENT_MAX))
+        self.write(path, header.ljust(min(size, CONTENT_MAX), "\0"))
         volume, name = self.writable(path)
         if size > CONTENT_MAX:
             volume.more[name], self.space.has_large = size - CONTENT_MAX, True

@@ -36,6 +36,7 @@ from .facts import (
 from .files import SPACE_MAX, Files, Space, Volume, is_within
 from .impairments import PACKET_LOSS, SILENCING, SKEWS
 from .journal import Fact, Notice, merge
+from .proc import FORWARDING, SWAPS
 from .rng import Rng
 from .tls import TLSError, TLSFiles
 
@@ -46,7 +47,8 @@ C = TypeVar("C", bound=Component)
 
 BEGINNING = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
-CONFIGURATION = ("/etc", "/usr", "/var/lib/kubelet", "/var/lib/etcd")  # changes of these files are facts
+# Changes of these files are facts.
+CONFIGURATION = ("/etc", "/usr", "/var/lib/kubelet", "/var/lib/etcd", FORWARDING, SWAPS)
 FILE_CHANGES_MAX = 100
 EXPIRIES_MAX = 20
 MESSAGE_MAX = 400

@@ -8,6 +8,7 @@ least a second before a restart, and has no limit for the number of restarts.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from sys import intern
 from typing import NamedTuple
 
@@ -17,6 +18,7 @@ from ..kernel.component import Component
 from ..kernel.cost import TooExpensive, budget
 from ..kernel.files import FileFault
 from ..kernel.machine import START_COST_MAX, Machine
+from .boot import set_up_kernel
 from .units import WANTS, UnitFile, read_unit
 
 ACTIVE, RESTARTING, INACTIVE, FAILED = "active", "activating", "inactive", "failed"
@@ -177,6 +179,9 @@ class Systemd(Component):
 
     def start(self) -> None:
         because = self.world.because
+        if self.machine.runs[self.name] > 1:
+            with suppress(FileFault, TooExpensive), budget(START_COST_MAX):
+                set_up_kernel(self.machine.files)
         for name in self.machine.files.names(WANTS)[:UNITS_MAX]:
             if service := self.load(name):
                 service.start()

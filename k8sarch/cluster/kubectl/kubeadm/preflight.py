@@ -10,8 +10,9 @@ from functools import partial
 
 from ...installation.manifests import ETCD_DATA
 from ...installation.node_files import CRI_SOCKET
-from ...installation.packages import FORWARDING, installed
+from ...installation.packages import installed
 from ...installation.versions import parse_version
+from ...kernel.proc import FORWARDING, read_swaps
 from ...runtime.runtime import cri_error
 from ...systemd.units import WANTS
 from .run import KubeadmError, Run, Steps
@@ -20,7 +21,11 @@ from .steps import HEALTH, KUBELET_PORT, is_listening, manifest_path
 
 Problems = Iterator[tuple[str, str]]
 
-WARNINGS = ("Service-Kubelet", "KubernetesVersion")
+WARNINGS = ("Service-Kubelet", "KubernetesVersion", "Swap")
+SWAP_WARNING = (
+    "swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer "
+    "to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node"
+)
 
 
 def is_ignored(run: Run, check: str) -> bool:
@@ -52,6 +57,8 @@ def in_use(run: Run, paths: Iterable[str], ports: Iterable[int] = ()) -> Problem
 def node_problems(run: Run) -> Problems:
     if why := cri_error(run.machine, CRI_SOCKET):
         yield "CRI", f"container runtime is not running: {why}"
+    if read_swaps(run.files):
+        yield "Swap", SWAP_WARNING
     if not run.files.exists(f"{WANTS}/kubelet.service"):
         yield (
             "Service-Kubelet",

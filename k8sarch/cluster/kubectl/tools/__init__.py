@@ -15,7 +15,7 @@ from .diff import diff
 from .ipmitool import ipmitool
 from .iptables import iptables, iptables_save
 from .journalctl import journalctl
-from .kernel_settings import nothing_to_do, sysctl
+from .kernel_settings import change_mode, hostname, mkswap, modprobe, mount, swapoff, swapon, sysctl
 from .kubectl import run_kubectl
 from .kubelet import kubelet
 from .network import ip, sockets
@@ -40,7 +40,13 @@ EVERYWHERE: dict[str, Program] = {
 ON_MACHINES: dict[str, Program] = {
     **EVERYWHERE,
     **dict.fromkeys(("apt", "apt-get", "apt-cache"), apt),
-    **dict.fromkeys(("modprobe", "swapoff", "swapon"), nothing_to_do),
+    "hostname": hostname,
+    "chmod": change_mode,
+    "mkswap": mkswap,
+    "modprobe": modprobe,
+    "mount": mount,
+    "swapoff": swapoff,
+    "swapon": swapon,
     "apt-mark": apt_mark,
     "gpg": gpg,
     "sysctl": sysctl,

@@ -14,6 +14,7 @@ from ...kernel.clock import Instant, minutes, seconds
 from ...kernel.component import FROZEN
 from ...kernel.cost import charge
 from ...kernel.machine import Machine
+from ...kernel.proc import read_swaps
 from ...runtime.container_states import RUNNING
 from ...runtime.containers import MACHINE_MEMORY, Containers
 from ...runtime.image import MEBIBYTE
@@ -183,11 +184,12 @@ def free(call: Call) -> int:
     containers = host_of(call).machine.component("containers", Containers)
     charge(10 + 2 * len(containers.sandboxes))
     left = max(containers.available_memory(), 0)
+    swap = 1_024 * sum(read_swaps(call.files).values())
     unit = 1_024 ** (3 if "g" in options else 2 if "m" in options else 1)
     rows = [["", "total", "used", "free", "shared", "buff/cache", "available"]]
     for title, sizes in (
         ("Mem:", [MACHINE_MEMORY, MACHINE_MEMORY - left, left, 0, 0, left]),
-        ("Swap:", [0] * 3),
+        ("Swap:", [swap, 0, swap]),
     ):
         short = [f"{short_size(size)}i" if size else "0B" for size in sizes]
         rows.append([title, *(short if "h" in options else (str(size // unit) for size in sizes))])

@@ -321,6 +321,8 @@ def truncate(call: Call) -> int:
     if size is None or not names:
         return call.print_error("you must specify '--size'" if size is None else "missing file operand")
     for path in map(call.path, names):
+        if size > (call.files.size(path) if call.files.is_file(path) else 0):
+            return call.print_error("[simulated] It can only shorten a file. Try: fallocate -l SIZE FILE")
         call.files.write(path, (call.files.content(path) or "")[:size])
     return 0
 

@@ -173,7 +173,7 @@ def find_processes(call: Call) -> int:
 def system_name(call: Call) -> int:
     """uname"""
     options, _ = call.options()
-    names = {"s": "Linux", "n": call.host.hostname, "r": "6.8.0-generic", "m": "x86_64", "o": "GNU/Linux"}
+    names = {"s": "Linux", "n": call.host.hostname, "r": "6.12.0", "m": "x86_64", "o": "GNU/Linux"}
     letters = "snrmo" if "a" in options else [letter for letter in names if letter in options] or "s"
     call.print(" ".join(names[letter] for letter in letters) + "\n")
     return 0

@@ -1,0 +1,66 @@
+"""The tools that set up a machine, and how its kernel and files affect its kubelet and its pods."""
+
+import shlex
+from fnmatch import fnmatchcase
+
+import pytest
+
+from k8sarch.cluster import Cluster, ClusterSpec, seconds
+from tests.cluster.kubectl.test_machine_tools import run
+from tests.support.clusters import started_cluster
+
+SWAP = "fallocate -l 1G /swap; mkswap /swap; swapon /swap"
+CONFIG, TOML = "/var/lib/kubelet/config.yaml", "/etc/containerd/config.toml"
+KUBECTL = "ssh cp-1 kubectl"
+RUN_POD = f"{KUBECTL} run web --image=nginx; sleep 9"
+JOIN = "--token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification"
+
+
+@pytest.fixture
+def cluster() -> Cluster:
+    return started_cluster(ClusterSpec(control_planes=1, workers=1, zones=1, app="none"), seconds(10))
+
+
+def check(cluster: Cluster, line: str, pattern: str) -> None:
+    """Run a line on the worker, and compare its output with a shell pattern."""
+    text = run(cluster, f"ssh worker-1 {shlex.quote(line)}").text
+    assert fnmatchcase(text, pattern), text
+
+
+def reboot(cluster: Cluster, line: str) -> None:
+    """Run a line on the worker, and wait until it has started again."""
+    run(cluster, f"ssh worker-1 {shlex.quote(line + '; reboot')}")
+    cluster.run(cluster.now + seconds(21))
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "wget -q https://github.com/a/b.tar.gz",
+        "curl -sLO https://dl.k8s.io/kubectl",
+        f"{RUN_POD}; {KUBECTL} exec web -- curl -s https://example.com/a.yaml",
+        "openssl genrsa -out /tmp/key 2048",
+        "openssl req -newkey rsa:2048 -nodes -keyout /tmp/key -subj /CN=a",
+    ],
+)
+def test_stand_in_for_a_file_says_so(cluster, line):
+    check(cluster, f"{line}; ls | wc -l", "*[[]simulated]*0")
+
+
+def test_swap_needs_a_header_and_is_shown(cluster):
+    check(cluster, "fallocate -l 1G /swap; swapon /swap", "*read swap header failed")
+    check(
+        cluster, f"{SWAP}; free -m; kubeadm join cp-1:6443 {JOIN}", "*Swap: * 1023 * 0 * 1023*WARNING Swap*"
+    )
+
+
+def test_only_settings_in_files_outlast_a_reboot(cluster):
+    reboot(cluster, f"{SWAP}; modprobe br_netfilter; rm /etc/sysctl.d/k8s.conf")
+    check(cluster, "swapon -s; sysctl -n net.ipv4.ip_forward; ls /proc/sys/net", "0\nipv4")
+    reboot(cluster, f"echo /swap none swap sw 0 0 >> /etc/fstab; echo 'failSwapOn: false' >> {CONFIG}")
+    check(cluster, "swapon --show; systemctl is-active kubelet", "*/swap file 1024M*\nactive")
+
+
+@pytest.mark.parametrize("line", ["sysctl -w vm.swappiness=0", "modprobe ip_vs", "chmod -x /usr/bin/kubelet"])
+def test_tool_without_an_effect_says_so(cluster, line):
+    check(cluster, line, "*[[]simulated] * no effect here.")

@@ -21,6 +21,34 @@ from .startup import Startup, quoted
 FLAGS = flag_types(string="a address c config l log-level root state")
 CRI_PLUGINS = ("cri", "io.containerd.grpc.v1.cri", "io.containerd.cri.v1.runtime")
 USUAL = tomllib.loads(CONTAINERD_DEFAULTS)
+DEFAULT_CONFIG = """\
+version = 3
+root = '/var/lib/containerd'
+state = '/run/containerd'
+disabled_plugins = []
+# [simulated] The real containerd prints many more settings.
+
+[grpc]
+  address = '/run/containerd/containerd.sock'
+
+[plugins]
+  [plugins.'io.containerd.cri.v1.images']
+    snapshotter = 'overlayfs'
+
+    [plugins.'io.containerd.cri.v1.images'.pinned_images]
+      sandbox = 'registry.k8s.io/pause:3.10'
+
+  [plugins.'io.containerd.cri.v1.runtime']
+    [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc]
+      runtime_type = 'io.containerd.runc.v2'
+
+      [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
+        SystemdCgroup = false
+
+    [plugins.'io.containerd.cri.v1.runtime'.cni]
+      bin_dirs = ['/opt/cni/bin']
+      conf_dir = '/etc/cni/net.d'
+"""
 BRACKETS_MAX = 100  # tomllib recurses into nested values
 
 

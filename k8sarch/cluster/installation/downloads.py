@@ -1,7 +1,7 @@
 """The files on the internet that an installation needs.
 
-Simplified: the only network plugin is a small version of kindnet. Its manifest and the key of the Kubernetes
-package repository are the only files that can be downloaded.
+Simplified: the only network plugin is a small version of kindnet. Its manifest and the keys of the package
+repositories of Kubernetes and Docker are the only files that can be downloaded, and not in a container.
 """
 
 import re
@@ -9,7 +9,7 @@ from functools import cache
 
 from .addons import network_plugin
 from .configuration import dump_yaml
-from .packages import ARMORED_KEY
+from .packages import ARMORED_KEY, DOCKER_KEY, DOCKER_REPOSITORIES, KEY
 
 NETWORK_PLUGIN_URL = "https://raw.githubusercontent.com/kubernetes-sigs/kindnet/main/install-kindnet.yaml"
 PLUGIN_ADVICE = f"[simulated] The network plugin here is kindnet:\n  kubectl apply -f {NETWORK_PLUGIN_URL}"
@@ -21,7 +21,9 @@ def download(url: str) -> str:
     """Return the file at an address, or ""."""
     if url.replace("/refs/heads/", "/") == NETWORK_PLUGIN_URL:
         return plugin_manifest()
-    return ARMORED_KEY if KEY_URL.fullmatch(url) else ""
+    if url in (f"{repository}/gpg" for repository in DOCKER_REPOSITORIES):
+        return ARMORED_KEY.format(DOCKER_KEY)
+    return ARMORED_KEY.format(KEY) if KEY_URL.fullmatch(url) else ""
 
 
 @cache

@@ -31,6 +31,7 @@ disabled_plugins = []
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
   SystemdCgroup = true
 """
+CODENAME = "noble"  # of the release of Ubuntu whose packages the machines use
 CNI_PLUGINS = {
     f"/opt/cni/bin/{name}": executable(name, "v1.7.1")
     for name in ("host-local", "loopback", "portmap", "ptp")
@@ -78,7 +79,8 @@ def system_files(machine: str) -> Tree:
         **dict.fromkeys(EMPTY_FOLDERS),
         "/etc/hostname": f"{machine}\n",
         "/etc/hosts": f"127.0.0.1 localhost\n127.0.1.1 {machine}\n",
-        "/etc/os-release": 'PRETTY_NAME="Simulated Linux"\nID=simulated\nID_LIKE=debian\n',
+        "/etc/os-release": 'PRETTY_NAME="Simulated Linux"\nID=simulated\nID_LIKE=debian\n'
+        f"VERSION_CODENAME={CODENAME}\n",
         "/etc/fstab": "/dev/sda1 / ext4 defaults 0 1\n",
         "/etc/sysctl.conf": "",
         **proc.DEFAULTS,

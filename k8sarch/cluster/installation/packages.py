@@ -1,6 +1,7 @@
-"""The files of apt: the package repository of Kubernetes, and the kernel setting that kubeadm asks for.
+"""The files of apt: the package repositories of Kubernetes and of Docker.
 
-Source: kubernetes.io, "Installing kubeadm" and "Container Runtimes".
+Source: kubernetes.io, "Installing kubeadm" and "Container Runtimes"; docs.docker.com, "Install Docker Engine
+on Ubuntu".
 """
 
 from ..kernel.binary import identify_executable
@@ -12,15 +13,16 @@ from .versions import VERSION, Version, parse_version
 PACKAGES = ("kubeadm", "kubectl", "kubelet")
 REPOSITORY = "https://pkgs.k8s.io/core:/stable:/{}/deb"  # of a minor version, such as v1.37
 SOURCES, KEYRINGS = "/etc/apt/sources.list.d", "/etc/apt/keyrings"
-INDEX = "/var/lib/apt/lists/pkgs.k8s.io"  # the minor versions that `apt-get update` found
+INDEX = "/var/lib/apt/lists/pkgs.k8s.io"  # the minor versions that `apt-get update` found, and "docker"
 HELD = "/var/lib/dpkg/held"
-KEY = "234654DA9A296436"
-ARMORED_KEY = f"-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n{KEY}\n-----END PGP PUBLIC KEY BLOCK-----\n"
+DOCKER_REPOSITORIES = ("https://download.docker.com/linux/ubuntu", "https://download.docker.com/linux/debian")
+KEY, DOCKER_KEY = "234654DA9A296436", "7EA0A9C3F273FCD8"
+ARMORED_KEY = "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n{}\n-----END PGP PUBLIC KEY BLOCK-----\n"
 BARE_FILES: Tree = dict.fromkeys((SOURCES, KEYRINGS))
 
 
 def repository_files(series: str) -> Tree:
-    """Return the files that an administrator has written who installed this minor version."""
+    """Return the files that the installation of this minor version has left."""
     keyring = f"{KEYRINGS}/kubernetes-apt-keyring.gpg"
     return {
         keyring: KEY,

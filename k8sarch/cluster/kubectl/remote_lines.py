@@ -16,7 +16,8 @@ READS = (
     r"|nc|uptime|wc|which|whoami|apt-cache|curl(?!.* -\w*[oOXd])|find(?!.* -(delete|exec))|sed(?!.* -+\w*i)"
     r"|openssl(?!.* -(key)?out )|systemctl (status|cat|is-\w+|list-[\w-]+)"
     r"|crictl (ps|pods|images|logs|inspectp?|info|version)"
-    r"|kubelet|kubeadm (version|config (print|images list)|certs check-expiration|upgrade plan|token list)"
+    r"|containerd|kubelet"
+    r"|kubeadm (version|config (print|images list)|certs check-expiration|upgrade plan|token list)"
     r"|etcd[cu]tl( --\S+)* (get|watch|endpoint|version|(member|alarm) list|snapshot status))"
 )
 READING = re.compile(rf"({READS}|\[|for|done|fi)( |$)")

@@ -14,6 +14,8 @@ CONFIG, TOML = "/var/lib/kubelet/config.yaml", "/etc/containerd/config.toml"
 KUBECTL = "ssh cp-1 kubectl"
 RUN_POD = f"{KUBECTL} run web --image=nginx; sleep 9"
 JOIN = "--token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification"
+DOCKER = "https://download.docker.com/linux/ubuntu"
+SOURCES, KEY = "/etc/apt/sources.list.d", "/etc/apt/keyrings/docker.asc"
 
 
 @pytest.fixture
@@ -64,3 +66,13 @@ def test_only_settings_in_files_outlast_a_reboot(cluster):
 @pytest.mark.parametrize("line", ["sysctl -w vm.swappiness=0", "modprobe ip_vs", "chmod -x /usr/bin/kubelet"])
 def test_tool_without_an_effect_says_so(cluster, line):
     check(cluster, line, "*[[]simulated] * no effect here.")
+
+
+def test_package_of_docker_disables_the_cri(cluster):
+    check(cluster, "apt-get install -y containerd.io", "*Unable to locate package containerd.io")
+    source = f"printf 'Types: deb\\nURIs: {DOCKER}\\nSigned-By: {KEY}\\n' > {SOURCES}/docker.sources"
+    check(cluster, f"{source}; apt-get update; apt-cache madison kubelet", "*is not signed*pkgs.k8s.io*")
+    install = f"curl -fsSL {DOCKER}/gpg -o {KEY}; apt-get update && apt-get install -y containerd.io"
+    check(cluster, f"{install}; crictl ps", "*unknown service runtime.v1.RuntimeService")
+    repair = f"containerd config default | sed s/false/true/ > {TOML}; systemctl restart containerd"
+    check(cluster, f"{repair}; crictl ps", "*kube-proxy*")

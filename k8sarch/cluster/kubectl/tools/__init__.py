@@ -8,8 +8,9 @@ from ...runtime.etcd_tools import ETCD_TOOLS
 from ...runtime.shell.call import Program
 from ...runtime.shell.commands.text import cat
 from ..kubeadm import kubeadm
-from .apt import apt, apt_mark, gpg
+from .apt import apt, apt_mark, gpg, print_system
 from .calls import no_editor
+from .containerd import containerd
 from .crictl import crictl
 from .diff import diff
 from .ipmitool import ipmitool
@@ -48,12 +49,14 @@ ON_MACHINES: dict[str, Program] = {
     "swapoff": swapoff,
     "swapon": swapon,
     "apt-mark": apt_mark,
+    **dict.fromkeys(("dpkg", "lsb_release"), print_system),
     "gpg": gpg,
     "sysctl": sysctl,
     **dict.fromkeys(("kill", "killall", "pkill"), kill),
     **dict.fromkeys(("pgrep", "pidof"), pgrep),
     **dict.fromkeys(("reboot", "poweroff", "shutdown"), reboot),
     **dict.fromkeys(("ss", "netstat"), sockets),
+    "containerd": containerd,
     "crictl": crictl,
     "free": free,
     "ip": ip,
@@ -69,4 +72,4 @@ ON_MACHINES: dict[str, Program] = {
     "systemctl": systemctl,
 }
 # A machine has these only while their files are in /usr/bin.
-PACKAGED: tuple[str, ...] = ("kubeadm", "kubectl", "kubelet")
+PACKAGED: tuple[str, ...] = ("containerd", "kubeadm", "kubectl", "kubelet")

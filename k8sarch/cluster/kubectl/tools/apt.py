@@ -2,22 +2,35 @@
 
 Source: kubernetes.io, "Installing kubeadm" and "Changing The Kubernetes Package Repository"; apt-get(8).
 
-Simplified: apt installs only kubeadm, kubelet and kubectl. It takes no time and asks no questions. Every
-machine already has containerd and crictl.
+Simplified: apt installs only kubeadm, kubelet, kubectl and containerd.io, which replaces the configuration
+of containerd. It takes no time and asks no questions. Every machine already has containerd and crictl.
 """
 
 import re
+from collections.abc import Iterator
 from fnmatch import fnmatchcase
 
-from ...installation.node_files import package_files, write_tree
-from ...installation.packages import ARMORED_KEY, HELD, INDEX, KEY, PACKAGES, REPOSITORY, SOURCES, installed
+from ...installation.node_files import CODENAME, CONTAINERD_CONFIG, package_files, write_tree
+from ...installation.packages import (
+    ARMORED_KEY,
+    DOCKER_KEY,
+    DOCKER_REPOSITORIES,
+    HELD,
+    INDEX,
+    KEY,
+    PACKAGES,
+    REPOSITORY,
+    SOURCES,
+    installed,
+)
 from ...installation.versions import SERIES, VERSIONS, Version
 from ...kernel.cost import charge
 from ...kernel.files import Files
-from ...runtime.shell.call import Call
+from ...runtime.shell.call import Call, Outcome
 from ...systemd.systemd import Systemd
 from ...systemd.units import lines_of
 from ..host import host_of
+from .calls import act
 
 FAILED = 100
 PRESENT = (
@@ -27,9 +40,13 @@ PRESENT = (
     "cri-tools",
     "curl",
     "gnupg",
+    "gnupg2",
     "gpg",
+    "lsb-release",
+    "wget",
     "etcd-client",
 )
+RUNTIME, RUNTIME_FOLDER = "containerd.io", "/usr/share/doc/containerd.io"  # Docker's package of containerd
 SOURCE = re.compile(r"deb (?:\[(?P<options>[^]]*)\] )?(?P<url>\w+://\S+) \S.*")
 READING = "Reading package lists... Done\n"
 TREE = f"{READING}Building dependency tree... Done\nReading state information... Done\n"
@@ -39,8 +56,10 @@ class AptError(Exception):
     """The text follows on "E: "."""
 
 
-def apt(call: Call) -> int:
+def apt(call: Call) -> Outcome:
     """apt, apt-get and apt-cache"""
+    if call.memory is not None:
+        return 0
     options, words = call.options("ot")
     files = call.files
     charge(100 * len(words))
@@ -50,7 +69,16 @@ def apt(call: Call) -> int:
                 update(call)
             case ["install" | "reinstall" as verb, *names]:
                 call.print(TREE)
-                change(call, choose(call, names, verb == "reinstall" or "--reinstall" in options), options)
+                adds_runtime = RUNTIME in names and not files.exists(RUNTIME_FOLDER)
+                if adds_runtime and "docker" not in lines_of(files.content(INDEX) or ""):
+                    raise AptError(f"Unable to locate package {RUNTIME}")
+                if adds_runtime:
+                    names = [name for name in names if name != RUNTIME]
+                if names or not adds_runtime:
+                    change(
+                        call, choose(call, names, verb == "reinstall" or "--reinstall" in options), options
+                    )
+                return install_runtime(call) if adds_runtime else 0
             case ["upgrade" | "dist-upgrade" | "full-upgrade"]:
                 call.print(TREE)
                 names = [name for name in PACKAGES if installed(files, name) and name not in held(files)]
@@ -61,40 +89,62 @@ def apt(call: Call) -> int:
                     raise AptError(f"[simulated] Only these packages can be removed: {', '.join(PACKAGES)}")
                 change(call, {name: None for name in names if installed(files, name)}, options)
             case ["madison" | "policy" | "list" as verb, *names]:
-                for name in PACKAGES:
-                    if name in names or not names:
-                        call.print(describe(files, verb, name))
+                for name in names or PACKAGES:
+                    if name not in PACKAGES:
+                        raise AptError(
+                            f"[simulated] Only these packages can be listed: {', '.join(PACKAGES)}"
+                        )
+                    call.print(describe(files, verb, name))
             case _:
-                raise AptError(f"Invalid operation {''.join(words[:1])}")
+                raise AptError(
+                    "[simulated] These work: update, install, upgrade, remove, list, madison, policy"
+                )
     except AptError as error:
         call.tasks.write(call.task, 2, f"E: {error}\n")
         return FAILED
     return 0
 
 
-def update(call: Call) -> None:
-    """Read the lists of the repositories. Raises AptError."""
-    files, found = call.files, []
-    known = {REPOSITORY.format(series): series for series in SERIES}
-    call.print("Hit:1 http://archive.ubuntu.com/ubuntu noble InRelease\n")
-    for path in (f"{SOURCES}/{name}" for name in files.names(SOURCES) if name.endswith(".list")):
-        for number, line in enumerate(lines_of(files.content(path) or ""), 1):
+def read_sources(files: Files) -> Iterator[tuple[str, str]]:
+    """Yield the URL of each repository, and the path of its key or "". Raises AptError."""
+    for path in (f"{SOURCES}/{name}" for name in files.names(SOURCES)):
+        text = files.content(path) or ""
+        charge(len(text) // 10)
+        for stanza in text.split("\n\n") if path.endswith(".sources") else ():
+            fields = dict(line.replace(" ", "").partition(":")[::2] for line in lines_of(stanza))
+            if "URIs" in fields:
+                yield fields["URIs"].rstrip("/"), fields.get("Signed-By", "")
+        for number, line in enumerate(lines_of(text) if path.endswith(".list") else (), 1):
             if not (source := SOURCE.fullmatch(" ".join(line.split()))):
                 raise AptError(f"Malformed entry {number} in list file {path} (URI parse)")
-            url, keyring = source["url"].rstrip("/"), re.search(r"signed-by=(\S+)", source["options"] or "")
-            if url not in known:
-                advice = f"[simulated] These exist: {', '.join(known)}"
-                raise AptError(f"The repository '{url}  Release' does not have a Release file.\n{advice}")
-            if not keyring or KEY not in (files.content(call.path(keyring[1])) or "")[:200]:
-                call.print(
-                    f"W: GPG error: {url}  InRelease: The following signatures couldn't be verified because "
-                    f"the public key is not available: NO_PUBKEY {KEY}\n"
-                )
-                raise AptError(f"The repository '{url}  InRelease' is not signed.")
+            keyring = re.search(r"signed-by=(\S+)", source["options"] or "")
+            yield source["url"].rstrip("/"), keyring[1] if keyring else ""
+
+
+def update(call: Call) -> None:
+    """Read the lists of the repositories. Raises AptError, after it has read those that work."""
+    files, found, errors = call.files, [], []
+    known = {REPOSITORY.format(series): series for series in SERIES}
+    known |= dict.fromkeys(DOCKER_REPOSITORIES, "docker")
+    call.print(f"Hit:1 http://archive.ubuntu.com/ubuntu {CODENAME} InRelease\n")
+    for url, keyring in read_sources(files):
+        key, suite = (DOCKER_KEY, CODENAME) if url in DOCKER_REPOSITORIES else (KEY, "")
+        if url not in known:
+            advice = f"[simulated] These exist: {', '.join(known)}"
+            errors.append(f"The repository '{url}  Release' does not have a Release file.\n{advice}")
+        elif key not in (files.content(call.path(keyring)) or "")[:200]:
+            call.print(
+                f"W: GPG error: {url} {suite} InRelease: The following signatures couldn't be verified "
+                f"because the public key is not available: NO_PUBKEY {key}\n"
+            )
+            errors.append(f"The repository '{url} {suite} InRelease' is not signed.")
+        else:
             found.append(known[url])
-            call.print(f"Get:{len(found) + 1} {url}  InRelease [1,227 B]\n")
-    write_tree(files, {INDEX: "".join(f"{series}\n" for series in SERIES if series in found)})
+            call.print(f"Get:{len(found) + 1} {url} {suite} InRelease [1,227 B]\n")
+    write_tree(files, {INDEX: "".join(f"{name}\n" for name in (*SERIES, "docker") if name in found)})
     call.print(READING)
+    if errors:
+        raise AptError("\nE: ".join(errors))
 
 
 def label(version: Version | None) -> str:
@@ -129,12 +179,14 @@ def choose(call: Call, words: list[str], reinstalls: bool) -> dict[str, Version 
     """Return the versions to install for words such as kubeadm=1.37.0-*. Raises AptError."""
     chosen: dict[str, Version | None] = {}
     for name, _, pattern in (word[:80].partition("=") for word in words):
-        if name in PRESENT:
+        if name in (*PRESENT, RUNTIME):
             call.print(f"{name} is already the newest version.\n")
             continue
+        if name not in PACKAGES:
+            raise AptError(f"[simulated] Only these can be installed: {', '.join(PACKAGES)}, {RUNTIME}")
         present = installed(call.files, name)
         versions = list(filter(None, (present, *offered(call.files))))
-        if name not in PACKAGES or not versions:
+        if not versions:
             raise AptError(f"Unable to locate package {name}")
         best = max((each for each in versions if fnmatchcase(label(each), pattern or "*")), default=None)
         if best is None:
@@ -179,6 +231,23 @@ def change(call: Call, wanted: dict[str, Version | None], options: dict[str, str
     systemd.reload()
 
 
+def install_runtime(call: Call) -> Outcome:
+    """Install containerd.io, whose configuration disables the CRI, and restart containerd."""
+    write_tree(call.files, {RUNTIME_FOLDER: None, CONTAINERD_CONFIG: 'disabled_plugins = ["cri"]\n'})
+    call.print(f"Setting up {RUNTIME} ...\nInstalling new version of config file {CONTAINERD_CONFIG} ...\n")
+    service = host_of(call).machine.component("systemd", Systemd).load("containerd.service")
+    return act(call, [service.stop, service.start] if service else [])
+
+
+def print_system(call: Call) -> int:
+    """dpkg --print-architecture, and lsb_release -cs"""
+    option, answer = ("--print-architecture", "amd64") if call.name == "dpkg" else ("-cs", CODENAME)
+    if call.arguments != [option]:
+        return call.print_error(f"[simulated] Only {option} is possible.")
+    call.print(f"{answer}\n")
+    return 0
+
+
 def apt_mark(call: Call) -> int:
     """apt-mark"""
     verb, *names = call.options()[1] or [""]
@@ -189,7 +258,7 @@ def apt_mark(call: Call) -> int:
     if verb not in ("hold", "unhold"):
         return call.print_error(f"Invalid operation {verb}", FAILED)
     for name in names:
-        if name not in (*PACKAGES, *PRESENT):
+        if name not in (*PACKAGES, *PRESENT, RUNTIME):
             return call.print_error(f"Unable to locate package {name}", FAILED)
         marked[name] = verb == "hold"
         call.print(f"{name} set on hold.\n" if marked[name] else f"Canceled hold on {name}.\n")
@@ -202,10 +271,12 @@ def gpg(call: Call) -> int:
     options, names = call.options("o", {"--output": "o"})
     if "--dearmor" not in options:
         return call.print_error("[simulated] Only --dearmor is possible.", 2)
-    if not any(ARMORED_KEY in text for _, text in call.inputs(names)):
+    text = "".join(text for _, text in call.inputs(names))
+    key = next((key for key in (KEY, DOCKER_KEY) if ARMORED_KEY.format(key) in text), "")
+    if not key:
         return call.print_error("no valid OpenPGP data found.", 2)
     if "o" in options:
-        call.files.write(call.path(options["o"]), KEY)
+        call.files.write(call.path(options["o"]), key)
     else:
-        call.print(KEY)
+        call.print(key)
     return 0

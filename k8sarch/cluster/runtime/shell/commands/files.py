@@ -117,10 +117,12 @@ def remove(call: Call) -> int:
     return status
 
 
-def copy(call: Call) -> int:
+def copy(call: Call) -> Outcome:
     """cp, mv, ln and install. An unknown image has every file that is copied from it. Those in a folder `bin`
     are programs."""
     options, names = call.options("mogt")
+    if call.name == "install" and "d" in options:
+        return ["mkdir", "-p", *names]
     if len(names) < 2:
         return call.print_error("missing file operand")
     *sources, target = names

@@ -13,7 +13,7 @@ from ..kernel.component import Component
 from ..kernel.cost import charge
 from .address_plan import NODE_PREFIX, POD_PREFIX, machine_of, node_address
 from .dataplane import Dataplane
-from .routes import cause_of_missing_route, is_silent
+from .routes import cause_of_missing_route, cause_of_no_forwarding, is_silent
 from .traces import Trace
 
 REFUSED = "Connection refused"
@@ -73,6 +73,8 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
     if not reached.ip.startswith((POD_PREFIX, NODE_PREFIX)) or is_silent(rules, machine_of(reached.ip)):
         return reached._replace(fault="no_route")
     if rules is not own:
+        if reached.ip.startswith(POD_PREFIX) and cause_of_no_forwarding(rules, rules.machine.name):
+            return reached._replace(fault="no_route")
         if not keeps_source(rules, reached.service):
             source = node_address(rules.machine.name)  # SNAT
         reached = reached._replace(seen_as=source if reached.service else "")

@@ -6,7 +6,8 @@ starts on this machine, or arrives at its node port, the dataplane chooses an en
 affinity, a client keeps its endpoint.
 
 Simplified: there is no connection tracking; a connection is a single request, and its endpoint is chosen
-once. kindnet restores a deleted route after exactly 10 s, not at its next periodic check.
+once. kindnet restores a deleted route after exactly 10 s, not at its next periodic check. IP forwarding stays
+off until you turn it on; the real CNI plugin ptp turns it on for each new pod.
 """
 
 from typing import NamedTuple
@@ -15,7 +16,8 @@ from ..api.document import Document
 from ..kernel.clock import Duration, Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes
-from ..kernel.machine import Machine
+from ..kernel.machine import BEGINNING, Machine
+from ..kernel.proc import FORWARDING, read_value
 from .address_plan import machine_of, node_address
 from .facts import RouteChanged
 from .packets import Endpoint, HealthAnswer, HealthCheck, Question
@@ -67,9 +69,19 @@ class Dataplane(Component):
         self.clients: dict[tuple[str, str], tuple[Endpoint, Instant]] = {}
 
     def start(self) -> None:
+        self.file_changed(FORWARDING)
         for node, target in self.world.links.missing_routes:
             if node == self.machine.name:
                 self.arm(f"route to {target}", ROUTES_PERIOD, self.restore_route, target)
+
+    def file_changed(self, path: str) -> None:
+        if path != FORWARDING:
+            return
+        machine, nodes = self.machine, self.world.links.not_forwarding
+        if read_value(machine.files, FORWARDING) == "0":
+            nodes[machine.name] = machine.last_file_change(FORWARDING) or BEGINNING
+        else:
+            nodes.pop(machine.name, None)
 
     def delete_route(self, target: str) -> None:
         """Delete the route to the pods of the node `target`."""

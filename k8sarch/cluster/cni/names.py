@@ -22,6 +22,7 @@ from ..kernel.cost import charge
 from ..kernel.journal import Causes
 from .address_plan import DNS_SERVER, NODE_PREFIX, POD_PREFIX
 from .dataplane import dataplane_of
+from .routes import cause_of_no_forwarding
 from .services import HEADLESS, KnownService
 
 DOMAIN = "cluster.local"
@@ -89,6 +90,10 @@ def cause_of_silent_dns(component: Component, source: str) -> Causes | None:
 
     Returns None if one answers.
     """
+    if source.startswith(POD_PREFIX) and (
+        because := cause_of_no_forwarding(component, component.machine.name)
+    ):
+        return because
     rules = dataplane_of(component)
     service, rule = rules.services.get(DNS_SERVICE), rules.rules.get(DNS_SERVICE)
     if (

@@ -5,7 +5,8 @@ machine immediately refuses packets that no process on it accepts.
 
 Every node has a direct route to the pod range of every other node, as with flannel's backend host-gw.
 
-Simplified: DNS queries and the calls of webhooks arrive even if such a route is missing.
+Simplified: DNS queries and the calls of webhooks arrive even if such a route is missing, or the node of
+their server does not forward packets.
 """
 
 from typing import cast
@@ -38,12 +39,24 @@ def cause_of_silence(component: Component, machine: str) -> tuple[int, ...]:
     return component.silence(0, of=own if is_own else machine)
 
 
+def cause_of_no_forwarding(component: Component, *nodes: str) -> Causes:
+    """Return why some of these nodes do not pass on the packets of pods."""
+    changes = component.world.links.not_forwarding
+    return tuple(change for node, change in changes.items() if node in nodes)
+
+
 def cause_of_missing_route(component: Component, ip: str, *, is_from_pod: bool) -> Causes:
-    """Return the deletions of the routes that packets to a pod, and their answers, would need."""
-    missing = component.world.links.missing_routes
-    if not missing or not ip.startswith(POD_PREFIX):
+    """Return the deletions of the routes that packets to a pod, and their answers, would need, or why a
+    node on their way does not forward them."""
+    links = component.world.links
+    missing = links.missing_routes
+    if not (missing or links.not_forwarding) or not ip.startswith(POD_PREFIX):
         return ()
     own, other = component.machine.name, machine_of(ip)
+    if is_from_pod and (because := cause_of_no_forwarding(component, own)):
+        return because
+    if other != own and (because := cause_of_no_forwarding(component, other)):
+        return because
     needed = ((own, other), (other, own)) if is_from_pod else ((own, other),)
     return tuple(missing[pair] for pair in needed if pair in missing)
 
@@ -56,17 +69,23 @@ def ask(component: Component, question: Question) -> None:
     reality the client only notices that no answer arrives.
     """
     machine = machine_of(question.endpoint.ip)
+    if component.world.links.not_forwarding and (
+        because := cause_of_no_forwarding(component, component.machine.name, machine)
+    ):
+        why = "timed out: IP forwarding is off on a node"
+        component.after(CONNECT_TIMEOUT, route_was_missing, (component, question, why), because)
+        return
     if because := cause_of_missing_route(component, question.endpoint.ip, is_from_pod=len(question.way) > 1):
-        component.after(CONNECT_TIMEOUT, route_was_missing, (component, question), because)
+        why = "timed out: a route between the nodes is missing"
+        component.after(CONNECT_TIMEOUT, route_was_missing, (component, question, why), because)
         return
     component.send(f"{machine}/{CONTAINERS}", question)
     if is_silent(component, machine):
         component.after(CONNECT_TIMEOUT, connection_timed_out, (component, question))
 
 
-def route_was_missing(entry: tuple[Component, Question]) -> None:
-    component, question = entry
-    why = "timed out: a route between the nodes is missing"
+def route_was_missing(entry: tuple[Component, Question, str]) -> None:
+    component, question, why = entry
     refuse(component, question, why, component.world.because, "no_route")
 
 

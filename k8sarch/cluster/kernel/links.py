@@ -29,6 +29,7 @@ class Links:
         "is_parted",
         "is_troubled",
         "missing_routes",
+        "not_forwarding",
     )
 
     def __init__(self) -> None:
@@ -42,6 +43,7 @@ class Links:
         self.latest: dict[tuple[str, str], Instant] = {}
         # (node, node to whose pods it has no route) → the change that deleted the route
         self.missing_routes: dict[tuple[str, str], int] = {}
+        self.not_forwarding: dict[str, int] = {}  # node with ip_forward=0 → the change that set it
         self.is_parted = False  # whether some machines cannot reach each other
         self.is_troubled = False  # see `update_trouble`
 

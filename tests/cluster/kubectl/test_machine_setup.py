@@ -76,3 +76,10 @@ def test_package_of_docker_disables_the_cri(cluster):
     check(cluster, f"{install}; crictl ps", "*unknown service runtime.v1.RuntimeService")
     repair = f"containerd config default | sed s/false/true/ > {TOML}; systemctl restart containerd"
     check(cluster, f"{repair}; crictl ps", "*kube-proxy*")
+
+
+def test_pods_are_unreachable_without_ip_forwarding(cluster):
+    request = "ssh cp-1 curl -sSm1 10.244.1.2"
+    check(cluster, f"{RUN_POD}; sysctl -w net.ipv4.ip_forward=0; sleep 1; {request}", "*timed out*")
+    check(cluster, "curl -s 10.244.1.2", "*Welcome to nginx*")
+    check(cluster, f"sysctl --system; sleep 1; {request}", "*Welcome to nginx*")

@@ -14,14 +14,14 @@ from typing import Any
 from ..api.document import Document
 from ..api.quantity import units
 from ..apiserver.admission.node_restriction import is_restricted
-from ..cni.names import is_address
+from ..cni.names import RESOLV_CONF, is_address
 from ..kernel import proc
 from ..kernel.binary import Invocation, StartError
 from ..kernel.files import FULL_DISK
 from ..kernel.machine import Machine
 from ..kubelet.node_status import CAPACITY
 from ..kubelet.settings import DEFAULTS, KubeletSettings
-from ..runtime.runtime import cri_error
+from ..runtime.runtime import Runtime, cri_error
 from .config_file import ConfigFile
 from .credentials import load_authorities, use_kubeconfig
 from .flags import FlagError, Flags, to_float
@@ -33,6 +33,7 @@ FAILED = "failed to run Kubelet: "
 SWAP_ERROR = "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false"
 FIELDS = {  # the settings that have an effect → their type and their flag
     "authentication.x509.clientCAFile": ("string", "client-ca-file"),
+    "cgroupDriver": ("string", "cgroup-driver"),
     "clusterDNS": ("[]string", "cluster-dns"),
     "clusterDomain": ("string", "cluster-domain"),
     "containerRuntimeEndpoint": ("string", "container-runtime-endpoint"),
@@ -47,13 +48,13 @@ FIELDS = {  # the settings that have an effect → their type and their flag
     "port": ("int32", "port"),
     "registerNode": ("bool", "register-node"),
     "registerWithTaints": ("[]v1.Taint", "register-with-taints"),
+    "resolvConf": ("string", "resolv-conf"),
     "staticPodPath": ("string", "pod-manifest-path"),
 }
 USUAL = {
     "authentication.anonymous.enabled": False,
     "authentication.webhook.enabled": True,
     "authorization.mode": "Webhook",
-    "cgroupDriver": "systemd",
     "healthzBindAddress": "127.0.0.1",
     "rotateCertificates": True,
 }
@@ -82,8 +83,12 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
         settings = kubelet_settings(start, fields)
         if error := cri_error(machine, settings.runtime_endpoint):
             raise StartError(FAILED + error)
+        driver = machine.component("runtime", Runtime).cgroup_driver
+        if driver != fields.get("cgroupDriver", "cgroupfs"):
+            message = f'"Using cgroup driver setting received from the CRI runtime" cgroupDriver="{driver}"'
+            start.log("I", "server.go:1423", message)
         check_swap(start, fields)
-        return {"settings": settings}
+        return {"settings": settings._replace(cgroup_driver=driver)}
 
 
 def check_swap(start: Startup, fields: dict[str, Any]) -> None:
@@ -177,6 +182,7 @@ def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
     kubeconfig = posixpath.normpath(posixpath.join("/", start.flags.get("kubeconfig", "")))
     return KubeletSettings(
         missing_kubeconfig="" if start.invocation.files.is_file(kubeconfig) else kubeconfig,
+        resolv_conf=fields.get("resolvConf", RESOLV_CONF),
         static_pod_path=fields.get("staticPodPath", ""),
         runtime_endpoint=fields.get("containerRuntimeEndpoint") or DEFAULTS.runtime_endpoint,
         is_standalone=not start.flags.get("kubeconfig"),

@@ -19,6 +19,7 @@ from ..kernel.addresses import node_address as node_address
 POD_PREFIX = "10.244."
 WORKER_NUMBER_MAX = 250
 DNS_SERVER = "10.96.0.10"  # the cluster IP of the Service kube-dns, as kubeadm chooses it
+UPSTREAM_DNS = f"{NODE_PREFIX}0.254"  # the DNS server of the machines
 FIRST = 2  # .1 is the node's bridge
 LAST = 254
 ROLES = {"0": "worker", "1": "cp"}  # by the third part of a node's address

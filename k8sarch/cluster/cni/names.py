@@ -30,6 +30,8 @@ DNS_SERVICE = "kube-system/kube-dns"
 LOOKUP_TIMEOUT = seconds(10)  # two attempts of 5 s, as in resolv.conf(5)
 ALIASES_MAX = 8  # maximum length of a chain of external names
 NAME_MAX = 253
+RESOLV_CONF = "/etc/resolv.conf"
+RESOLVER_MAX, SEARCHES_MAX = 2_048, 32  # characters that are read of it, and search domains
 # Services whose names are found even if they have no API object
 BUILT_IN = {"kubernetes.default": API_ADDRESS, "kube-dns.kube-system": DNS_SERVER}
 
@@ -67,6 +69,16 @@ class Resolver(NamedTuple):
         longer = [f"{name}.{domain}" for domain in self.searches]
         is_short = name.count(".") < (int(dots) if dots.isdecimal() and len(dots) < 4 else 1)
         return [*longer, name] if is_short else [name, *longer]
+
+
+def parse_resolver(text: str) -> Resolver:
+    """Return what a resolv.conf says. As in the C library, only three servers count."""
+    values: dict[str, list[str]] = {"nameserver": [], "search": [], "options": []}
+    for keyword, *words in filter(None, map(str.split, text[:RESOLVER_MAX].splitlines())):
+        if keyword in values:
+            values[keyword] = words if keyword == "search" else values[keyword] + words
+    servers = tuple(filter(is_address, values["nameserver"]))
+    return Resolver(servers[:3], tuple(values["search"][:SEARCHES_MAX]), tuple(values["options"]))
 
 
 @lru_cache(maxsize=256)

@@ -1,14 +1,12 @@
 """The files of the operating system and of the packages, and the configuration of the kubelet.
 
 Source: kubernetes.io, "Configuring each kubelet in your cluster using kubeadm".
-
-Simplified: nothing runs the plugins in /opt/cni/bin, so removing them has no effect.
 """
 
 import posixpath
 from collections.abc import Mapping
 
-from ..cni.address_plan import DNS_SERVER
+from ..cni.address_plan import DNS_SERVER, UPSTREAM_DNS
 from ..kernel import proc
 from ..kernel.binary import executable
 from ..kernel.files import Files
@@ -82,6 +80,7 @@ def system_files(machine: str) -> Tree:
         "/etc/os-release": 'PRETTY_NAME="Simulated Linux"\nID=simulated\nID_LIKE=debian\n'
         f"VERSION_CODENAME={CODENAME}\n",
         "/etc/fstab": "/dev/sda1 / ext4 defaults 0 1\n",
+        "/etc/resolv.conf": f"nameserver {UPSTREAM_DNS}\n",
         "/etc/sysctl.conf": "",
         **proc.DEFAULTS,
         proc.SWAPS: proc.NO_SWAP,

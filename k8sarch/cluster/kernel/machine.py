@@ -48,7 +48,7 @@ C = TypeVar("C", bound=Component)
 BEGINNING = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
 # Changes of these files are facts.
-CONFIGURATION = ("/etc", "/usr", "/var/lib/kubelet", "/var/lib/etcd", FORWARDING, SWAPS)
+CONFIGURATION = ("/etc", "/usr", "/opt/cni", "/var/lib/kubelet", "/var/lib/etcd", FORWARDING, SWAPS)
 FILE_CHANGES_MAX = 100
 EXPIRIES_MAX = 20
 MESSAGE_MAX = 400

@@ -110,7 +110,7 @@ def built_config(
         spec.get("terminationMessagePath") or DEFAULT.message_path,
         spec.get("terminationMessagePolicy") == "FallbackToLogsOnError",
         oom_score(worker.pod, spec),
-        resolver_of(worker.pod, kubelet.settings),
+        resolver_of(worker.pod, kubelet.settings, kubelet.machine.files),
         bool(spec.get("stdin")),
         user_of(pod.get("securityContext") or {}, spec.get("securityContext") or {}, spec.get("image", "")),
         bool(get(spec, ("securityContext", "readOnlyRootFilesystem"))),

@@ -69,6 +69,7 @@ from .pod_actions import (
     plan,
 )
 from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, instance, present_message, statuses_in
+from .sandbox_errors import SANDBOX_RETRY_PERIOD, find_sandbox_error
 from .sources import Unavailable
 from .static_pods import mirrored_uid
 from .volumes import has_token
@@ -467,6 +468,8 @@ class PodWorkers:
             case RunSandbox() if not (self.kubelet.has_network or worker.pod["spec"].get("hostNetwork")):
                 text = f"network is not ready: {NOT_READY}"
                 self.kubelet.events.record(worker.pod, "Warning", "NetworkNotReady", text, worker.because)
+            case RunSandbox() if error := find_sandbox_error(self.kubelet, worker):
+                self.delay_sandbox(worker, *error)
             case RunSandbox():
                 worker.sandbox, worker.is_initialized = CREATING, False
                 for container in worker.having(INIT):
@@ -546,6 +549,18 @@ class PodWorkers:
         if policy == "Always" or not kubelet.has_image(image):
             kubelet.record_event(worker, container, "Pulling", f'Pulling image "{image}"')
         self.send_request(PullImage(worker.uid, container.name, image, policy == "Always"), worker.because)
+
+    def delay_sandbox(self, worker: PodWorker, error: str, path: str) -> None:
+        """Report that the file at `path` prevents the sandbox of a pod, and try again later."""
+        kubelet, timer = self.kubelet, f"{worker.uid}: sandbox"
+        if kubelet.due(timer) is not None:
+            return
+        change = kubelet.machine.last_file_change(path)
+        because = merge((change,) if change else kubelet.heartbeat.because, worker.because)
+        text = f"Failed to create pod sandbox: {error}"
+        kubelet.events.record(worker.pod, "Warning", "FailedCreatePodSandBox", text, because)
+        then = f"Then the sandbox of {worker.key} is tried again."
+        kubelet.arm(timer, SANDBOX_RETRY_PERIOD, self.wake, worker, worker.because, then)
 
     def start_container(self, worker: PodWorker, container: ContainerWorker) -> None:
         """Ask the runtime to start a container, or try again later if something that it needs is missing."""

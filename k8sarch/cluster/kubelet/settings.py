@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from ..api.document import Document
 from ..cni.address_plan import DNS_SERVER
+from ..cni.names import RESOLV_CONF
 from ..kernel.clock import Duration, minutes, seconds
 from ..kernel.files import FULL_DISK
 from ..runtime.image import MEBIBYTE
@@ -27,6 +28,8 @@ class KubeletSettings(NamedTuple):
     pressure_transition_period: Duration = minutes(5)
     cluster_dns: tuple[str, ...] = (DNS_SERVER,)
     cluster_domain: str = "cluster.local"
+    resolv_conf: str = RESOLV_CONF
+    cgroup_driver: str = "systemd"  # as the runtime named it when the kubelet started
     status_period: Duration = seconds(10)
     report_period: Duration = minutes(5)
 

@@ -58,6 +58,7 @@ KUBELET: Table = {
     ),
     WarningReported: {
         "NetworkNotReady": (sync_error("{message}"),),
+        "FailedCreatePodSandBox": (sync_error("{message}"),),
         "FailedMount": (sync_error("{message}"),),
         "EvictionThresholdMet": (
             'I eviction_manager.go:381 "Eviction manager: attempting to reclaim" '

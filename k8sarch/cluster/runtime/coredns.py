@@ -14,9 +14,9 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from ..cni.address_plan import machine_of
+from ..cni.address_plan import DNS_SERVER, machine_of
 from ..cni.dataplane import dataplane_of
-from ..cni.names import DNS_SERVICE, DOMAIN, is_address
+from ..cni.names import DNS_SERVICE, DOMAIN, RESOLV_CONF, is_address, parse_resolver
 from ..cni.routes import is_silent
 from ..kernel.cost import charge
 from ..kernel.files import Files
@@ -90,8 +90,18 @@ def parse_corefile(text: str, path: str) -> Corefile | str:
             return f"{path}:{number} - Error during parsing: {why}"
     if depth:
         return f"{path}:{number} - Error during parsing: Unexpected EOF"
-    is_loop = any(each.startswith("127.") for each in found.plugins.get("forward", ()))
-    return LOOP if is_loop and "loop" in found.plugins else found
+    return found
+
+
+def check_upstreams(corefile: Corefile, files: Files) -> str:
+    """Return the error with which CoreDNS exits because of the servers to which it forwards, or ""."""
+    servers = corefile.plugins.get("forward", [])[1:]
+    if RESOLV_CONF in servers:
+        servers = list(parse_resolver(files.content(RESOLV_CONF) or "").servers)
+        if not servers:
+            return "plugin/forward: no nameservers found"
+    is_loop = any(server.startswith("127.") or server == DNS_SERVER for server in servers)
+    return LOOP if is_loop and "loop" in corefile.plugins else ""
 
 
 def load_corefile(process: Process, files: Files) -> str:
@@ -106,6 +116,8 @@ def load_corefile(process: Process, files: Files) -> str:
     corefile = parse_corefile(text[:COREFILE_MAX], path)
     if isinstance(corefile, str):
         return f"{corefile}\n"
+    if error := check_upstreams(corefile, files):
+        return f"{error}\n"
     process.corefile = corefile
     process.ports = (53, *(port for name, port in PORTS.items() if name in corefile.plugins))
     return ""

@@ -7,7 +7,7 @@ stopped or listed on its node.
 Source: cri-api, runtime.v1; containerd with one shim for each pod.
 """
 
-from ..cni.configuration import has_network
+from ..cni.configuration import PLUGIN_FOLDER, read_plugins
 from ..cni.dataplane import dataplane_of
 from ..kernel.clock import Duration, ms
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
@@ -54,6 +54,7 @@ class Runtime(Component):
         cni_folder: str = "",
         socket: str = SOCKET,
         has_cri: bool = True,
+        cgroup_driver: str = "systemd",
     ) -> None:
         """Without a `cni_folder`, the pod network needs no configuration."""
         super().__init__(machine, name)
@@ -62,6 +63,8 @@ class Runtime(Component):
         self.cni_folder = cni_folder
         self.socket = socket
         self.has_cri = has_cri
+        self.cgroup_driver = cgroup_driver
+        self.plugins: tuple[str, ...] = ()  # that the configuration of the pod network names
         self.last_status: Ready | None = None
         self.status_because: Causes = ()
 
@@ -72,8 +75,14 @@ class Runtime(Component):
     @property
     def status(self) -> Ready:
         if self.last_status is None:
-            self.last_status = Ready(not self.cni_folder or has_network(self.machine.files, self.cni_folder))
+            self.plugins = read_plugins(self.machine.files, self.cni_folder) if self.cni_folder else ()
+            self.last_status = Ready(not self.cni_folder or bool(self.plugins))
         return self.last_status
+
+    def find_missing_plugin(self) -> str:
+        """Return the first plugin of the pod network whose program is missing, or ""."""
+        files = self.machine.files
+        return next((name for name in self.plugins if not files.is_file(f"{PLUGIN_FOLDER}/{name}")), "")
 
     def delay(self, latency: Duration, uid: str, pod: str = "") -> Duration:
         """Return how long an operation on a pod takes; see `World.prepared_until`."""

@@ -13,6 +13,7 @@ SWAP = "fallocate -l 1G /swap; mkswap /swap; swapon /swap"
 CONFIG, TOML = "/var/lib/kubelet/config.yaml", "/etc/containerd/config.toml"
 KUBECTL = "ssh cp-1 kubectl"
 RUN_POD = f"{KUBECTL} run web --image=nginx; sleep 9"
+EVENTS = f"{KUBECTL} events --for pod/web"
 JOIN = "--token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification"
 DOCKER = "https://download.docker.com/linux/ubuntu"
 SOURCES, KEY = "/etc/apt/sources.list.d", "/etc/apt/keyrings/docker.asc"
@@ -75,7 +76,7 @@ def test_package_of_docker_disables_the_cri(cluster):
     install = f"curl -fsSL {DOCKER}/gpg -o {KEY}; apt-get update && apt-get install -y containerd.io"
     check(cluster, f"{install}; crictl ps", "*unknown service runtime.v1.RuntimeService")
     repair = f"containerd config default | sed s/false/true/ > {TOML}; systemctl restart containerd"
-    check(cluster, f"{repair}; crictl ps", "*kube-proxy*")
+    check(cluster, f"{repair}; crictl ps; journalctl -u containerd | grep -c 'no effect'", "*kube-proxy*\n0")
 
 
 def test_pods_are_unreachable_without_ip_forwarding(cluster):
@@ -83,3 +84,28 @@ def test_pods_are_unreachable_without_ip_forwarding(cluster):
     check(cluster, f"{RUN_POD}; sysctl -w net.ipv4.ip_forward=0; sleep 1; {request}", "*timed out*")
     check(cluster, "curl -s 10.244.1.2", "*Welcome to nginx*")
     check(cluster, f"sysctl --system; sleep 1; {request}", "*Welcome to nginx*")
+
+
+def test_loopback_resolver_of_the_machine_ends_coredns(cluster):
+    run(cluster, "ssh cp-1 'echo nameserver 127.0.0.53 > /etc/resolv.conf'")
+    pods = "-n kube-system -l k8s-app=kube-dns"
+    line = f"echo nameserver 127.0.0.53 > /etc/resolv.conf; {KUBECTL} delete pod {pods}; sleep 15"
+    check(cluster, f"{line}; {KUBECTL} logs {pods}", "*plugin/loop: Loop*")
+
+
+@pytest.mark.parametrize(
+    ("mistake", "repair", "error"),
+    [
+        ("mv /opt/cni/bin/ptp .", "mv ptp /opt/cni/bin", 'failed to find plugin "ptp"'),
+        ("mv /etc/resolv.conf .", "mv resolv.conf /etc", "open /etc/resolv.conf: no such file"),
+        (
+            f"mv {TOML} .; systemctl restart containerd kubelet;"
+            f"mv config.toml {TOML}; systemctl restart containerd",
+            "systemctl restart kubelet",
+            "expected cgroupsPath to be of format",
+        ),
+    ],
+)
+def test_sandbox_fails_until_the_machine_is_repaired(cluster, mistake, repair, error):
+    check(cluster, f"{mistake}; {RUN_POD}; {EVENTS}", f"*FailedCreatePodSandBox*{error}*")
+    check(cluster, f"{repair}; sleep 15; {KUBECTL} get pod web", "*Running*")

@@ -1,7 +1,7 @@
 """The start of the kubelet. A flag overrides the same setting in the file that --config names.
 
 Source: cmd/kubelet/app/server.go, pkg/kubelet/apis/config (v1beta1/defaults.go, validation/validation.go),
-pkg/kubelet/eviction/helpers.go.
+pkg/kubelet/eviction/helpers.go, pkg/kubelet/cm (container_manager_linux.go, node_container_manager_linux.go).
 
 Simplified: a kubelet's `maxPods` is at most 200. Its eviction thresholds do not reduce what is allocatable.
 It does not renew its certificate.
@@ -9,16 +9,19 @@ It does not renew its certificate.
 
 import posixpath
 import struct
-from typing import Any
+from contextlib import suppress
+from typing import Any, NoReturn
 
 from ..api.document import Document
-from ..api.quantity import units
+from ..api.quantity import is_binary, quantity_text, thousandths, units
 from ..apiserver.admission.node_restriction import is_restricted
 from ..cni.names import RESOLV_CONF, is_address
 from ..kernel import proc
 from ..kernel.binary import Invocation, StartError
-from ..kernel.files import FULL_DISK
+from ..kernel.clock import FOREVER
+from ..kernel.files import FULL_DISK, FileFault
 from ..kernel.machine import Machine
+from ..kernel.tls import moment
 from ..kubelet.node_status import CAPACITY
 from ..kubelet.settings import DEFAULTS, KubeletSettings
 from ..runtime.runtime import Runtime, cri_error
@@ -26,11 +29,12 @@ from .config_file import ConfigFile
 from .credentials import load_authorities, use_kubeconfig
 from .flags import FlagError, Flags, to_float
 from .known_flags import KUBELET
-from .startup import PORT_MAX, Startup, check
+from .startup import PORT_MAX, FormattedError, Startup, check, quoted
 
 PODS_MAX = 200  # fewer than the addresses of a node
 FAILED = "failed to run Kubelet: "
 SWAP_ERROR = "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false"
+RESERVABLE = ("cpu", "memory", "ephemeral-storage")
 FIELDS = {  # the settings that have an effect → their type and their flag
     "authentication.x509.clientCAFile": ("string", "client-ca-file"),
     "cgroupDriver": ("string", "cgroup-driver"),
@@ -41,15 +45,28 @@ FIELDS = {  # the settings that have an effect → their type and their flag
     "evictionPressureTransitionPeriod": ("duration", "eviction-pressure-transition-period"),
     "failSwapOn": ("bool", "fail-swap-on"),
     "healthzPort": ("int32", "healthz-port"),
+    "kubeReserved": ("map[string]string", "kube-reserved"),
     "maxPods": ("int32", "max-pods"),
     "mergeDefaultEvictionSettings": ("bool", ""),
     "nodeStatusReportFrequency": ("duration", ""),
     "nodeStatusUpdateFrequency": ("duration", "node-status-update-frequency"),
     "port": ("int32", "port"),
+    "protectKernelDefaults": ("bool", "protect-kernel-defaults"),
     "registerNode": ("bool", "register-node"),
     "registerWithTaints": ("[]v1.Taint", "register-with-taints"),
     "resolvConf": ("string", "resolv-conf"),
     "staticPodPath": ("string", "pod-manifest-path"),
+    "systemReserved": ("map[string]string", "system-reserved"),
+}
+CHECKED = {  # the settings that have no effect, but must be valid
+    "evictionSoft": ("map[string]string", "eviction-soft"),
+    "evictionSoftGracePeriod": ("map[string]string", "eviction-soft-grace-period"),
+    "imageGCHighThresholdPercent": ("int32", "image-gc-high-threshold"),
+    "imageGCLowThresholdPercent": ("int32", "image-gc-low-threshold"),
+}
+PAIRS = {  # the flags that have keys and values → what separates the two
+    **dict.fromkeys(("eviction-hard", "eviction-soft"), "<"),
+    **dict.fromkeys(("eviction-soft-grace-period", "kube-reserved", "node-labels", "system-reserved"), "="),
 }
 USUAL = {
     "authentication.anonymous.enabled": False,
@@ -76,8 +93,9 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
         if path := fields.get("authentication.x509.clientCAFile"):
             prefix = f"failed to construct kubelet dependencies: unable to load client CA file {path}: "
             load_authorities(invocation.files, path, prefix)
+        missing_kubeconfig = ""
         if flags.get("kubeconfig"):
-            load_kubeconfig(start)
+            missing_kubeconfig = load_kubeconfig(start)
         else:
             start.log("I", "server.go:648", '"Standalone mode, no API client"')
         settings = kubelet_settings(start, fields)
@@ -88,7 +106,8 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
             message = f'"Using cgroup driver setting received from the CRI runtime" cgroupDriver="{driver}"'
             start.log("I", "server.go:1423", message)
         check_swap(start, fields)
-        return {"settings": settings._replace(cgroup_driver=driver)}
+        set_tunables(start, fields)
+        return {"settings": settings._replace(cgroup_driver=driver, missing_kubeconfig=missing_kubeconfig)}
 
 
 def check_swap(start: Startup, fields: dict[str, Any]) -> None:
@@ -97,6 +116,57 @@ def check_swap(start: Startup, fields: dict[str, Any]) -> None:
         start.log("I", "swap_util.go:115", f'"Swap is on" /proc/swaps contents=<\n{table} >')
         if fields.get("failSwapOn", True):
             raise StartError(FAILED + SWAP_ERROR)
+
+
+def set_tunables(start: Startup, fields: dict[str, Any]) -> None:
+    """Set the kernel parameters that the kubelet needs. With protectKernelDefaults, it only checks them."""
+    files, problems = start.invocation.files, []
+    for path, (_, needed) in proc.TUNABLES.items():
+        if fields.get("protectKernelDefaults") and (value := proc.read_value(files, path)) != needed.strip():
+            name = path.removeprefix("/proc/sys/")
+            problems.append(
+                f"invalid kernel flag: {name}, expected value: {needed.strip()}, actual value: {value}"
+            )
+        elif files.content(path) != needed:
+            with suppress(FileFault):
+                proc.write_value(files, path, needed)
+    if problems:
+        fail_container_manager(start, problems[0] if len(problems) == 1 else f"[{', '.join(problems)}]")
+
+
+def fail_container_manager(start: Startup, error: str) -> NoReturn:
+    line = start.line("E", "kubelet.go:1688", f'"Failed to start ContainerManager" err={quoted(error)}')
+    raise FormattedError(line)
+
+
+def compute_allocatable(start: Startup, fields: dict[str, Any], evicted: dict[str, int]) -> dict[str, str]:
+    """Return what is left of the resources of which a part is reserved. `evicted`: thresholds in bytes."""
+    reserved: dict[str, int] = {}
+    for name, text in (*fields.get("kubeReserved", {}).items(), *fields.get("systemReserved", {}).items()):
+        if name not in (*RESERVABLE, "pid"):
+            raise StartError(f'{FAILED}cannot reserve "{name}" resource')
+        try:
+            amount = thousandths(text)
+        except ValueError as error:
+            raise StartError(
+                f'{FAILED}failed to parse quantity "{text}" for "{name}" resource: {error}'
+            ) from None
+        if amount < 0:
+            raise StartError(f'{FAILED}resource quantity for "{name}" cannot be negative: {text}')
+        reserved[name] = reserved.get(name, 0) + amount
+    allocatable = {}
+    for name in RESERVABLE:
+        capacity, total = CAPACITY[name], reserved.get(name, 0) + 1000 * evicted.get(name, 0)
+        if total > thousandths(capacity):
+            fail_container_manager(
+                start,
+                f'invalid Node Allocatable configuration. Resource "{name}" has a reservation of '
+                f"{quantity_text(total, is_binary(capacity))} but capacity of {capacity}. "
+                "Expected capacity >= reservation.",
+            )
+        if name in reserved:
+            allocatable[name] = quantity_text(thousandths(capacity) - reserved[name], is_binary(capacity))
+    return allocatable
 
 
 def parse_flags(invocation: Invocation) -> Flags:
@@ -110,7 +180,7 @@ def parse_flags(invocation: Invocation) -> Flags:
         raise StartError(f"failed to parse kubelet flag: {error}") from None
     if flags.operands:
         raise StartError(f"unknown command {flags.operands[0]}")
-    for name, separator in (("eviction-hard", "<"), ("node-labels", "=")):
+    for name, separator in PAIRS.items():
         if name in values:
             values[name] = dict(each.partition(separator)[::2] for each in values[name] if each)
     if labels := sorted(filter(is_restricted, values.get("node-labels", ()))):
@@ -131,7 +201,7 @@ def parse_taint(text: str) -> Document:
 
 
 def read_fields(start: Startup) -> dict[str, Any]:
-    """Return those of FIELDS that a flag or the file sets."""
+    """Return those of FIELDS and CHECKED that a flag or the file sets."""
     path = start.flags.get("config")
     failed = "failed to load kubelet config file, path: {path}, error: "
     failed += "failed to load Kubelet config file {path}, error failed to "
@@ -141,6 +211,8 @@ def read_fields(start: Startup) -> dict[str, Any]:
         file.load(text, "kubelet.config.k8s.io/v1beta1")
     found = {name: start.flags.get(flag, file.get(name, type_)) for name, (type_, flag) in FIELDS.items()}
     file.warn_unused(start, USUAL)
+    for name, (type_, flag) in CHECKED.items():  # after the warnings, which they also get
+        found[name] = start.flags.values.get(flag, file.get(name, type_))
     if folder := found["staticPodPath"]:  # relative to the file
         found["staticPodPath"] = posixpath.normpath(
             posixpath.join("/", posixpath.dirname(path or ""), folder)
@@ -156,16 +228,36 @@ def validate(fields: dict[str, Any]) -> None:
         for name, (most, rule) in rules.items()
         if not 0 <= fields.get(name, 0) <= most
     ]
+    high, low = fields.get("imageGCHighThresholdPercent", 85), fields.get("imageGCLowThresholdPercent", 80)
+    high_text = f"imageGCHighThresholdPercent (--image-gc-high-threshold) {high}"
+    low_text = f"imageGCLowThresholdPercent (--image-gc-low-threshold) {low}"
+    for text, percent in ((high_text, high), (low_text, low)):
+        if not 0 <= percent <= 100:
+            problems.append(f"invalid configuration: {text} must be between 0 and 100, inclusive")
+    if low >= high:
+        problems.append(f"invalid configuration: {low_text} must be less than {high_text}")
     check(problems, "failed to validate kubelet configuration, error: {}")
+    for signal in fields.get("evictionSoft", ()):
+        if signal not in fields.get("evictionSoftGracePeriod", ()):
+            raise StartError(
+                f"{FAILED}grace period must be specified for the soft eviction threshold {signal}"
+            )
 
 
-def load_kubeconfig(start: Startup) -> None:
+def load_kubeconfig(start: Startup) -> str:
+    """Load the kubeconfig. If the TLS bootstrap has to write it first, return its path, otherwise ""."""
     invocation, path = start.invocation, start.flags.get("kubeconfig")
     bootstrap = start.flags.get("bootstrap-kubeconfig")
-    if bootstrap and not invocation.files.is_file(posixpath.join("/", path)):
-        use_kubeconfig(invocation, bootstrap, f"{FAILED}unable to load bootstrap kubeconfig: ")
-    else:
+    absolute = posixpath.normpath(posixpath.join("/", path))
+    if not bootstrap or invocation.files.is_file(absolute):
         use_kubeconfig(invocation, path, f"{FAILED}invalid kubeconfig: ")
+        end = min(invocation.expiries(), default=FOREVER)
+        if not bootstrap or end > start.machine.world.now + start.machine.clock_skew:
+            return ""
+        error = f"part of the existing bootstrap client certificate in {path} is expired: "
+        start.log("E", "bootstrap.go:266", f"{error}{moment(end):%Y-%m-%d %H:%M:%S} +0000 UTC")
+    use_kubeconfig(invocation, bootstrap, f"{FAILED}unable to load bootstrap kubeconfig: ")
+    return absolute
 
 
 def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
@@ -179,9 +271,9 @@ def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
     memory, *disk = thresholds(start, fields)
     status_period = period("nodeStatusUpdateFrequency", DEFAULTS.status_period)
     report_period = status_period if fields.get("nodeStatusUpdateFrequency") else DEFAULTS.report_period
-    kubeconfig = posixpath.normpath(posixpath.join("/", start.flags.get("kubeconfig", "")))
+    allocatable = compute_allocatable(start, fields, {"memory": memory, "ephemeral-storage": disk[0]})
     return KubeletSettings(
-        missing_kubeconfig="" if start.invocation.files.is_file(kubeconfig) else kubeconfig,
+        allocatable=tuple(allocatable.items()),
         resolv_conf=fields.get("resolvConf", RESOLV_CONF),
         static_pod_path=fields.get("staticPodPath", ""),
         runtime_endpoint=fields.get("containerRuntimeEndpoint") or DEFAULTS.runtime_endpoint,

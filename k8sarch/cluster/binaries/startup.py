@@ -34,6 +34,10 @@ DELEGATED = {  # flag → how its error begins
 PORT_MAX = 65_535
 
 
+class FormattedError(StartError):
+    """The text is a complete line of the log."""
+
+
 class Startup:
     """One start of a program. As a context manager, it formats a StartError as the program does, and warns
     about the flags that the block has not read."""
@@ -61,7 +65,7 @@ class Startup:
     def __exit__(self, type_: object, error: BaseException | None, traceback: object) -> None:
         if isinstance(error, FlagError):
             raise StartError(f"Error: {error}"[:ERROR_MAX]) from None
-        if isinstance(error, StartError) and error.exit_code != FATAL_EXIT:
+        if type(error) is StartError and error.exit_code != FATAL_EXIT:
             message = f'"command failed" err={quoted(str(error)[:ERROR_MAX])}'
             raise StartError(self.line("E", "run.go:72", message), error.exit_code) from None
         if error is None:

@@ -6,7 +6,7 @@ on Ubuntu".
 
 from ..kernel.binary import identify_executable
 from ..kernel.files import Files
-from ..kernel.proc import FORWARDING
+from ..kernel.proc import FORWARDING, TUNABLES
 from .node_files import Tree
 from .versions import VERSION, Version, parse_version
 
@@ -31,6 +31,7 @@ def repository_files(series: str) -> Tree:
         HELD: "".join(f"{name}\n" for name in PACKAGES),
         "/etc/sysctl.d/k8s.conf": "net.ipv4.ip_forward = 1\n",
         FORWARDING: "1\n",
+        **{path: needed for path, (_, needed) in TUNABLES.items()},
     }
 
 

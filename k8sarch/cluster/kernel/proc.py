@@ -2,8 +2,8 @@
 
 Source: proc(5), swapon(2); the defaults are those of Ubuntu 24.04.
 
-Simplified: of the kernel parameters, only `net.ipv4.ip_forward` has an effect. Swap is never used. The only
-module is br_netfilter, which kindnet does not need.
+Simplified: of the kernel parameters, only `net.ipv4.ip_forward` and those that the kubelet
+checks have an effect. Swap is never used. The only module is br_netfilter, which kindnet does not need.
 """
 
 import posixpath
@@ -15,7 +15,13 @@ BRIDGE = "/proc/sys/net/bridge"
 NO_SWAP = "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n"
 SWAP_SIGNATURE = "SWAPSPACE2"
 PAGE_SIZE = 4_096  # the first page of a swap file is its header
-DEFAULTS = {FORWARDING: "0\n"}
+TUNABLES = {  # path → its default, and the value that the kubelet needs
+    "/proc/sys/vm/overcommit_memory": ("0\n", "1\n"),
+    "/proc/sys/vm/panic_on_oom": ("0\n", "0\n"),
+    "/proc/sys/kernel/panic": ("0\n", "10\n"),
+    "/proc/sys/kernel/panic_on_oops": ("0\n", "1\n"),
+}
+DEFAULTS = {FORWARDING: "0\n", **{path: default for path, (default, _) in TUNABLES.items()}}
 
 
 def read_value(files: Files, path: str) -> str:

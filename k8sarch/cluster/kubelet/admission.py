@@ -18,6 +18,7 @@ from ..api.pod_spec import EVERY_ADDRESS, host_ports, is_critical
 from ..api.quantity import thousandths
 from ..api.taints import is_tolerated, taint_of
 from .node_status import CAPACITY
+from .settings import KubeletSettings
 
 CPU, MEMORY, STORAGE, PODS = "cpu", "memory", "ephemeral-storage", "pods"
 CAPACITIES = {name: thousandths(CAPACITY[name]) for name in (CPU, MEMORY, STORAGE, PODS)}
@@ -40,12 +41,14 @@ def requests_of(pod: Document) -> dict[str, int]:
 
 
 def refusal(
-    pod: Document, node: Document, used: dict[str, int], others: Iterable[Document], max_pods: int
+    pod: Document, node: Document, used: dict[str, int], others: Iterable[Document], settings: KubeletSettings
 ) -> Refusal | None:
     """Return why a pod cannot run on a node, or None. `used` and `others`: the requests of the pods that run
     there, and these pods."""
     capacities = capacities_of(node)
-    capacities[PODS] = max(max_pods * 1000, CAPACITIES[PODS] if is_critical(pod) else 0)
+    if not is_critical(pod):
+        capacities |= {name: thousandths(amount) for name, amount in settings.allocatable}
+    capacities[PODS] = max(settings.max_pods * 1000, CAPACITIES[PODS] if is_critical(pod) else 0)
     if found := unsupported(pod) or shortage(requests_of(pod), used, capacities):
         return found
     if not is_selected(pod, node):

@@ -22,6 +22,7 @@ from ..kernel.journal import Causes, merge
 from ..kernel.rng import Rng
 from .facts import NodeReadinessReported, NodeRegistered
 from .node_status import (
+    CAPACITY,
     conditions_of,
     extended_changes,
     lease_document,
@@ -90,11 +91,15 @@ class NodeHeartbeat:
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
 
     def capacity_changes(self, node: Document) -> Document:
-        """Return the patch of a node's status that gives it the configured number of pods."""
-        pods = str(self.kubelet.settings.max_pods)
-        if get(node, "status.capacity.pods") == pods:
+        """Return the patch of a node's status that gives it the configured number of pods, and takes
+        the reserved resources out of what is allocatable."""
+        settings = self.kubelet.settings
+        pods = str(settings.max_pods)
+        allocatable = {**CAPACITY, **dict(settings.allocatable), "pods": pods}
+        present = get(node, "status.allocatable") or {}
+        if get(node, "status.capacity.pods") == pods and allocatable.items() <= present.items():
             return {}
-        return {"capacity": {"pods": pods}, "allocatable": {"pods": pods}}
+        return {"capacity": {"pods": pods}, "allocatable": allocatable}
 
     def registered(self, reply: Reply, _: None) -> None:
         """Handle the reply to the registration, and retry it if necessary."""

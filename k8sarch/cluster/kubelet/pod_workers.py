@@ -266,7 +266,7 @@ class PodWorkers:
             others = (each.pod for each in self.workers.values() if each.requests and not is_static)
             node = kubelet.heartbeat.node or {}
             refused = kubelet.eviction.refusal(document)
-            if refused := refused or refusal(document, node, self.used, others, kubelet.settings.max_pods):
+            if refused := refused or refusal(document, node, self.used, others, kubelet.settings):
                 worker.rejected = refused[0], f"Pod was rejected: {refused[1]}"
                 change = kubelet.record(
                     PodRejected(kubelet.machine.name, key, uid, *worker.rejected), because

@@ -30,6 +30,7 @@ class KubeletSettings(NamedTuple):
     cluster_domain: str = "cluster.local"
     resolv_conf: str = RESOLV_CONF
     cgroup_driver: str = "systemd"  # as the runtime named it when the kubelet started
+    allocatable: tuple[tuple[str, str], ...] = ()  # of the resources of which a part is reserved
     status_period: Duration = seconds(10)
     report_period: Duration = minutes(5)
 

@@ -86,6 +86,9 @@ def test_a_wrong_flag_ends_the_program(admin, program, flag, error):
         ("maxPods: -1", "", "must not be a negative number"),
         ("a: [", "", "failed to decode: yaml: line"),
         ("evictionHard: {memory: 1Gi}", "", "unsupported eviction signal memory"),
+        ("imageGCHighThresholdPercent: 50", "", "(--image-gc-low-threshold) 80 must be less than"),
+        ("", "--eviction-soft=memory.available<1Gi", "grace period must be specified"),
+        ("kubeReserved: {cpu: '3'}", "--system-reserved=cpu=2", "reservation of 5 but capacity of 4"),
         ("", "--container-runtime-endpoint=unix:///no", "dial unix /no: connect: no such file"),
     ],
 )
@@ -192,9 +195,9 @@ def test_dns_and_eviction_settings_reach_the_pods(admin):
     resolver = admin.run("kubectl exec web -- cat /etc/resolv.conf")
     assert "nameserver 10.96.0.53" in resolver
     assert "default.svc.example.org" in resolver
-    admin.restart_kubelet("evictionHard: {memory.available: 9Gi}")
+    admin.restart_kubelet("evictionHard: {memory.available: 8Gi}")
     admin.wait(12)
-    assert "Threshold quantity: 9Gi" in admin.run("kubectl describe pod web")
+    assert "Threshold quantity: 8Gi" in admin.run("kubectl describe pod web")
 
 
 def test_a_node_registers_with_labels_and_taints(admin):

@@ -109,3 +109,21 @@ def test_loopback_resolver_of_the_machine_ends_coredns(cluster):
 def test_sandbox_fails_until_the_machine_is_repaired(cluster, mistake, repair, error):
     check(cluster, f"{mistake}; {RUN_POD}; {EVENTS}", f"*FailedCreatePodSandBox*{error}*")
     check(cluster, f"{repair}; sleep 15; {KUBECTL} get pod web", "*Running*")
+
+
+def test_protected_kernel_defaults_end_the_kubelet(cluster):
+    reboot(cluster, f"echo 'protectKernelDefaults: true' >> {CONFIG}")
+    check(cluster, "journalctl -u kubelet -n 5", "*invalid kernel flag: vm/overcommit_memory*")
+
+
+def test_reserved_resources_are_not_allocatable(cluster):
+    line = f"echo 'systemReserved: {{cpu: 500m}}' >> {CONFIG}; systemctl restart kubelet; sleep 3"
+    check(cluster, f"{line}; {KUBECTL} get node worker-1 -o jsonpath={{..cpu}}", "*3500m*")
+
+
+def test_kubelet_with_an_expired_certificate_does_not_start(cluster):
+    pem, pki = "/var/lib/kubelet/pki/kubelet-client-current.pem", "/etc/kubernetes/pki"
+    sign = f"ssh cp-1 openssl x509 -req -days 0 -CA {pki}/ca.crt -CAkey {pki}/ca.key"
+    line = f"openssl req -newkey ed25519 -noenc -keyout key -subj /CN=a | {sign} > crt; cat crt key > {pem}"
+    pattern = "*certificate in * is expired*unable to load bootstrap kubeconfig*"
+    check(cluster, f"{line}; systemctl restart kubelet; journalctl -u kubelet -n 5", pattern)

@@ -4,7 +4,7 @@ Source: cmd/kubelet/app/server.go, pkg/kubelet/apis/config (v1beta1/defaults.go,
 pkg/kubelet/eviction/helpers.go, pkg/kubelet/cm (container_manager_linux.go, node_container_manager_linux.go).
 
 Simplified: a kubelet's `maxPods` is at most 200. Its eviction thresholds do not reduce what is allocatable.
-It does not renew its certificate.
+It does not renew its certificate. It cannot run a node under another name than that of its machine.
 """
 
 import posixpath
@@ -272,7 +272,9 @@ def kubelet_settings(start: Startup, fields: dict[str, Any]) -> KubeletSettings:
     status_period = period("nodeStatusUpdateFrequency", DEFAULTS.status_period)
     report_period = status_period if fields.get("nodeStatusUpdateFrequency") else DEFAULTS.report_period
     allocatable = compute_allocatable(start, fields, {"memory": memory, "ephemeral-storage": disk[0]})
+    name = (start.flags.get("hostname-override") or start.read(proc.HOSTNAME)).strip().lower()[:253]
     return KubeletSettings(
+        other_name="" if name == start.machine.name else name,
         allocatable=tuple(allocatable.items()),
         resolv_conf=fields.get("resolvConf", RESOLV_CONF),
         static_pod_path=fields.get("staticPodPath", ""),

@@ -83,6 +83,7 @@ def system_files(machine: str) -> Tree:
         "/etc/resolv.conf": f"nameserver {UPSTREAM_DNS}\n",
         "/etc/sysctl.conf": "",
         **proc.DEFAULTS,
+        proc.HOSTNAME: f"{machine}\n",
         proc.SWAPS: proc.NO_SWAP,
         "/etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n",
         "/usr/bin/containerd": executable("containerd", "v2.1.0"),

@@ -36,7 +36,7 @@ from .facts import (
 from .files import SPACE_MAX, Files, Space, Volume, is_within
 from .impairments import PACKET_LOSS, SILENCING, SKEWS
 from .journal import Fact, Notice, merge
-from .proc import FORWARDING, SWAPS
+from .proc import FORWARDING, HOSTNAME, SWAPS
 from .rng import Rng
 from .tls import TLSError, TLSFiles
 
@@ -48,7 +48,7 @@ C = TypeVar("C", bound=Component)
 BEGINNING = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
 # Changes of these files are facts.
-CONFIGURATION = ("/etc", "/usr", "/opt/cni", "/var/lib/kubelet", "/var/lib/etcd", FORWARDING, SWAPS)
+CONFIGURATION = ("/etc", "/usr", "/opt/cni", "/var/lib/kubelet", "/var/lib/etcd", FORWARDING, HOSTNAME, SWAPS)
 FILE_CHANGES_MAX = 100
 EXPIRIES_MAX = 20
 MESSAGE_MAX = 400

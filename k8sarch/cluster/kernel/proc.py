@@ -2,7 +2,7 @@
 
 Source: proc(5), swapon(2); the defaults are those of Ubuntu 24.04.
 
-Simplified: of the kernel parameters, only `net.ipv4.ip_forward` and those that the kubelet
+Simplified: of the kernel parameters, only the host name, `net.ipv4.ip_forward` and those that the kubelet
 checks have an effect. Swap is never used. The only module is br_netfilter, which kindnet does not need.
 """
 
@@ -11,7 +11,7 @@ import posixpath
 from .files import FileFault, Files
 
 SWAPS, FORWARDING = "/proc/swaps", "/proc/sys/net/ipv4/ip_forward"
-BRIDGE = "/proc/sys/net/bridge"
+HOSTNAME, BRIDGE = "/proc/sys/kernel/hostname", "/proc/sys/net/bridge"
 NO_SWAP = "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n"
 SWAP_SIGNATURE = "SWAPSPACE2"
 PAGE_SIZE = 4_096  # the first page of a swap file is its header

@@ -25,6 +25,7 @@ from ..kernel.clock import days
 from ..kernel.component import FROZEN, Component
 from ..kernel.cost import charge
 from ..kernel.machine import Machine
+from ..kernel.proc import HOSTNAME, read_value
 from ..runtime.components import health_status
 from ..runtime.containers import Containers
 from ..runtime.shell.call import Later, Program
@@ -48,8 +49,12 @@ class MachineHost(Host):
 
     def __init__(self, script: Script, machine: Machine) -> None:
         super().__init__(script)
-        self.machine, self.hostname, self.ip = machine, machine.name, node_address(machine.name)
+        self.machine, self.ip = machine, node_address(machine.name)
         self.containers = machine.component("containers", Containers)
+
+    @property
+    def hostname(self) -> str:  # type: ignore[override]
+        return read_value(self.machine.files, HOSTNAME)
 
     @property
     def own_programs(self) -> Mapping[str, Program]:  # type: ignore[override]

@@ -10,7 +10,7 @@ from itertools import groupby
 
 # How the commands begin that change nothing on a machine. Pages use this expression, too.
 READS = (
-    r"(awk|base64|cat|cd|cut|date|df|diff|du|echo|e?grep|export|free|head|hostname|id|iptables(-save)?"
+    r"(awk|base64|cat|cd|cut|date|df|diff|du|echo|e?grep|export|free|head|hostname(?! \w)|id|iptables(-save)?"
     r"|ip(?!.* (add|del|delete) )"
     r"|journalctl|less|ls|more|netstat|pgrep|pidof|printenv|ps|pwd|sleep|sort|ss|stat|tail|test|tr|uname|uniq"
     r"|nc|uptime|wc|which|whoami|apt-cache|curl(?!.* -\w*[oOXd])|find(?!.* -(delete|exec))|sed(?!.* -+\w*i)"

@@ -101,6 +101,8 @@ class Kubelet(Component):
             field_selector=f"metadata.name={machine.name}",
             then=self.heartbeat.node_changed,
         )
+        if settings.other_name:  # it may not read the objects of that node
+            self.client.informers.clear()
         self.was_restarted = False
         self.runtime_answers = False
         self.runtime_heard: Instant | None = None  # time of the runtime's last answer

@@ -70,8 +70,25 @@ class NodeHeartbeat:
 
     def start(self) -> None:
         """Register the node and start to renew the Lease."""
+        if self.kubelet.settings.other_name:
+            self.register_as_other(None)
+            return
         self.register(None)
         self.renew(None)
+
+    def register_as_other(self, _: None) -> None:
+        """Try to register under a name that is not that of the machine. The API server refuses that."""
+        kubelet = self.kubelet
+        document = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": kubelet.settings.other_name}}
+        kubelet.client.create("nodes", document, then=self.on_other_reply, because=self.because)
+
+    def on_other_reply(self, reply: Reply, _: None) -> None:
+        kubelet = self.kubelet
+        if reply.ok or reply.reason == "AlreadyExists":
+            text = "[simulated] A node works only under the name of its machine.\n"
+            kubelet.machine.write_log(kubelet.name, text)
+        then = "Then it registers its Node again."
+        kubelet.arm("registration", BACK_OFF_MAX, self.register_as_other, then=then)
 
     # The Node object
 

@@ -31,6 +31,7 @@ class KubeletSettings(NamedTuple):
     resolv_conf: str = RESOLV_CONF
     cgroup_driver: str = "systemd"  # as the runtime named it when the kubelet started
     allocatable: tuple[tuple[str, str], ...] = ()  # of the resources of which a part is reserved
+    other_name: str = ""  # of the node, if it is not that of the machine
     status_period: Duration = seconds(10)
     report_period: Duration = minutes(5)
 

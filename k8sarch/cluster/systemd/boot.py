@@ -1,6 +1,6 @@
 """What systemd does at a boot before it starts services: it sets up the kernel from the files in /etc.
 
-Source: modules-load.d(5), sysctl.d(5), fstab(5).
+Source: hostname(5), modules-load.d(5), sysctl.d(5), fstab(5).
 
 Simplified: of /etc/fstab, only the lines for swap files have an effect.
 """
@@ -22,6 +22,7 @@ def set_up_kernel(files: Files) -> None:
         files.remove(proc.BRIDGE)
     settings = read_lines(files, list_sysctl_files(files))
     values = proc.DEFAULTS | dict(map(parse_setting, settings))
+    values.setdefault(proc.HOSTNAME, proc.read_value(files, "/etc/hostname") or "localhost")
     if "br_netfilter" in read_lines(files, [*list_configs(files, "/etc/modules-load.d"), "/etc/modules"]):
         proc.load_bridge_filter(files)
     for path, value in values.items():

@@ -127,3 +127,8 @@ def test_kubelet_with_an_expired_certificate_does_not_start(cluster):
     line = f"openssl req -newkey ed25519 -noenc -keyout key -subj /CN=a | {sign} > crt; cat crt key > {pem}"
     pattern = "*certificate in * is expired*unable to load bootstrap kubeconfig*"
     check(cluster, f"{line}; systemctl restart kubelet; journalctl -u kubelet -n 5", pattern)
+
+
+def test_kubelet_cannot_register_under_another_host_name(cluster):
+    line = "hostnamectl set-hostname other; systemctl restart kubelet; sleep 2; journalctl -u kubelet"
+    check(cluster, line, "*is not allowed to modify node*other*")

@@ -12,7 +12,7 @@ from ...installation.manifests import ETCD_DATA
 from ...installation.node_files import CRI_SOCKET
 from ...installation.packages import installed
 from ...installation.versions import parse_version
-from ...kernel.proc import FORWARDING, read_swaps
+from ...kernel.proc import FORWARDING, HOSTNAME, read_swaps, read_value
 from ...runtime.runtime import cri_error
 from ...systemd.units import WANTS
 from .run import KubeadmError, Run, Steps
@@ -57,6 +57,8 @@ def in_use(run: Run, paths: Iterable[str], ports: Iterable[int] = ()) -> Problem
 def node_problems(run: Run) -> Problems:
     if why := cri_error(run.machine, CRI_SOCKET):
         yield "CRI", f"container runtime is not running: {why}"
+    if read_value(run.files, HOSTNAME).lower() != run.node:
+        yield "Hostname", f"[simulated] The host name must be that of the machine, {run.node}."
     if read_swaps(run.files):
         yield "Swap", SWAP_WARNING
     if not run.files.exists(f"{WANTS}/kubelet.service"):

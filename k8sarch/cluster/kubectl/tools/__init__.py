@@ -41,7 +41,7 @@ EVERYWHERE: dict[str, Program] = {
 ON_MACHINES: dict[str, Program] = {
     **EVERYWHERE,
     **dict.fromkeys(("apt", "apt-get", "apt-cache"), apt),
-    "hostname": hostname,
+    **dict.fromkeys(("hostname", "hostnamectl"), hostname),
     "chmod": change_mode,
     "mkswap": mkswap,
     "modprobe": modprobe,

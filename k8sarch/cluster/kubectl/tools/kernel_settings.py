@@ -1,6 +1,6 @@
 """The tools with which a machine is prepared for Kubernetes: sysctl, modprobe, hostname, and those for swap.
 
-Source: sysctl(8), mkswap(8), swapon(8); kubernetes.io, "Container Runtimes".
+Source: sysctl(8), mkswap(8), swapon(8), hostnamectl(1); kubernetes.io, "Container Runtimes".
 """
 
 from ...kernel import proc
@@ -34,7 +34,7 @@ def sysctl(call: Call) -> int:
             status = call.print_error(f"cannot stat {path}: No such file or directory")
         elif "q" not in options:
             call.print(("" if "n" in options else f"{name} = ") + call.files.read(path))
-        if not path.startswith((*proc.DEFAULTS, proc.BRIDGE)):
+        if not path.startswith((*proc.DEFAULTS, proc.HOSTNAME, proc.BRIDGE)):
             call.print_error(f"[simulated] {name} has no effect here.")
     return status
 
@@ -105,10 +105,18 @@ def swapoff(call: Call) -> int:
 
 
 def hostname(call: Call) -> int:
-    """hostname"""
-    if call.options()[1]:
-        return call.print_error("[simulated] The host name cannot be changed.")
-    return system.hostname(call)
+    """hostname and hostnamectl. Only the name that hostnamectl sets outlasts a reboot."""
+    match call.name, call.options()[1]:
+        case "hostname", []:
+            return system.hostname(call)
+        case "hostname", [name]:
+            pass
+        case "hostnamectl", ["set-hostname" | "hostname", name]:
+            call.files.write("/etc/hostname", f"{name}\n")
+        case _:
+            return call.print_error("[simulated] These work: hostname [NAME], hostnamectl set-hostname NAME")
+    proc.write_value(call.files, proc.HOSTNAME, name)
+    return 0
 
 
 def change_mode(call: Call) -> int:

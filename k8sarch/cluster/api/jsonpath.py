@@ -23,6 +23,10 @@ STEP = re.compile(
     r"""|\.?(?P<every>\*)|\.?(?P<key>(?:[^.\[\]\s\\{}()=<>!*]|\\.)+)|(?P<dot>\.)"""
 )
 UNION_PART = re.compile(r"""(?:"[^"]*+"|'[^']*+'|[^,])++""")
+CONSTANT = re.compile(r"true|false|-?[0-9]+(\.[0-9]+)?")
+ESCAPE = re.compile(r"""\\([nrt"'\\]|x[0-7][0-9a-fA-F]|u(?![dD][89a-fA-F])[0-9a-fA-F]{4})""")
+ESCAPES = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "'": "'", "\\": "\\"}
+QUOTED = re.compile(r""""[^"]*+"|'[^']*+'""")
 COMPARISON = re.compile(r"==|!=|<=|>=|<|>")
 PART = re.compile(r"""\{((?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^{}"'])*)\}""")
 OPERATORS: dict[str, Callable[[Any, Any], bool]] = {"==": eq, "!=": ne, "<": lt, ">": gt, "<=": le, ">=": ge}
@@ -59,7 +63,7 @@ def parsed(template: str) -> list[Node]:
         if found.start() > place:
             open_nodes[-1][1].append(Node("text", template[place : found.start()]))
         place, inside = found.end(), found[1].strip()
-        if inside.startswith("range ") or inside == "range":
+        if re.match(r"range\b", inside):
             if len(open_nodes) > RANGES_MAX:
                 raise Invalid(f"more than {RANGES_MAX} ranges within each other")
             open_nodes.append((steps_of(inside.removeprefix("range").strip()), []))
@@ -70,11 +74,16 @@ def parsed(template: str) -> list[Node]:
             open_nodes[-1][1].append(Node("range", steps, tuple(body)))
         elif inside[:1] in ('"', "'"):
             open_nodes[-1][1].append(Node("text", literal(inside)))
+        elif CONSTANT.fullmatch(inside):
+            open_nodes[-1][1].append(Node("text", inside))
         else:
             open_nodes[-1][1].append(Node("path", steps_of(inside)))
-    if len(open_nodes) > 1:
-        raise Invalid("unexpected end of template: missing {end}")
-    return [*open_nodes[0][1], *([Node("text", template[place:])] if template[place:] else [])]
+    if template[place:]:
+        open_nodes[-1][1].append(Node("text", template[place:]))
+    while len(open_nodes) > 1:  # a range without {end} lasts to the end of the template
+        steps, body = open_nodes.pop()
+        open_nodes[-1][1].append(Node("range", steps, tuple(body)))
+    return open_nodes[0][1]
 
 
 def check_length(text: str) -> None:
@@ -85,10 +94,7 @@ def check_length(text: str) -> None:
 
 def literal(text: str) -> str:
     """The value of a text in quotes."""
-    plain = text[1:-1]
-    for escape, letter in (("\\n", "\n"), ("\\t", "\t"), ('\\"', '"'), ("\\'", "'"), ("\\\\", "\\")):
-        plain = plain.replace(escape, letter)
-    return plain
+    return ESCAPE.sub(lambda found: ESCAPES.get(found[1]) or chr(int(found[1][1:], 16)), text[1:-1])
 
 
 def steps_of(path: str) -> list[Step]:
@@ -109,36 +115,33 @@ def steps_of(path: str) -> list[Step]:
         elif found["key"]:
             steps.append(Step("key", re.sub(r"\\(.)", r"\1", found["key"])))
         elif found["bracket"] is not None:
-            steps.append(bracket(found["bracket"].strip()))
+            steps += bracket(found["bracket"].strip())
     return steps
 
 
-def bracket(text: str) -> Step:
+def bracket(text: str) -> list[Step]:
     """Parse the contents of brackets. Raises Invalid."""
     if text == "*":
-        return Step("every")
+        return [Step("every")]
     if not text.startswith("?(") and len(parts := UNION_PART.findall(text)) > 1:
-        return Step("union", [bracket(part.strip()) for part in parts])
-    if text[:1] in ('"', "'"):
-        return Step("key", literal(text).replace("\\.", "."))
+        return [Step("union", [bracket(part.strip()) for part in parts])]
+    if text.startswith("'"):  # also within quotes, a dot without a backslash separates two keys
+        return [Step("key", key.replace("\\.", ".")) for key in re.split(r"(?<!\\)\.", literal(text))]
     if text.startswith("?(") and text.endswith(")") and (test := text[2:-1].strip()):
+        if wrong := re.search(r"[&|~]", QUOTED.sub("", test)):
+            raise Invalid(f"unrecognized character in action: U+{ord(wrong[0]):04X} '{wrong[0]}'")
         found = COMPARISON.search(test, 1, len(test) - 1)
         if found is None:
-            return Step("filter", (steps_of(test), None, None))
-        return Step(
-            "filter", (steps_of(test[: found.start()]), found[0], operand(test[found.end() :].strip()))
-        )
+            return [Step("filter", (steps_of(test), None, None))]
+        left, right = steps_of(test[: found.start()]), operand(test[found.end() :].strip())
+        return [Step("filter", (left, found[0], right))]
     numbers = text.split(":")
-    if (
-        len(numbers) > 3
-        or not all(re.fullmatch(r"-?[0-9]{0,9}", each) for each in numbers)
-        or text in ("", "-")
-    ):
+    if len(numbers) > 3 or not all(re.fullmatch(r"-?[0-9]{0,9}", each) for each in numbers) or text == "-":
         raise Invalid(f"invalid array index {text[:40]}")
     if len(numbers) == 1:
-        return Step("index", int(text))
+        return [Step("index", int(text or 0))]
     bounds = [int(each) if each.strip("-") else None for each in numbers]
-    return Step("slice", slice(*(bounds if bounds[-1] != 0 else bounds[:2])))
+    return [Step("slice", slice(*(bounds if bounds[-1] != 0 else bounds[:2])))]
 
 
 def operand(text: str) -> Any:
@@ -158,9 +161,10 @@ def values_at(steps: list[Step], document: Any) -> list[Any]:
     values = [document]
     for kind, wanted in steps:
         charge(len(values) // 2)
-        choices = wanted if kind == "union" else [(kind, wanted)]
-        charge(len(values) * (len(choices) - 1))
-        values = [found for how, what in choices for value in values for found in step_into(how, what, value)]
+        if kind == "union":
+            values = [found for choice in wanted for value in values for found in values_at(choice, value)]
+        else:
+            values = [found for value in values for found in step_into(kind, wanted, value)]
     return values
 
 

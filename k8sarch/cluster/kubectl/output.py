@@ -112,6 +112,8 @@ def index_problem(nodes: Sequence[jsonpath.Node], value: Any) -> str:
     for node in nodes:
         for place, (kind, index) in enumerate(node.value if node.kind != "text" else ()):
             for found in jsonpath.values_at(node.value[:place], value) if kind == "index" else ():
+                if isinstance(found, dict):
+                    return "map[string]interface {} is not array or slice"
                 if isinstance(found, list) and not -len(found) <= index < len(found):
                     return f"array index out of bounds: index {index}, length {len(found)}"
         for each in jsonpath.values_at(node.value, value) if node.body else ():

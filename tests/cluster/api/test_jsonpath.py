@@ -31,13 +31,20 @@ PODS = {
         (r"{.items[0].metadata.labels['app\.k8s\.io/name']}", "web"),
         ("{.items[0].metadata}", '{"labels":{"app.k8s.io/name":"web"},"name":"a"}'),
         ("{.items[5].metadata}{.missing}", ""),
+        ("{.items[].conditions[].type}", "Ready"),
+        ("{.items[0]['metadata.name','count']}", "a 3"),
+        ("{.items[0].metadata.labels['app.k8s.io/name']}", ""),
+        ("{range.items[*]}{.count},", "3,5,"),
+        (r'{1}{"\x41\u00e9\\n"}', "1Aé\\n"),
     ],
 )
 def test_a_template_finds_its_values(template, text):
     assert rendered(parsed(template), PODS) == text
 
 
-@pytest.mark.parametrize("template", ["{.kind", "{range .items[*]}", "{end}", "{.items[x]}"])
+@pytest.mark.parametrize(
+    "template", ["{.kind", "{end}", "{.items[x]}", '{["kind"]}', "{.items[?(@.count==3 && @.count==3)]}"]
+)
 def test_an_invalid_template_is_refused(template):
     with pytest.raises(Invalid):
         parsed(template)

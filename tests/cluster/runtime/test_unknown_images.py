@@ -77,11 +77,11 @@ def test_a_script_that_a_config_map_lacks_is_missing():
     assert process.reason == "StartError"
 
 
-def test_a_response_says_that_it_is_pretended_and_may_contain_anything():
+def test_a_response_says_that_it_is_pretended():
     world, containers, _ = run_command("sleep", "3600")
     server = run_pod(world, "worker-1", "default/kettle", IMAGE)
     world.run(seconds(70))
-    output = containers.exec("u1", "main", ("sh", "-c", f"wget -qO- {server.ip}:9898/info | grep version"))
+    output = containers.exec("u1", "main", ("sh", "-c", f"wget -qO- {server.ip}:9898/info"))
 
     assert output.exit_code == 0
     assert "is not known here" in output.stdout

@@ -1,4 +1,4 @@
-# rule: The test pods of a chart succeed against an image that the simulation does not know, and their logs say that its answers are pretended.
+# rule: The test pod of a chart fails if it searches the response of an image that the simulation does not know. That response says that it is pretended.
 # source: helm.sh/docs/topics/chart_tests
 # shows: TerminalPrinted
 
@@ -9,7 +9,7 @@ run 20s
     pod/kettle created
     service/kettle created
 
-kubectl apply -f - [{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "test-info", "labels": {"app": "test-info"}}, "spec": {"containers": [{"name": "c", "image": "curlimages/curl:8.1.0", "command": ["sh", "-c", "curl -s kettle/info | grep version"]}], "restartPolicy": "Never"}}, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "test-tool", "labels": {"app": "test-tool"}}, "spec": {"containers": [{"name": "c", "image": "teahouse/tools", "command": ["sh", "-c", "CUP=$(curl -s kettle/cup | jq -r .cup) && taste $CUP"]}], "restartPolicy": "Never"}}]
+kubectl apply -f - [{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "test-info", "labels": {"app": "test-info"}}, "spec": {"containers": [{"name": "c", "image": "curlimages/curl:8.1.0", "command": ["sh", "-c", "curl -s kettle/info | tee /tmp/info; grep version /tmp/info"]}], "restartPolicy": "Never"}}, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "test-tool", "labels": {"app": "test-tool"}}, "spec": {"containers": [{"name": "c", "image": "teahouse/tools", "command": ["sh", "-c", "CUP=$(curl -s kettle/cup | jq -r .cup) && taste $CUP"]}], "restartPolicy": "Never"}}]
 run 20s
     pod/test-info created
     pod/test-tool created
@@ -18,10 +18,10 @@ kubectl get pods
 run 1s
     NAME        READY   STATUS      RESTARTS   AGE
     kettle      1/1     Running     0          40s
-    test-info   0/1     Completed   0          20s
+    test-info   0/1     Error       0          20s
     test-tool   0/1     Completed   0          20s
 must kettle *1/1*Running*
-must test-info *Completed*
+must test-info *Error*
 must test-tool *Completed*
 
 kubectl logs test-info

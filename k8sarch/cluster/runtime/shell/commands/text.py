@@ -13,7 +13,6 @@ from ....kernel.clock import ms, seconds
 from ....kernel.cost import (
     charge,
 )
-from ...images.unknown import MARK
 from ..arithmetic import combine
 from ..call import Call, Outcome, Pause, Program, count_of
 from ..code import Compiled, Simple, Text
@@ -220,8 +219,6 @@ def grep(call: Call) -> Outcome:
         words = [name for word in words or ["."] for name in files_below(call, word)]
 
     def selected(line: str, *_: int) -> str | None:
-        if line.startswith(MARK):  # it stands for unknown output, which may contain anything
-            return line
         found = search(pattern, line)
         if found is not None and "w" in options:
             edges = line[max(found[0] - 1, 0) : found[0]] + line[found[1] : found[1] + 1]

@@ -37,6 +37,7 @@ from .kernel.journal import Change
 from .kernel.machine import Machine
 from .kernel.world import World
 from .kubectl.host import login_shell
+from .kubectl.in_pod import run_kubectl_in_pod
 from .kubectl.kubectl import Kubectl
 from .kubelet.kubelet import Kubelet
 from .outside.api_client import ApiClient
@@ -198,7 +199,8 @@ class Cluster:
         """Give a machine what every node has."""
         machine.programs |= {
             "dataplane": (Dataplane, {}),  # the kernel's packet rules and the containers' own processes
-            "containers": (Containers, {}),  # survive a restart of the programs below, which manage them
+            # survive a restart of the programs below, which manage them
+            "containers": (Containers, {"kubectl": run_kubectl_in_pod}),
             "runtime": (Runtime, {}),
             "kubelet": (Kubelet, {}),
             "kube-proxy": (KubeProxy, {}),

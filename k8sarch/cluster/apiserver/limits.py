@@ -27,6 +27,11 @@ WARNINGS_MAX = 4 * 1024  # characters of all warnings of a response
 WARNING_MAX = 256  # characters of each, once there are more than that
 
 
+def is_user_client(address: str) -> bool:
+    """Return whether people decide what a client sends: one of the workstation, or kubectl in a pod."""
+    return address.startswith(WORKSTATION) or address.endswith("/kubectl")
+
+
 @contextmanager
 def request_budget(request: Request) -> Iterator[None]:
     """Run a step of a request under a budget. Raises RequestEntityTooLarge or Timeout if it needs more."""

@@ -59,7 +59,7 @@ from .flow_control.work import SPEED, Processor
 from .health import ETCD_CHECKS, HEALTH, checks_at, health_answer
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
 from .kubelets import Kubelets
-from .limits import WORKSTATION, check_values, limited_warnings, request_budget
+from .limits import check_values, is_user_client, limited_warnings, request_budget
 from .messages import (
     ConnectionOpened,
     OpenConnection,
@@ -251,7 +251,7 @@ class APIServer(Component):
         try:
             with request_budget(request):
                 options, objects = request.options, self.writes.objects
-                is_from_outside = client.startswith(WORKSTATION)
+                is_from_outside = is_user_client(client)
                 if is_from_outside:
                     size_of([request.resource, request.namespace, request.name, options])  # they must be text
                 if user is None:

@@ -18,7 +18,7 @@ from ..kernel.component import Part
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge, meter
 from ..kernel.journal import Causes
 from . import pages
-from .limits import WORKSTATION
+from .limits import is_user_client
 from .messages import Response, WatchEnded, WatchEvent, WatchEvents
 from .operation import Operation
 from .reads import request_version, selection_of
@@ -61,9 +61,9 @@ class Watches(Part):
         """Start a watch, from now on or from a version."""
         if not self.server.cache.is_filled:
             raise TooManyRequests("storage is (re)initializing")
-        if operation.client.startswith(WORKSTATION):
+        if is_user_client(operation.client):
             watchers = self.server.cache.all_watchers()
-            if sum(each.client.startswith(WORKSTATION) for each in watchers) >= WATCHES_MAX:
+            if sum(is_user_client(each.client) for each in watchers) >= WATCHES_MAX:
                 raise TooManyRequests()
         selection_of(operation.request, operation.kind)
         check_form(operation.request.options)
@@ -183,7 +183,7 @@ class Watches(Part):
         """Send an event to all watchers of the kind that it matches."""
         slow, limit = [], meter.spent + EVENT_COST_MAX // 2
         for watcher in self.server.cache.concerned(plural, cached_event):
-            if not watcher.client.startswith(WORKSTATION):
+            if not is_user_client(watcher.client):
                 self.deliver(watcher, cached_event)
                 continue
             try:

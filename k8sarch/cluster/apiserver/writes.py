@@ -31,7 +31,7 @@ from .connections import CONNECTIONS, connection_outcome
 from .creation import creation_outcome, decode_body, subresource_body
 from .deletion import deletion_outcome
 from .escalation import PROTECTED, check_escalation
-from .limits import WORKSTATION, check_values
+from .limits import check_values, is_user_client
 from .messages import Request, Response
 from .names import can_depend_on_name, series_of
 from .operation import Operation
@@ -113,7 +113,7 @@ class Writes(Part):
         request, world = operation.request, self.server.world
         series = series_of(request)
         rng = self.server.rng if series is None else world.series.current(series)
-        is_from_outside = operation.client.startswith(WORKSTATION)
+        is_from_outside = is_user_client(operation.client)
         context = Context(
             self.server.clock, rng, self.objects, operation.user, operation.taken, is_from_outside
         )
@@ -208,7 +208,7 @@ class Writes(Part):
 
     def check_quota(self, operation: Operation, new: Document) -> None:
         """Raise Forbidden when the cluster is full. Objects that are being created count as existing."""
-        if operation.kind.plural == "events" and not operation.client.startswith(WORKSTATION):
+        if operation.kind.plural == "events" and not is_user_client(operation.client):
             return
         coming = [
             other.outcome.document

@@ -1,4 +1,5 @@
-"""The kubeconfig of a command: the file of `--kubeconfig`, those in $KUBECONFIG, or ~/.kube/config.
+"""The kubeconfig of a command: the file of `--kubeconfig`, those in $KUBECONFIG, or ~/.kube/config. A pod
+without one uses its service account.
 
 Source: `k8s.io/client-go/tools/clientcmd/loader.go`, `client_config.go`, `config.go`.
 """
@@ -8,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from ..api.document import Document
+from ..api.resources.serviceaccount import TOKEN_PATH
 from ..apiserver.messages import Options
 from ..client.kubeconfig import (
     FILE_FIELDS,
@@ -59,6 +61,7 @@ class ConfigFiles:
             for section in SECTIONS:
                 entries = config.entries(section) | self.merged.entries(section)
                 self.merged = self.merged.with_entries(section, entries)
+        self.in_cluster = None if self.merged.clusters else load_in_cluster_config(files, task)
 
     def absolute(self, name: str) -> str:
         return posixpath.normpath(posixpath.join(self.folder, name))
@@ -71,7 +74,7 @@ class ConfigFiles:
 
     def context_for(self, arguments: Arguments) -> Document:
         """Return the context of a command, with what its flags override. Raises UsageError."""
-        flags, config = arguments.flags, self.merged
+        flags, config = arguments.flags, self.in_cluster or self.merged
         name = flags.get("context") or config.current
         if name and name not in config.contexts:
             if flags.get("context"):
@@ -95,11 +98,12 @@ class ConfigFiles:
         given |= {name: self.absolute(flags[name]) for name in FILE_FIELDS if flags.get(name)}
         if arguments.has(INSECURE):
             given[INSECURE] = True
-        if not (self.merged.clusters.get(context.get("cluster", ""), {}) | given).get("server"):
+        config = self.in_cluster or self.merged
+        if not (config.clusters.get(context.get("cluster", ""), {}) | given).get("server"):
             return DEFAULT
         path = self.path_of("user", context.get("user", ""))
         with reporting_errors():
-            endpoint = endpoint_of(self.files, path, self.merged, context, given)
+            endpoint = endpoint_of(self.files, path, config, context, given)
         if endpoint.scheme == "https" and not endpoint.certificate and not endpoint.token:
             raise UsageError("Please enter Username: error: EOF")
         return endpoint
@@ -124,6 +128,19 @@ class ConfigFiles:
             self.files.write(path, text)
         except (FileFault, UnicodeError) as error:
             raise UsageError(f"error: open {path}: {str(error).lower()}") from None
+
+
+def load_in_cluster_config(files: Files, task: Task) -> Kubeconfig | None:
+    """Return the configuration of a pod's service account; None without its token or its variables."""
+    host, port = (task.variables.get(f"KUBERNETES_SERVICE_{name}") for name in ("HOST", "PORT"))
+    if not (host and port and files.is_file(f"{TOKEN_PATH}/token")):
+        return None
+    namespace = task.variables.get("POD_NAMESPACE") or files.content(f"{TOKEN_PATH}/namespace") or ""
+    return Kubeconfig(
+        {"": {"server": f"https://{host}:{port}", INSECURE: True}},
+        {"": {"namespace": namespace.strip()}},
+        {"": {"token": files.read(f"{TOKEN_PATH}/token").strip()}},
+    )
 
 
 def identity(endpoint: Endpoint, arguments: Arguments) -> Options:

@@ -141,7 +141,7 @@ class Kubectl(Component):
             for text in arguments.notices:
                 verb.notice(text)
             if isinstance(own := getattr(verb, "client", None), CommandClient):
-                own.error = self.connect(run.host.machine if run else self.machine, own.config)
+                own.error = self.connect(run, own.config)
             self.running.append(verb)
             self.after(DIAL_TIMEOUT, self.dial_timed_out, verb.number, ())
             try:
@@ -150,9 +150,9 @@ class Kubectl(Component):
                 verb.hang_up()
                 verb.fail(TOO_LARGE)
 
-    def connect(self, origin: Machine, endpoint: Endpoint) -> str:
+    def connect(self, run: Run | None, endpoint: Endpoint) -> str:
         """Open the shared connection, unless it is open. Returns why a command cannot use it, or ""."""
-        client = self.client
+        client, origin = self.client, run.host.machine if run else self.machine
         if error := resolve(origin, endpoint)[1]:
             return error
         if client.is_stopped:

@@ -46,6 +46,7 @@ from .pages import ALL_HEALTHY
 from .probe_answers import check
 from .programs import SHELL_MEMORY, VOLUMES, Programs
 from .refusals import refusal
+from .shell.call import Program
 from .shell.commands.network import SERVER_STAGES
 from .shell.credit import Credit
 from .shell.tasks import Tasks
@@ -218,8 +219,9 @@ class Containers(Component):
 
     logs_as = "runtime"
 
-    def __init__(self, machine: Machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str, kubectl: Program | None = None) -> None:
         super().__init__(machine, name)
+        self.kubectl = kubectl  # for the images that have it; it belongs to a higher layer
         self.sandboxes: dict[str, Sandbox] = {}
         self.by_ip: dict[str, Sandbox] = {}
         self.released: dict[str, int] = {}  # released address → the change that released it

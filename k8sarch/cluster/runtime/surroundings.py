@@ -130,6 +130,8 @@ class Surroundings:
     @property
     def own_programs(self) -> Mapping[str, Program]:
         """Those that other containers do not have."""
+        if self.containers.kubectl and (not self.image.is_known or self.has("kubectl")):
+            return {"kubectl": self.containers.kubectl}
         return ETCD_TOOLS if self.image.program == "etcd" and self.process.config.has_host_network else {}
 
     @property

@@ -3,25 +3,32 @@
 Simplified: kubectl on a machine sends its requests over the connection of the workstation.
 """
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
 from ...kernel.cost import BYTES_PER_UNIT, charge, meter
 from ...kernel.journal import merge
 from ...runtime.shell.call import Call, Outcome, Pause
-from ..host import PIPE_MAX, host_of
+from ..host import PIPE_MAX, Host, host_of
 from ..inputs import read_inputs
 from ..output import Notice, joined
 from ..parser import UsageError, arguments_of
 from ..verb import Verb
 from ..verbs import VERBS
 
+if TYPE_CHECKING:
+    from ..kubectl import Kubectl
+
 KUBECTL_COST = 200  # of starting a command
 
 
 class Run:
-    """One kubectl command in a script. `exit_code`: None while it runs."""
+    """One kubectl command in a script. `exit_code`: None while it runs. `script`: None in a container."""
 
     def __init__(self, call: Call) -> None:
-        self.host = host_of(call)
-        self.script = self.host.script
+        self.host = call.host
+        self.script = call.host.script if isinstance(call.host, Host) else None
         self.tasks, self.task = call.tasks, call.task
         self.text = ""  # output that the task has not printed yet
         self.errors = ""
@@ -45,23 +52,28 @@ class Run:
         self.write(verb.printed[verb.shown :])
         self.errors += joined(verb.error_lines())
         self.exit_code = exit_code
-        self.script.exit_code = self.script.exit_code or exit_code
-        self.script.refusals = merge(verb.refusal_causes, self.script.refusals)
+        if self.script is not None:
+            self.script.exit_code = self.script.exit_code or exit_code
+            self.script.refusals = merge(verb.refusal_causes, self.script.refusals)
 
 
 def run_kubectl(call: Call) -> Outcome:
     """kubectl"""
-    run: Run = call.memory or started(call)
+    run: Run = call.memory or start_command(call, Run(call), host_of(call).kubectl)
+    exit_code = print_output(call, run)
+    return Pause(None, run) if exit_code is None else exit_code
+
+
+def print_output(call: Call, run: Run) -> int | None:
+    """Print the new output of a command. Returns its exit code, or None while it runs."""
     for descriptor, text in ((2, run.errors), (1, run.text)):
         call.tasks.write(call.task, descriptor, text)
     run.errors = run.text = ""
-    return Pause(None, run) if run.exit_code is None else run.exit_code
+    return run.exit_code
 
 
-def started(call: Call) -> Run:
+def start_command(call: Call, run: Run, kubectl: Kubectl) -> Run:
     """Start a kubectl command. If it is not valid, the result already has the error."""
-    script = host_of(call).script
-    run = Run(call)
     before = meter.spent
     charge(KUBECTL_COST)
     try:
@@ -71,10 +83,11 @@ def started(call: Call) -> Run:
         except UsageError as error:
             raise UsageError(error.text, VERBS[arguments.verb].exit_code) from error
         run.read = (meter.spent - before) * BYTES_PER_UNIT
-        script.kubectl.begin(arguments, run)
+        kubectl.begin(arguments, run)
     except UsageError as error:
         run.errors, run.exit_code = f"{error.text}\n", error.exit_code
         if not error.exit_code:
             run.errors, run.text = "", run.errors
-        script.exit_code = script.exit_code or error.exit_code
+        if run.script is not None:
+            run.script.exit_code = run.script.exit_code or error.exit_code
     return run

@@ -5,7 +5,7 @@ Source: kustomize `kustomize/commands/build/build.go`.
 
 import posixpath
 
-from ...kernel.files import FileFault
+from ...kernel.files import FileFault, Files
 from ..output import Fragment
 from ..parser import UsageError
 from ..printers import yaml_text
@@ -30,13 +30,13 @@ class Kustomize(Verb):
         with self.printing():
             text = "---\n".join(map(yaml_text, self.arguments.documents))
             if name and self.run is not None:
-                self.save(name, posixpath.join(self.run.task.folder, name), text)
+                self.save(self.run.tasks.files, name, posixpath.join(self.run.task.folder, name), text)
             else:
                 self.output(Fragment(text))
         self.end()
 
-    def save(self, name: str, path: str, text: str) -> None:
+    def save(self, files: Files, name: str, path: str, text: str) -> None:
         try:
-            self.kubectl.shell.files.write(posixpath.normpath(path), text)
+            files.write(posixpath.normpath(path), text)
         except FileFault as fault:
             self.print_error(f"error: open {name}: {str(fault).lower()}")

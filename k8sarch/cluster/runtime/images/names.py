@@ -105,7 +105,7 @@ def why_absent(reference: str, image: Image | None) -> str:
         return f'{failed}failed to do request: Head "{url}": dial tcp: lookup {host}: no such host'
     short = name.repository.removeprefix("library/")
     is_official = name.host == "docker.io" and short in OFFICIAL
-    if image is None and (
+    if (image is None or short == "kubectl") and (
         (name.host == "docker.io" and short != name.repository and not is_official)
         or name.repository.startswith("shop/")  # only those of the sample application
         or PLACEHOLDER.search(name.repository)

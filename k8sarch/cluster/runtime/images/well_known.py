@@ -266,7 +266,11 @@ WELL_KNOWN: tuple[Image, ...] = (
     shell("polinux/stress", 4, "stress", tools="busybox bash"),
     shell("vish/stress", 2, "stress", tools="", is_fixed=True),
     shell("hello-world", 1, "hello", tools=""),
-    shell("bitnami/kubectl", 80, "kubectl", tools="debian", is_fixed=True),
+    shell("bitnami/kubectl", 80, "kubectl", tools="debian curl jq", is_fixed=True),
+    shell("bitnamilegacy/kubectl", 80, "kubectl", tools="debian curl jq", is_fixed=True),
+    shell("alpine/kubectl", 25, "kubectl", tools="busybox apk curl", is_fixed=True),
+    shell("rancher/kubectl", 18, "kubectl", tools="", is_fixed=True),
+    shell("kubectl", 18, "kubectl", tools="", is_fixed=True),
     shell("ingress-nginx/kube-webhook-certgen", 20, "kube-webhook-certgen", tools="", is_fixed=True),
     shell("google-samples/xtrabackup", 120, "bash", tools="debian curl mysql ncat xbstream xtrabackup"),
 )

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
 from ...kernel.clock import Duration, Instant
 from ...kernel.cost import charge, charge_bytes, charge_copy
 from ...kernel.files import Files
+from ...kernel.machine import Machine
 from ..container_config import User
 from ..image import Image
 from ..log import Log
@@ -32,6 +33,10 @@ class Exit(Exception):
     def __init__(self, status: int) -> None:
         super().__init__(status)
         self.status = status
+
+
+class NotSimulated(Exception):
+    """Ends a command that was asked for something that only the real one has. The text names it."""
 
 
 class NeedsInput(Exception):
@@ -61,6 +66,8 @@ class Host(Protocol):
     @property
     def own_programs(self) -> Mapping[str, Program]: ...
     @property
+    def machine(self) -> Machine: ...
+    @property
     def hostname(self) -> str: ...
     @property
     def ip(self) -> str: ...
@@ -72,6 +79,7 @@ class Host(Protocol):
     def log(self) -> Log | None: ...
     @property
     def is_busybox(self) -> bool: ...
+    def wake(self, task: Task) -> None: ...
     def has(self, name: str) -> bool: ...
     def has_own(self, word: str) -> bool: ...
     def advice(self, words: list[str]) -> str: ...
@@ -90,6 +98,11 @@ class Later:
     def __init__(self) -> None:
         self.value: Any = None
         self.task: Task | None = None
+
+    @property
+    def size(self) -> int:
+        """About how many bytes it holds."""
+        return getattr(self.value, "size", 0)
 
     def arrive(self, value: Any) -> None:
         """Let the command continue with this answer, if it still waits."""

@@ -17,8 +17,9 @@ from contextlib import suppress
 from ...kernel.clock import Instant
 from ...kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, charge_copy, meter
 from ...kernel.files import FileFault, Files
+from ..images.unknown import MARK
 from ..log import LOG_LINES_MAX, Log
-from .call import Call, Exit, Host, Later, NeedsInput, Pause, Unfinished
+from .call import Call, Exit, Host, Later, NeedsInput, NotSimulated, Pause, Unfinished
 from .code import (
     Again,
     Case,
@@ -493,6 +494,8 @@ class Tasks:
             result = find_command(call)(call)
         except FileFault as fault:
             result = call.print_error(str(fault))
+        except NotSimulated as missing:
+            result = call.print_error(f"{MARK} {str(missing)[:100]} is not simulated", 2)
         if task.command is not command:  # it was replaced by another program
             return
         if isinstance(result, list):

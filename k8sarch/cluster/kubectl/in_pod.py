@@ -9,6 +9,7 @@ from ..apiserver.direct_reads import next_server
 from ..kernel.clock import ms
 from ..kernel.tls import Endpoint
 from ..runtime.shell.call import Call, Later, NotSimulated, Outcome, Pause
+from ..runtime.shell.task import size_of_memory
 from ..runtime.surroundings import API_ENDPOINT
 from .kubectl import Kubectl
 from .tools.kubectl import Run, print_output, start_command
@@ -34,6 +35,14 @@ class PodRun(Run):
     def is_orphaned(self) -> bool:
         """Whether its process or its container has ended."""
         return self.task.number not in self.tasks.tasks or self.container.process.tasks is not self.tasks
+
+
+class LaterRun(Later):
+    """The memory of a running command, for which `kubectl exec` waits. `value`: its `PodRun`."""
+
+    @property
+    def size(self) -> int:
+        return size_of_memory(self.value)
 
 
 class PodKubectl(Kubectl):
@@ -67,7 +76,7 @@ def run_kubectl_in_pod(call: Call) -> Outcome:
         if call.arguments[:1] in (["proxy"], ["port-forward"]):
             raise NotSimulated(f"{call.arguments[0]} in a pod")
         return Pause(START_TIME)
-    later = Later()  # tells `kubectl exec` to wait
+    later = LaterRun()
     if isinstance(call.memory, Run):
         later.value = call.memory
     else:

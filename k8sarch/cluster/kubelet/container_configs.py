@@ -143,7 +143,7 @@ def limits_of(container: Document) -> tuple[int, int]:
     memory, cpu = (
         thousandths(get(container, ("resources", "limits", name), "0")) for name in ("memory", "cpu")
     )
-    return memory // 1_000, cpu
+    return -(-memory // 1_000), cpu
 
 
 def user_of(pod: Document, container: Document, image: str) -> User:

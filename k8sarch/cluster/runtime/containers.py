@@ -15,6 +15,7 @@ from ..cni.names import cause_of_silent_dns
 from ..cni.packets import NOT_CHOSEN, Answer, Failure, Question, Stop
 from ..cni.routes import refuse, send_back
 from ..cni.traces import Trace
+from ..kernel.binary import StartError
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.files import FULL_DISK, Files, Volume
@@ -24,7 +25,7 @@ from ..kernel.machine import Machine
 from .components import Shim, component_in
 from .container_config import DEFAULT, ContainerConfig
 from .container_states import ABSENT, CREATE, EXIT, EXITED, RUNNING, START, next_state
-from .coredns import Corefile, load_corefile, reload_corefile
+from .coredns import Corefile, reload_corefile
 from .coredns_sync import FirstList
 from .cpu_time import CpuTime
 from .facts import ContainerStarted, ContainerStopped, ContainerThrottled, SandboxCreated, SandboxRemoved
@@ -42,14 +43,17 @@ from .messages import (
     SandboxSeen,
     ServingChanged,
 )
+from .nginx import NginxConfig
 from .pages import ALL_HEALTHY
 from .probe_answers import check
-from .programs import SHELL_MEMORY, VOLUMES, Programs
-from .refusals import refusal
+from .programs import SHELL_MEMORY, VOLUMES, Programs, command_of
+from .refusals import start_server
 from .shell.call import Program
 from .shell.commands.network import SERVER_STAGES
 from .shell.credit import Credit
 from .shell.tasks import Tasks
+from .surroundings import Surroundings
+from .versions import asks_about
 
 SIGKILL_CODE = 137  # 128 + 9
 REFUSES = ms(50)  # how long a program runs that cannot start
@@ -67,6 +71,7 @@ NAMES_KEPT = seconds(30)  # the time to live of the answers of CoreDNS
 SECOND = seconds(1)
 SAMPLES_MAX = 120  # of the memory of one container, at most one a second
 OOM_KILLED = "OOMKilled"
+INIT_KILLED = "container init was OOM-killed (memory limit too low?)"
 IPAM_FILE = "last address"  # as in host-local; prevents reuse of the last address after a power failure
 
 
@@ -112,6 +117,8 @@ class Process:
     throttled: int = 0  # the change that says that its CPU limit delayed a request
     guesses: int = 0  # how often a program of an unknown image was assumed to succeed
     corefile: Corefile | None = None  # if it is CoreDNS
+    nginx: NginxConfig | None = None  # if it is nginx, and differs from its image
+    bound: tuple[int, ...] = ()  # the ports on which its server certainly listens
     is_synced: bool = True  # False while CoreDNS waits for its first list
     shim: Shim | None = None  # while it runs a component of the cluster
     earlier: "Process | None" = None  # the previous instance
@@ -359,22 +366,22 @@ class Containers(Component):
             ContainerStarted(self.machine.name, sandbox.pod, uid, container, attempt, process.id)
         )
         because = (process.change,)
-        if component := component_in(self.machine, image, config):
+        if self.refuse_memory_limit(sandbox, process):
+            return process
+        is_question = asks_about(image.program, (*config.command[1:], *config.args))
+        if not is_question and (component := component_in(self.machine, image, config)):
             Shim(self, uid, process, component).start(sandbox)
             return process
         process.is_program = self.programs.start(sandbox, process)
         if process.is_program:
             return process
-        is_dns = image.program == "coredns"
-        if (
-            text := load_corefile(process, self.programs.files(sandbox, process))
-            if is_dns
-            else refusal(image, config)
-        ):
-            process.log.write(self.now, text)
+        try:
+            process.log.write(self.now, start_server(Surroundings(self, sandbox, process), config.args))
+        except StartError as error:
+            process.log.write(self.now, f"{error}\n")
             self.after(REFUSES, self.exit, (uid, process, 1, "it lacks something that it needs"), because)
             return process
-        if is_dns:
+        if image.program == "coredns":
             FirstList(self, process).start()
         starts = 0
         if image.starts is not None:
@@ -384,6 +391,16 @@ class Containers(Component):
             throttled = starts - (image.starts or 0)
             self.after(throttled + image.exits, self.exit_by_itself, (uid, process), because)
         return process
+
+    def refuse_memory_limit(self, sandbox: Sandbox, process: Process) -> bool:
+        """End a new container whose memory limit is certainly too low. Returns whether it is."""
+        config, image = process.config, process.image
+        is_server = image.is_known and bool(image.program) and not command_of(image, config)
+        if 0 < config.memory_limit < MEBIBYTE:
+            self.programs.fail_start(sandbox, process, INIT_KILLED)
+        elif is_server and 0 < config.memory_limit < image.memory // 4:
+            self.kill_for_memory(sandbox, process, "it used more memory than its limit", (process.change,))
+        return bool(process.reason)
 
     def stop(self, uid: str, container: str, grace: Duration, why: str) -> Process | None:
         """Send SIGTERM, and SIGKILL after `grace`. Returns the process, or None if there is none."""

@@ -9,7 +9,7 @@ import re
 from ..kernel.clock import seconds
 from ..kernel.cost import charge_bytes
 from ..kernel.files import Files
-from .images.unknown import response_of
+from .images.unknown import MARK, response_of
 from .policy_server import RULES_FILE, log_line, reviewed
 from .root_files import ROOTS
 from .surroundings import Surroundings
@@ -43,6 +43,11 @@ def page(
     `content`: the body of the request."""
     image, config = surroundings.image, surroundings.process.config
     path = path.partition("?")[0]
+    if not root and surroundings.process.nginx is not None:
+        response = surroundings.process.nginx.respond(path)
+        if not isinstance(response, str):
+            return response
+        root = response
     root = root or ("" if image.name in SAMPLES else ROOTS.get(image.program, ""))
     if root:
         answer = file_at(files, posixpath.normpath(posixpath.join(root, path.lstrip("/"))), root)
@@ -74,6 +79,8 @@ def page(
         return 503, "leaving\n"
     if not image.is_known:
         return 200, response_of(image)
+    if image.name not in SAMPLES and image.program not in ("", "cache", "coredns", "k8sarch"):
+        return 200, f"{MARK} {image.program} does not run here. This line stands for its response.\n"
     template = SAMPLES.get(image.name, "OK\n")
     return 200, template.format(
         hostname=surroundings.hostname,

@@ -11,6 +11,7 @@ from ..kernel.clock import seconds
 from ..kernel.cost import meter
 from .messages import Probe
 from .programs import EXEC_FAILED, Programs
+from .shell.commands.network import EMPTY
 from .shell.credit import Credit, Processor
 
 if TYPE_CHECKING:
@@ -55,6 +56,8 @@ def check(programs: Programs, sandbox: Sandbox, process: Process, probe: Probe) 
         if is_elsewhere
         else programs.respond(sandbox.ip, probe.port, sandbox.gateway, probe.path, own=sandbox)
     )
+    if reply is not None and reply.error == EMPTY:
+        return False, f"{request}: EOF"
     if reply is None or reply.error:
         return False, f"{request}: {refused}"
     if probe.protocol == "https" and probe.port == PLAIN_PORT:

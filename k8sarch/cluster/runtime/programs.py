@@ -24,6 +24,7 @@ from ..cni.names import LOOKUP_TIMEOUT
 from ..kernel.clock import FOREVER, Instant, ms, seconds
 from ..kernel.cost import Cost, charge, meter
 from ..kernel.files import VOLUME_BYTES_MAX, Files, Place, Volume
+from . import nginx
 from .container_config import ContainerConfig, Mount
 from .container_states import RUNNING
 from .cpu_time import PERIOD
@@ -38,11 +39,12 @@ from .root_files import files_of_image
 from .shell.call import Call
 from .shell.code import Compiled
 from .shell.commands import find_program, not_executable
-from .shell.commands.network import Headers, HttpRequest, HttpResponse
+from .shell.commands.network import EMPTY, Headers, HttpRequest, HttpResponse
 from .shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
 from .shell.task import Command, Input, Pipe, Sink
 from .shell.tasks import Tasks
 from .surroundings import Surroundings, has_command
+from .versions import asks_about
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
@@ -61,13 +63,14 @@ NOTICED_GROWTH = 4_096  # bytes by which a script grows before the memory of the
 VOLUMES = "volumes"  # the file with the volumes that outlive their pod
 VOLUMES_MAX = 100  # on one machine; the oldest is dropped
 MESSAGE_MAX, LOGGED_MESSAGE_MAX, LOGGED_LINES_MAX = 4_096, 2_048, 80  # as in the kubelet
-CONFIGS_MAX, CONFIG_MAX = 20, 32_768  # files of a folder, and characters of each, in which ports are sought
+CONFIG_MAX = 32_768  # characters in which ports are sought
+NOT_HTTP = ("postgres", "redis-server")  # these close the connection of an HTTP client
 START_FAILED = 128
 KILLED = 137
 NOT_EXECUTABLE = 126
 START_MESSAGE = (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: "
-    "runc create failed: unable to start container process: error during container init: "
+    "runc create failed: unable to start container process: "
 )
 EXEC_FAILED = "OCI runtime exec failed: exec failed: unable to start container process: "
 SHELL_MEMORY = 1_048_576
@@ -81,13 +84,16 @@ def command_of(image: Image, config: ContainerConfig) -> tuple[str, ...]:
     runs_tool = image.runs_tools and bool(config.args) and has_command(image, config.args[0])
     if image.is_fixed and not runs_tool:
         return (image.program, *config.args)
+    if config.args and image.name in nginx.IMAGES:
+        return ("/docker-entrypoint.sh", *config.args)
     if config.args and not config.args[0].startswith("-"):
         first = config.args[0]
         if image.is_known or "/" in first or has_command(image, first):
             return config.args
     if image.command:
         return image.command
-    return (image.program,) if image.starts is None and image.program else ()
+    is_server = image.starts is not None and not (image.is_known and asks_about(image.program, config.args))
+    return (image.program, *config.args) if image.program and not is_server else ()
 
 
 class Programs:
@@ -127,12 +133,15 @@ class Programs:
             if process.image.starts is not None and not process.config.command:  # arguments of the server
                 process.tasks = None
                 return False
-            process.message = START_MESSAGE + why
-            process.reason = START_ERROR
-            self.containers.after(ms(1), self.containers.exit, (sandbox.uid, process, START_FAILED, why))
+            self.fail_start(sandbox, process, why, "error during container init: ")
             return True
         self.plan(sandbox, process, self.containers.now + START_TIME)
         return True
+
+    def fail_start(self, sandbox: Sandbox, process: Process, why: str, stage: str = "") -> None:
+        """End a container whose first process runc cannot start."""
+        process.reason, process.message = START_ERROR, START_MESSAGE + stage + why
+        self.containers.after(ms(1), self.containers.exit, (sandbox.uid, process, START_FAILED, why))
 
     def plan(self, sandbox: Sandbox, process: Process, wake: Instant | None) -> None:
         """Continue at `wake`, or earlier if an event happens."""
@@ -451,6 +460,8 @@ class Programs:
                         Surroundings(self.containers, sandbox, process), controller, host, path
                     )
             if process.is_serving and self.listens(sandbox, process, port):
+                if process.image.program in NOT_HTTP and process.runs_server:
+                    return HttpResponse(error=EMPTY)
                 files, surroundings = (
                     self.files(sandbox, process),
                     Surroundings(self.containers, sandbox, process),
@@ -474,20 +485,16 @@ class Programs:
         return HttpResponse(error=REFUSED)
 
     def listens(self, sandbox: Sandbox, process: Process, port: int) -> bool:
-        """Return whether a server listens on a port. Its ports are those of its image, and all numbers in its
-        arguments, the variable PORT and the configuration of nginx."""
+        """Return whether a server listens on a port. Its ports are those in the configuration of nginx,
+        or else those of its image and all numbers in its arguments and the variable PORT."""
         if process.shim is not None:
             return port in process.ports
+        if process.nginx is not None and process.runs_server:
+            return port in process.nginx.ports or 0 in process.nginx.ports
         if process.has_unknown_ports or port in (process.ports or process.image.ports):
             return True
         config = process.config
         texts = [" ".join((*config.command, *config.args)), dict(config.env).get("PORT", "")]
-        if process.image.program == "nginx":
-            files = self.files(sandbox, process)
-            for folder in ("/etc/nginx", "/etc/nginx/conf.d"):
-                texts += [
-                    files.content(f"{folder}/{name}") or "" for name in files.names(folder)[:CONFIGS_MAX]
-                ]
         texts = [text[:CONFIG_MAX] for text in texts]
         charge(sum(map(len, texts)) // 30)
         return any(str(port) in text and re.search(rf"(?<!\d){port}(?!\d)", text) for text in texts)

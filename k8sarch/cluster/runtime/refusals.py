@@ -1,10 +1,24 @@
-"""Programs that end as soon as they start, because their container lacks what they need.
+"""What the server of a well-known image checks when it starts, and what it ignores.
 
-Source: the entrypoints of the images mysql, mariadb and postgres; nginx, ngx_create_paths.
+Source: the entrypoints of the images mysql, mariadb, postgres and nginx; the messages of each server.
+
+Simplified: a server is a stand-in. Its log names the arguments and configuration files that it does not read.
+Two containers of a pod compete for a port only if both ports are certain.
 """
 
-from .container_config import ContainerConfig
-from .image import Image
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from ..kernel.binary import StartError
+from . import nginx
+from .container_states import RUNNING
+from .coredns import load_corefile
+from .images.unknown import MARK
+
+if TYPE_CHECKING:
+    from .surroundings import Surroundings
 
 CHOICES = ("ROOT_PASSWORD", "ALLOW_EMPTY_PASSWORD", "RANDOM_ROOT_PASSWORD")
 DATABASES = {  # image → the variables of which it needs one
@@ -12,26 +26,65 @@ DATABASES = {  # image → the variables of which it needs one
     "mariadb": tuple(f"{brand}_{choice}" for brand in ("MARIADB", "MYSQL") for choice in CHOICES),
     "postgres": ("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"),
 }
-CACHE = "/var/cache/nginx"
+PORT_IN_USE = {  # program → its error
+    "nginx": "nginx: [emerg] bind() to 0.0.0.0:{} failed (98: Address already in use)",
+    "httpd": "(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:{}",
+    "redis-server": "# Could not create server TCP listening socket *:{}: bind: Address already in use",
+    **dict.fromkeys(("whoami", "http-echo"), "listen tcp :{}: bind: address already in use"),
+}
+CONFIG_FOLDERS = ("/etc/", "/usr/local/etc/", "/usr/local/apache2/conf", "/docker-entrypoint-initdb.d")
 
 
-def refusal(image: Image, config: ContainerConfig) -> str:
-    """Return what the image's program prints before it ends with exit code 1, or "" if it starts."""
-    needed = DATABASES.get(image.name)
-    if needed and not any(value and name.removesuffix("_FILE") in needed for name, value in config.env):
-        if image.name == "postgres":
-            return (
-                "Error: Database is uninitialized and superuser password is not specified.\n"
-                "       You must specify POSTGRES_PASSWORD to a non-empty value for the\n"
-                "       superuser.\n"
-            )
-        names = "".join(f"    - {name}\n" for name in needed[:3])
-        return (
-            "[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n"
-            f"    You need to specify one of the following as an environment variable:\n{names}"
+def start_server(container: Surroundings, arguments: Sequence[str]) -> str:
+    """Let the server of an image read its configuration. Returns what it logs about the rest. Raises
+    StartError with what it prints before it exits."""
+    image, process, config = container.image, container.process, container.process.config
+    if not (image.is_known and image.program):
+        return ""
+    if image.program == "coredns":
+        if error := load_corefile(process, container.files):
+            raise StartError(error.removesuffix("\n"))
+        return ""
+    if not config.command:  # else the entrypoint does not run
+        check_password(container)
+    unread = [mount.path for mount in config.mounts if mount.files and mount.path != "/etc/hosts"]
+    unread = [*arguments, *(path for path in unread if path.startswith(CONFIG_FOLDERS))]
+    ports = () if unread else image.ports
+    if image.name in nginx.IMAGES:
+        is_usual = not (unread or process.files or config.has_fixed_root or config.user.id)
+        if not is_usual:
+            try:
+                process.nginx = nginx.load_config(container, arguments)
+            except nginx.ConfigError as error:
+                raise StartError(f"nginx: [emerg] {str(error)[:500]}") from None
+            ports = tuple(dict.fromkeys(process.nginx.ports))
+        unread = []
+    if image.program in PORT_IN_USE:
+        for other in container.sandbox.processes.values():
+            is_listening = other.is_serving if other is process else other.state == RUNNING
+            taken = [port for port in ports if port and port in other.bound]
+            if taken and is_listening:
+                raise StartError(PORT_IN_USE[image.program].format(taken[0]))
+        process.bound = ports
+    if not unread or image.program == "http-echo":
+        return ""
+    listed = " ".join(unread)[:300]
+    return f"{MARK} {image.program} is a stand-in. These are not checked, and most have no effect: {listed}\n"
+
+
+def check_password(container: Surroundings) -> None:
+    """Raise StartError if a database has none of the variables with which it sets its password."""
+    needed, env = DATABASES.get(container.image.name), container.process.config.env
+    if not needed or any(value and name.removesuffix("_FILE") in needed for name, value in env):
+        return
+    if container.image.name == "postgres":
+        raise StartError(
+            "Error: Database is uninitialized and superuser password is not specified.\n"
+            "       You must specify POSTGRES_PASSWORD to a non-empty value for the\n"
+            "       superuser."
         )
-    is_covered = any(CACHE.startswith(mount.path.rstrip("/")) for mount in config.mounts)
-    if image.name == "nginx" and not is_covered and (config.user.id or config.has_fixed_root):
-        why = "30: Read-only file system" if config.has_fixed_root else "13: Permission denied"
-        return f'nginx: [emerg] mkdir() "{CACHE}/client_temp" failed ({why})\n'
-    return ""
+    names = "".join(f"\n    - {name}" for name in needed[:3])
+    raise StartError(
+        "[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n"
+        f"    You need to specify one of the following as an environment variable:{names}"
+    )

@@ -3,6 +3,7 @@
 from ..cni.names import cluster_resolver
 from .container_config import ContainerConfig
 from .image import Image
+from .nginx import TEMPORARY, UNPRIVILEGED
 
 FOLDERS = (
     "bin", "dev", "etc", "home", "lib", "mnt", "opt", "proc", "root", "run", "sbin", "srv", "sys", "tmp",
@@ -44,12 +45,25 @@ ROOTS = {
 }  # of web servers
 PROGRAM_FILES: dict[str, dict[str, str | None]] = {
     "nginx": {
+        **{
+            f"etc/nginx/{name}": ""
+            for name in ("mime.types", "fastcgi_params", "scgi_params", "uwsgi_params")
+        },
         "usr/share/nginx/html/index.html": WELCOME,
         "etc/nginx/nginx.conf": NGINX_CONF,
         "etc/nginx/conf.d/default.conf": DEFAULT_CONF,
         "var/log/nginx": None,
     },
     "httpd": {"usr/local/apache2/htdocs/index.html": "<html><body><h1>It works!</h1></body></html>\n"},
+}
+TEMPORARY_PATHS = "".join(
+    f"    {kind}_temp_path /tmp/{kind.removesuffix('_body')}_temp;\n" for kind in TEMPORARY
+)
+UNPRIVILEGED_FILES = {
+    "etc/nginx/nginx.conf": NGINX_CONF.replace("user  nginx", "pid /tmp/nginx.pid").replace(
+        "http {\n", f"http {{\n{TEMPORARY_PATHS}"
+    ),
+    "etc/nginx/conf.d/default.conf": DEFAULT_CONF.replace("80", "8080"),
 }
 
 
@@ -65,6 +79,7 @@ def files_of_image(image: Image, config: ContainerConfig, pod: str, ip: str) -> 
         "etc/os-release": system_of(image),
         "etc/passwd": "root:x:0:0:root:/root:/bin/sh\n",
         **PROGRAM_FILES.get(image.program, {}),
+        **(UNPRIVILEGED_FILES if image.name == UNPRIVILEGED else {}),
     }
 
 

@@ -60,10 +60,11 @@ TOOL_NAMES = {
 }
 TOOLS = {group: frozenset(names.split()) for group, names in TOOL_NAMES.items()}
 PROGRAMS = {  # program of an image → other commands in such an image
-    "redis-server": "redis-cli",
-    "mysqld": "mysql mysqladmin",
-    "mariadbd": "mysql mysqladmin",
-    "postgres": "psql pg_isready",
+    "nginx": "docker-entrypoint.sh envsubst nginx-debug",
+    "redis-server": "docker-entrypoint.sh redis-cli redis-benchmark redis-sentinel",
+    "mysqld": "docker-entrypoint.sh mysql mysqladmin mysqldump",
+    "mariadbd": "docker-entrypoint.sh mariadb mysql mysqladmin",
+    "postgres": "docker-entrypoint.sh createdb initdb pg_ctl pg_dump pg_isready pg_restore psql",
     "mongod": "mongo mongosh",
     "cassandra": "nodetool cqlsh ready-probe.sh",
     "etcd": "etcdctl etcdutl",
@@ -71,6 +72,9 @@ PROGRAMS = {  # program of an image → other commands in such an image
     "rabbitmq-server": "rabbitmqctl rabbitmq-diagnostics",
     "apache2-foreground": "php",
     "node": "npm",
+    "httpd": "httpd-foreground",
+    "irb": "ruby",
+    "jshell": "java",
     "python3": "python pip pip3",
 }
 API_SERVER = BUILT_IN["kubernetes.default"]
@@ -149,6 +153,11 @@ class Surroundings:
     def image(self) -> Image:
         """The image of the container."""
         return self.process.image
+
+    @property
+    def files(self) -> Files:
+        """The file system of the container."""
+        return self.containers.programs.files(self.sandbox, self.process)
 
     @property
     def log(self) -> Log:
@@ -256,7 +265,7 @@ class Surroundings:
             return name, (self.ip,)
         if len(name) > NAME_MAX:
             return name, ()
-        hosts = self.containers.programs.files(self.sandbox, self.process).content("/etc/hosts") or ""
+        hosts = self.files.content("/etc/hosts") or ""
         charge(LOOKUP_COST + hosts.count("\n") + len(hosts) // 20)
         for line in hosts.split("\n"):
             address, *names = line.partition("#")[0].split() or [""]

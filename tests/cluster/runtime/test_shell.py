@@ -72,7 +72,7 @@ def test_an_unknown_image_has_the_files_that_are_copied_from_it():
     script = "cp /opt/agent.jar /tmp && ls /tmp"
     _, containers, _ = run_command("sh", "-c", script, image="example/agent:1")
 
-    assert printed(containers) == "agent.jar\n"
+    assert printed(containers).endswith("We pretend that it has /opt/agent.jar.\nagent.jar\n")
 
 
 @pytest.mark.parametrize("script", SCRIPTS)

@@ -1,6 +1,8 @@
 """The simulated images: those of the sample application and of the lessons, one module for each, and a table
 of well-known ones. For any other image, see `unknown.py`."""
 
+from dataclasses import replace
+
 from ..image import Image
 from .api import API
 from .cache import CACHE
@@ -34,6 +36,8 @@ IMAGES: tuple[Image, ...] = (
     *WELL_KNOWN,
 )
 BY_NAME: dict[str, Image] = {image.name: image for image in IMAGES}
+# image → what its variant on Alpine Linux has besides BusyBox
+ALPINE_TOOLS = {"nginx": "curl", "postgres": "bash", "redis": "", "node": "", "python": ""}
 
 __all__ = ["BY_NAME", "IMAGES", "image_named", "pull_error", "why_refused"]
 
@@ -42,7 +46,10 @@ def image_named(reference: str, runs_to_completion: bool = False) -> Image:
     """Return the image for `reference`, with or without registry and tag. `runs_to_completion`: whether the
     program is expected to end, which decides what is assumed of an unknown image."""
     name = repository_of(reference)
-    return BY_NAME.get(name) or unknown_image(name, runs_to_completion)
+    image = BY_NAME.get(name) or unknown_image(name, runs_to_completion)
+    if name in ALPINE_TOOLS and "alpine" in reference.rpartition(":")[2]:
+        return replace(image, tools=f"busybox apk {ALPINE_TOOLS[name]}")
+    return image
 
 
 def why_refused(reference: str) -> str:

@@ -14,6 +14,8 @@ from ..image import Image
 
 WORK_TIME = seconds(2)  # of a container that runs to completion
 MARK = "[simulated]"  # begins each line that stands for output that is not known
+# official images that start a shell, which ends at once without a terminal
+SYSTEMS = ("almalinux", "amazonlinux", "archlinux", "eclipse-temurin", "oraclelinux", "photon", "rust")
 
 
 def unknown_image(name: str, runs_to_completion: bool) -> Image:
@@ -25,6 +27,7 @@ def unknown_image(name: str, runs_to_completion: bool) -> Image:
         exits=WORK_TIME if runs_to_completion else None,
         program=name.rpartition("/")[2],
         prints=(f"{MARK} {assumption(name, runs_to_completion)}",),
+        command=("sh",) if name in SYSTEMS else (),
         tools="busybox bash curl",
         is_known=False,
     )
@@ -38,6 +41,8 @@ def assumption(name: str, runs_to_completion: bool) -> str:
 
 def output_of(program: str, image: Image) -> str:
     """Return the line that stands for the output of a program of the image."""
+    if image.is_known:
+        return f"{MARK} {program[:100]} does not run here. We pretend that it succeeds.\n"
     return f"{MARK} The image {image.name} is not known here. We pretend that {program[:100]} succeeds.\n"
 
 

@@ -7,6 +7,7 @@ Source: the images' Dockerfiles (ports, entrypoints, signals) and their output.
 
 from ...kernel.clock import Duration, ms, seconds
 from ..image import MEBIBYTE, Image
+from .unknown import MARK
 
 QUICK, AT_ONCE, FAST = ms(500), ms(200), ms(1)
 
@@ -41,7 +42,8 @@ def server(
         stops=stops,
         ports=ports,
         program=program or name.rpartition("/")[2],
-        prints=prints or (f"{name.rpartition('/')[2]}: listening on port {ports[0]}",),
+        prints=prints
+        or (f"{MARK} {name} does not run here. We pretend that it listens on port {ports[0]}.",),
         memory=memory * MEBIBYTE,
         newest=newest,
         tools=tools,
@@ -253,7 +255,7 @@ WELL_KNOWN: tuple[Image, ...] = (
     shell("perl", 330, "perl", (5, 60)),
     shell("ruby", 350, "irb", (4, 9)),
     shell("php", 170, "php", (9, 9)),
-    shell("golang", 290, "bash", (1, 40)),
+    shell("golang", 290, "bash", (1, 40), "debian curl wget git go"),
     shell("openjdk", 230, "jshell", (30, 9)),
     shell("gcc", 500, "bash", (20, 9)),
     shell("curlimages/curl", 9, "curl", tools="busybox", is_fixed=True, runs_tools=True),

@@ -99,11 +99,6 @@ class Later:
         self.value: Any = None
         self.task: Task | None = None
 
-    @property
-    def size(self) -> int:
-        """About how many bytes it holds."""
-        return getattr(self.value, "size", 0)
-
     def arrive(self, value: Any) -> None:
         """Let the command continue with this answer, if it still waits."""
         self.value, task = value, self.task

@@ -6,11 +6,12 @@
 - None, when its status will be that of a task that it waits for.
 """
 
+from ...versions import VERSIONS, asks_about
 from ..call import Call, Program
 from .control import CONTROL, run_script
 from .files import BINARY, FILES
 from .network import NETWORK, serve
-from .programs import PROGRAMS
+from .programs import ENTRYPOINT, PROGRAMS, print_version
 from .system import SYSTEM
 from .text import TEXT
 
@@ -31,7 +32,11 @@ def find_program(call: Call, word: str) -> Program | None:
     folder, _, name = word.rpartition("/")
     if (not folder or folder in FOLDERS) and name in call.host.own_programs:
         return call.host.own_programs[name]
-    if (not folder or folder in FOLDERS) and call.host.has(name):
+    is_installed = (not folder or folder in FOLDERS or name == ENTRYPOINT) and call.host.has(name)
+    is_described = call.host.image.is_known and (name in VERSIONS or name not in COMMANDS)
+    if is_described and (is_installed or call.host.has_own(word)) and asks_about(name, call.arguments):
+        return print_version
+    if is_installed:
         return COMMANDS.get(name, serve)
     if "/" in word and (content := call.files.content(call.path(word))) is not None:
         if not call.files.is_executable(call.path(word)):

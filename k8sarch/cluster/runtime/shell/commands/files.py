@@ -8,12 +8,29 @@ from ....kernel.cost import (
     charge,
 )
 from ....kernel.files import FULL_DISK, FileFault, Files
-from ..call import INPUTS_MAX, Call, Outcome, Pause, Program, count_of
+from ...images.unknown import MARK
+from ..call import INPUTS_MAX, Call, NotSimulated, Outcome, Pause, Program, count_of
 from ..expansion import LETTERS_MAX
 from ..patterns import matches
 from .text import all_of
 
 DEPTH_MAX = 99
+FIND_WORDS = (
+    "a",
+    "and",
+    "delete",
+    "iname",
+    "maxdepth",
+    "name",
+    "not",
+    "o",
+    "or",
+    "path",
+    "print",
+    "size",
+    "type",
+    "xdev",
+)
 UNITS = {"": 1, "K": 1_024, "M": 1_024**2, "G": 1_024**3, "T": 1_024**4}
 DISK_SPEED = 500_000_000  # bytes a second
 END_OF_ARCHIVE = "\0" * 1_024
@@ -133,6 +150,7 @@ def copy(call: Call) -> Outcome:
         if not call.files.exists(path):
             if call.host.image.is_known:
                 return call.print_error(f"can't stat '{source}': No such file or directory")
+            call.print_error(f"{MARK} The image is not known here. We pretend that it has {source}.")
             call.files.write(into, BINARY if posixpath.dirname(path).endswith("bin") else "")
             continue
         if call.files.is_directory(path) and call.name == "cp" and not {"r", "R", "a"} & options.keys():
@@ -160,7 +178,7 @@ def copy_tree(source: Files, path: str, target: Files, into: str) -> None:
 
 
 def find(call: Call) -> Outcome:
-    """find. Simplified: it ignores parentheses and unknown tests, and an action applies to all matches."""
+    """find. Simplified: it ignores parentheses, and an action applies to all matches."""
     arguments = list(call.arguments)
     roots = []
     while arguments and not arguments[0].startswith(("-", "(", "!")):
@@ -172,6 +190,9 @@ def find(call: Call) -> Outcome:
         if not end:
             return call.print_error("-exec requires an argument")
         action, arguments[at : end + 1] = arguments[at + 1 : end], []
+    for word in arguments:
+        if word[:1] == "-" and word[1:].isalpha() and word[1:] not in FIND_WORDS:
+            raise NotSimulated(f"the option {word}")
     options, deletes = dict(pairwise(arguments)), "-delete" in arguments
     prints = "-print" in arguments or not (deletes or action)
     found = []
@@ -285,6 +306,8 @@ def write_zeros(call: Call) -> Outcome:
     size, count = bytes_of(values.get("bs", "512")), values.get("count", "1")
     if size is None or not count.isdecimal() or len(count) > 12:
         return call.print_error("invalid number")
+    if not values.get("if", "/dev/").startswith("/dev/"):
+        raise NotSimulated("reading a file")
     is_endless = "count" not in values and values.get("if", "").startswith("/dev/")
     name, total = values.get("of", "/dev/null"), FULL_DISK if is_endless else size * int(count)
     path = call.path(name)

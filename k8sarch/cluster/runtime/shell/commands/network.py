@@ -11,18 +11,21 @@ from ....cni.address_plan import DNS_SERVER
 from ....cni.connections import REFUSED, TIMED_OUT
 from ....cni.names import LOOKUP_TIMEOUT
 from ....cni.traces import Trace
+from ....kernel.binary import StartError
 from ....kernel.clock import Duration, ms, seconds
 from ....kernel.cost import (
     charge,
 )
-from ...images.unknown import WORK_TIME, output_of
-from ..call import Call, Later, Outcome, Pause, Program, count_of
+from ...images.unknown import MARK, WORK_TIME, output_of
+from ...refusals import start_server
+from ..call import Call, Later, NotSimulated, Outcome, Pause, Program, count_of
 from .control import duration_of
 
 URL = re.compile(r"(?:(https?)://)?(?:[^/@]*@)?(\[[^]]*\]|[^/:?#]*)(?::(\d{1,5}))?([/?#].*)?$", re.DOTALL)
 CURL_OPTIONS = {  # long options that have a value
     "--max-time": "m", "--connect-timeout": "m", "--output": "o", "--write-out": "w", "--header": "H",
     "--request": "X", "--data": "d", "--data-raw": "d", "--user": "u", "--retry": "--retry",
+    "--retry-delay": "--retry-delay",
     "--resolve": "--resolve", "--cacert": "--cacert", "--cert": "--cert", "--key": "--key",
 }  # fmt: skip
 REASONS = {
@@ -385,23 +388,41 @@ def serve_on(call: Call, port: int) -> Pause:
 
 
 def serve(call: Call) -> Outcome:
-    """The server of the image, or any program of an unknown image"""
+    """The server of the image, or any program that is not simulated"""
     image = call.host.image
-    if call.memory not in SERVER_STAGES and not image.is_known and not is_main_server(call):
+    is_own = image.is_known and image.starts is not None and call.name == image.program
+    if call.memory not in SERVER_STAGES and not is_own and not is_main_server(call):
         return pretend(call)
     if call.memory is None:
+        if is_own and (status := configure_server(call)):
+            return status
         return Pause(call.container.work(image.starts or 0), STARTING)
-    if call.memory == STARTING:
+    if call.memory == STARTING and image.is_known and not is_own:
+        call.print(f"{MARK} {call.name[:100]} does not run here. We pretend that it answers requests.\n")
+    elif call.memory == STARTING:
         call.print("".join(f"{line}\n" for line in image.prints))
     call.task.ports = image.ports or (0,)
     return Pause(None, SERVING)
 
 
+def configure_server(call: Call) -> int:
+    """Let the server of an image read its configuration. Returns its exit code, or 0 if it starts."""
+    container = call.container
+    try:
+        call.print(start_server(container, call.arguments))
+    except StartError as error:
+        call.tasks.write(call.task, 2, f"{error}\n")
+        return error.exit_code
+    if call.task.root != 1 and container.is_serving:
+        raise NotSimulated("a second server in one container")
+    return 0
+
+
 def is_main_server(call: Call) -> bool:
-    """Return whether a program of an unknown image is the one for which its container keeps running: the last
-    command of the container's script, or one that it starts in the background."""
+    """Return whether a program that is not simulated is the one for which its container keeps running:
+    the last command of the container's script, or one that it starts in the background."""
     task = call.task
-    if task.root != 1 or call.host.image.exits is not None:
+    if task.root != 1 or call.container.process.config.runs_to_completion:
         return False
     parent = call.tasks.tasks.get(task.parent)
     if parent is not None and parent.background == task.number:
@@ -414,27 +435,37 @@ def is_main_server(call: Call) -> bool:
 
 
 def pretend(call: Call) -> Outcome:
-    """A program of an unknown image that does its work and ends"""
+    """A program that is not simulated, and that does its work and ends"""
     image = call.host.image
     if call.memory is None and call.task.root == 1:
         return Pause(WORK_TIME)
     call.container.process.guesses += 1
-    call.print(output_of(call.name, image))
+    call.tasks.write(call.task, 2 if image.is_known else 1, output_of(call.name, image))
     return 0
 
 
 def web_server(call: Call) -> Outcome:
     """httpd of busybox"""
+    if call.host.image.program == "httpd":  # Apache
+        return serve(call)
     options, _ = call.options("phcu")
     port = options.get("p", "80").rpartition(":")[2]
     call.task.variables["WEB_ROOT"] = call.path(options.get("h", "."))
     if "f" not in options:
-        return 0
+        return in_background(call, "-f")
     return serve_on(call, count_of(port, 80))
+
+
+def in_background(call: Call, *arguments: str) -> list[str]:
+    """Return the command that starts a daemon with these further arguments, and ends."""
+    return ["sh", "-c", '"$@" &', "sh", call.word, *arguments, *call.arguments]
 
 
 def interfaces(call: Call) -> int:
     """ip and ifconfig"""
+    subject = next((word for word in call.arguments if not word.startswith("-")), "")
+    if call.name == "ip" and not "address".startswith(subject) and not "link".startswith(subject):
+        raise NotSimulated(f"`ip {subject}` in a container")
     call.print(
         "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536\n    inet 127.0.0.1/8 scope host lo\n"
         f"2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450\n    inet {call.host.ip}/24 scope global eth0\n"

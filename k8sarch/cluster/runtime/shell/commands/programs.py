@@ -8,26 +8,22 @@ from ....kernel.cost import (
     charge,
 )
 from ...image import MEBIBYTE
+from ...images.unknown import MARK, output_of
+from ...nginx import IMAGES, MAIN_FILE, ConfigError, load_config
+from ...versions import describe
 from ..call import Call, Outcome, Pause, Program, count_of
 from .control import succeed
-from .network import serve
+from .network import in_background, pretend, serve, serve_on
 from .python import python
 from .redis import redis_client
-from .sql import mysql, psql
+from .sql import PSQL_OPTIONS, mysql, psql, read_options, refused
 
-VERSIONS = {
-    "python3": "Python 3.12.4",
-    "node": "v22.4.0",
-    "go": "go version go1.22.5 linux/amd64",
-    "java": "openjdk 21.0.3",
-}
-ANSWERS = {
-    "mysqladmin": "mysqld is alive\n",
-    "pg_isready": "/var/run/postgresql:5432 - accepting connections\n",
-}
-REFUSALS = {
-    "mysqladmin": "connect to server at 'localhost' failed",
-    "pg_isready": "/var/run/postgresql:5432 - no response",
+ENTRYPOINT = "docker-entrypoint.sh"
+MISSING_SCRIPT = {  # interpreter → its error and exit code
+    "node": ("Error: Cannot find module '{}'", 1),
+    "perl": ('Can\'t open perl script "{}": No such file or directory', 2),
+    "php": ("Could not open input file: {}", 1),
+    "ruby": ("ruby: No such file or directory -- {} (LoadError)", 1),
 }
 PRINTED = re.compile(r"console\.log\(([\"'`])(.*?)\1\)")
 STAYS = re.compile(r"setInterval|listen\(")  # what keeps a script of Node.js running
@@ -35,21 +31,54 @@ PI_DIGITS_MAX = 5_000
 CACHE_GROWTH = 10  # MiB in a second
 
 
+def print_version(call: Call) -> int:
+    """A program that is asked for its version or its help"""
+    text, status = describe(call.name, call.arguments, call.container.process.reference)
+    call.tasks.write(call.task, 2 if status or call.name == "nginx" else 1, f"{text}\n")
+    return status
+
+
+def entrypoint(call: Call) -> Outcome:
+    """docker-entrypoint.sh: runs its arguments. Except for nginx, options are those of the server."""
+    program, first = call.host.image.program, next(iter(call.arguments), "")
+    if program != "nginx" and first.startswith("-"):
+        return [program, *call.arguments]
+    if program == "nginx" and first and not call.tasks.has_program(call, first):
+        call.name = f"/{ENTRYPOINT}"
+        return call.print_error(f"47: exec: {first}: not found", 127)
+    return call.arguments or 0
+
+
+def apache(call: Call) -> Outcome:
+    """httpd-foreground"""
+    return ["httpd", *call.arguments]
+
+
 def nginx(call: Call) -> Outcome:
     """nginx"""
-    options, _ = call.options("gcsp")
-    checks = "nginx: the configuration file /etc/nginx/nginx.conf syntax is ok\n"
-    checks += "nginx: configuration file /etc/nginx/nginx.conf test is successful\n"
-    if "v" in options or "V" in options:
-        call.tasks.write(call.task, 2, f"nginx version: nginx/{call.container.version}\n")
-    elif "t" in options or "T" in options:
-        call.tasks.write(call.task, 2, checks)
-        call.print("# configuration file /etc/nginx/nginx.conf:\n" if "T" in options else "")
-    elif "s" in options:
-        if options["s"] in ("quit", "stop"):
-            call.tasks.signal(1, "QUIT")
-    else:
+    if call.memory is not None:
         return serve(call)
+    options, _ = call.options("gcs")
+    path, process = options.get("c", MAIN_FILE), call.container.process
+    if options.get("s") in ("quit", "stop"):
+        call.tasks.signal(1, "QUIT")
+        return 0
+    is_test = "t" in options or "T" in options
+    try:
+        config = load_config(call.container, call.arguments)
+    except ConfigError as error:
+        call.print_error(f"[emerg] {str(error)[:500]}")
+        return call.print_error(f"configuration file {path} test failed") if is_test else 1
+    if is_test:
+        call.print_error(f"the configuration file {path} syntax is ok")
+        call.print_error(f"configuration file {path} test is successful")
+        for name, text in config.texts.items() if "T" in options else ():
+            call.print(f"# configuration file {name}:\n{text}\n")
+    elif options.get("s") == "reload" and call.host.image.name in IMAGES:
+        process.nginx = config
+    elif "s" not in options:
+        is_daemon = "daemon" not in config.locations[""] and "daemon" not in " ".join(call.arguments)
+        return in_background(call, "-g", "daemon off;") if is_daemon else serve(call)
     return 0
 
 
@@ -58,9 +87,25 @@ def ask_server(call: Call) -> Outcome:
     if not call.host.image.is_known:
         return serve(call)
     if not call.container.is_serving:
-        return call.print_error(REFUSALS.get(call.name, "connection refused"))
-    call.print(ANSWERS.get(call.name, ""))
+        return call.print_error("connection refused")
+    if call.name == "mysqladmin" and "ping" in call.arguments:
+        call.print("mysqld is alive\n")
+    else:
+        call.print(output_of(call.name, call.host.image))
     return 0
+
+
+def ask_postgres(call: Call) -> Outcome:
+    """pg_isready"""
+    if not call.host.image.is_known:
+        return serve(call)
+    options = read_options(call.arguments, PSQL_OPTIONS)
+    host, port = options.get("host", ""), count_of(options.get("port", ""), 5432)
+    is_up = not isinstance(call.container.server_at(host, port), str)
+    call.print(
+        f"{host or '/var/run/postgresql'}:{port} - {'accepting connections' if is_up else 'no response'}\n"
+    )
+    return 0 if is_up else 2
 
 
 def perl(call: Call) -> Outcome:
@@ -75,6 +120,8 @@ def perl(call: Call) -> Outcome:
         call.print(pi(min(int(digits[1]), PI_DIGITS_MAX)) + "\n")
     elif text:
         call.print(text[2].replace("\\n", "\n"))
+    else:
+        return interpreter(call)
     return 0
 
 
@@ -97,16 +144,21 @@ def pi(digits: int) -> str:
 
 
 def interpreter(call: Call) -> Outcome:
-    """node, ruby, java, php and others: a program that stays, unless it only shows its version"""
-    if {"-v", "--version", "-version", "version"} & set(call.arguments):
-        call.print(VERSIONS.get(call.name, f"{call.name} 1.0") + "\n")
-        return 0
+    """node, ruby, java, php and others. Without arguments they read an empty input, and end."""
+    script, image = next(iter(call.arguments), "-"), call.host.image
+    has_no_application = image.is_known and image.starts is None
+    is_missing = has_no_application and "." in script[1:] and not call.files.exists(call.path(script))
+    if is_missing and call.name in MISSING_SCRIPT and not script.startswith("-"):
+        text, status = MISSING_SCRIPT[call.name]
+        return refused(call, text.format(call.path(script) if call.name == "node" else script), status)
     if call.name == "node" and call.arguments[:1] in (["-e"], ["--eval"]):
         script = " ".join(call.arguments[1:])
         if call.memory is None:
             charge(script.count("console.log(") * len(script) // 40)
             call.print("".join(f"{found[1]}\n" for found in PRINTED.findall(script)))
-        return serve(call) if STAYS.search(script) else 0
+            if PRINTED.sub("", script).strip("; \n"):
+                call.print_error(f"{MARK} Of a script, only console.log of a constant text is simulated.")
+        return serve_on(call, 0) if STAYS.search(script) else 0
     return serve(call) if call.arguments else 0
 
 
@@ -117,6 +169,7 @@ def install(call: Call) -> Outcome:
         return 0 if call.memory is not None or names[:1] != ["update"] else Pause(seconds(2))
     if call.memory is None:
         return Pause(seconds(2))
+    call.print_error(f"{MARK} Nothing is downloaded. We pretend that these packages exist.")
     for name in names[1:20]:
         call.container.install(name.partition("=")[0][:60])
         call.print(f"Setting up {name[:60]} ...\n")
@@ -145,9 +198,12 @@ def cache(call: Call) -> Outcome:
 
 
 PROGRAMS: dict[str, Program] = {
+    ENTRYPOINT: entrypoint,
+    "httpd-foreground": apache,
     "nginx": nginx,
+    "pg_isready": ask_postgres,
     **dict.fromkeys(
-        ("mysqladmin", "pg_isready", "mongosh", "mongo", "rabbitmqctl",
+        ("mysqladmin", "mongosh", "mongo", "rabbitmqctl",
          "etcdctl", "rabbitmq-diagnostics", "nodetool", "ready-probe.sh", "zookeeper-ready", "cqlsh",
          "etcdutl", "grpc_health_probe"),
         ask_server,
@@ -157,9 +213,10 @@ PROGRAMS: dict[str, Program] = {
     "psql": psql,
     "perl": perl,
     **dict.fromkeys(("python", "python3"), python),
-    **dict.fromkeys(("node", "ruby", "java", "php", "go", "npm", "gunicorn"), interpreter),
+    **dict.fromkeys(("node", "ruby", "java", "php", "go", "npm", "irb", "jshell"), interpreter),
     **dict.fromkeys(("apk", "apt", "apt-get", "yum", "dnf", "pip", "pip3"), install),
-    **dict.fromkeys(("argocd", "xtrabackup", "xbstream", "kube-webhook-certgen", "migrate"), succeed),
+    **dict.fromkeys(("argocd", "xtrabackup", "xbstream", "kube-webhook-certgen"), pretend),
+    "migrate": succeed,
     "hello": hello,
     "cache": cache,
 }  # fmt: skip

@@ -17,7 +17,7 @@ from ....kernel.cost import charge, charge_bytes, meter
 from ...images.unknown import MARK
 from ..call import Call, Outcome, Pause, Unfinished
 from ..credit import SPEED
-from .network import serve_on
+from .network import serve, serve_on
 
 SCRIPT_MAX = 8_192
 TEXT_MAX = 16_384
@@ -354,9 +354,6 @@ def python(call: Call) -> Outcome:
     if call.task.progress is not None:
         return evaluate(call)
     words = [word for word in call.arguments if word != "-u"]
-    if words[:1] in (["-V"], ["--version"]):
-        call.print("Python 3.12.4\n")
-        return 0
     if words[:2] in (["-m", "http.server"], ["-m", "SimpleHTTPServer"]):
         port = next((word for word in words[2:] if word.isdecimal() and len(word) < 6), "8000")
         call.task.variables["WEB_ROOT"] = call.task.folder
@@ -368,7 +365,7 @@ def python(call: Call) -> Outcome:
         text = words[1]
     elif words[0].startswith("-") or not call.files.is_file(call.path(words[0])):
         if words[0].startswith("-"):
-            return serve_on(call, 0)
+            return serve(call)
         path = call.path(words[0])
         return call.print_error(f"can't open file '{path}': [Errno 2] No such file or directory", 2)
     else:

@@ -8,7 +8,8 @@ from ....kernel.clock import seconds
 from ....kernel.cost import (
     charge,
 )
-from ..call import Call, Outcome, Pause, Program, count_of
+from ...images.unknown import MARK
+from ..call import Call, NotSimulated, Outcome, Pause, Program, count_of
 from ..signals import signal_name
 from ..task import Task
 from .conditions import test
@@ -28,6 +29,8 @@ def date(call: Call) -> int:
     if options.get("d", "").startswith("@") and options["d"][1:].isdecimal():
         moment = moment.replace(year=1970, month=1, day=1, hour=0, minute=0, second=0, microsecond=0)
         moment += timedelta(seconds=min(int(options["d"][1:12]), 10**10))
+    elif options.get("d", "now") != "now":
+        raise NotSimulated("a date other than @SECONDS")
     if "I" in options:
         call.print(moment.strftime("%Y-%m-%d") + "\n")
         return 0
@@ -68,6 +71,8 @@ def environment(call: Call) -> Outcome:
         if not name.startswith("-"):
             call.task.remember(name, value)
             call.task.exported[name] = None
+        elif name != "--":
+            raise NotSimulated(f"the option {name}")
     if words:
         return words
     call.print(joined([f"{name}={value}" for name, value in call.task.environment().items()]))
@@ -191,6 +196,8 @@ def print_fixed(call: Call) -> int:
         "arch": "x86_64\n",
         "tty": "not a tty\n",
     }
+    if call.name in ("free", "mount", "uptime"):
+        call.print_error(f"{MARK} This is typical output, and not that of this container.")
     call.print(texts[call.name])
     return int(call.name == "tty")
 

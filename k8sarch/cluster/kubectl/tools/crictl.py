@@ -21,7 +21,7 @@ from ...runtime.images.names import pull_error
 from ...runtime.log import Output
 from ...runtime.messages import PullImage
 from ...runtime.runtime import Runtime, cri_error
-from ...runtime.shell.call import Call, Outcome, Pause, count_of
+from ...runtime.shell.call import Call, NotSimulated, Outcome, Pause, count_of
 from ..host import host_of
 from . import crictl_views as views
 from .calls import ACTION_COST, act, complain, follow, print_lines
@@ -63,7 +63,7 @@ def crictl(call: Call) -> Outcome:
     options = {SWITCHES.get(name, name): value for name, value in options.items()}
     try:
         if unknown := [name for name in options if name.startswith("--")]:
-            raise Fatal(f"flag provided but not defined: {unknown[0][1:]}")
+            raise NotSimulated(f"the option {unknown[0]}")
         endpoint = settings.get("r") or call.task.value("CONTAINER_RUNTIME_ENDPOINT") or ENDPOINT
         return function(Request(call, connect(call, endpoint), options, words))
     except Fatal as error:

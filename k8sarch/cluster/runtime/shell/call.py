@@ -15,6 +15,7 @@ from ...kernel.machine import Machine
 from ..container_config import User
 from ..image import Image
 from ..log import Log
+from .known_options import KNOWN_OPTIONS
 from .task import Task
 
 if TYPE_CHECKING:
@@ -169,7 +170,7 @@ class Call:
         `with_value`: the letters of options that have a value. `long`: long options that have one, with the
         name under which it is returned. `until_operand`: the first operand and everything after it are
         operands, as for a command that runs another one. `repeated`: options of which all values count; each
-        is a line of the result.
+        is a line of the result. Raises NotSimulated, see `known_options.py`.
         """
         options: dict[str, list[str]] = {}
         operands: list[str] = []
@@ -181,12 +182,14 @@ class Call:
                 break
             if argument.startswith("--"):
                 name, separator, value = argument.partition("=")
-                if name in long and not separator and arguments:
+                letter = self.check_option(name)
+                if (name in long or (letter and letter in with_value)) and not separator and arguments:
                     value = arguments.pop()
-                options.setdefault(long.get(name, name), []).append(value)
+                options.setdefault(letter or long.get(name, name), []).append(value)
             elif argument.startswith("-") and len(argument) > 1:
                 charge(len(argument) // 5)
                 for place, letter in enumerate(argument[1:], 2):
+                    self.check_option(letter)
                     options.setdefault(letter, []).append("")
                     if letter in with_value:
                         options[letter][-1] = argument[place:] or (arguments.pop() if arguments else "")
@@ -198,6 +201,13 @@ class Call:
                     break
         found = {name: "\n".join(each) if name in repeated else each[-1] for name, each in options.items()}
         return found, operands
+
+    def check_option(self, name: str) -> str:
+        """Return the letter that a long option stands for, or "". Raises NotSimulated."""
+        known = KNOWN_OPTIONS.get(self.name)
+        if known is not None and name not in known:
+            raise NotSimulated(f"the option {name if len(name) > 1 else f'-{name}'}")
+        return known[name] if known else ""
 
     def read(self) -> str:
         """Return the whole standard input."""

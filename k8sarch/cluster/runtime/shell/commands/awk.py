@@ -71,8 +71,9 @@ def awk(call: Call) -> int:
     """awk"""
     words, settings = list(call.arguments), ["FS= ", "OFS= ", "ORS=\n", "NR=0", "SUBSEP=\x1c"]
     program = None
-    while words and words[0][:2] in ("-F", "-v", "-f"):
+    while words and re.match("--?[a-zA-Z]", words[0]):
         option = words.pop(0)
+        call.check_option(option if option[1] == "-" else option[1])
         value = option[2:] or (words.pop(0) if words else "")
         if option[1] == "f":
             program = call.files.read(call.path(value))

@@ -71,9 +71,10 @@ def sed(call: Call) -> int:
     while words:
         word = words.pop()
         if word.startswith("--"):
-            options += {"--quiet": "n", "--in-place": "i", "--regexp-extended": "E"}.get(word, "")
+            options += call.check_option(word.partition("=")[0])
         elif word.startswith("-") and word != "-":
             options += word[1:].partition(".")[0]  # -i can have a suffix
+            call.check_option(options[-1:] or "n")
             if word[-1] in "ef" and "." not in word and words:
                 scripts.append(words.pop() if word[-1] == "e" else call.files.read(call.path(words.pop())))
         else:

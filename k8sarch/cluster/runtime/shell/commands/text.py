@@ -1,6 +1,6 @@
 """Commands that read and write text.
 
-Simplified: commands support only their most common options.
+Simplified: commands support only their most common options, and say so of the others.
 """
 
 import base64
@@ -14,7 +14,7 @@ from ....kernel.cost import (
     charge,
 )
 from ..arithmetic import combine
-from ..call import Call, Outcome, Pause, Program, count_of
+from ..call import Call, NotSimulated, Outcome, Pause, Program, count_of
 from ..code import Compiled, Simple, Text
 from ..escapes import unescape
 from ..expansion import LETTERS_MAX
@@ -204,12 +204,16 @@ def wc(call: Call) -> int:
 
 def grep(call: Call) -> Outcome:
     """grep; without files and context it prints lines as they arrive"""
-    options, words = call.options("eABCm")
+    options, words = call.options("eABCm", repeated=("e",))
     expression = options.get("e") or (words.pop(0) if words else None)
     if expression is None:
         return call.print_error("no pattern", 2)
+    is_extended = "E" in options or "P" in options or call.name != "grep"
+    if "\n" in expression and ("F" in options or call.name == "fgrep"):
+        raise NotSimulated("more than one fixed string")
+    expression = expression.replace("\n", "|" if is_extended else r"\|")
     if "F" not in options and call.name != "fgrep":
-        pattern = regular(expression, "E" in options or "P" in options or call.name != "grep", "i" in options)
+        pattern = regular(expression, is_extended, "i" in options)
     elif "i" in options:
         charge(len(expression))
         pattern = regular(re.sub(r"([][(){}.*+?^$|\\])", r"\\\1", expression), True, True)
@@ -223,6 +227,8 @@ def grep(call: Call) -> Outcome:
         if found is not None and "w" in options:
             edges = line[max(found[0] - 1, 0) : found[0]] + line[found[1] : found[1] + 1]
             found = None if re.search(r"\w", edges) else found
+        if found is not None and "x" in options and (found[0], found[1]) != (0, len(line)):
+            found = None
         if (found is None) != ("v" in options):
             return None
         return line[found[0] : found[1]] if "o" in options and found else line
@@ -398,7 +404,7 @@ def seq(call: Call) -> Outcome:
     """seq"""
     options, words = (
         call.options("sf", until_operand=True)
-        if call.arguments[:1] and call.arguments[0][:2] in ("-s", "-w")
+        if call.arguments[:1] and re.match("--?[a-z]", call.arguments[0])
         else ({}, call.arguments)
     )
     if not words or not all(re.fullmatch(r"-?\d{1,12}", word) for word in words[:3]):

@@ -16,12 +16,12 @@ from tests.support.clusters import started_cluster
 from tests.support.invariants.availability import DEPLOYED_WITHIN, EXCEPTIONS, SETTLED_WITHIN
 from tests.support.sampling import sampled
 
-SPEC = ClusterSpec(control_planes=3, workers=2, zones=1, seed=7, rate=0)
+SPEC = ClusterSpec(control_planes=3, workers=2, zones=1, seed=9, rate=0)
 START = seconds(40)
 DURATION = minutes(7)  # longer than the grace period of a node and the toleration of its pods
 NODE_PROCESSES = ("kubelet", "runtime", "kube-proxy", "network-plugin")
 CONTROL_PLANE_PROCESSES = ("etcd", "api-server", "scheduler", "controller-manager", *NODE_PROCESSES)
-LEADER = "cp-2"  # of etcd and of both Leases, with this seed
+LEADER = "cp-1"  # of etcd and of both Leases, with this seed
 
 
 def list_faults() -> list[str]:

@@ -8,6 +8,7 @@ from functools import lru_cache
 from .api.document import Document, merged
 from .api.x509 import CERTIFICATE
 from .apiserver.first_objects import shared, stored
+from .client.dialing import FIRST_MACHINE
 from .cni.configuration import CNI_FILE, cni_configuration
 from .etcd.data_directory import prepared_directory
 from .etcd.messages import KeyValue
@@ -29,7 +30,7 @@ CONTROL_PLANE_IMAGES = ("etcd", "kube-apiserver", "kube-controller-manager", "ku
 
 
 def addon_objects(config: ClusterConfiguration) -> list[Document]:
-    endpoint = server_url(config, "cp-1").removeprefix("https://")
+    endpoint = server_url(config, FIRST_MACHINE).removeprefix("https://")
     return [
         *addons.coredns(config),
         *addons.kube_proxy(config._replace(endpoint=endpoint)),

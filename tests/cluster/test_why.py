@@ -180,7 +180,7 @@ def test_a_pod_without_a_scheduler_waits_for_the_process_that_is_missing():
         assert answer["message"] == "No scheduler runs, so nobody looks for a node."
         assert [each["process"] for each in answer["absent"]] == ["cp-1/scheduler"]
         assert "holds the lease kube-scheduler" in answer["absent"][0]["believed"]
-        assert messages_of(answer)[-1] == "You crashed the scheduler on cp-1"
+        assert messages_of(answer)[-1] == "You stopped the scheduler on cp-1"
 
 
 # Why is it gone, why does it go
@@ -355,7 +355,7 @@ def test_a_lease_has_another_holder_because_the_one_before_fell_silent(lease, pr
 
     assert answer["links"][0]["fact"] == "LeadershipAcquired" and answer["links"][0]["at"] > seconds(30)
     assert any(f"{process} on {struck} stopped" == each for each in messages_of(answer))
-    assert "crash" in messages_of(answer)[-1] and struck in messages_of(answer)[-1]
+    assert "You stopped" in messages_of(answer)[-1] and struck in messages_of(answer)[-1]
 
 
 # Why has nothing happened yet

@@ -10,7 +10,8 @@ from ..kernel.machine import Machine
 from ..kernel.tls import UNTRUSTED, Endpoint, is_address, verify
 from ..kernel.world import World
 
-BALANCER, FIRST_SERVER = "load-balancer/balancer", "cp-1/api-server"
+BALANCER = "load-balancer/balancer"
+FIRST_MACHINE = "cp-1"
 PORT = 6443
 HOSTS_MAX = 2_000  # characters that are read of /etc/hosts
 DIAL = "dial tcp"
@@ -21,7 +22,7 @@ PLAIN_HTTP = "the server rejected our request for an unknown reason"
 
 def default_server(world: World) -> str:
     """Return the address for a client without a kubeconfig. A single API server has no load balancer."""
-    return BALANCER if BALANCER.partition("/")[0] in world.machines else FIRST_SERVER
+    return BALANCER if BALANCER.partition("/")[0] in world.machines else f"{FIRST_MACHINE}/api-server"
 
 
 def connection_refused(endpoint: Endpoint) -> str:

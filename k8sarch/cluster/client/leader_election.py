@@ -24,12 +24,13 @@ from typing import NamedTuple, Protocol
 from ..api.document import Document
 from ..api.resources.lease import Lease, holder_address
 from ..api.times import micro_timestamp
-from ..kernel.clock import Duration, Instant, seconds
+from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, Part
 from ..kernel.journal import merge
 from ..kernel.rng import Rng
 from ..kernel.world import World
 from .client import Client, Reply
+from .dialing import FIRST_MACHINE
 from .facts import CandidacyBegan, LeadershipAcquired, LeadershipLost
 
 LEASE_DURATION = seconds(15)
@@ -120,14 +121,24 @@ class LeaderElection(Part):
 
     def start(self) -> None:
         """Start to compete for the lease."""
+        component = self.client.component
         if self.settings.is_enabled:
-            self.client.component.note(CandidacyBegan(self.lease))
-            self.attempt(None)
+            component.note(CandidacyBegan(self.lease))
+            if self.is_cluster_new and component.machine.name != FIRST_MACHINE:
+                self.try_again()
+            else:
+                self.attempt(None)
             return
-        component, self.leads = self.client.component, True
+        self.leads = True
         acquired = LeadershipAcquired(self.lease, component.address, is_elected=False)
         component.world.because = (component.record(acquired),)
         self.on_started()
+
+    @property
+    def is_cluster_new(self) -> bool:
+        """Whether a prepared cluster is starting. As after `kubeadm init`, its first machine then leads."""
+        world = self.client.component.world
+        return world.now < world.prepared_until
 
     @property
     def held_for(self) -> Duration:
@@ -226,6 +237,9 @@ class LeaderElection(Part):
         """The write succeeded, another process was faster, or there was no answer."""
         component = self.client.component
         self.refused = reply.because if reply.code in (401, 403) else ()
+        if reply.reason == "NotFound" and self.is_cluster_new:  # the API server is creating the namespace
+            component.after(ms(3), self.attempt)
+            return
         if not reply.ok:
             self.must_read = True
             self.try_again()

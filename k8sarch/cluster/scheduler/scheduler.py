@@ -333,7 +333,8 @@ class Scheduler(Component):
     def assume(self, pod: PodInfo, queued: QueuedPod, choice: Choice, claims: list[Document]) -> None:
         """Count the pod on its node, and bind it when its claims are bound."""
         # A pod that is older than the election was waiting for a leader, so that is a cause as well.
-        waited = self.elected_by if self.elected_by > queued.because[:1] else ()
+        able = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
+        waited = able if able > queued.because[:1] else ()
         because = self.record(
             PodScheduledTo(
                 pod.key,

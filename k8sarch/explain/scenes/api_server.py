@@ -15,7 +15,7 @@ from contextlib import suppress
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.apiserver.audit import Entry
-from k8sarch.cluster.apiserver.authentication import User
+from k8sarch.cluster.apiserver.authentication import ADMINS, MASTERS, User
 from k8sarch.cluster.apiserver.flow_control.levels import UNLIMITED
 from k8sarch.cluster.apiserver.rbac import subject_of
 from k8sarch.cluster.cluster import Cluster
@@ -55,8 +55,9 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
         "webhooks": list(shown.webhooks),
     }
     asker: Entry | None = shown
-    if shown.resource.endswith(("roles", "rolebindings")) and not is_up_to_roles(shown):
-        asker = next((each for each in reversed(kept) if is_up_to_roles(each)), None)
+    if shown.resource.endswith(("roles", "rolebindings")) and is_administrator(shown):
+        others = (each for each in reversed(kept) if is_up_to_roles(each) and not is_administrator(each))
+        asker = next(others, shown)
     return {
         "requests": {key: fields_of(each, SHORT) for key, each in entries.items()},
         "request": {"shown": row},
@@ -92,6 +93,10 @@ def priority_levels(cluster: Cluster, is_wanted: bool) -> dict[str, Row]:
             "user": users.most_common(1)[0][0] if users else "",
         }
     return rows
+
+
+def is_administrator(entry: Entry) -> bool:
+    return entry.stage != "authorization" and not {ADMINS, MASTERS}.isdisjoint(entry.groups)
 
 
 def is_up_to_roles(entry: Entry) -> bool:

@@ -60,7 +60,7 @@ def test_a_review_says_why(context):
     why = 'RBAC: allowed by RoleBinding "readers/shop" of Role "reader" to ServiceAccount "robot/shop"'
     assert may("list", impersonateUser=ROBOT) == {"allowed": True, "reason": why}
     assert may("delete", impersonateUser=ROBOT) == {"allowed": False}
-    assert may("delete") == {"allowed": True}  # system:masters needs no role
+    assert may("delete", user="system:apiserver") == {"allowed": True}  # system:masters needs no role
 
 
 def test_impersonation_is_a_right(context):

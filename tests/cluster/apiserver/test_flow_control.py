@@ -96,9 +96,10 @@ def test_without_fairness_one_client_locks_out_the_others():
 
     assert REJECTED not in play(player, f"{READ} --as=bob", "9s")  # it retries ten times
     assert f"{REJECTED} (get namespaces default)" in play(player, "run 2s")
-    assert "Retry-After: 1" in play(player, "kubectl logs flood")
+    logs = "ssh cp-1 kubectl --kubeconfig /etc/kubernetes/super-admin.conf logs flood"  # it is exempt
+    assert "Retry-After: 1" in play(player, logs)
     play(player, "run 60s")
-    assert "504 Gateway Timeout" in play(player, "kubectl logs flood")
+    assert "504 Gateway Timeout" in play(player, logs)
     assert "namespace/default" in play(player, f"{READ} --as=bob")
 
 

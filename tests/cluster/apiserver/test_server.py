@@ -600,8 +600,11 @@ def test_a_server_follows_on_after_its_etcd_came_back():
     context.run(ms(50))
     context.world.machine("cp-1").stop("etcd")
     context.run(seconds(2))
-    code, body = context.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
-    assert code == 500 and "connection refused" in body["message"]
+    code, body = context.ask(
+        "create", "configmaps", "shop", body={"metadata": {"name": "a"}}, wait=seconds(35)
+    )
+    assert code == 504 and "did not complete within requested timeout" in body["message"]
+    waiting = context.send("get", "namespaces", None, "shop")
 
     context.ask("create", "configmaps", "shop", body={"metadata": {"name": "b"}}, server="cp-2")
     context.world.machine("cp-1").start("etcd")
@@ -610,6 +613,7 @@ def test_a_server_follows_on_after_its_etcd_came_back():
 
     assert [document["metadata"]["name"] for _, document, _ in context.events(watch)] == ["b", "c"]
     assert [change.fact.server for change in context.facts("StoreLost")] == ["cp-1/api-server"]
+    assert context.answer(waiting)[0].code == 200
 
 
 def test_an_eviction_marks_the_pod_and_says_why(context):
@@ -653,7 +657,7 @@ def test_a_pod_has_twenty_containers_and_32_kib_at_most():
 def test_a_full_cluster_refuses_pods_and_objects_as_a_quota_does():
     """All are sent at once: what is not stored yet counts."""
     context = Context(quota=Quota(pods=3, containers=6, objects=12)).open_shop()
-    there = context.world.process("cp-1/api-server").cache.count() - len(POLICY)  # those do not count
+    there = context.world.process("cp-1/api-server").cache.count() - len(POLICY) - 1  # those do not count
 
     numbers = [context.send("create", "pods", "shop", body=pod(f"web-{each}")) for each in range(5)]
     context.run(MOMENT)

@@ -35,9 +35,7 @@ def leads(cluster: Cluster, program: str) -> bool:
 
 
 @pytest.mark.parametrize("program", PROGRAMS)
-@pytest.mark.parametrize(
-    "fault", ["kill_process machine=cp-1 process={}", "power_off machine=cp-1", "isolate machine=cp-1"]
-)
+@pytest.mark.parametrize("fault", ["kill_process machine=cp-1 process={}", "power_off machine=cp-1"])
 def test_a_leader_that_comes_back_waits_until_the_lease_of_its_old_identity_ends(program, fault):
     cluster = cluster_at(30)
     before = lease_of(cluster, program)

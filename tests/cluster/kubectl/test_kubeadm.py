@@ -16,7 +16,7 @@ INSTALL, INIT, NETWORK, COPY, NEW_KUBEADM, APPLY, NEW_KUBELET = re.findall(
     r"```shell\n(.*?)\n```", GUIDE, re.S
 )
 TOKEN = "abcdef.0123456789abcdef"
-JOIN = "kubeadm join load-balancer:6443 --token"
+JOIN = "kubeadm join cp-1:6443 --token"
 UNSAFE = "--discovery-token-unsafe-skip-ca-verification"
 HASH = (
     "sudo cat /etc/kubernetes/pki/ca.crt | openssl x509 -pubkey | openssl rsa -pubin -outform der 2>/dev/null"

@@ -12,6 +12,7 @@ from k8sarch.cluster.kernel.facts import TerminalPrinted
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.kubectl.printers import PRINTED_MAX, document_text, yaml_text
 from k8sarch.cluster.spec import ClusterSpec
+from tests.support.clusters import started_cluster
 
 BOOT = seconds(40)
 SOON = seconds(2)
@@ -328,22 +329,23 @@ def test_a_cluster_is_saved_in_the_middle_of_a_line(cluster):
     assert cluster.digest == other.digest
 
 
-SILENCE = "Unable to connect to the server: dial tcp load-balancer:6443: i/o timeout"
-REFUSAL = (
-    "The connection to the server load-balancer:6443 was refused - did you specify the right host or port?"
-)
+UNABLE = "Unable to connect to the server: "
+REFUSAL = "The connection to the server {}:6443 was refused - did you specify the right host or port?"
 
 
 @pytest.mark.parametrize(
-    ("fault", "sentence", "after"),
+    ("control_planes", "fault", "sentence", "after"),
     [
-        ("kill_process machine=cp-1 process=api-server", "Unable to connect to the server: EOF", 1),
-        ("kill_process machine=load-balancer process=balancer", REFUSAL, 1),
-        ("power_off machine=load-balancer", SILENCE, 30),
-        ("isolate machine=workstation", SILENCE, 30),
+        (1, "kill_process machine=cp-1 process=api-server", REFUSAL.format("192.168.1.1"), 1),
+        (1, "freeze machine=cp-1 process=api-server", f"{UNABLE}net/http: TLS handshake timeout", 10),
+        (1, "power_off machine=cp-1", f"{UNABLE}dial tcp 192.168.1.1:6443: i/o timeout", 30),
+        (3, "switch_off process=api-server", f"{UNABLE}EOF", 1),
+        (3, "kill_process machine=load-balancer process=balancer", REFUSAL.format("load-balancer"), 1),
+        (3, "isolate machine=workstation", f"{UNABLE}dial tcp load-balancer:6443: i/o timeout", 30),
     ],
 )
-def test_without_an_api_server_nothing_is_done(cluster, fault, sentence, after):
+def test_without_an_api_server_nothing_is_done(control_planes, fault, sentence, after):
+    cluster = started_cluster(ClusterSpec(control_planes, workers=1, zones=1, app="none"), seconds(10))
     give(cluster, f"fault {fault}")
     began = cluster.now
     give(cluster, "kubectl scale deployment web --replicas=5 -n shop")

@@ -94,17 +94,16 @@ def cluster(prepared) -> Cluster:
             "systemctl daemon-reload; systemctl restart kubelet; journalctl -xeu kubelet --since '5s ago'",
             "Warning: *changed on disk*\nactive\n*status=203/EXEC*",
         ),
-        ("curl -k https://load-balancer:6443/livez", "ok"),
+        ("curl -k https://cp-1:6443/livez", "ok"),
         ("curl -k 'https://10.96.0.1/readyz?verbose'", "*etcd ok*readyz check passed"),
         ("echo 192.168.1.1 api >> /etc/hosts; curl -k https://api:6443/livez", "ok"),
-        ("nc -zv cp-1 22; nc -zv load-balancer 6553", "* open\n*refused"),
+        ("nc -zv cp-1 22; nc -zv cp-1 6553", "* open\n*refused"),
         ("ssh cp-1 'ss -tln sport = :2380 | tail -n +2'", "LISTEN   0        4096     192.168.1.1:2380 *"),
         ("ssh cp-1 'nc -zv 127.0.0.1 2380; nc -zv 127.0.0.1 2379'", "*refused\n* open"),
         ("ssh cp-1 curl localhost:2381/health", '{"health":"true"*'),
         (
-            f"ssh cp-1 mv {MANIFESTS}/etcd.yaml /tmp; sleep 60; curl -k https://cp-1:6443/readyz;"
-            "curl -k https://load-balancer:6443/readyz; nc -zv load-balancer 6443",
-            "*etcd failed: reason withheld*readyz check failed\ncurl: (52)* open",
+            f"ssh cp-1 mv {MANIFESTS}/etcd.yaml /tmp; sleep 60; curl -k https://cp-1:6443/readyz",
+            "*etcd failed: reason withheld*readyz check failed",
         ),
         (
             f"ssh cp-1 'sed -i s/tokencleaner/-replicaset/ {MANIFESTS}/kube-controller-manager.yaml;"

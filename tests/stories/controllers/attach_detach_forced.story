@@ -13,7 +13,7 @@ run 30s
     The scheduler chose worker-1 for default/one: no other node fits
     Claim default/data finds no volume: disk.csi.cloud.example must provision one
     Claim default/data gets a network disk
-    Volume pvc-42cdfdb7-00ed-46e5-9348-bee29a8be8aa satisfies claim default/data: they are bound to each other
+    Volume pvc-9236ac81-5663-4adb-99a0-10f0108897b0 satisfies claim default/data: they are bound to each other
     default/one on worker-1 needs the disk of default/data: it must be attached there
     The cloud has attached the disk of default/data to worker-1
     The kubelet of worker-1 can now use the disk of default/data: it is attached

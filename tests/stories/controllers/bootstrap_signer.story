@@ -10,7 +10,7 @@ run 2s
 
 shell "kubectl get configmap cluster-info -n kube-public -o yaml | grep jws"
 run 1s
-      jws-kubeconfig-abcdef: eyJhbGciOiJIUzI1NiIsImtpZCI6ImFiY2RlZiJ9..oM82UmjyImFFKYr4NrkSpw6tUPLZ_B0N0NDXME8UL9o
+      jws-kubeconfig-abcdef: eyJhbGciOiJIUzI1NiIsImtpZCI6ImFiY2RlZiJ9..C5zblgj-IcwA4rTOz034LVGkvpPcDfd4RervbdESyQc
 must *jws-kubeconfig-abcdef: *
 
 shell "ssh cp-1 kubeadm token delete abcdef"

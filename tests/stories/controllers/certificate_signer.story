@@ -23,9 +23,9 @@ must *Pending*
 kubectl certificate approve jane node
 run 1s
     Certificate request jane is approved, so it is signed
+    Certificate request node is approved, but does not suit its signer: subject organization is not system:nodes
     certificatesigningrequest.certificates.k8s.io/jane approved
     certificatesigningrequest.certificates.k8s.io/node approved
-    Certificate request node is approved, but does not suit its signer: subject organization is not system:nodes
 must Certificate request jane is approved, so it is signed
 must *does not suit its signer: subject organization is not system:nodes
 

@@ -21,8 +21,8 @@ must no
 
 kubectl label clusterrole templates rbac.authorization.k8s.io/aggregate-to-view=true
 run 1s
-    clusterrole.rbac.authorization.k8s.io/templates labeled
     The ClusterRoles that view selects have other rules than it has
+    clusterrole.rbac.authorization.k8s.io/templates labeled
     The ClusterRoles that edit selects have other rules than it has
     The ClusterRoles that admin selects have other rules than it has
 must *that admin selects have other rules*
@@ -34,8 +34,8 @@ must yes
 
 kubectl delete clusterrole templates
 run 1s
-    clusterrole.rbac.authorization.k8s.io "templates" deleted
     The ClusterRoles that view selects have other rules than it has
+    clusterrole.rbac.authorization.k8s.io "templates" deleted
     The ClusterRoles that edit selects have other rules than it has
     The ClusterRoles that admin selects have other rules than it has
 

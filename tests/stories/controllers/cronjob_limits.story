@@ -17,9 +17,9 @@ run 150s
     CronJob default/slow replaces 1 active Job
     CronJob default/quick is due: its controller creates quick-29453762
     CronJob default/slow is due: its controller creates slow-29453762
-    Job default/quick-29453762 has 0 of 1 active pod: its controller creates 1
     Job default/slow-29453761 is gone: its controller releases 1 pod
     The owner of Pod default/slow-29453761-9mcml is gone, so the garbage collector deletes it
+    Job default/quick-29453762 has 0 of 1 active pod: its controller creates 1
     Job default/slow-29453762 has 0 of 1 active pod: its controller creates 1
     Job default/quick-29453762 counts 1 finished pod
     CronJob default/quick keeps 1 complete Job, so quick-29453761 is deleted

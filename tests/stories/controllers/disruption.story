@@ -9,19 +9,19 @@ run 10s
 
 kubectl cordon worker-1
 run 1s
-    node/worker-1 cordoned
     The node controller taints worker-1 unschedulable:NoSchedule
+    node/worker-1 cordoned
 
 kubectl create deployment shop --image=pause --replicas=2
 run 3s
-    deployment.apps/shop created
     Deployment default/shop has no ReplicaSet of its template: its controller creates shop-654d8b8cd6 with 2 replicas
+    deployment.apps/shop created
     ReplicaSet default/shop-654d8b8cd6 has 0 of 2 pods: its controller creates 2
 
 kubectl apply -f - {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "shop"}, "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "shop"}}}}
 run 1s
-    poddisruptionbudget.policy/shop created
     PodDisruptionBudget default/shop allows 1 eviction now
+    poddisruptionbudget.policy/shop created
 
 kubectl get pdb shop
 run 1s

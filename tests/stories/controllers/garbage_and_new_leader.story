@@ -20,8 +20,8 @@ run 1s
 
 kubectl create deployment web --image=nginx --replicas=0
 run 1s
-    deployment.apps/web created
     Deployment default/web has no ReplicaSet of its template: its controller creates web-6dc5cd68db with 0 replicas
+    deployment.apps/web created
 
 shell "owner=$(kubectl get deployment web -o jsonpath={.metadata.uid}); kubectl apply -f - <<EOF\n{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, uid: $owner}]}}\nEOF"
 run 1s

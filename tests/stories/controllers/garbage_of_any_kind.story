@@ -22,8 +22,8 @@ run 2s
 
 kubectl delete serviceaccount robot
 run 2s
-    serviceaccount "robot" deleted from default namespace
     The owner of ConfigMap default/settings is gone, so the garbage collector deletes it
+    serviceaccount "robot" deleted from default namespace
 must The owner of ConfigMap default/settings is gone, so the garbage collector deletes it
 
 kubectl delete secret kept --cascade=orphan

@@ -41,8 +41,8 @@ must *default backend - 404*
 
 kubectl apply -f - {"apiVersion":"networking.k8s.io/v1","kind":"IngressClass","metadata":{"name":"nginx"},"spec":{"controller":"k8s.io/ingress-nginx"}}
 run 2s
-    ingressclass.networking.k8s.io/nginx created
     Ingress default/shop can be reached at 192.168.0.1
+    ingressclass.networking.k8s.io/nginx created
 
 kubectl get ingress
 run 1s

@@ -11,7 +11,7 @@ kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db"
 run 30s
     Claim default/data finds no volume: disk.csi.cloud.example must provision one
     Claim default/data gets a network disk
-    Volume pvc-36c9b33d-5d4d-45e1-b51d-9d248b1fbaf3 satisfies claim default/data: they are bound to each other
+    Volume pvc-b93422b0-29a4-41af-ae09-585d7070eda1 satisfies claim default/data: they are bound to each other
     default/db on worker-1 needs the disk of default/data: it must be attached there
     The cloud has attached the disk of default/data to worker-1
     The kubelet of worker-1 can now use the disk of default/data: it is attached

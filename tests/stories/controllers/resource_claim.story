@@ -13,15 +13,15 @@ must not *needs a claim*
 
 kubectl apply -f - {"apiVersion":"resource.k8s.io/v1","kind":"ResourceClaimTemplate","metadata":{"name":"gpu"},"spec":{"spec":{"devices":{"requests":[{"name":"gpu","exactly":{"deviceClassName":"gpu"}}]}}}}
 run 2s
-    resourceclaimtemplate.resource.k8s.io/gpu created
     Pod default/trainer needs a claim for its devices gpu
+    resourceclaimtemplate.resource.k8s.io/gpu created
     Pod default/trainer learns the names of its claims for devices
 must *Pod default/trainer needs a claim for its devices gpu*
 
 kubectl delete pod trainer
 run 2s
-    pod "trainer" deleted from default namespace
     The owner of ResourceClaim default/trainer-gpu-pbbj5 is gone, so the garbage collector deletes it
+    pod "trainer" deleted from default namespace
 
 kubectl get resourceclaims
 run 1s

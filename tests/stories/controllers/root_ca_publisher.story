@@ -8,14 +8,14 @@ run 10s
 
 kubectl delete configmap kube-root-ca.crt --wait=false
 run 1s
-    configmap "kube-root-ca.crt" deleted from default namespace
     Namespace default needs the cluster's certificate
+    configmap "kube-root-ca.crt" deleted from default namespace
 must Namespace default needs the cluster's certificate
 
 kubectl patch configmap kube-root-ca.crt -p '{"data":{"ca.crt":"mine"}}'
 run 1s
-    configmap/kube-root-ca.crt patched
     The cluster's certificate in namespace default was changed
+    configmap/kube-root-ca.crt patched
 must *certificate in namespace default was changed
 
 kubectl get configmap kube-root-ca.crt -o jsonpath={.data}

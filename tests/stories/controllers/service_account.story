@@ -8,9 +8,9 @@ run 10s
 
 kubectl create namespace lab
 run 1s
-    namespace/lab created
     Namespace lab needs the ServiceAccount default
     Namespace lab needs the cluster's certificate
+    namespace/lab created
 
 kubectl get serviceaccounts,configmaps -n lab
 run 1s

@@ -12,8 +12,8 @@ run 1s
 
 kubectl create -f - {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key", "annotations": {"kubernetes.io/service-account.name": "robot"}}, "type": "kubernetes.io/service-account-token"}
 run 1s
-    secret/key created
     Secret default/key asks for a token of the ServiceAccount default/robot
+    secret/key created
 must *asks for a token of the ServiceAccount default/robot
 
 shell "T=$(kubectl get secret key -o jsonpath={.data.token} | base64 -d); kubectl auth whoami --token=$T; sleep 1; kubectl get secrets --show-labels; kubectl delete serviceaccount robot; kubectl auth whoami --token=$T"

@@ -8,8 +8,8 @@ run 10s
 
 shell "ssh cp-1 kubeadm token create abcdef.0123456789abcdef --ttl 1m"
 run 58s
-    abcdef.0123456789abcdef
     The ConfigMap cluster-info needs one signature for each bootstrap token
+    abcdef.0123456789abcdef
 must not *has expired
 
 run 3s

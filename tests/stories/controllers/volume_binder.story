@@ -9,15 +9,15 @@ run 10s
 kubectl apply -f - {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "large"}, "spec": {"storageClassName": "manual", "capacity": {"storage": "10Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/mnt/large"}}}
 kubectl apply -f - {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "small"}, "spec": {"storageClassName": "manual", "capacity": {"storage": "5Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/mnt/small"}}}
 run 1s
+    Volume large is free
     persistentvolume/large created
     persistentvolume/small created
-    Volume large is free
     Volume small is free
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "notes"}, "spec": {"storageClassName": "manual", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "3Gi"}}}}
 run 1s
-    persistentvolumeclaim/notes created
     Volume small satisfies claim default/notes: they are bound to each other
+    persistentvolumeclaim/notes created
 
 kubectl get pvc notes
 run 1s
@@ -28,8 +28,8 @@ must notes *Bound *small *5Gi *RWO *manual *
 kubectl delete pvc notes
 run 1s
     default/notes can be deleted: no pod uses it
-    persistentvolumeclaim "notes" deleted from default namespace
     Volume small is released: its claim default/notes is gone
+    persistentvolumeclaim "notes" deleted from default namespace
 
 kubectl get pv
 run 1s

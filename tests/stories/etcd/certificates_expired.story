@@ -13,9 +13,9 @@ must not etcd on * no longer leads *
 ssh cp-1 killall etcd
 ssh cp-2 killall etcd
 run 30s
+    The load balancer no longer uses the API server on cp-1: etcd check failed
+    The load balancer no longer uses the API server on cp-2: etcd check failed
     The load balancer no longer uses the API server on cp-3: etcd check failed
-    The load balancer no longer uses the API server on cp-1: informer-sync check failed
-    The load balancer no longer uses the API server on cp-2: informer-sync check failed
 must not etcd on * leads term *
 must The load balancer no longer uses the API server on cp-1: *
 
@@ -29,7 +29,7 @@ ssh cp-2 kubeadm certs renew all | tail -1
     cp-2 got new certificates
 
 run 20s
-    etcd on cp-1 leads term 2 with 2 of 3 votes
+    etcd on cp-2 leads term 2 with 2 of 3 votes
     The load balancer uses the API server on cp-2 again
     The load balancer uses the API server on cp-1 again
 must etcd on * leads term * with 2 of 3 votes

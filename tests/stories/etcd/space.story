@@ -68,8 +68,8 @@ run 1s
     "DBSizeQuota" : 1048576
     "Leader" : 151889780371862804
     "IsLearner" : false
-    "RaftIndex" : 135
-    "RaftAppliedIndex" : 135
+    "RaftIndex" : 132
+    "RaftAppliedIndex" : 132
     "Errors" : [memberID:243697014730480257 alarm:NOSPACE]
     "Endpoint" : "cp-1:2379"
 must "DBSizeQuota" : 1048576
@@ -81,9 +81,9 @@ must compacted revision *
 
 etcdctl endpoint status
 run 1s
-    cp-1:2379, 6a334dca0ee7ecec, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 176, 176, memberID:243697014730480257 alarm:NOSPACE, , false
-    cp-2:2379, 21b9ef35413b514, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, true, false, 1, 176, 176, memberID:243697014730480257 alarm:NOSPACE, , false
-    cp-3:2379, 361c924cbd55a81, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 176, 176, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-1:2379, 6a334dca0ee7ecec, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 183, 183, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-2:2379, 21b9ef35413b514, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, true, false, 1, 183, 183, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-3:2379, 361c924cbd55a81, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 183, 183, memberID:243697014730480257 alarm:NOSPACE, , false
 
 etcdctl defrag
 run 1s
@@ -110,9 +110,9 @@ fault isolate machine=cp-1
 run 1s
 etcdctl defrag --endpoints=cp-1:2379,cp-2:2379
 run 6s
-    etcd on cp-2 defragmented its database: the file had 482 kB and now has 482 kB
-    {"level":"warn","ts":"2026-01-01T00:00:32.005097Z","msg":"retrying of unary invoker failed","target":"cp-1:2379","error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \"transport: Error while dialing: dial tcp cp-1:2379: connect: no route to host\""}
+    etcd on cp-2 defragmented its database: the file had 484 kB and now has 484 kB
+    {"level":"warn","ts":"2026-01-01T00:00:32.005111Z","msg":"retrying of unary invoker failed","target":"cp-1:2379","error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \"transport: Error while dialing: dial tcp cp-1:2379: connect: no route to host\""}
     Failed to defragment etcd member[cp-1:2379]. took 5s. (context deadline exceeded)
-    Finished defragmenting etcd member[cp-2:2379]. took 5.097ms
+    Finished defragmenting etcd member[cp-2:2379]. took 5.111ms
 must Failed to defragment etcd member?cp-1:2379?. took 5s. (context deadline exceeded)
 must Finished defragmenting etcd member?cp-2:2379?. took *

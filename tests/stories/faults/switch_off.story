@@ -4,7 +4,7 @@
 
 cluster control_planes=3 workers=2 zones=1 seed=31 app=none
 run 10s
-    cp-2/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/controller-manager now leads: it holds the lease kube-controller-manager
     cp-1/scheduler now leads: it holds the lease kube-scheduler
 
 fault switch_off process=scheduler
@@ -43,6 +43,7 @@ run 30s
     cp-2/scheduler now leads: it holds the lease kube-scheduler
     The scheduler chose worker-2 for default/front-7ddf9d546f-t4k94: it has the highest score of 2 nodes that fit
     The scheduler chose worker-1 for default/front-7ddf9d546f-z7hpp: it has the highest score of 2 nodes that fit
+    cp-3/controller-manager now leads: it holds the lease kube-controller-manager
 must scheduler started on cp-1
 must * now leads: it holds the lease kube-scheduler within 20s
 must The scheduler chose * for default/front-* within 20s

@@ -13,8 +13,6 @@ run 120s
     worker-2/kube-proxy lost its connection to cp-2/api-server: it did not answer a ping for 15 s
     worker-5/kubelet lost its connection to cp-2/api-server: it did not answer a ping for 15 s
     worker-2/kubelet lost its connection to cp-2/api-server: it did not answer a ping for 15 s
-    cp-3/controller-manager lost its connection to cp-2/api-server: it did not answer a ping for 15 s
-    cp-1/controller-manager lost its connection to cp-2/api-server: it did not answer a ping for 15 s
 must worker-*/kubelet *connection* within 46s
 must cp-2 has been silent for 50 s*
 must 1 times *has been silent for 50 s*

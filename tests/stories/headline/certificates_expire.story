@@ -4,13 +4,17 @@
 
 cluster control_planes=3 workers=2 zones=1 seed=76 app=none certificates=20
 run 40s
-    cp-2/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/controller-manager now leads: it holds the lease kube-controller-manager
     cp-1/scheduler now leads: it holds the lease kube-scheduler
     The certificates on cp-1 expired
     The certificates on cp-2 expired
     The certificates on cp-3 expired
-    cp-2/controller-manager no longer leads kube-controller-manager: it could not renew the lease for 10 s
+    cp-1/controller-manager no longer leads kube-controller-manager: it could not renew the lease for 10 s
+    controller-manager on cp-1 exited with code 1
     cp-1/scheduler no longer leads kube-scheduler: it could not renew the lease for 10 s
+    scheduler on cp-1 exited with code 1
+    controller-manager started on cp-1
+    scheduler started on cp-1
 must cp-*/scheduler no longer leads kube-scheduler: it could not renew the lease for 10 s within 31s
 must cp-*/controller-manager no longer leads kube-controller-manager: it could not renew the lease for 10 s within 31s
 
@@ -32,7 +36,7 @@ run 1s
 must admin.conf * Jan 01, 2026 00:00 UTC   <invalid>       ca                      no*
 
 ssh cp-1 grep -c x509 /var/log/containers/kube-apiserver*.log
-    1
+    12
 
 run 1s
 must not 0
@@ -72,7 +76,7 @@ run 30s
     ssh printed nothing
     scheduler started on cp-1
     controller-manager started on cp-1
-    cp-1/controller-manager now leads: it holds the lease kube-controller-manager
     cp-1/scheduler now leads: it holds the lease kube-scheduler
+    cp-1/controller-manager now leads: it holds the lease kube-controller-manager
 must cp-1/scheduler now leads: it holds the lease kube-scheduler
 must cp-1/controller-manager now leads: it holds the lease kube-controller-manager

@@ -1,11 +1,11 @@
-# rule: When the leading controller-manager crashes, nobody controls until its lease of 15 s has run out; then a standby takes over and does what waited.
+# rule: When the leading controller-manager is stopped, nobody controls until its lease of 15 s has run out; then a standby takes over and does what waited.
 # source: kubernetes/staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go (15 s lease, 2 s retry with jitter 1.2)
 # shows: ProcessStopped LeadershipAcquired PlanMade
 
 cluster control_planes=3 workers=1 zones=1 seed=36 app=none
 run 30s
-    cp-2/scheduler now leads: it holds the lease kube-scheduler
     cp-1/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/scheduler now leads: it holds the lease kube-scheduler
     The node controller takes not-ready:NoSchedule off worker-1
 
 fault kill_process machine={controller-manager-leader} process=controller-manager

@@ -1,4 +1,4 @@
-# rule: A leading scheduler that crashes and is started again has a new identity. It leads when it has seen the lease of the old one unchanged for 15 s.
+# rule: A leading scheduler that is killed and started again has a new identity. It leads when it has seen the lease of the old one unchanged for 15 s.
 # source: kubernetes/cmd/kube-scheduler/app/options/options.go (makeLeaderElectionConfig: hostname, "_", a new UUID); client-go/tools/leaderelection (LeaseDuration 15s)
 # shows: ProcessStopped ProcessStarted LeadershipAcquired PodScheduledTo
 

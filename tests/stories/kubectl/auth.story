@@ -19,7 +19,7 @@ kubectl auth whoami
 run 1s
     ATTRIBUTE   VALUE
     Username    kubernetes-admin
-    Groups      [system:masters system:authenticated]
+    Groups      [kubeadm:cluster-admins system:authenticated]
 must *kubernetes-admin
 
 kubectl get pods --token=expired

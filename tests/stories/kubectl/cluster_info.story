@@ -6,9 +6,9 @@ cluster control_planes=1 workers=1 zones=1 seed=67 app=none
 run 10s
 kubectl cluster-info
 run 1s
-    Kubernetes control plane is running at https://load-balancer:6443
+    Kubernetes control plane is running at https://192.168.1.1:6443
     To further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.
-must *control plane is running at https://load-balancer:6443*
+must *control plane is running at https://192.168.1.1:6443*
 
 kubectl api-resources --api-group=metrics.k8s.io
 run 1s
@@ -20,5 +20,5 @@ must *nodes * NodeMetrics
 fault switch_off process=api-server
 kubectl version
 run 40s
-    Unable to connect to the server: EOF
-must Unable to connect to the server: EOF
+    The connection to the server 192.168.1.1:6443 was refused - did you specify the right host or port?
+must The connection to the server * was refused*

@@ -10,7 +10,7 @@ run 10s
     The API server stored namespace kube-public: created, rev 5
     The API server stored namespace kube-system: created, rev 6
     The API server stored node worker-1: Ready is True, rev 7
-    The API server stored node worker-1: no longer tainted node.kubernetes.io/not-ready:NoSchedule, rev 11
+    The API server stored node worker-1: no longer tainted node.kubernetes.io/not-ready:NoSchedule, rev 10
 
 kubectl apply -f - {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "lamps.example.com"}, "spec": {"group": "example.com", "scope": "Namespaced", "names": {"plural": "lamps", "kind": "Lamp"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
 run 1s
@@ -22,11 +22,12 @@ run 1s
 
 kubectl delete crd lamps.example.com --wait=false
 run 2ms
+    The API server stored customresourcedefinition lamps.example.com: marked for deletion, rev 57
+
 fault kill_process machine=cp-1 process=api-server
 run 1s
 heal kill_process machine=cp-1 process=api-server
 run 70s
-    The API server stored customresourcedefinition lamps.example.com: marked for deletion, rev 57
     The API server removed lamp default/desk: gone for good, rev 58
     The API server removed customresourcedefinition lamps.example.com: gone for good, rev 59
 must The API server removed lamp* default/desk: gone for good*

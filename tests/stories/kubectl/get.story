@@ -43,6 +43,7 @@ run 1s
     [+]ping ok
     [+]log ok
     [+]etcd ok
+    [+]etcd-readiness ok
     [+]informer-sync ok
     [+]shutdown ok
     readyz check passed

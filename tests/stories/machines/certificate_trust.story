@@ -77,13 +77,13 @@ shell "ssh cp-1 openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -text"
                 X509v3 Authority Key Identifier:
                     0A:1F:FF:AB:09:C7:0F:64:6B:07:7D:77:C4:9E:92:23:E2:71:B9:9A
                 X509v3 Subject Alternative Name:
-                    DNS:cp-1, DNS:kubernetes, DNS:kubernetes.default, DNS:kubernetes.default.svc, DNS:kubernetes.default.svc.cluster.local, DNS:load-balancer, IP Address:10.96.0.1, IP Address:192.168.1.1
+                    DNS:cp-1, DNS:kubernetes, DNS:kubernetes.default, DNS:kubernetes.default.svc, DNS:kubernetes.default.svc.cluster.local, IP Address:10.96.0.1, IP Address:192.168.1.1
         Signature Algorithm: ED25519
         Signature Value:
-            10:f7:c8:c4:26:17:e5:ab:bf:27:7c:ba:26:12:a8:54:62:b5:
-            ca:ce:26:c7:a5:70:89:a3:15:06:cb:fb:14:b5:66:c3:fd:4d:
-            04:ae:28:2c:39:26:ac:a5:7b:01:a3:0c:a1:bd:0f:52:b3:4e:
-            16:ce:28:b2:9a:f0:9e:f8:5e:01
+            4c:5a:29:00:bb:2c:a4:ca:8a:97:c3:41:72:6a:a1:75:fd:87:
+            f8:38:21:b4:33:a9:35:ac:86:b5:df:28:e3:29:f1:43:68:36:
+            75:0d:54:c5:52:86:bd:ab:86:b5:64:a0:e6:a4:cb:b3:dd:d8:
+            40:d1:45:52:39:60:04:dc:07:01
 
 run 1s
 must *DNS:cp-1, DNS:kubernetes, *

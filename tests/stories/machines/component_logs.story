@@ -14,12 +14,12 @@ shell "ssh cp-1 sed -i s/^kind:/kind/ /etc/kubernetes/manifests/kube-apiserver.y
 
 run 90s
 shell "ssh worker-1 journalctl -u kubelet | grep ensure | tail -n 1 | cut -d] -f3"
-     "Failed to ensure lease exists, will retry" err="Get \"https://load-balancer:6443/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/worker-1\": EOF"
+     "Failed to ensure lease exists, will retry" err="Get \"https://192.168.1.1:6443/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/worker-1\": dial tcp 192.168.1.1:6443: connect: connection refused"
 
 run 1s
 must *Failed to ensure lease exists, will retry*
 
-shell "ssh cp-1 'crictl logs $(crictl ps -q --name kube-scheduler)' | grep renew | cut -d] -f2"
+shell "ssh cp-1 'crictl logs $(crictl ps -q --state exited --name kube-scheduler)' | grep renew | cut -d] -f2"
      failed to renew lease kube-system/kube-scheduler: context deadline exceeded
 
 run 1s

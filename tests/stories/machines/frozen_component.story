@@ -16,6 +16,6 @@ run 80s
 must not scheduler on cp-1 stopped
 
 run 140s
-    scheduler on cp-1 stopped
+    scheduler on cp-1 was killed
     scheduler started on cp-1
 must scheduler started on cp-1

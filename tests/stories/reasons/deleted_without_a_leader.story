@@ -4,7 +4,7 @@
 
 cluster control_planes=3 workers=2 zones=1 seed=7 app=none
 run 10s
-    cp-2/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-1/controller-manager now leads: it holds the lease kube-controller-manager
     cp-1/scheduler now leads: it holds the lease kube-scheduler
 
 kubectl create deployment web --image=nginx
@@ -12,17 +12,17 @@ run 20s
 fault freeze machine={controller-manager-leader} process=controller-manager
 kubectl delete pods -l app=web
 run 40s
-    cp-3/controller-manager now leads: it holds the lease kube-controller-manager
+    cp-2/controller-manager now leads: it holds the lease kube-controller-manager
 
 why pod/{pod:web}
-    48.4 s The kubelet of worker-1 reported default/web-6dc5cd68db-ffhvh: Running, ready
-    beside: 47.9 s The scheduler bound default/web-6dc5cd68db-ffhvh to worker-1
-    beside: 48.2 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-ffhvh, with the address 10.244.1.3
-    48.4 s The runtime of worker-1 started container nginx of pod default/web-6dc5cd68db-ffhvh
-    beside: 48.2 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-ffhvh, with the address 10.244.1.3
-    47.9 s The scheduler bound default/web-6dc5cd68db-ffhvh to worker-1
-    47.9 s The ReplicaSet controller created default/web-6dc5cd68db-ffhvh, because it had 0 of 1
-    beside: 47.9 s cp-3/controller-manager now leads: it holds the lease kube-controller-manager
+    46.0 s The kubelet of worker-1 reported default/web-6dc5cd68db-ffhvh: Running, ready
+    beside: 45.4 s The scheduler bound default/web-6dc5cd68db-ffhvh to worker-1
+    beside: 45.7 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-ffhvh, with the address 10.244.1.3
+    46.0 s The runtime of worker-1 started container nginx of pod default/web-6dc5cd68db-ffhvh
+    beside: 45.7 s The runtime of worker-1 made the sandbox of pod default/web-6dc5cd68db-ffhvh, with the address 10.244.1.3
+    45.4 s The scheduler bound default/web-6dc5cd68db-ffhvh to worker-1
+    45.4 s The ReplicaSet controller created default/web-6dc5cd68db-ffhvh, because it had 0 of 1
+    beside: 45.4 s cp-2/controller-manager now leads: it holds the lease kube-controller-manager
     beside: 12.0 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 1 of 1 ready
     30.1 s The kubelet of worker-1 removed pod default/web-6dc5cd68db-67crg for good
     beside: 30.0 s The kubelet of worker-1 stops pod default/web-6dc5cd68db-67crg: its deletion was asked for

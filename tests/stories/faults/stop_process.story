@@ -1,4 +1,4 @@
-# rule: A kubelet that crashed takes no container with it; when it starts again it finds them running and starts none.
+# rule: A kubelet that is stopped takes no container with it; when it starts again it finds them running and starts none.
 # source: kubernetes/pkg/kubelet/kubelet.go (syncLoop), kuberuntime (containers belong to the runtime)
 # shows: ProcessStopped ProcessStarted NodeSilent ContainerStopped RuntimeAnswered
 

@@ -383,6 +383,7 @@ def test_reopening_catches_up_to_the_last_change_seen():
 def test_every_fault_in_the_menu_has_a_label_and_preview():
     assert [fault["name"] for fault in fault_menu()] == [
         "power_off",
+        "crash_process",
         "kill_process",
         "isolate",
         "slow_link",

@@ -22,7 +22,7 @@ export interface ComponentRow {
   word: string;
   change: number;
   left_out?: boolean;
-  why?: '' | 'stopped' | 'starting' | 'failed' | 'gone' | 'invalid' | 'image';
+  why?: '' | 'stopped' | 'starting' | 'failed' | 'gone' | 'invalid' | 'image' | 'exited' | 'unhealthy';
   error?: string;
 }
 

@@ -14,7 +14,7 @@ class CrashProcess(ProcessFault):
 
     name: ClassVar[str] = "crash_process"
     label: ClassVar[str] = "Crash a process"
-    preview: ClassVar[str] = "It is killed, and systemd or the kubelet restarts it."
+    preview: ClassVar[str] = "It is killed, and then restarted."
 
     def check(self, world: World) -> None:
         if self.process not in self.target(world).binaries:

@@ -17,7 +17,7 @@ class StopProcess(ProcessFault):
 
     name: ClassVar[str] = "kill_process"  # stored tapes, exercises and lessons have this name
     label: ClassVar[str] = "Stop a process"
-    preview: ClassVar[str] = "It is killed, and stays down until you start it."
+    preview: ClassVar[str] = "It is killed, and stays down."
 
     def start(self, world: World) -> None:
         self.target(world).stop(self.process)

@@ -491,7 +491,9 @@ class TurningPoints:
             return None
         self.broken[key] = why or "crashed"
         words = {"gone": "stops: its manifest is gone", "stopped": "is stopped"}.get(why or "")
-        return self._of_process("process_stopped", fact.machine, fact.process, words) if words else None
+        if words is None or fact.is_held:  # the command of a fault has said so
+            return None
+        return self._of_process("process_stopped", fact.machine, fact.process, words)
 
     def _probe_failed(self, fact: ProbeFailed) -> Found | None:
         machine, _, process = component_of(fact.pod).partition("/")

@@ -28,10 +28,10 @@ def update_writable(projection: Projection, change: Change) -> None:
     serving = 0
     for key in servers:
         word = "serving"
-        if components[key].get("left_out"):
-            word = "left out"
-        elif f"{key.partition('/')[0]}/etcd" not in voters:
+        if f"{key.partition('/')[0]}/etcd" not in voters:
             word = "no etcd"
+        elif components[key].get("left_out"):
+            word = "left out"
         elif leader is None or is_full:
             word = "no writes"
         serving += word == "serving"

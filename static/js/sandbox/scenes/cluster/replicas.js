@@ -16,6 +16,7 @@ import { isLatest, kubectl } from './steps.js';
 /** @import { Steps } from './steps.js' */
 
 const PROGRAMS = ['controller-manager', 'scheduler', 'etcd', 'api-server']; // from the top
+const WAITING = ['candidate', 'left out', 'no etcd'];
 const NARROW = 150; // px of a machine's width
 
 /**
@@ -138,18 +139,27 @@ function drawReplica(canvas, address, box, steps) {
   const row = rowOf(projection, 'components', address);
   const holder = canvas.input.tables?.leases?.[program]?.holder;
   const isDeposed = row?.leads && holder && holder !== name;
-  const word = row?.left_out ? t('left out') : isDeposed ? t('believes it leads') : (row?.word ?? '');
+  const word = isDeposed ? t('believes it leads') : wordFor(projection, row);
   const step = steps[program]?.address === address ? steps[program] : null;
   component(canvas, address, box, {
     detail: step && !isDeposed ? [step.result, word] : word,
-    detailColor: row?.left_out || isDeposed || word === 'candidate' ? 'wait' : 'soft',
-    dimmed: word === 'stands by' && !step,
+    detailColor: isDeposed || word !== row?.word || WAITING.includes(word) ? 'wait' : 'soft',
+    dimmed: row?.word === 'stands by' && !step,
     active: Boolean(step) && isLatest(steps, program),
   });
   if (!row?.leads) return;
   canvas.describe(t('The {name} on {machine} leads.', { name: COMPONENTS[program].name, machine: name }));
   if (program === 'controller-manager') canvas.birthplace = [box.x, box.y];
 }
+
+/** A standby uses the API server on its own machine, so it cannot take over without that one. */
+function wordFor(projection, row) {
+  if (row?.word !== 'stands by') return row?.word ?? '';
+  const server = rowOf(projection, 'components', `${row.machine}/api-server`);
+  return isWorking(server) && server.word !== 'no etcd' ? row.word : t('cut off');
+}
+
+const isWorking = (row) => Boolean(row?.running) && !row.frozen;
 
 /** Raft between the members of etcd. */
 function connectMembers(canvas, names, tiles) {
@@ -158,9 +168,12 @@ function connectMembers(canvas, names, tiles) {
       const path = [port(tiles[`${name}/etcd`], 'right').point, port(tiles[`${other}/etcd`], 'left').point];
       canvas.route(`${name}/etcd`, `${other}/etcd`, path);
       if (other !== names[index + 1]) continue;
-      const isCut = [name, other]
-        .map((each) => rowOf(canvas.input.projection, 'machines', each))
-        .some((row) => !row.power || !row.cable);
+      const { projection } = canvas.input;
+      const isCut = [name, other].some(
+        (end) =>
+          !rowOf(projection, 'machines', end).cable ||
+          !isWorking(rowOf(projection, 'components', `${end}/etcd`)),
+      );
       const act = `depth:messages:components/${name}/etcd`;
       arrow(canvas, `raft/${name}`, path, { tone: isCut ? 'fail' : 'etcd', dashed: isCut, end: 'none', act });
     }

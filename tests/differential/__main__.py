@@ -111,7 +111,12 @@ def main() -> int:
         recording = recordings[scenario.name]
         if options.mode == "record" and not has_waited_in_vain(outcome):
             recording.add(outcome)
-        elif differences := recording.differences(outcome):
+            return
+        known = scenario.known_differences if options.mode in ("simulated", "runcluster") else []
+        differences = recording.differences(outcome, known)
+        if options.mode == "simulated":  # the real kubectl lacks the differences of the page's
+            differences += recording.find_resolved(outcome, known)
+        if differences:
             failed.add(scenario.name)
             print(f"FAIL {scenario.name}", *differences, sep="\n  ", flush=True)
 

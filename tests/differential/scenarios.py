@@ -3,6 +3,7 @@
 import json
 import re
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -18,6 +19,19 @@ Outcome = dict[str, list[str]]  # the number and text of a step → its lines
 
 
 @dataclass(frozen=True)
+class KnownDifference:
+    """Lines of a step in which the simulation is known to differ. The recording keeps the real ones."""
+
+    number: int  # of the step, from 1
+    reason: str
+    lines: str  # a regular expression
+
+    def covers(self, step: str, line: str) -> bool:
+        """Whether this explains a line of `step`, which is a key of an `Outcome`."""
+        return step.split()[0] == str(self.number) and bool(re.search(self.lines, line))
+
+
+@dataclass(frozen=True)
 class Scenario:
     """Steps that run in a namespace with the scenario's name."""
 
@@ -28,6 +42,15 @@ class Scenario:
     first: bool = False  # whether it needs a cluster that nobody has used
     alone: str = ""  # scenarios with the same word take turns on a control plane of their own
     lasts: int = 0  # seconds; long scenarios start first
+
+    @property
+    def known_differences(self) -> list[KnownDifference]:
+        """The steps with `differs: REASON`. Without `lines: REGEX`, all but the exit code may differ."""
+        return [
+            KnownDifference(number, step["differs"], step.get("lines", "^(?!exit code )"))
+            for number, step in enumerate(self.steps, start=1)
+            if "differs" in step
+        ]
 
 
 def load_scenarios() -> list[Scenario]:
@@ -68,21 +91,42 @@ class Recording:
         text = json.dumps({"plays": self.plays, "checks": self.checks}, indent=0, ensure_ascii=False)
         self.path.write_text(f"{text}\n", encoding="utf-8")
 
-    def differences(self, outcome: Outcome) -> list[str]:
-        """Return the steps that differ, each with its lines: `-` only real, `+` only in `outcome`."""
+    def differences(self, outcome: Outcome, known: Sequence[KnownDifference] = ()) -> list[str]:
+        """Return the steps that differ, each with its lines: `-` only real, `+` only in `outcome`.
+
+        Lines that one of `known` covers are left out.
+        """
         report = []
         for step in {**self.checks, **outcome}:
-            real = self.checks.get(step, {})
-            always, sometimes = _current(real.get("always", [])), _current(real.get("sometimes", []))
-            got = _current(outcome.get(step, []))
-            lines = [f"- {line}" for line in always - got] + [
-                f"+ {line}" for line in got - always - sometimes
+            lines = [
+                f"    {sign} {line}"
+                for sign, line in self._compare(step, outcome)
+                if not any(difference.covers(step, line) for difference in known)
             ]
-            if not always and not got and step.split()[1] in ("trace", "gaps"):
-                lines += [f"- (one of several) {line}" for line in sometimes]
             if lines:
-                report += [f"step {step}", *(f"    {line}" for line in lines)]
+                report += [f"step {step}", *lines]
         return report
+
+    def find_resolved(self, outcome: Outcome, known: Sequence[KnownDifference]) -> list[str]:
+        """Return a message for each of `known` that no longer covers a line that differs."""
+        lines = [
+            (step, line) for step in {**self.checks, **outcome} for _, line in self._compare(step, outcome)
+        ]
+        return [
+            f"step {difference.number} no longer differs: remove its `differs`"
+            for difference in known
+            if not any(difference.covers(step, line) for step, line in lines)
+        ]
+
+    def _compare(self, step: str, outcome: Outcome) -> list[tuple[str, str]]:
+        """Return the sign and the text of each line that differs in one step."""
+        real = self.checks.get(step, {})
+        always, sometimes = _current(real.get("always", [])), _current(real.get("sometimes", []))
+        got = _current(outcome.get(step, []))
+        lines = [("-", line) for line in always - got] + [("+", line) for line in got - always - sometimes]
+        if not always and not got and step.split()[1] in ("trace", "gaps"):
+            lines += [("- (one of several)", line) for line in sometimes]
+        return lines
 
 
 def _current(lines: list[str]) -> Counter[str]:

@@ -1,4 +1,4 @@
-"""The simulated cluster ends every scenario as a real control plane did."""
+"""The simulated cluster ends every scenario as a real control plane did, except for the known differences."""
 
 import pytest
 
@@ -9,9 +9,12 @@ from tests.differential.targets import InProcess
 
 @pytest.mark.parametrize("scenario", load_scenarios(), ids=lambda scenario: scenario.name)
 def test_outcome_is_that_of_a_real_control_plane(scenario: Scenario):
-    recording = Recording(scenario.name)
+    recording, known = Recording(scenario.name), scenario.known_differences
 
-    differences = recording.differences(Player(scenario, InProcess()).play())
+    outcome = Player(scenario, InProcess()).play()
 
     assert recording.plays, "record it: see docs/how-to/record-scenarios.md"
+    differences = recording.differences(outcome, known) + recording.find_resolved(outcome, known)
     assert not differences, "\n".join(["`-`: only real, `+`: only simulated", *differences])
+    if known:
+        pytest.xfail("; ".join(f"step {difference.number}: {difference.reason}" for difference in known))

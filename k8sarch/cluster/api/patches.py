@@ -14,7 +14,8 @@ import orjson
 
 from ..kernel.cost import charge, charge_bytes
 from .document import Document, merged, thawed
-from .errors import BadRequest, Invalid, RequestEntityTooLarge, UnsupportedMediaType
+from .errors import BadRequest, Invalid, PatchError, RequestEntityTooLarge, UnsupportedMediaType
+from .go_text import go_text
 from .schema import ANY, Shape, shapes
 from .sizes import charge_document
 
@@ -206,7 +207,7 @@ def merged_list(current: list[Any], changes: list[Any], shape: Shape, order: lis
             return [item for item in changes if DIRECTIVE not in item]
         name = change.get(merge_key)
         if name is None:
-            raise BadRequest(f"map: {change} does not contain declared merge key: {merge_key}")
+            raise PatchError(f"map: {go_text(change)} does not contain declared merge key: {merge_key}")
         found = places.setdefault(hashable(name), [])
         if directive == "delete":
             for place in found:

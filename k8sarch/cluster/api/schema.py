@@ -328,9 +328,10 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, decoding
         for key, each in value.items():
             if fits(item, each):
                 continue
-            if each is None or conform(item, each, None, f"{path}.{key}", struct, decoding) is not each:
+            here = entry_path(item, path, key)
+            if each is None or conform(item, each, None, here, struct, decoding) is not each:
                 return {
-                    name: conform(item, inner, None, f"{path}.{name}", struct, decoding)
+                    name: conform(item, inner, None, entry_path(item, path, name), struct, decoding)
                     for name, inner in value.items()
                     if inner is not None
                 }
@@ -362,6 +363,11 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, decoding
             assert isinstance(value, str | int | float), "SCALARS allows nothing else"
             return canonical_quantity(value)
     return value
+
+
+def entry_path(item: Shape, path: str, key: str) -> str:
+    """Return the path of an entry of a map. Go's error about a string of the wrong type omits the key."""
+    return path if item.kind == "string" else f"{path}.{key}"
 
 
 def canonical_quantity(quantity: str | int | float) -> str | int | float:

@@ -48,6 +48,11 @@ NAME_RULES = {
     ),
     "path": (PATH_SEGMENT, 253, "may not be '.' or '..', and may not contain '/' or '%'"),
 }
+QUALIFIED_RULE = (
+    "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric "
+    "character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is "
+    "'([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
+)
 
 
 def name_problem(name: str, rule: str, path: str) -> Problem | None:
@@ -69,9 +74,7 @@ def qualified_name_problems(key: str, path: str) -> Iterator[Problem]:
         yield invalid(
             path,
             key,
-            "a qualified name must consist of alphanumeric characters, '-', '_' or '.', and must start and "
-            "end "
-            "with an alphanumeric character with an optional DNS subdomain prefix and '/' "
+            f"a qualified name {QUALIFIED_RULE} with an optional DNS subdomain prefix and '/' "
             "(e.g. 'example.com/MyName')",
         )
         return
@@ -84,15 +87,7 @@ def qualified_name_problems(key: str, path: str) -> Iterator[Problem]:
     elif len(name) > 63:
         yield invalid(path, key, "name part must be no more than 63 bytes")
     elif not QUALIFIED.match(name):
-        yield invalid(
-            path,
-            key,
-            "name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end "
-            "with an "
-            "alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for "
-            "validation is "
-            "'([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')",
-        )
+        yield invalid(path, key, f"name part {QUALIFIED_RULE}")
 
 
 def label_problems(labels: Mapping[str, str], path: str) -> Iterator[Problem]:
@@ -254,13 +249,12 @@ def workload_problems(spec: Document, kind: str = "ReplicaSet") -> Iterator[Prob
     selector = spec.get("selector")
     if selector is None:
         yield required("spec.selector")
-        return
-    if not selector.get("matchLabels") and not selector.get("matchExpressions"):
+    elif not selector.get("matchLabels") and not selector.get("matchExpressions"):
         noun = "deployment" if kind == "ReplicaSet" else kind.lower()
         yield invalid("spec.selector", selector, f"empty selector is invalid for {noun}")
         return
     labels = (template.get("metadata") or {}).get("labels") or {}
-    if not matches_template(selector, labels):
+    if selector is None or not matches_template(selector, labels):
         yield invalid(
             "spec.template.metadata.labels", labels or None, "`selector` does not match template `labels`"
         )

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 
 import orjson
 
+from ..api.go_text import go_text
 from ..api.jsonpath import TEMPLATE_MAX
 from ..kernel.cost import charge, charge_bytes
 
@@ -169,7 +170,7 @@ def run(nodes: list[Node], variables: dict[str, Any]) -> str:
         value = evaluated(node.value, variables)
         variables |= dict.fromkeys(node.names, value)
         if node.kind == "print":
-            parts.append("" if node.names else "<no value>" if value is None else text_of(value))
+            parts.append("" if node.names else "<no value>" if value is None else go_text(value))
         elif not value:
             parts.append(run(node.otherwise, variables))
         else:
@@ -184,7 +185,7 @@ def run(nodes: list[Node], variables: dict[str, Any]) -> str:
 
 def entries_of(value: Any) -> list[tuple[Any, Any]]:
     if not isinstance(value, dict | list):
-        raise Invalid(f"range can't iterate over {text_of(value)}")
+        raise Invalid(f"range can't iterate over {go_text(value)}")
     charge(len(value))
     return sorted(value.items()) if isinstance(value, dict) else list(enumerate(value))
 
@@ -228,16 +229,6 @@ def called(name: str, arguments: list[Any]) -> Any:
         raise Invalid(f"error calling {name}: wrong number or type of arguments") from None
 
 
-def text_of(value: Any) -> str:
-    """Return a value as Go prints it."""
-    charge(2 + (len(value) // 100 if isinstance(value, str) else 0))
-    if isinstance(value, dict):
-        return f"map[{' '.join(f'{key}:{text_of(each)}' for key, each in sorted(value.items()))}]"
-    if isinstance(value, list):
-        return f"[{' '.join(map(text_of, value))}]"
-    return "<nil>" if value is None else str(value).lower() if isinstance(value, bool) else str(value)
-
-
 def index(value: Any, *keys: Any) -> Any:
     for key in keys:
         value = value.get(key) if isinstance(value, dict) else value[key]
@@ -270,7 +261,7 @@ def printf(form: str, *values: Any) -> str:
     def filled(found: re.Match[str]) -> str:
         if found[3] == "%":
             return "%"
-        text = text_of(waiting.pop()) if waiting else f"%!{found[3]}(MISSING)"
+        text = go_text(waiting.pop()) if waiting else f"%!{found[3]}(MISSING)"
         text, width = orjson.dumps(text).decode() if found[3] == "q" else text, int(found[2] or 0)
         charge(2 + width // 100)
         return text.ljust(width) if found[1] else text.rjust(width)
@@ -290,7 +281,7 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "slice": lambda value, start=None, end=None: value[start:end],
     "exists": exists,
     "base64decode": lambda text: b64decode(text, validate=True).decode(errors="replace"),
-    "print": lambda *values: "".join(map(text_of, values)),
-    "println": lambda *values: " ".join(map(text_of, values)) + "\n",
+    "print": lambda *values: "".join(map(go_text, values)),
+    "println": lambda *values: " ".join(map(go_text, values)) + "\n",
     "printf": printf,
 }

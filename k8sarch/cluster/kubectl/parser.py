@@ -535,6 +535,11 @@ def targets(words: list[str]) -> list[Target]:
     return [(kind, name) for kind in kinds for name in words[1:]]
 
 
+def go_type_of(kind: type[Resource]) -> str:
+    """Return the name by which some errors of kubectl call a kind, such as "*v1.Deployment"."""
+    return f"*{kind.api_version.rpartition('/')[2]}.{kind.kind}"
+
+
 def target_of(word: str) -> Target:
     """Return the object for TYPE/NAME."""
     kind, slash, name = word.partition("/")

@@ -8,10 +8,10 @@ from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get
 from ..api.pod_state import is_ready
 from ..api.resource import Resource
-from ..api.resources import Pod
+from ..api.resources import Pod, Service
 from ..api.selectors import format_selector, from_label_selector, from_map
 from ..client.client import OnReply, Reply
-from .parser import Target, target_of
+from .parser import Target, go_type_of, target_of
 from .verb import REQUEST_TIMEOUT, Reference, Verb
 
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
@@ -40,10 +40,11 @@ class PodVerb(Verb):
             if labels:
                 self.list_pods(labels)
             else:
-                self.print_error(
-                    f"error: cannot {self.arguments.verb} {kind.api_version}, Kind={kind.kind}: "
-                    "selector for pods not found"
-                )
+                action = "get the logs from" if self.arguments.verb == "logs" else "attach to"
+                reason = f"selector for {go_type_of(kind)} not implemented"
+                if kind is Service:
+                    reason = f"invalid service '{self.target[1]}': Service is defined without a selector"
+                self.print_error(f"error: cannot {action} {go_type_of(kind)}: {reason}")
         self.request_done()
 
     def list_pods(self, labels: str) -> None:

@@ -112,7 +112,6 @@ def test_a_json_patch_happens_whole_or_not_at_all():
         ("x", "strategic"),
         ({}, "json"),
         ({"op": "add"}, "json"),
-        (template(containers=[{"image": "x"}]), "strategic"),
         (template(containers=["x"]), "strategic"),
         ({"$patch": "bogus"}, "strategic"),
         ({"$retainKeys": 5}, "strategic"),

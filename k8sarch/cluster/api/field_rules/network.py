@@ -117,7 +117,7 @@ def port_range(port: Document, path: str) -> Iterator[Problem]:
     elif isinstance(first, str):
         yield invalid(path, last, "may not be specified when `port` is non-numeric")
     elif last < first:
-        yield invalid(path, last, "must be greater than or equal to `port`")
+        yield invalid(path, first, "must be greater than or equal to `port`")  # upstream shows `port`
 
 
 ENDPOINT: Rules = {"hostname": (label,), "nodeName": (subdomain,)}

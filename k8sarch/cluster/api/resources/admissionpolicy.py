@@ -55,7 +55,11 @@ def param_cell(binding: Resource, now: Instant) -> str:
 
 def matching(target: Document) -> Document:
     """What a policy or a webhook covers, with the default values."""
-    return {"matchPolicy": "Equivalent", "namespaceSelector": {}, "objectSelector": {}, **target}
+    filled = {"matchPolicy": "Equivalent", "namespaceSelector": {}, "objectSelector": {}, **target}
+    for field in ("rules", "resourceRules", "excludeResourceRules"):
+        if target.get(field):
+            filled[field] = [{"scope": "*", **rule} for rule in target[field]]
+    return filled
 
 
 class ValidatingAdmissionPolicy(Resource):
@@ -262,8 +266,6 @@ class MutatingWebhookConfiguration(ValidatingWebhookConfiguration):
 def with_defaults(webhook: Document, others: Document) -> Document:
     """A webhook with all default values."""
     filled = matching({"failurePolicy": "Fail", "timeoutSeconds": 10, **others, **webhook})
-    if filled.get("rules"):
-        filled["rules"] = [{"scope": "*", **rule} for rule in filled["rules"]]
     service = get(filled, "clientConfig.service")
     if service:
         filled["clientConfig"] = {**filled["clientConfig"], "service": {"port": 443, **service}}

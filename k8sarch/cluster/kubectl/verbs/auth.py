@@ -53,7 +53,6 @@ class Auth(Verb):
             self.warn(f"verb '{verb}' is not a known verb\n")
         word, _, name = text.partition("/")
         resource: Document = {"verb": verb, "resource": word, "name": name}
-        is_namespaced = True
         if word != "*":
             try:
                 kind = kind_named(word)
@@ -62,11 +61,10 @@ class Auth(Verb):
             else:
                 plural = kind.plural.partition(".")[0]
                 resource |= {"resource": plural, "group": kind.group()}
-                is_namespaced = kind.namespaced
-                if not is_namespaced and not self.arguments.has("all-namespaces"):
+                if not kind.namespaced and not self.arguments.has("all-namespaces"):
                     group = f" in group '{kind.group()}'" if kind.group() else ""
                     self.warn(f"resource '{plural}' is not namespace scoped{group}\n")
-        if is_namespaced and not self.arguments.has("all-namespaces"):
+        if not self.arguments.has("all-namespaces"):  # also for nodes, so a RoleBinding can make it "yes"
             resource["namespace"] = self.namespace
         if "subresource" in self.arguments.flags:
             resource["subresource"] = self.arguments.flags["subresource"]

@@ -9,7 +9,7 @@ from ...client.client import Reply
 from ...kernel.clock import seconds
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..generators import FLAGS, GENERATORS
-from ..parser import UsageError, kind_of, target_of
+from ..parser import UsageError, go_type_of, kind_of, target_of
 from ..refusals import when
 from ..verb import FILE_FLAGS, Reference
 
@@ -56,7 +56,7 @@ class Create(CreatingVerb):
                 raise UsageError("error: either --image or --from must be specified")
             self.source = target_of(arguments.flags["from"])
             if self.source[0].kind != "CronJob":
-                raise UsageError("error: from must be an existing cronjob")
+                raise UsageError(f"error: unknown object type {go_type_of(self.source[0])}")
         elif self.what == "token":
             self.document = self.token_request()
         else:

@@ -47,10 +47,10 @@ class Run(CreatingVerb):
         self.command = words[1:] + self.arguments.command
         restart = self.arguments.flags.get("restart", "Always")
         if restart not in ("Always", "OnFailure", "Never"):
-            raise UsageError(f"error: invalid restart policy: {restart}")
+            raise self.arguments.mistake(f"invalid restart policy: {restart}")
         self.is_attached = any(self.arguments.has(flag) for flag in ("stdin", "attach"))
         if self.arguments.has("rm") and not self.is_attached:
-            raise UsageError("error: --rm should only be used for attached containers")
+            raise self.arguments.mistake("--rm should only be used for attached containers")
         if self.arguments.has("tty") and not self.arguments.has("stdin"):
             raise self.arguments.mistake("-i/--stdin is required for containers with -t/--tty=true")
         if self.is_attached and self.dry_run != "none":

@@ -90,6 +90,7 @@ class Set(Verb):
         resources = [word for word in words if not is_change(word)]
         if not resources and not self.has_files:
             raise UsageError(RESOURCES_NEEDED)
+        self.set_targets(resources)
         if self.what == "image" and not self.changes:
             raise UsageError("error: at least one image update is required")
         source = self.arguments.flags.get("from", "") if self.what == "env" else ""
@@ -99,7 +100,7 @@ class Set(Verb):
         if self.what == "env" and not (self.changes or self.source or self.arguments.has("list")):
             raise UsageError("error: at least one environment variable must be provided")
         self.amounts = {
-            flag: dict(pair.partition("=")[::2] for pair in self.arguments.flags[flag].split(","))
+            flag: parse_amounts(self.arguments.flags[flag])
             for flag in ("limits", "requests")
             if flag in self.arguments.flags
         }
@@ -107,7 +108,6 @@ class Set(Verb):
             raise UsageError(
                 "error: you must specify an update to requests or limits (in the form of --requests/--limits)"
             )
-        self.set_targets(resources)
 
     def begin(self) -> None:
         if self.what == "env" and self.source is not None:
@@ -276,3 +276,14 @@ def reference_text(source: Document) -> str:
     resource = source.get("resourceFieldRef") or {}
     container = f"{resource['containerName']}/" if resource.get("containerName") else ""
     return f"resource field {container}{resource.get('resource', '')}"
+
+
+def parse_amounts(text: str) -> dict[str, str]:
+    """Parse the value of --limits or --requests, such as "cpu=1,memory=1Gi". Raises UsageError."""
+    amounts = {}
+    for pair in text.split(","):
+        if pair.count("=") != 1:
+            raise UsageError(f"error: Invalid argument syntax {pair}, expected <resource>=<value>")
+        name, amount = pair.split("=")
+        amounts[name] = amount
+    return amounts

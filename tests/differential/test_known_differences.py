@@ -1,10 +1,10 @@
-"""A known difference excuses only its own lines, and only while they differ."""
+"""A known difference excuses only its own lines, and only while they differ. The documentation counts them."""
 
 from pathlib import Path
 
 import pytest
 
-from tests.differential.scenarios import Recording, Scenario
+from tests.differential.scenarios import FOLDER, Recording, Scenario, load_scenarios
 
 REAL = {"1 kubectl a": ["refused", "hint", "exit code 1"], "2 kubectl b": ["done"]}
 
@@ -29,3 +29,14 @@ def test_known_difference_is_resolved_when_its_lines_agree(recording: Recording)
 
     assert not recording.find_resolved({**REAL, "1 kubectl a": ["refused", "exit code 1"]}, known)
     assert recording.find_resolved({**REAL, "1 kubectl a": ["denied", "hint", "exit code 1"]}, known)
+
+
+def test_documentation_has_the_true_counts():
+    page = (FOLDER.parents[1] / "docs/explanation/fidelity.md").read_text(encoding="utf-8")
+    counts = [len(scenario.known_differences) for scenario in load_scenarios()]
+    identical = counts.count(0)
+
+    assert (
+        f"The test suite has {len(counts)} scenarios. {identical} end as the recording does. "
+        f"The other {len(counts) - identical} have {sum(counts)} known differences"
+    ) in " ".join(page.split())

@@ -192,7 +192,7 @@ steps:
 - make: {ConfigMap: old, data: {version: v1.1}}
 - make: {ConfigMap: new, data: {version: v1.10}}
 - k: create configmap janes --from-literal=version=2 --as=jane
-- {look: validatingadmissionpolicies, only: status}
+- look: validatingadmissionpolicies
 ---
 name: admission-equivalent-version
 cleanup: ["delete validatingadmissionpolicy,validatingadmissionpolicybinding admission-equivalent-version"]
@@ -244,27 +244,28 @@ steps:
 - k: patch crd cups.$NS.org --type=json -p '[{"op":"add","path":"/spec/versions/0/schema/openAPIV3Schema/properties/size/maximum","value":5},{"op":"add","path":"/spec/versions/0/schema/openAPIV3Schema/properties/heat/x-kubernetes-validations","value":[{"rule":"self < 90"}]}]'
 - sleep: 2
 - k: patch cup big --type=merge -p '{"tea":"green"}'
-  omit: Warning
 - k: patch cup big --type=merge -p '{"size":8}'
-  omit: Warning
-- {k: "patch cup big --type=merge -p '{\"heat\":98}'", only: exit}
+  differs: A refusal lacks the warning about another rule that was only ratcheted.
+  lines: ^Warning
+- k: patch cup big --type=merge -p '{"heat":98}'
 ---
 name: api-service
 alone: discovery
 cleanup: [delete apiservice v1.api-service.org]
 steps:
 - make: {APIService: v1.$NS.org, spec: {group: $NS.org, version: v1, groupPriorityMinimum: 1, versionPriority: 1, insecureSkipTLSVerify: true, service: {name: tea, namespace: $NS}}}
-  omit: this cluster
+  differs: The simulation warns that it forwards no requests to an APIService.
+  lines: this cluster
 - look: apiservices
 - make: {Service: tea, spec: {selector: {app: tea}, ports: [{name: https, port: 80}]}}
 - look: apiservices
 - k: patch service tea --type=merge -p '{"spec":{"ports":[{"name":"https","port":443}]}}'
 - look: apiservices
 - make: {Namespace: $NS-old}
-- {k: delete namespace $NS-old --wait=false, omit: Warning}
+- k: delete namespace $NS-old --wait=false
 - sleep: 12
 - {look: namespaces/api-service-old, only: status}
-- {k: delete apiservice v1.$NS.org, omit: Warning}
+- k: delete apiservice v1.$NS.org
 - until: namespaces/api-service-old 0
 ---
 name: field-owners-of-subresources

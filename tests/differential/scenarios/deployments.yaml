@@ -202,7 +202,6 @@ name: deploy-immutable-selector
 steps:
 - make: {Deployment: web}
 - k: patch deployment web -p '{"spec":{"selector":{"matchLabels":{"app":"other"}}}}'
-  omit: LabelSelector|matchLabels
 - k: patch deployment web -p '{"spec":{"replicas":-1}}'
 - k: patch deployment web -p '{"spec":{"template":{"spec":{"restartPolicy":"Never"}}}}'
 - k: patch deployment web -p '{"spec":{"strategy":{"type":"Recreate"}}}'

@@ -94,6 +94,10 @@ steps:
 - k: patch deployment web --type=merge -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
 - sleep: 5
 # In 1.34 nothing tells the controller that the old pods are gone while a new one exists.
+- look: replicasets
+  only: replicas
+  differs: The new ReplicaSet grows as soon as the old pods are gone. We could not confirm that it does in 1.37.
+  lines: HASH2 (spec|status).replicas
 - k: label deployment web checked=again
 - until: pods status.containerStatuses[app].state.waiting.reason=ImagePullBackOff 3
 - look: deployments replicasets events
@@ -154,7 +158,7 @@ steps:
   - {Service: db, spec: {clusterIP: None, selector: {app: db}, ports: [{port: 80}]}}
 - until: statefulsets status.readyReplicas=3 1
 - look: statefulsets endpoints
-# Without a partition, 1.37 replaces all unavailable pods at once and 1.34 only one (kubernetes/kubernetes#137666).
+# The next scenario does this without a partition.
 - k: patch statefulset db -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":2}}}}'
 - k: set image statefulset/db app=nginx:1.28
 - until: statefulsets status.updatedReplicas=1 status.readyReplicas=3 1
@@ -163,6 +167,27 @@ steps:
 - k: scale statefulset db --replicas=0
 - until: pods 0
 - look: statefulsets endpoints controllerrevisions
+---
+name: statefulset-parallel-unavailable
+steps:
+- make: {StatefulSet: db, spec: {replicas: 3, podManagementPolicy: Parallel, minReadySeconds: 600}}
+- until: statefulsets status.readyReplicas=3 1
+- k: set image statefulset/db app=nginx:1.28
+- sleep: 15
+- look: statefulsets pods
+  settled: true
+  differs: &at-once 1.37 replaces all unavailable pods at once, and 1.34 only one (kubernetes/kubernetes#137666).
+  lines: status.(current|updated)Re|^db-[01] .*(revision-hash|image)
+- {k: rollout status statefulset/db --watch=false, differs: *at-once}
+---
+name: statefulset-parallel-repaired
+steps:
+- make: {StatefulSet: db, spec: {replicas: 3, podManagementPolicy: Parallel}, container: {image: "nginx:doesnotexist"}}
+- until: pods 3
+- sleep: 4
+- k: set image statefulset/db app=nginx:1.28
+- sleep: 20
+- {look: statefulsets pods, settled: true}
 ---
 name: statefulset-pod-evicted
 steps:

@@ -240,7 +240,7 @@ steps:
 - k: get pod solo -o name --as=tom
 - k: get all -o name --as=tom --as-group=team
 - k: describe pod solo --as=tom --as-group=team
-  only: "^(Name|Events|Error|exit)"
+  omit: ^(Container|Image) ID  # a kubelet writes them
 - k: get --raw /metrics --as=tom
 - k: get --raw /healthz --as=system:anonymous
 - k: get --raw /apis --as=system:anonymous
@@ -251,7 +251,6 @@ steps:
 - k: auth whoami --as=tom --as-group=team
 - k: auth can-i '*' '*' --as=tom --as-group=system:masters
 - k: auth can-i --list --as=system:node:worker-1 --as-group=system:nodes
-  only: Warning
 ---
 name: rbac-create-by-apply
 steps:

@@ -85,7 +85,7 @@ steps:
 - {make: [{ConfigMap: one, labels: {set: a}}, {ConfigMap: other}], by: apply --prune -l set=a --prune-allowlist=core/v1/ConfigMap}
 - {make: {ConfigMap: one}, by: apply --prune}
 - {make: {ConfigMap: one, data: {a: "1"}}, by: apply --server-side}
-- {make: {ConfigMap: one, data: {a: "2"}}, by: apply --server-side --field-manager=other, only: conflict}
+- {make: {ConfigMap: one, data: {a: "2"}}, by: apply --server-side --field-manager=other}
 - {make: {ConfigMap: one, data: {a: "2"}}, by: apply --server-side --field-manager=other --force-conflicts}
 - {make: {ConfigMap: one}, by: apply --force-conflicts}
 - k: get configmaps -o name
@@ -248,8 +248,9 @@ steps:
       - {name: C, valueFrom: {resourceFieldRef: {resource: limits.memory}}}
   - {IngressClass: $NS, spec: {controller: example.com/c, parameters: {apiGroup: example.com, kind: P, name: p}}}
   - {Lease: l, spec: {holderIdentity: me}}
-  omit: Warning
-- {k: describe pod p, omit: Warning}
+  differs: The simulation warns that nothing acts on NFS and CSI volumes.
+  lines: this cluster stores
+- k: describe pod p
 - k: describe ingressclass $NS
 - {k: describe lease l, omit: Resource Version}
 cleanup: [delete ingressclass $NS]
@@ -273,9 +274,8 @@ steps:
   - {Ingress: web, spec: {ingressClassName: none, tls: [{hosts: [a.b], secretName: login}], defaultBackend: {service: {name: none, port: {number: 80}}}, rules: [{host: a.b, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {name: http}}}}]}}]}}
   - {Role: r, rules: [{apiGroups: ["", apps], resources: [pods, deployments], resourceNames: [a], verbs: [get, list]}]}
   - {RoleBinding: b, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: r}, subjects: [{kind: ServiceAccount, name: robot}, {kind: Group, name: g}]}
-  omit: Warning
 - sleep: 3
-- {k: describe service web alias, omit: LoadBalancer Ingress}
+- k: describe service web alias
 - k: describe deployment web
 - k: describe statefulset db
 - k: describe job later
@@ -298,7 +298,9 @@ steps:
 - until: pods status.phase=Running 1
 - k: debug p --copy-to=copy --set-image=*=nginx:1.28 --profile=baseline
 - k: get pod copy -o jsonpath={.metadata.labels}{.spec.containers[*].image}{..livenessProbe}
-- {k: debug p --copy-to=tools --image=busybox -c tools --profile=general -- sleep 100, omit: shareProcess}
+- k: debug p --copy-to=tools --image=busybox -c tools --profile=general -- sleep 100
+  differs: The simulation warns that nothing acts on shareProcessNamespace.
+  lines: this cluster stores
 - k: get pod tools -o jsonpath={.spec.shareProcessNamespace}{.spec.containers[1].command}{.spec.containers[1].securityContext}
 - k: debug p --image=busybox -c net --profile=netadmin
 - k: get pod p -o jsonpath={.spec.ephemeralContainers[0].securityContext}
@@ -306,7 +308,9 @@ steps:
 - k: debug p --copy-to=a --profile=general
 - k: logs p -c none
 - k: exec p
-- {k: "get pod p -o jsonpath={.spec.containers[3].name}", omit: apiVersion}
+- k: get pod p -o jsonpath={.spec.containers[3].name}
+  differs: The error shows the object as JSON, not as a value of Go.
+  lines: apiVersion
 - k: get pods -o jsonpath='{range .items[*]}{.metadata.name}{"\t"}{.none}{"\n"}{end}'
 - k: get pods p -o jsonpath="{.metadata['name','namespace']}"
 - k: get pod p -o jsonpath={.metadata.name
@@ -401,8 +405,21 @@ steps:
   - {VolumeAttributesClass: $NS, driverName: d.example.com, parameters: {a: b}}
   - {IPAddress: 192.0.2.7, spec: {parentRef: {group: example.com, resource: things, name: a}}}
   - {CSINode: $NS, spec: {drivers: [{name: d.example.com, nodeID: one, topologyKeys: [zone], allocatable: {count: 3}}]}}
-  omit: Warning
+  differs: The simulation warns that nothing acts on these kinds.
+  lines: this cluster stores
 - k: describe volumeattributesclass $NS
 - k: describe csinode $NS
 - k: describe ipaddress 192.0.2.7
 cleanup: [delete ipaddress 192.0.2.7, delete csinode $NS, delete volumeattributesclass $NS]
+---
+name: kubectl-without-pods
+steps:
+- make: {Service: bare, spec: {ports: [{port: 80}]}}
+- k: logs service/bare
+- k: exec service/bare -- ls
+- k: attach configmap/kube-root-ca.crt
+- make: {StatefulSet: selectorless, spec: {selector: null}}
+- make: {ReplicaSet: selectorless, spec: {selector: null}}
+- make: {DaemonSet: selectorless, spec: {selector: null}}
+  differs: The error also says that the selector is required, as it does for the other kinds.
+  lines: ^The DaemonSet|spec.selector|does not match template

@@ -170,11 +170,11 @@ steps:
 ---
 name: volume-direct-disks
 steps:
-# The simulated cluster warns that it mounts an empty folder instead of the disk.
 - make: {Pod: first, pod: &p {nodeSelector: {kubernetes.io/hostname: worker-1}, volumes: [{name: v, iscsi: {targetPortal: "192.168.7.7:3260", iqn: "iqn.2001-04.com.example:disk", lun: 0}}]}}
-  omit: no component acts on it
+  differs: &disk The simulation warns that it mounts an empty folder instead of the disk.
+  lines: this cluster stores
 - until: events reason=Scheduled 1
-- {make: {Pod: second, pod: *p}, omit: no component acts on it}
+- {make: {Pod: second, pod: *p}, differs: *disk, lines: this cluster stores}
 - {look: events, only: FailedScheduling}
 ---
 name: volume-named
@@ -252,12 +252,14 @@ steps:
   - &v {PersistentVolume: $NS, spec: {storageClassName: $NS, capacity: {storage: 1Gi}, accessModes: &m [ReadWriteOnce], hostPath: {path: /data}}}
   - {PersistentVolumeClaim: data, spec: {storageClassName: $NS, accessModes: *m, resources: {requests: {storage: 1Gi}}}}
 - until: persistentvolumeclaims status.phase=Bound 1
-- {k: delete pv $NS --wait=false, only: deleted}
+- k: delete pv $NS --wait=false
 - k: patch pv $NS -p '{"metadata":{"finalizers":null}}'
 - until: persistentvolumeclaims status.phase=Lost 1
 - make: {Pod: user, pod: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}}
 - look: persistentvolumeclaims
-- {look: pods, only: reason|phase}
+- look: pods
+  differs: In 1.34 the message ends with "not found", not with preemption. We could not confirm that 1.37 differs.
+  lines: PodScheduled..message
 - k: get pvc
 - make: *v
 - until: persistentvolumeclaims status.phase=Bound 1
@@ -332,6 +334,17 @@ steps:
 - until: pods status.phase=Running 3
 - make: {Pod: guest, labels: {app: web}}
 - {look: events, only: FailedScheduling}
+- k: scale deployment web --replicas=2
+- sleep: 15
+- look: pods
+  only: of them|status
+  differs: &hint 1.34 retries the guest only after five minutes; 1.35 does so at once (kubernetes/kubernetes#135325).
+  lines: ^guest status
+- k: scale deployment web --replicas=3
+- {look: pods, only: of them|status, differs: *hint, lines: "^guest status|PodScheduled|Pending"}
+- k: delete pod guest
+- until: pods status.phase=Running 3
+- look: deployments
 ---
 name: schedule-toleration-added
 steps:

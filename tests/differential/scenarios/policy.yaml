@@ -166,7 +166,8 @@ steps:
 - k: auth can-i list pods --as=jane
 - k: auth can-i get pods --as=jane
 - k: patch rolebinding reader -p '{"roleRef":{"name":"admin"}}'
-  omit: RoleRef|apiGroup|APIGroup
+  differs: The error shows the value with the field names of JSON, not with those of Go.
+  lines: cannot change roleRef$
 ---
 name: rbac-built-in-roles
 steps:

@@ -199,7 +199,9 @@ name: pod-updates
 steps:
 - make: {Pod: web, container: {resources: {requests: {cpu: 10m}}}}
 - until: pods status.phase=Running 1
-- {k: "patch pod web -p '{\"spec\":{\"restartPolicy\":\"Never\"}}'", only: ^The|^exit}
+- k: patch pod web -p '{"spec":{"restartPolicy":"Never"}}'
+  differs: The error lacks the diff of the two versions.
+  lines: ^(?!The |exit code )
 - k: patch pod web -p '{"spec":{"activeDeadlineSeconds":600}}'
 - k: patch pod web -p '{"spec":{"activeDeadlineSeconds":900}}'
 - k: patch pod web --type=json -p '[{"op":"remove","path":"/spec/tolerations/0"}]'

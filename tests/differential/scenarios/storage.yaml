@@ -63,7 +63,9 @@ steps:
 - until: persistentvolumeclaims status.phase=Bound 1
 - k: patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'
 - k: patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"500Mi"}}}}'
-- {k: "patch pvc data -p '{\"spec\":{\"storageClassName\":\"other\"}}'", only: ^The|^exit}
+- k: patch pvc data -p '{"spec":{"storageClassName":"other"}}'
+  differs: The error lacks the diff of the two versions.
+  lines: ^(?!The |exit code )
 ---
 name: volume-reserved
 cleanup: [delete pv volume-reserved --wait=false]

@@ -390,7 +390,10 @@ steps:
 - make: {Node: $NS, labels: {kubernetes.io/os: linux}}
 - {until: "nodes status.conditions[Ready].status=Unknown 1", takes: [55, 75]}
 - sleep: 12
-- {look: nodes, only: taints|conditions}
+- look: nodes
+  differs: No controller adds the annotation ttl, the deprecated label of the operating system, or a range of pod addresses.
+  lines: node.alpha.kubernetes.io/ttl|beta.kubernetes.io/os|podCIDR
+- {look: events@default, only: ^Node/node-without}
 - k: delete node $NS
 - sleep: 8
 - {look: events@default, only: ^Node/node-without}

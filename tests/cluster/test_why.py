@@ -266,7 +266,8 @@ def test_a_refused_update_claims_no_stage_that_it_did_not_pass(name, reason, pas
     change = next(
         change
         for change in player.heard
-        if type(change.fact).__name__ in ("RequestRefused", "RoutineRefused") and change.fact.verb == "update"
+        if type(change.fact).__name__ in ("RequestRefused", "RoutineRefused")
+        and (change.fact.verb, change.fact.resource) == ("update", "namespaces")
     )
     stages = because(player.cluster, f"change/{change.number}")["links"][0]["evidence"][0]
 

@@ -11,6 +11,7 @@ Simplified: the pod addresses of worker-3 are always in 10.244.3.0/24. In a real
 manager gives each node the next free range.
 """
 
+import re
 from collections.abc import Collection
 
 from ..kernel.addresses import NODE_PREFIX as NODE_PREFIX
@@ -18,6 +19,7 @@ from ..kernel.addresses import node_address as node_address
 
 POD_PREFIX = "10.244."
 WORKER_NUMBER_MAX = 250
+MACHINE_NAME = re.compile(r"(worker|cp)-[1-9][0-9]{0,2}")
 DNS_SERVER = "10.96.0.10"  # the cluster IP of the Service kube-dns, as kubeadm chooses it
 UPSTREAM_DNS = f"{NODE_PREFIX}0.254"  # the DNS server of the machines
 FIRST = 2  # .1 is the node's bridge
@@ -41,6 +43,16 @@ def number_of(machine: str) -> int:
 def pod_range(machine: str) -> str:
     """Return the pod range of a machine: 10.244.3.0/24 for worker-3."""
     return f"{POD_PREFIX}{number_of(machine)}.0/24"
+
+
+def find_free_range(node: str, used: Collection[str]) -> str | None:
+    """Return a pod range for a node, or None if all are used.
+
+    A node that has the name of a machine gets that machine's range. Any other gets the highest free one.
+    """
+    own = [node] if MACHINE_NAME.fullmatch(node) and number_of(node) <= 255 else []
+    machines = [*own, *(f"worker-{number}" for number in range(WORKER_NUMBER_MAX, 0, -1))]
+    return next((cidr for cidr in map(pod_range, machines) if cidr not in used), None)
 
 
 def external_address(cluster_ip: str) -> str:

@@ -35,6 +35,7 @@ from .job import JobController
 from .local_path_provisioner import LocalPathProvisioner
 from .namespace import NamespaceController
 from .network_disks import NetworkDiskAttacher, NetworkDiskProvisioner, NetworkDiskResizer
+from .node_ipam import NodeIpamController
 from .node_lifecycle import NodeLifecycleController
 from .pod_garbage_collector import PodGarbageCollector
 from .replicaset import ReplicaSetController, ReplicationControllerController
@@ -68,6 +69,7 @@ CONTROLLERS: tuple[type[Controller], ...] = (
     IngressStatusController,
     GatewayController,
     WebhookCertificateController,
+    NodeIpamController,
     NodeLifecycleController,
     TaintEvictionController,
     GarbageCollector,

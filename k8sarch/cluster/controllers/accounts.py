@@ -28,6 +28,7 @@ ACCOUNTS = {
     "horizontal-pod-autoscaler": "horizontal-pod-autoscaler",
     "job": "job-controller",
     "namespace": "namespace-controller",
+    "node-ipam": "node-controller",
     "node-lifecycle": "node-controller",
     "persistentvolume-attach-detach": "attachdetach-controller",
     "persistentvolume-binder": "persistent-volume-binder",

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from ..api.document import Document
 from ..api.schema import RELEASE
 from ..api.times import micro_timestamp, timestamp
-from ..cni.address_plan import node_address, pod_range
+from ..cni.address_plan import node_address
 from ..cni.configuration import NOT_READY
 from ..kernel.clock import Instant, minutes, seconds
 
@@ -116,7 +116,7 @@ def node_document(
                 "topology.kubernetes.io/region": "home",
             },
         },
-        "spec": {"podCIDR": pod_range(name), "podCIDRs": [pod_range(name)]},
+        "spec": {},
         "status": {
             "capacity": CAPACITY,
             "allocatable": CAPACITY,

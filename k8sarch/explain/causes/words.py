@@ -31,6 +31,7 @@ CONTROLLERS = {
     "cloud-load-balancer": "the cloud controller manager",
     "website-operator": "the Website operator",
     "webhook-certificate": "kube-webhook-certgen",
+    "node-ipam": "the controller of pod address ranges",
     "node-lifecycle": "the node controller",
     "taint-eviction": "the taint eviction controller",
     "garbage-collector": "the garbage collector",

@@ -391,8 +391,8 @@ steps:
 - {until: "nodes status.conditions[Ready].status=Unknown 1", takes: [55, 75]}
 - sleep: 12
 - look: nodes
-  differs: No controller adds the annotation ttl, the deprecated label of the operating system, or a range of pod addresses.
-  lines: node.alpha.kubernetes.io/ttl|beta.kubernetes.io/os|podCIDR
+  differs: No controller adds the annotation ttl, or the deprecated label of the operating system.
+  lines: node.alpha.kubernetes.io/ttl|beta.kubernetes.io/os
 - {look: events@default, only: ^Node/node-without}
 - k: delete node $NS
 - sleep: 8

@@ -61,12 +61,14 @@ def begins_program(text: str) -> bool:
 
 
 def kubectl_in(script: str) -> list[str] | None:
-    """Return the kubectl commands of a script, or None if other programs run some or write to the API."""
+    """Return the kubectl commands of a script, or None if other programs run some or write to the API. Those
+    that ssh runs are left out; see remote_lines.py."""
     for part in re.split(r"[|;]", script) if CLIENT.search(script) else ():
         client = CLIENT.search(part)
         if client and WRITES.search(part, client.end() - 1):
             return None
-    parts = dict.fromkeys(part.strip() for part in BETWEEN.split(script) if "kubectl" in part)
+    commands = (part.strip() for part in BETWEEN.split(script) if "kubectl" in part)
+    parts = dict.fromkeys(command for command in commands if not command.startswith("ssh "))
     if len(parts) > COMMANDS_MAX or not all(part.startswith("kubectl") for part in parts):
         return None
     return [AFTER_COMMAND.split(part, maxsplit=1)[0].rstrip() for part in parts]

@@ -1,5 +1,6 @@
 """Queries on the recorded changes that several checks use."""
 
+import re
 from collections.abc import Iterable, Iterator
 
 from k8sarch.cluster import Change, condition_status, typed_in
@@ -7,6 +8,7 @@ from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.projection.commands import is_read_only
 
 NAMES = {"kube-proxy": "kube-proxy", "etcd": "etcd", "api-server": "The API server"}
+DOWNLOAD = re.compile(r"scp [\w@-]+:\S+ (?!\S*\.kube/config)[^\s:]+")  # unless it replaces the kubeconfig
 
 
 def stored(evidence: Evidence, resource: str, verb: str | None = None) -> Iterator[Change]:
@@ -154,8 +156,9 @@ def commands(evidence: Evidence) -> list[Change]:
 
 
 def is_inspection(line: str) -> bool:
-    """Whether a command only reads, or runs a program in a container."""
-    return is_read_only(line) or typed_in(line).startswith("kubectl exec ")
+    """Whether a command only reads, runs a program in a container, or copies a file from a machine."""
+    typed = typed_in(line)
+    return is_read_only(line) or typed.startswith("kubectl exec ") or DOWNLOAD.fullmatch(typed) is not None
 
 
 def is_own(command: Change) -> bool:

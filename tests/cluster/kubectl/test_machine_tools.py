@@ -207,5 +207,18 @@ def test_a_line_of_a_session_reads_if_all_its_commands_do(line, reads):
     assert changes_nothing(in_session(line)) == reads
 
 
+@pytest.mark.parametrize(
+    ("line", "reads"),
+    [
+        ("ssh cp-1 kubectl --kubeconfig /etc/kubernetes/super-admin.conf get pods", True),
+        ("ssh cp-1 kubectl delete pod a", False),
+        ("ssh cp-1 kubectl get pods -o name | xargs kubectl delete", False),
+        ("ssh cp-1 xargs kubectl delete", False),
+    ],
+)
+def test_kubectl_over_ssh_reads_if_its_verb_does(line, reads):
+    assert changes_nothing(line) == reads
+
+
 def test_a_backslash_continues_a_kubectl_command(cluster):
     assert run(cluster, "kubectl get node cp-1 \\\n  -o name").text == "node/cp-1"

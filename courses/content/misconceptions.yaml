@@ -6,7 +6,7 @@ a-higher-limit-repairs: A program whose memory grows without end reaches any lim
 a-job-retries-for-ever: A Job gives up when it has reached its backoffLimit, which is 6 by default.
 a-job-runs-once: A Job tries again after a failure, until it succeeds often enough or reaches its limit.
 a-lease-elects-the-etcd-leader: The members of etcd elect their leader by vote. Leases choose the leading scheduler and controller-manager.
-a-lease-is-a-lock: A Lease only says who should lead. It cannot stop a leader that is unaware that its time is up.
+a-lease-is-a-lock: A Lease only says who should lead. It cannot stop a former leader, and the API server still accepts its requests.
 a-new-token-gives-rights: A token only proves who somebody is. Rights come from a Role and its binding.
 a-policy-is-all-or-nothing: NetworkPolicies add up. A second one can allow what is missing, and the first one stays as it is.
 a-request-makes-faster: A CPU request reserves room on a node. Only the limit decides how long a program has to pause.
@@ -31,7 +31,7 @@ budgets-time-out: A budget has no time limit. It refuses evictions for as long a
 certificates-can-be-revoked: Kubernetes cannot revoke a certificate. It is accepted until it expires, or until its certificate authority is replaced.
 certificates-carry-rights: A certificate proves a name and groups. Bindings say what they may do.
 caches-are-current: A component knows only what its watch has delivered. Until the next event arrives, it acts on the old state.
-clients-must-be-reconfigured: Clients use the address of the load balancer, which connects them to an API server that works.
+clients-must-be-reconfigured: kubectl and the workers use the address of the load balancer, which connects them to an API server that works.
 cluster-rebalances: Nothing moves a running pod. It stays on its node until it is deleted, even if other nodes are empty.
 components-ask-first: Components decide from their caches. A kubelet restarts a container without asking the API server.
 config-picks-the-leader: The configuration names the members of etcd, not their leader. The members elect it by vote.

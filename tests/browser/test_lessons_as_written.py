@@ -227,12 +227,12 @@ def the_long_wait(reader: Reader) -> None:
 
 
 def three_of_everything(reader: Reader) -> None:
-    reader.do_to(reader.machine_with_crown("etcd"), "Crash a process: api-server")
+    reader.do_to(reader.machine_with_crown("etcd"), "Stop a process: api-server")
     reader.read("kubectl get pods -n shop")
     reader.do_to(reader.machine_with_crown("etcd"), "Cut the power")
     reader.go_on_until("One minute later")
     assert reader.stage.go_on(IS_OVER) == ""
-    reader.do_to(reader.machine_with_crown("controller-manager"), "Crash a process: controller-manager")
+    reader.do_to(reader.machine_with_crown("controller-manager"), "Stop a process: controller-manager")
     reader.go_on_until("takes over")
     reader.type("kubectl scale deployment web --replicas=4 -n shop")
     reader.go_on_to(4)
@@ -243,7 +243,7 @@ def a_silent_api_server(reader: Reader) -> None:
         while words not in reader.stage.arrive():
             pass
 
-    reader.do_to("cp-1", "Crash a process: api-server")
+    reader.do_to("cp-1", "Stop a process: api-server")
     wait_until("The API server is gone")
     for _ in range(3):
         reader.read("kubectl get nodes")

@@ -64,18 +64,18 @@
 - 0:41 The node controller marked the web pod on worker-2 as not ready.
 - 0:41 The EndpointSlice controller marked the address of the web pod on worker-2 as not ready.
 '7.1':
-- 0:00 You crashed the controller-manager on cp-2.
-- 0:16 The controller-manager on cp-2 did not renew its Lease for 15 s.
-- 0:16 The controller-manager on cp-3 took the Lease.
+- 0:00 You stopped the controller-manager on cp-3.
+- 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
+- 0:16 The controller-manager on cp-2 took the Lease.
 - '0:40 You typed: kubectl scale deployment web --replicas=4 -n shop.'
 - 0:40 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
-- 0:40 The scheduler bound web-wt5kb to worker-4.
+- 0:40 The scheduler bound web-wt5kb to worker-3.
 '7.2':
 - 0:00 You cut the power of cp-2.
 - 0:00 cp-2 went down without closing its connections.
-- '0:07 You typed: kubectl get nodes.'
-- 0:07 The load balancer sent the connection to cp-2, because the last health check had passed.
-- 0:12 The load balancer gave up after 5 s and tried another API server.
+- '0:13 You typed: kubectl get nodes.'
+- 0:13 The load balancer sent the connection to cp-2, because the last health check had passed.
+- 0:18 The load balancer gave up after 5 s and tried another API server.
 '9.2':
 - '0:00 You typed: kubectl apply -f https://raw.githubusercontent.com/kubernetes-sigs/kindnet/main/install-kindnet.yaml.'
 - 0:00 The DaemonSet controller created a pod of the plugin for the node.

@@ -223,7 +223,7 @@ weeks:
     in_class:
       - lesson: "7.1"
         ask:
-          - question: Two of three schedulers have crashed, and everything else works. Do new pods get nodes?
+          - question: Two of three schedulers are down, and everything else works. Do new pods get nodes?
             right: Yes, once the third has the Lease
             wrong: ["No, the schedulers have no majority", Only every third pod does]
       - lesson: "7.4"

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from k8sarch.diagrams.dot import Box, Drawing
 
 ROWS = (
-    ("API server", "1.1", "all three work; the next request goes elsewhere", ("works", "works", "works")),
+    ("API server", "1.1", "all three work; the load balancer picks another", ("works", "works", "works")),
     ("etcd", "2.2", "two of three must agree; a new leader in 1 to 3 s", ("follows", "leads", "follows")),
     (
         "scheduler",
@@ -39,7 +39,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             )
     return Drawing(
         title="Three of everything, three different ways",
-        message="All three API servers work; a client of a lost one sends its next request to another. "
+        message="All three API servers work; the load balancer sends the clients of a lost one to another. "
         "Two of three etcd members must agree; when the leader is lost, another is elected in 1 "
         "to 3 s. One scheduler and one controller-manager lead, the others stand by until the "
         "lease of the leader has not been renewed for 15 s.",

@@ -42,20 +42,17 @@ def election_after_cut(evidence: Evidence, since: int = 0) -> tuple[Change | Non
 def takeover(
     evidence: Evidence, program: str, since: int = 0
 ) -> tuple[tuple[str, int] | None, Change | None]:
-    """Return (machine, instant) of the first crash, from `since` on, of the leading copy whose machine kept
-    running, and the change in which another one took the Lease."""
+    """Return (machine, instant) at which the leading copy was first stopped, from `since` on, and the change
+    in which another one took the Lease. A copy that gave up by itself, or got the Lease back, does not count.
+    """
     taken = [change for change in evidence.of("LeadershipAcquired") if change.fact.lease == LEASES[program]]
+    given_up = {(change.fact.leader, change.at) for change in evidence.of("LeadershipLost")}
     for crash in evidence.of("ProcessStopped"):
+        address = f"{crash.fact.machine}/{crash.fact.process}"
         before = [change for change in taken if change.at < crash.at]
-        leads = before and before[-1].fact.leader.partition("/")[0] == crash.fact.machine
-        if crash.at >= since and crash.fact.process == program and leads:
-            after = next(
-                (
-                    change
-                    for change in taken
-                    if change.at > crash.at and change.fact.leader.partition("/")[0] != crash.fact.machine
-                ),
-                None,
-            )
-            return (crash.fact.machine, crash.at), after
+        leads = before and before[-1].fact.leader == address and (address, crash.at) not in given_up
+        if crash.at >= since and leads:
+            after = next((change for change in taken if change.at > crash.at), None)
+            if after is None or after.fact.leader != address:
+                return (crash.fact.machine, crash.at), after
     return None, None

@@ -92,6 +92,7 @@ STATEMENTS = (
     f"the retry period is {s(RETRY_PERIOD)}, and the renew deadline is {s(RENEW_DEADLINE)}",
     f"gives up {s(RETRY_PERIOD + RENEW_DEADLINE)} after its last renewal",
     f"{s(LEASE_DURATION - RETRY_PERIOD - RENEW_DEADLINE)} before its Lease ends",
+    f"a resumed leader works for {s(RENEW_DEADLINE)}",
     f"each standby looks every {RETRY_PERIOD // SECOND} to {(RETRY_PERIOD + JITTER_MAX) // SECOND} s",
     f"a ping after {s(client.READ_IDLE_TIMEOUT)} of silence and {s(client.PING_TIMEOUT)} to answer it",
     f"so {s(client.READ_IDLE_TIMEOUT + client.PING_TIMEOUT)} in all",
@@ -121,6 +122,10 @@ STATEMENTS = (
     "a worker is down for 10 s, and the release comes 150 s after the loss of the zone",
     "The shop promises a page within 150 ms",
     "db is stopped for 10 s, and the batch pods stay for 25 s",
+    # measured, or read in kubeadm's manifests
+    "after 11 to 17 s",
+    "kills a frozen static pod after about 160 s",
+    "allows 8 failures, 10 s apart. With 30 s of grace, the server is gone after at most 110 s",
     # from reports on real incidents
     "more than 4 hours; cached DNS records expired over 20 minutes",
     "The Pi-Day Outage (2023): 314 minutes",

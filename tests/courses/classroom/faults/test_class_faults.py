@@ -585,7 +585,7 @@ def test_the_suggested_faults_are_those_of_the_lesson(settings):
     assert found["6.1"] == ["Cut the power of worker-2"]
     assert found["7.1"][1:] == [
         "Cut the power of the etcd leader",
-        "Crash controller-manager on the leading controller-manager",
+        "Stop controller-manager on the leading controller-manager",
     ]
 
 

@@ -26,10 +26,12 @@ from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, locate
 from k8sarch.sandbox.checks.chains import chains
 from k8sarch.sandbox.checks.general import recorded
+from k8sarch.sandbox.checks.history import is_inspection
 from k8sarch.sandbox.checks.incidents import baseline_length
 from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.tasks import OpenTask
 from k8sarch.sandbox.projection.pod_names import short_name
+from k8sarch.sandbox.web import exercise_trial
 from k8sarch.sandbox.web.trial import Trial
 from tests.support.sampling import sampled
 
@@ -123,14 +125,16 @@ def test_only_a_binding_for_the_pipelines_account_counts(subjects, is_done):
 
 
 @pytest.mark.slow
-def test_first_leader_can_be_resumed_at_the_instant_when_the_pod_is_replaced():
+@pytest.mark.parametrize(("pause", "created", "deleted"), [(1, 4, 2), (9, 4, 2), (11, 2, 0)])
+def test_two_leaders_create_pods_only_within_10_seconds_of_the_resumption(pause, created, deleted):
     lesson = catalogue.current().numbered("7.3")
-    freeze, wait, delete, _, resume, _ = lesson.task.answer
-    verdict = played(lesson, lesson.task.answer)
-    replaced = verdict["parts"][1]["at"] - sandbox_after(lesson, (freeze, wait)).cluster.now
+    freeze, wait, resume, _, scale, *rest = lesson.task.answer
+    trial = trial_after(lesson, (freeze, wait, resume, f"run {pause}s", scale, *rest))
+    stored = [change for change in trial.evidence.of("ObjectStored") if change.at > trial.evidence.arrival]
+    verbs = [change.fact.verb for change in stored if change.fact.resource == "pods"]
 
-    assert played(lesson, (freeze, wait, delete, f"run {replaced}us", resume, "run 1s"))["passed"]
-    assert played(lesson, (freeze, wait, delete, resume, "run 20s"))["passed"]
+    assert (verbs.count("created"), verbs.count("deleted")) == (created, deleted)
+    assert trial.verdict["passed"] == bool(deleted)
 
 
 @pytest.mark.slow
@@ -145,6 +149,19 @@ def test_crashed_kubelet_can_be_repaired_in_the_terminal(command, passes):
         trial.play([line])
 
     assert trial.verdict["passed"] == passes
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", [0, 1])
+def test_overload_locks_out_the_administrator_but_not_the_super_admin(number):
+    variant = catalogue.current().numbered("8.9").task.exercise.variant(number)
+    download = "scp cp-1:/etc/kubernetes/super-admin.conf ."
+    lines = ("kubectl get nodes", download, "kubectl get nodes --kubeconfig super-admin.conf")
+    evidence = exercise_trial.played(exercise_trial.prepared(variant.spec), lines).evidence
+    usual, _, rescued = (change.fact for change in evidence.of("TerminalPrinted")[-3:])
+
+    assert "TooManyRequests" in usual.text and "worker-1" in rescued.text
+    assert is_inspection(evidence.of("CommandGiven")[-2].fact.line)
 
 
 def test_deleting_the_network_policy_is_named_as_harm():

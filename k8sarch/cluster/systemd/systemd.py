@@ -131,6 +131,9 @@ class Service:
             delay = max(self.file.restart_delay, RESTART_DELAY_MIN)
             then = f"Then systemd starts {self.name} again."
             systemd.arm(f"{self.name}: restart", delay, self.restart, None, None, then)
+        elif wants_restart:  # a fault holds it, as `systemctl stop` before the restart would
+            self.enter(INACTIVE)
+            self.log(f"Stopped {self.title}.")
         else:
             self.enter(FAILED if exit_code else INACTIVE)
         machine.when_released(self.process, systemd, self.start)

@@ -12,14 +12,14 @@ FAULTS = [
     "fault power_off machine=worker-2",
 ]
 CAUSES = {
-    "It crashed": "fault kill_process *",
+    "It was stopped": "fault kill_process *",
     "It is cut off": "fault isolate *",
     "It is off": "fault power_off *",
 }
 TASK = Asked(
     (
         Part("accident_examined", {"lines": ("ssh *", "ipmitool *"), "count": "2"}),
-        Part("cause_named", {"choices": CAUSES}),
+        Part("cause_named", {"choices": CAUSES, "renamed": {"It is unplugged": "It is cut off"}}),
         Part("accident_repaired"),
     )
 )
@@ -52,6 +52,10 @@ def test_only_the_true_cause_and_its_repair_count():
     assert states_after(trial, 'say "It is cut off"') == ["done", "done", "todo"]
     assert states_after(trial, "heal power_off machine=worker-2") == ["done", "done", "working"]
     assert states_after(trial, "heal isolate machine=worker-2") == ["done", "done", "done"]
+
+
+def test_former_sentence_of_a_cause_still_counts():
+    assert states_after(trial_after(), *EXAMINE, 'say "It is unplugged"') == ["done", "done", "todo"]
 
 
 @pytest.mark.parametrize("accident", FAULTS)

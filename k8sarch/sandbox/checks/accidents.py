@@ -33,15 +33,19 @@ def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], coun
     return (working if seen else todo)(f"New pieces of evidence: {len(seen)} of {count}.")
 
 
-def cause_named(evidence: Evidence, since: int, choices: Mapping[str, str]) -> PartState:
+def cause_named(
+    evidence: Evidence, since: int, choices: Mapping[str, str], renamed: Mapping[str, str] | None = None
+) -> PartState:
     """The learner chose the cause of the last accident. `choices`: the sentences to choose from, with a
-    pattern for the command of each."""
+    pattern for the command of each. `renamed`: {former sentence: choice}, because stored tapes contain the
+    sentence."""
     right = right_cause(evidence, since, choices)
     answers = [
         each for each in evidence.of("CommandGiven") if each.at >= since and each.fact.line.startswith("say ")
     ]
     for change in answers:
-        if right and change.fact.describes == f"You said: {right}":
+        said = change.fact.describes.removeprefix("You said: ")
+        if right and (renamed or {}).get(said, said) == right:
             return done(change.at, f"{right}.")
     return working(WRONG_CAUSE) if answers else todo("")
 
@@ -58,7 +62,7 @@ def _line_of_last(evidence: Evidence, at: int) -> str:
 
 
 def accident_repaired(evidence: Evidence, since: int) -> PartState:
-    """The learner ended the last accident, from the menu or by starting the crashed process."""
+    """The learner ended the last accident, from the menu or by starting the stopped process."""
     repair = _line_of_last(evidence, since).replace("fault ", "heal ", 1)
     tried = [
         each

@@ -139,7 +139,7 @@ def test_two_leaders_create_pods_only_within_10_seconds_of_the_resumption(pause,
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("command", "passes"), [("systemctl start kubelet", True), ("reboot", False)])
-def test_crashed_kubelet_can_be_repaired_in_the_terminal(command, passes):
+def test_stopped_kubelet_can_be_repaired_in_the_terminal(command, passes):
     lesson = catalogue.current().numbered("6.2")
     trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)
     for line in lesson.task.answer:
@@ -301,6 +301,20 @@ def test_outage_is_measured_only_after_it_ends(number):
 
     assert "choice" not in played(lesson, outage)["measured"]
     assert "choice" in played(lesson, (*outage, *lesson.task.answer[heal:]))["measured"]
+
+
+@pytest.mark.slow
+def test_crash_of_a_kubelet_counts_for_neither_task_nor_prediction():
+    lesson = catalogue.current().numbered("5.1")
+    stop = lesson.task.answer.index("fault kill_process machine=worker-2 process=kubelet")
+    crash = ("fault crash_process machine=worker-2 process=kubelet", "run 30s")
+    trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)
+
+    trial.play([*lesson.task.answer[:stop], *crash])
+    assert trial.verdict["parts"][-1]["message"].startswith("A crash is followed by a restart.")
+
+    trial.play(lesson.task.answer[stop:])
+    assert 40 <= trial.verdict["measured"]["number"]["value"] <= 55
 
 
 @pytest.mark.slow

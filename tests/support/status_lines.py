@@ -167,6 +167,10 @@ PROGRAM = r"(The API server|The [a-z-]+|kube-proxy)"
 claim(r"Continue until \d+ s have passed\.|Start it again\.|This has to last for \d+ s\.", lambda t: True)
 claim(r"Follow it once more, or go back to its start\.|Read the evidence again\.", lambda t: True)
 claim(r"Only one of its programs was to stop\.", lambda t: t.part.check == "process_down")
+claim(
+    r"A crash is followed by a restart\.|The program has to stay down\.",
+    lambda t: t.part.check == "process_down",
+)
 claim(r"The step should be done by now\.", lambda t: t.cluster.now - t.since > t.part.takes)
 
 # What the learner did

@@ -28,8 +28,13 @@ RULES_IN_STEP = 3_000_000  # microseconds; after that a running kube-proxy has a
 
 def process_down(evidence: Evidence, since: int, process: str, machine: str = "") -> PartState:
     """The learner stopped or froze the process, and its machine kept its power. Without `machine` it may be
-    any."""
+    any. A crash does not count, because a restart follows."""
     cuts = {(change.fact.machine, change.at) for change in evidence.of("MachineWentDown")}
+    crashes = {
+        (change.fact.machine, change.at)
+        for change in evidence.of("ProcessStopped")
+        if change.fact.process == process and change.fact.exit_code and not change.fact.is_held
+    }
     name = f"{program(process)} of {machine}" if machine else program(process)
     problem = None
     for place, begun, ended in outages(evidence, process):
@@ -38,6 +43,8 @@ def process_down(evidence: Evidence, since: int, process: str, machine: str = ""
         if (place, begun) in cuts:
             if ended is None and (machine or f"{place}/{process}" in evidence.now["components"]):
                 problem = missed(begun, f"{place} has no power. Only one of its programs was to stop.")
+        elif (place, begun) in crashes:
+            problem = missed(begun, "A crash is followed by a restart. The program has to stay down.")
         elif is_learners(evidence, begun):
             return done(max(begun, since), f"{program(process)} of {place} does not run.")
     return problem or todo(f"{name} runs.")

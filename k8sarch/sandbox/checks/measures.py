@@ -50,20 +50,20 @@ def seconds_from_power_cut_to_etcd_leader(evidence: Evidence) -> Measured | Begu
 
 
 def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> Measured | Begun | None:
-    """From the crash of the machine's kubelet to Ready=Unknown of its node, while the machine keeps
-    running."""
-    begun = None
-    for crash in evidence.of("ProcessStopped"):
-        if (crash.fact.machine, crash.fact.process) != (machine, "kubelet"):
+    """From the start of an outage of the machine's kubelet to Ready=Unknown of its node, while the machine
+    keeps running. An outage that ends sooner does not count."""
+    cuts = {change.at for change in evidence.of("MachineWentDown") if change.fact.machine == machine}
+    for place, begun, ended in outages(evidence, "kubelet"):
+        if place != machine or begun in cuts:
             continue
-        unknown = next((change for change in unknowns(evidence, machine) if change.at > crash.at), None)
-        if unknown is not None:
-            message = (
-                f"node {machine} was Ready=Unknown {seconds_text(unknown.at - crash.at)} after the crash"
-            )
-            return _seconds(crash.at, unknown, message)
-        begun = Begun(crash.at)
-    return begun
+        unknown = next((change for change in unknowns(evidence, machine) if change.at > begun), None)
+        if unknown is not None and (ended is None or unknown.at <= ended):
+            silence = seconds_text(unknown.at - begun)
+            message = f"node {machine} was Ready=Unknown after {silence} without its kubelet"
+            return _seconds(begun, unknown, message)
+        if ended is None:
+            return Begun(begun)
+    return None
 
 
 def seconds_from_power_cut_to_replacements_ready(evidence: Evidence, machine: str) -> Measured | Begun | None:

@@ -22,6 +22,9 @@ hints:
   - >-
     Run `etcdctl endpoint health` on the workstation. Then read the log of the failing member with `crictl` on its
     machine.
+  - >-
+    The API server beside that member fails too, and the kubelet waits up to five minutes before its next start. Move
+    its manifest away and back to start it at once.
 wrong:
   - etcdctl member remove $(etcdctl member list | grep <cp.name> | cut -d, -f1)
 causes:
@@ -49,5 +52,6 @@ causes:
       A member without its data has forgotten its votes and the entries that it confirmed. So it must join as a new
       member. Its `--initial-cluster` must list all members, as `etcdctl member add` prints them.
 explanation: >-
-  Two of three members are a majority, so users do not notice the first failure. Removing the broken member is not
-  enough, because the majority of two is still two.
+  Two of three members are a majority, so users do not notice the first failure. It still costs an API server,
+  because each one uses only the member on its own machine. Removing the broken member is not enough, because the
+  majority of two is still two.

@@ -38,10 +38,10 @@ wrong:
 causes:
   - say: The kubeconfig used an address that is not in the API server's certificate.
     setup:
-      - ssh cp-1 sed -i s/load-balancer/127.0.0.1/ /opt/<user>.conf
+      - ssh cp-1 sed -i s/192.168.1.1/127.0.0.1/ /opt/<user>.conf
     solution:
       - ssh cp-1 kubectl --kubeconfig /opt/<user>.conf get pods -A
-      - ssh cp-1 kubectl --kubeconfig /opt/<user>.conf config set-cluster kubernetes --server=https://load-balancer:6443
+      - ssh cp-1 kubectl --kubeconfig /opt/<user>.conf config set-cluster kubernetes --server=https://192.168.1.1:6443
   - say: The client certificate in the kubeconfig had expired.
     setup:
       - ssh cp-1 'kubeadm kubeconfig user --client-name=<user> --validity-period=10s > /opt/<user>.conf'

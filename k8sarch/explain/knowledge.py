@@ -1,7 +1,7 @@
 """What somebody in a cluster can know, for clusters that hide the rest (`hidden` of ClusterSpec).
 
 The API server stores what others report. Nobody reports that a machine has no power, that its cable is out,
-or that its kubelet has crashed: others only stop hearing from it. So a change is known if it is a write of an
+or that its kubelet has stopped: others only stop hearing from it. So a change is known if it is a write of an
 object, a decision of a controller or of the scheduler, or something that people outside notice, such as a
 request without an answer.
 """

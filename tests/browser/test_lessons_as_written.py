@@ -136,10 +136,8 @@ def map_of_the_machine(reader: Reader) -> None:
 
 
 def the_front_door(reader: Reader) -> None:
-    reader.do_to("cp-1", "Crash a process: api-server")
-    expect(reader.type("kubectl scale deployment web --replicas=5 -n shop")).to_contain_text(
-        "Unable to connect"
-    )
+    reader.do_to("cp-1", "Stop a process: api-server")
+    expect(reader.type("kubectl scale deployment web --replicas=5 -n shop")).to_contain_text("was refused")
     reader.go_on_until("30 s without an API server.")
     reader.stage.open_tab("because")
     expect(reader.stage.metric("writable")).to_have_text("no")
@@ -172,7 +170,7 @@ def one_binding(reader: Reader) -> None:
 def many_loops(reader: Reader) -> None:
     play_rounds(reader.page, "4.1")
     reader.wait_for_parts(5)
-    reader.do_to("cp-1", "Crash a process: controller-manager")
+    reader.do_to("cp-1", "Stop a process: controller-manager")
     pods = reader.read("kubectl get pods -n shop -o wide")
     deleted, address = re.search(r"^(web-\S+).* (10\.\S+)", pods, re.MULTILINE).groups()
     reader.type(f"kubectl delete pod {deleted} -n shop")
@@ -185,7 +183,7 @@ def many_loops(reader: Reader) -> None:
 def the_kubelet(reader: Reader) -> None:
     play_rounds(reader.page, "5.1")
     reader.wait_for_parts(4)
-    reader.do_to("worker-2", "Crash a process: kubelet")
+    reader.do_to("worker-2", "Stop a process: kubelet")
     reader.go_on_until("worker-2 is now Unknown")
     expect(reader.stage.root.locator(".things")).to_contain_text("Unknown")
     reader.stage.heal("worker-2", "kubelet")
@@ -194,7 +192,7 @@ def the_kubelet(reader: Reader) -> None:
 
 def the_container_runtime(reader: Reader) -> None:
     reader.type("kubectl cordon worker-1")
-    reader.do_to("worker-2", "Crash a process: runtime")
+    reader.do_to("worker-2", "Stop a process: runtime")
     reader.type("kubectl scale deployment web --replicas=5 -n shop")
     reader.go_on_until("10 s later")
     waiting = next(pod for pod in reader.stage.pods_on("worker-2") if reader.stage.pods[pod] != "ready")
@@ -260,7 +258,7 @@ def a_silent_api_server(reader: Reader) -> None:
 
 
 CAUSES = (
-    ("Active: failed", "Its kubelet has crashed", "Start kubelet"),
+    ("Active: inactive", "Its kubelet was stopped", "Start kubelet"),
     ("Power is off", "It has no power", "Restore the power"),
     ("No route to host", "Its network cable is out", "Reconnect the cable"),
 )

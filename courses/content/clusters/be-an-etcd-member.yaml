@@ -1,4 +1,4 @@
-# The learner is a follower of etcd. The first leader misses a term, and returns when the second one crashes.
+# The learner is a follower of etcd. The first leader misses a term, and returns when the second one stops.
 control_planes: 3
 workers: 2
 zones: 2

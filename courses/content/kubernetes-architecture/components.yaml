@@ -3,7 +3,7 @@
 api-server:
   title: API server
   program: kube-apiserver
-  runs: On every control-plane machine, as a static pod. All replicas serve at the same time, behind a load balancer.
+  runs: On every control-plane machine, as a static pod. All replicas serve at the same time. Workers and users reach them through a load balancer, if there are several. The components of a control-plane machine use the replica beside them.
   summary: Serves the Kubernetes API. Users and components read and change objects only through it.
   module: 1
   topics: RBAC, watches, admission
@@ -33,6 +33,7 @@ api-server:
     - kubectl, and every other client of the API.
     - Scheduling, scaling, rollouts, and the replacement of lost pods.
     - Changes to the rules of Services.
+    - The leading scheduler and controller manager, which exit because they cannot renew their Leases.
   continues:
     - Pods run, and Services route with the rules that they have.
     - The kubelet restarts containers that exit.
@@ -72,13 +73,14 @@ etcd:
     - {name: --max-request-bytes, default: "1572864", about: "The largest request, 1.5 MiB. This limits the size of an object."}
   stops:
     - Every write, and every read that must be current. The loss of a majority of the members is enough for that.
-    - The scheduler and the controller manager, which cannot renew their Leases.
+    - The leading scheduler and controller manager, which exit because they cannot renew their Leases.
+    - The API servers. They fail their liveness probes, and the kubelets restart them again and again.
   continues:
     - Pods run, and Services route with the rules that they have.
     - The kubelet restarts containers that exit.
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
-    watch: The command fails, because the API servers have nowhere to read or store the Deployment. The shop still answers.
+    watch: The command waits and then fails, because the API servers have nowhere to read or store the Deployment. The shop still answers.
   sources: ["`server/etcdmain/help.go` and `server/embed/config.go` in the source of etcd 3.7.1"]
   reading:
     "etcd: Configuration options": https://etcd.io/docs/v3.7/op-guide/configuration/
@@ -106,7 +108,7 @@ scheduler:
     - {name: --config, about: "A KubeSchedulerConfiguration file, with profiles, plugins and their weights."}
     - {name: --leader-elect, default: "true", about: Work only while holding the Lease.}
     - {name: --leader-elect-lease-duration, default: 15s, about: How long a standby waits after the last renewal that it saw.}
-    - {name: --leader-elect-renew-deadline, default: 10s, about: How long the leader tries to renew the Lease before it gives up.}
+    - {name: --leader-elect-renew-deadline, default: 10s, about: How long the leader tries to renew the Lease before it exits.}
     - {name: podInitialBackoffSeconds, default: "1", about: "In the configuration file: the wait after a pod's first failed attempt. It doubles with each attempt."}
     - {name: podMaxBackoffSeconds, default: "10", about: "In the configuration file: the upper limit of that wait."}
   stops:
@@ -163,7 +165,7 @@ controller-manager:
 kubelet:
   title: kubelet
   program: kubelet
-  runs: On every node, as a service of the operating system.
+  runs: On every node, as a service of the operating system. systemd restarts it 10 seconds after a crash.
   summary: Makes sure that the containers of the pods on its node run, and reports their status.
   module: 5
   topics: Probes, limits, ConfigMaps, shutdown
@@ -204,7 +206,7 @@ kubelet:
 runtime:
   title: Container runtime
   program: containerd
-  runs: On every node, as a service of the operating system. This page describes containerd; CRI-O is an alternative.
+  runs: On every node, as a service of the operating system. systemd restarts it 5 seconds after a crash. This page describes containerd; CRI-O is an alternative.
   summary: Pulls images, and starts and stops containers when the kubelet asks.
   module: 5
   lessons: ["5.2"]
@@ -229,6 +231,7 @@ runtime:
     - {name: conf_dir, default: /etc/cni/net.d, about: Where the configuration of the CNI plugin is.}
   stops:
     - Pulling images, and starting, restarting and stopping containers.
+    - The collection of logs. A container blocks once the pipe of its output is full, which is not simulated.
     - The kubelet reports its node as not ready.
   continues:
     - The containers run, because their parent is a separate shim process.
@@ -236,7 +239,7 @@ runtime:
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
     watch: The new pods do not start. The old containers still run, but within a minute the kubelets report their nodes as not ready.
-  sources: ["`defaults` and `internal/cri/config` in the source of containerd 2.3.8"]
+  sources: ["`defaults` and `internal/cri/config` in the source of containerd 2.3.8", "containerd/containerd#9342"]
   reading:
     Container Runtimes: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
     Container Runtime Interface: https://kubernetes.io/docs/concepts/containers/cri/

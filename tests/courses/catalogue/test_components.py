@@ -98,8 +98,9 @@ def test_the_experiment_shows_what_the_page_says(course, key, output, waiting, n
     cluster = Cluster(ClusterSpec(seed=7))
     cluster.run(seconds(30))
     printed_after(cluster, f"fault switch_off process={key}")
+    wait = 61 if key == "etcd" else 1  # a read waits for etcd until it times out
 
-    assert output in printed_after(cluster, course.components[key].command)
+    assert output in printed_after(cluster, course.components[key].command, wait)
     cluster.run(cluster.now + seconds(60))
 
     assert any(isinstance(each.fact, RequestFailed) for each in cluster.take_changes()) is requests_fail

@@ -126,6 +126,13 @@ STATEMENTS = (
     "after 11 to 17 s",
     "kills a frozen static pod after about 160 s",
     "allows 8 failures, 10 s apart. With 30 s of grace, the server is gone after at most 110 s",
+    "both exit 11 s after their API server is killed",
+    "a read times out after 60 s. The leaders exit after 11 to 16 s, and a new API server after 60 s",
+    "asks /livez every 10 s, and allows eight failures, which take about 80 s",
+    "six elections took 0.9 to 1.7 s, and a write just after the failure of the leader timed out after 7 s",
+    "systemd restarts a killed kubelet after 10 s",
+    "systemd restarts a killed containerd after 5 s",
+    "the node is not ready after 30 s",
     # from reports on real incidents
     "more than 4 hours; cached DNS records expired over 20 minutes",
     "The Pi-Day Outage (2023): 314 minutes",
@@ -136,6 +143,7 @@ STATEMENTS = (
     "a pod is synced every 60 to 90 s",
     "--etcd-compaction-interval is 5 minutes",
     "old revisions are kept for 5 to 10 minutes",
+    "grows to cover 75 s",
 )
 
 

@@ -9,13 +9,13 @@ fault isolate machine=worker-2
 fault power_off machine=worker-3
 run 1s
 shell "for node in worker-1 worker-2 worker-3; do ssh $node systemctl is-active kubelet; echo $?; done"
-    failed
+    inactive
     3
     ssh: connect to host worker-2 port 22: No route to host
     255
     ssh: connect to host worker-3 port 22: No route to host
     255
-must failed
+must inactive
 must 3
 must *connect to host worker-2 port 22: No route to host
 must *connect to host worker-3 port 22: No route to host

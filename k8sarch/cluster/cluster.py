@@ -19,6 +19,7 @@ from .apiserver.first_objects import first_objects
 from .apiserver.quota import WRITTEN_MAX, Quota
 from .apiserver.server import APIServer
 from .binaries import BINARIES
+from .client.dialing import default_server
 from .cni.dataplane import Dataplane
 from .commands import ByColleague, ByInstructor, Command, CommandError, EndFault, StartFault
 from .controllers.manager import ControllerManager
@@ -97,6 +98,8 @@ class Cluster:
         self.configuration = ClusterConfiguration(spec.version, extra_args=extra_args(spec))
         if spec.control_planes == 1 and not spec.is_bare:
             self.configuration = self.configuration._replace(endpoint="")
+            # Stored tapes were made with a load balancer. Its latency decides how the scheduler breaks ties.
+            self.world.links.slow_server = default_server(self.world)
         self.installed = seconds(spec.certificates) - VALID_FOR  # when the certificates were made
         names = (*spec.control_plane_names(), *spec.worker_names())
         self.world.because = (self.world.journal.enter(0, (), ClusterRacked(spec.seed, names)),)

@@ -30,6 +30,7 @@ class Links:
         "is_troubled",
         "missing_routes",
         "not_forwarding",
+        "slow_server",
     )
 
     def __init__(self) -> None:
@@ -43,6 +44,7 @@ class Links:
         self.latest: dict[tuple[str, str], Instant] = {}
         # (node, node to whose pods it has no route) → the change that deleted the route
         self.missing_routes: dict[tuple[str, str], int] = {}
+        self.slow_server = ""  # the address of a process whose clients need as long as with a hop between
         self.not_forwarding: dict[str, int] = {}  # node with ip_forward=0 → the change that set it
         self.is_parted = False  # whether some machines cannot reach each other
         self.is_troubled = False  # see `update_trouble`

@@ -15,7 +15,7 @@ from .cost import meter
 from .event_queue import Callback, EventQueue, Owner
 from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped, Switched
 from .journal import Causes, Fact, Journal
-from .links import Links
+from .links import LATENCY_WITHIN_ZONE, Links
 from .machine import C, Machine
 from .rng import Series
 from .structs import struct
@@ -318,6 +318,8 @@ class World:
         if via is not None:
             hop, _, hop_process = via.partition("/")
             latency = self.links.latency(source, hop) + self.links.latency(hop, target)
+        elif self.links.slow_server in (sender, to) and "etcd" not in (asker, process):
+            latency = max(latency, LATENCY_WITHIN_ZONE) + LATENCY_WITHIN_ZONE
         route = Route(
             source=intern(source),  # hundreds of routes hold the same few names
             asker=intern(asker),

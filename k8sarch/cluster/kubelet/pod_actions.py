@@ -109,6 +109,15 @@ class ContainerWorker:
         return self.stage in (RUNNING, STOPPING)
 
     @property
+    def restarts_at(self) -> Instant:
+        """When its back-off ends. If the kubelet has stopped it, the time that it ran may already cover the
+        back-off: a real kubelet first compares it with the end of the previous instance (doBackOff)."""
+        allowed_at = self.crash_back_off.allowed_at
+        if self.must_restart and self.last and allowed_at(self.last[4]) <= self.finished_at:
+            return self.finished_at
+        return allowed_at(self.finished_at)
+
+    @property
     def has_succeeded(self) -> bool:
         """Whether it has exited without an error."""
         return self.stage == EXITED and self.exit_code == 0
@@ -341,7 +350,7 @@ def plan(worker: PodWorker, now: Instant) -> list[Step]:
     steps: list[Step] = []
     for container in worker.startable:
         if container.stage == EXITED and worker.restarts(container):
-            due = container.crash_back_off.allowed_at(container.finished_at)
+            due = container.restarts_at
             steps.append(Restart(container.name) if now >= due else Wait(container.name, due))
         elif container.stage == WAITING and now < container.retry_at:
             steps.append(Wait(container.name, container.retry_at))

@@ -490,7 +490,8 @@ class PodWorkers:
                 self.start_container(worker, worker.containers[name])
             case Restart(name):
                 container = worker.containers[name]
-                container.crash_back_off.attempt(container.finished_at, self.kubelet.now)
+                if container.last or not container.must_restart:  # see `restarts_at`
+                    container.crash_back_off.attempt(container.finished_at, self.kubelet.now)
                 self.renew(container)
                 if container.spec["imagePullPolicy"] != "Always":
                     text = present_message(container.spec["image"])

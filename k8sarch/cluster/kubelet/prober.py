@@ -12,7 +12,7 @@ from ..kernel.clock import Duration, seconds
 from ..kernel.journal import Causes, merge
 from ..runtime.messages import Probe, ProbeResult, ServingChanged
 from .facts import ProbeFailed, ReadinessChanged
-from .pod_actions import STOPPING, ContainerWorker, PodWorker
+from .pod_actions import MAIN, STOPPING, ContainerWorker, PodWorker
 from .probes import KINDS, LIVENESS, READINESS, STARTUP, ProbeState, probes_of
 from .sources import is_sample
 
@@ -62,6 +62,7 @@ class Prober:
             now = kubelet.world.now
             if delay is None:
                 delay = probe.next_probe_at(worker.accepted_at, container.started_at, now) - now
+            probe.due = now + delay
             kubelet.arm(
                 timer,
                 delay,
@@ -120,10 +121,10 @@ class Prober:
         if not message.is_ok:
             where = kubelet.machine.name, worker.key, worker.uid, container.name
             failures = probe.row + 1 if probe.last is False else 1
-            failed = ProbeFailed(*where, probe.kind, message.output, failures, probe.failure_threshold)
+            failed = ProbeFailed(*where, probe.kind, message.output.rstrip(), failures, probe.failure_threshold)
             because = (kubelet.record(failed),)
             text = f"{probe.kind.capitalize()} probe failed: {message.output}"
-            container.probe_failure = text
+            container.probe_failure = text.rstrip()
             if probe.kind == READINESS and not probe.result:
                 kubelet.record_event(worker, container, "Unhealthy", text, "Warning")
             else:
@@ -133,7 +134,8 @@ class Prober:
             container.probe_changes = (*container.probe_changes, result)[-CHANGES_KEPT:]
         changed = probe.observe(message.is_ok)
         if not (probe.is_settled and message.is_steady):
-            self.plan(worker, container, probe)
+            is_overdue = probe.next_probe_at(worker.accepted_at, container.started_at, probe.due) <= kubelet.now
+            self.plan(worker, container, probe, 0 if is_overdue else None)
         if changed:
             self.act(worker, container, probe, message, because)
 
@@ -150,9 +152,13 @@ class Prober:
         if not message.is_ok and probe.kind != READINESS:
             # do not stop a container twice
             if container.allows("stop") and not worker.is_ending:
-                text = f"Container {container.name} failed {probe.kind} probe, will be restarted"
-                kubelet.record_event(worker, container, "Killing", text)
                 container.must_restart = worker.policy_of(container) != "Never"
+                text = f"Container {container.name} failed {probe.kind} probe"
+                if container.must_restart:
+                    text += ", will be restarted"
+                elif sum(other.has_process for other in worker.having(MAIN)) == 1:
+                    text = f"Stopping container {container.name}"  # the whole pod ends
+                kubelet.record_event(worker, container, "Killing", text)
                 grace = container.spec[KINDS[probe.kind]].get("terminationGracePeriodSeconds")
                 kubelet.pods.stop(worker, container, f"its {probe.kind} probe failed", because, grace)
             return

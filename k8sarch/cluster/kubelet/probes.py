@@ -42,6 +42,7 @@ class ProbeState:
     error: str = ""  # why it cannot be sent
     last: bool | None = None
     row: int = 0
+    due: Instant = 0  # when the latest probe is sent; if it outlasts its period, the next follows at once
     is_settled: bool = False
 
     def observe(self, is_ok: bool) -> bool:

@@ -221,7 +221,7 @@ class RuntimeEvents:
         container.is_starting_up = worker.is_prepared = False
         kubelet.hooks.cancel(worker, container)
         kubelet.prober.end(worker, container)
-        delay = container.crash_back_off.allowed_at(finished_at) - finished_at
+        delay = container.restarts_at - finished_at
         if worker.restarts(container) and delay > 0:
             fact = ContainerBackedOff(kubelet.machine.name, worker.key, worker.uid, container.name, delay)
             container.because = (kubelet.record(fact, because),)

@@ -87,4 +87,4 @@ def check_command(programs: Programs, sandbox: Sandbox, process: Process, probe:
     if output is None or output.took > probe.timeout:
         words, limit = " ".join(probe.command), probe.timeout // seconds(1)
         return False, f'command timed out: "{words}" timed out after {limit}s'
-    return output.exit_code == 0, (output.stdout + output.stderr)[:OUTPUT_MAX].rstrip("\n")
+    return output.exit_code == 0, (output.stdout + output.stderr)[:OUTPUT_MAX]

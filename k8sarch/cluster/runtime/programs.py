@@ -242,7 +242,7 @@ class Programs:
         task = tasks.start(command, environment, folder, [source, output, errors])
         if why := start_error(Call(tasks, task, list(command), None)):
             tasks.end(task, NOT_EXECUTABLE)
-            return Output("", f"{EXEC_FAILED}{why}: unknown\n", NOT_EXECUTABLE)
+            return Output("", f"{EXEC_FAILED}{why}\n", NOT_EXECUTABLE)
         return self.advance(sandbox, process, task.number, (source, output, errors), EXEC_COST, may_yield)
 
     def resume(

@@ -78,6 +78,7 @@ class ContainerWorker:
     reason: str = ""  # why it waits, or why it ended if the exit code does not tell
     message: str = ""
     must_restart: bool = False  # the kubelet stopped it in order to start it again
+    shows_back_off: bool = False  # its status says CrashLoopBackOff, and no longer how it ended
     retry_at: Instant = 0  # when a failed image pull or start is repeated
     last_words: str = ""  # its termination message, or the runtime's error
     # (id, exit code, reason, started, finished, last words) of the previous instance

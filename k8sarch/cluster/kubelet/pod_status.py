@@ -172,7 +172,7 @@ def container_state(worker: PodWorker, container: ContainerWorker, is_final: boo
     if container.has_process and not container.is_starting_up and not is_final:
         return {"running": {"startedAt": timestamp(container.started_at + container.clock_skew)}}
     if container.stage == EXITED:
-        if worker.restarts(container) and container.crash_back_off.delay and not is_final:
+        if worker.restarts(container) and container.shows_back_off and not is_final:
             return {"waiting": {"reason": "CrashLoopBackOff", "message": crash_message(worker, container)}}
         return {"terminated": terminated(*instance(container))}
     if is_final and container.attempt >= 0:

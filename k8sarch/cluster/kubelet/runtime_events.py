@@ -25,6 +25,7 @@ from ..runtime.messages import (
 from .facts import ContainerBackedOff, StartFailed
 from .pod_actions import (
     CREATING,
+    EXITED,
     MAIN,
     NO_SANDBOX,
     PULLING,
@@ -42,6 +43,7 @@ if TYPE_CHECKING:
 
 
 ERR_IMAGE_PULL_SHOWN = seconds(2)  # our own value; then ErrImagePull becomes ImagePullBackOff
+EXIT_SHOWN = seconds(10)  # until the next sync reports CrashLoopBackOff; 10 to 15 s on a real node of 1.34
 
 
 class RuntimeEvents:
@@ -218,7 +220,7 @@ class RuntimeEvents:
         container.exit_code, container.finished_at, container.reason = exit_code, finished_at, reason
         container.because = because
         worker.status_causes = merge(because, worker.status_causes)
-        container.is_starting_up = worker.is_prepared = False
+        container.is_starting_up = container.shows_back_off = worker.is_prepared = False
         kubelet.hooks.cancel(worker, container)
         kubelet.prober.end(worker, container)
         delay = container.restarts_at - finished_at
@@ -228,3 +230,12 @@ class RuntimeEvents:
             worker.status_causes = merge(container.because, worker.status_causes)
             message = f"Back-off restarting failed container {container.name} in pod {display_name(worker)}"
             kubelet.events.record(worker.pod, "Warning", "BackOff", message, container.because)
+            kubelet.after(EXIT_SHOWN, self.show_back_off, (worker, container, container.id), container.because)
+
+    def show_back_off(self, entry: tuple[PodWorker, ContainerWorker, str]) -> None:
+        """Report CrashLoopBackOff for the instance with this ID, if it still waits."""
+        worker, container, id_ = entry
+        if container.id == id_ and container.stage == EXITED and worker.restarts(container):
+            container.shows_back_off = True
+            worker.status_causes = merge(container.because, worker.status_causes)
+            self.kubelet.status.write(worker)

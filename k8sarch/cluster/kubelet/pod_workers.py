@@ -153,7 +153,10 @@ class PodWorkers:
         worker = self.workers.get(event.document["metadata"]["uid"])
         if worker is not None:
             worker.is_gone = True
-            grace = worker.pod["metadata"].get("deletionGracePeriodSeconds")
+            # A watch reports a last version, whose grace period is 0. A new list only lacks the pod.
+            seen, last = worker.pod["metadata"], event.document["metadata"]
+            is_forced = last["resourceVersion"] != seen.get("resourceVersion")
+            grace = 0 if is_forced else seen.get("deletionGracePeriodSeconds")
             self.end(worker, "the API no longer has it", because, grace)
             self.sync(worker)
 

@@ -89,7 +89,6 @@ class StaticPods:
                 because = self.causes_of(self.paths.get(worker.key, path))
                 kubelet.pods.end(worker, f"its manifest {why}", because, None)
                 kubelet.pods.sync(worker)
-                self.sync_mirror(worker.key, worker.because)
         self.start_wanted()
 
     def read_manifests(self) -> None:
@@ -145,6 +144,7 @@ class StaticPods:
 
     def pod_ended(self, worker: PodWorker) -> None:
         self.save_status(worker, None)
+        self.sync_mirror(worker.key, worker.because)
         self.start_wanted()
 
     # Mirror pods
@@ -182,8 +182,8 @@ class StaticPods:
             document = mirror_pod(worker, node)
             kubelet.client.create("pods", document, then=self.answered, argument=key, because=because)
         elif mirror is not None and (uid := mirrored_uid(mirror)) is not None:
-            is_outdated = uid != self.uid_of(key) or "deletionTimestamp" in mirror["metadata"]
-            if is_outdated:
+            has_ended = uid != self.uid_of(key) and uid not in kubelet.pods.workers
+            if has_ended or "deletionTimestamp" in mirror["metadata"]:
                 self.pending[key] = True
                 namespace, name = split_key(key)
                 options = {"gracePeriodSeconds": 0, "preconditions": {"uid": mirror["metadata"]["uid"]}}

@@ -45,7 +45,7 @@ from .messages import (
 )
 from .nginx import NginxConfig
 from .pages import ALL_HEALTHY
-from .probe_answers import check
+from .probe_answers import TOO_SLOW, check
 from .programs import SHELL_MEMORY, VOLUMES, Programs, command_of
 from .refusals import start_server
 from .shell.call import Program
@@ -90,6 +90,7 @@ class Process:
     exit_code: int = 0
     is_serving: bool = False
     is_stopping: bool = False
+    is_frozen: bool = False  # by SIGSTOP; see `Shim` for a component
     signalled_at: Instant = 0  # when it got SIGTERM
     prober: str = ""  # the address to notify when `is_serving` changes
     change: int = 0
@@ -335,6 +336,13 @@ class Containers(Component):
         """Send SIGKILL to a container."""
         self.exit((sandbox.uid, process, SIGKILL_CODE, why))
 
+    def set_frozen(self, sandbox: Sandbox, process: Process, is_frozen: bool) -> None:
+        """Send SIGSTOP or SIGCONT to a container."""
+        process.is_frozen = is_frozen
+        self.programs.go_on(sandbox, process)
+        if process.prober:
+            self.send(process.prober, ServingChanged(sandbox.uid, process.container))
+
     def run(
         self, uid: str, container: str, reference: str, attempt: int, config: ContainerConfig = DEFAULT
     ) -> Process:
@@ -410,7 +418,7 @@ class Containers(Component):
         if process.shim is not None and not process.shim.is_frozen:
             process.shim.terminate(why)
             return process
-        stops = None if process.is_program or process.shim else process.image.stops
+        stops = None if process.is_program or process.shim or process.is_frozen else process.image.stops
         if stops is None or stops >= grace:
             timer, due = f"{process.id}: grace", self.world.now + grace
             known = self.due(timer)
@@ -423,7 +431,7 @@ class Containers(Component):
                     None,
                     f"Then container {container} of {sandbox.pod} is killed.",
                 )
-        if not process.is_stopping:
+        if not process.is_stopping and not process.is_frozen:
             process.is_stopping, process.signalled_at = True, self.now
             if process.is_program:
                 self.programs.signal(sandbox, process, why)
@@ -696,6 +704,11 @@ class Containers(Component):
                 causes = process.shim.failure_causes()
                 self.after(probe.timeout if is_late else 0, self.fail_probe, (process, result), causes)
                 return
+        elif sandbox and process and process.is_frozen and process.is_serving and probe.path:
+            output = f'Get "{probe.protocol}://{sandbox.ip}:{probe.port}{probe.path}": {TOO_SLOW}'
+            result = ProbeResult(probe.uid, probe.container, probe.probe, False, output, False)
+            self.after(probe.timeout, self.fail_probe, (process, result))
+            return
         elif sandbox and process and process.state == RUNNING and answers_by_path(process, probe):
             is_ok, output = check(self.programs, sandbox, process, probe)
             is_steady = bool(is_ok) and process.is_steady and not probe.command and probe.path != ALL_HEALTHY
@@ -731,14 +744,9 @@ class Containers(Component):
         if port and process.image.ports and not self.programs.listens(sandbox, process, port):
             refuse(self, question, f"refused: nothing listens on port {port}", (process.change,))
             return
-        if process.cpu.is_overloaded(self.now):
-            refuse(
-                self,
-                question,
-                "no answer: its CPU limit keeps the program from working",
-                (process.change,),
-                "no_answer",
-            )
+        if process.is_frozen or process.cpu.is_overloaded(self.now):
+            why = "the program is frozen" if process.is_frozen else "its CPU limit keeps the program from working"
+            refuse(self, question, f"no answer: {why}", (process.change,), "no_answer")
             return
         took, because = process.cpu.work(self.now, process.serves), self.world.because
         if took > process.serves:

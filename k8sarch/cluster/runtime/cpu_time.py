@@ -6,8 +6,8 @@ stands still until the next period, however idle the machine is.
 Source: kernel, Documentation/scheduler/sched-bwc.rst; pkg/kubelet/cm/helpers_linux.go (MilliCPUToQuota).
 
 Simplified: a program works on one thing after the other, each on one CPU. Without a limit, nothing slows it
-down, even if the machine is busy. Loops of the shell use no CPU time, and reading /dev/zero uses no memory;
-use `stress` for both. The memory that an image needs when idle does not count towards its limit.
+down, even if the machine is busy. Loops of the shell use no CPU time, and only `tail` needs memory
+for /dev/zero; use `stress`. The memory that an image needs when idle does not count towards its limit.
 """
 
 from dataclasses import dataclass

@@ -160,7 +160,7 @@ class Programs:
     def go_on(self, sandbox: Sandbox, process: Process, why: str = "it ended by itself") -> None:
         """Execute the tasks of a container, and update its state."""
         containers, tasks = self.containers, process.tasks
-        if tasks is None or process.state != RUNNING:
+        if tasks is None or process.state != RUNNING or process.is_frozen:
             return
         wake = tasks.run(containers.now)
         if 1 not in tasks.tasks:
@@ -450,6 +450,8 @@ class Programs:
             return HttpResponse(error=REFUSED if ip.startswith(NODE_PREFIX) else TIMED_OUT)
         host = host.partition(":")[0]
         for process in sandbox.processes.values():
+            if process.is_frozen and process.is_serving and self.listens(sandbox, process, port):
+                return HttpResponse(error=TIMED_OUT)
             if process.is_serving and process.image.name == PROXY_IMAGE:
                 request = HttpRequest(host, port, path, method=method, headers=headers)
                 return serve_gateway(Surroundings(self.containers, sandbox, process), request)

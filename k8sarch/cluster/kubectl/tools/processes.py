@@ -2,8 +2,8 @@
 
 Source: procps-ng, ps(1), pgrep(1) and free(1); psmisc, killall(1).
 
-Simplified: ps on a machine lists its services and the first process of each container, without CPU time. Only
-components can be paused with SIGSTOP. A reboot is a loss of power for 20 seconds.
+Simplified: ps on a machine lists its services and the first process of each container, without CPU time. SIGSTOP
+pauses a whole container, which then misses SIGTERM. A reboot is a loss of power for 20 seconds.
 """
 
 from functools import partial
@@ -90,7 +90,8 @@ def ps(call: Call) -> int:
         process = each.container.process if each.container else None
         memory, user = (process.used_memory, process.config.user.id) if process else (SERVICE_MEMORY, 0)
         component = host_of(call).machine.components.get(each.component)
-        state = "Tsl" if component and component.alive == FROZEN else "Ssl"
+        is_frozen = component.alive == FROZEN if component else process and process.is_frozen
+        state = "Tsl" if is_frozen else "Ssl"
         start, command = f"{call.host.date(each.since):%H:%M}", " ".join(each.command).replace("\n", " ")
         usage = "0.0", f"{100 * memory / MACHINE_MEMORY:.1f}", memory // 256, memory // 1_024
         name = str(user or "root")
@@ -172,6 +173,8 @@ def send_signal(machine: Machine, target: Running, signal: str) -> None:
         containers = machine.component("containers", Containers)
         if signal == "KILL":
             containers.kill(sandbox, process, why)
+        elif signal in ("STOP", "CONT"):
+            containers.set_frozen(sandbox, process, signal == "STOP")
         elif signal in ENDING and process.is_program:
             containers.programs.signal(sandbox, process, why)
         elif signal in ENDING and process.image.stops is not None:

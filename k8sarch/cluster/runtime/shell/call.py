@@ -281,7 +281,9 @@ class Call:
                 found.append((name, self.files.read(path)))
             else:
                 is_folder = self.files.is_directory(path)
-                self.print_error(f"{name}: {'Is a directory' if is_folder else 'No such file or directory'}")
+                is_quoted = self.host.is_busybox and self.name in ("cat", "tail") and not is_folder
+                what = f"can't open '{name}'" if is_quoted else name
+                self.print_error(f"{what}: {'Is a directory' if is_folder else 'No such file or directory'}")
                 self.task.has_failed = True
         return found
 

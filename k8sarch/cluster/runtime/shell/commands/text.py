@@ -28,6 +28,7 @@ from .sed import sed
 
 FORMAT = re.compile(r"%([-+ 0#]*+)(\*|\d{0,9})(?:\.(\d{0,9}))?([a-zA-Z%])")
 WIDTH_MAX = 1_000
+ENDLESS_LINE_STEP = 32 * 2**20  # bytes that `tail /dev/zero` reads at a time
 SURROGATES = range(0xD800, 0xE000)  # no text may contain them
 
 
@@ -144,6 +145,9 @@ def with_count(call: Call) -> tuple[dict[str, str], list[str]]:
 def tail(call: Call) -> Outcome:
     """tail; with -f, it looks once a second."""
     options, names = with_count(call)
+    if names == ["/dev/zero"] and "c" not in options:  # it keeps a line that never ends
+        call.host.allocate(ENDLESS_LINE_STEP, 0)
+        return Pause(ms(50))
     if call.memory is not None:
         return follow(call, names, call.memory)
     is_following = "f" in options or "F" in options

@@ -99,6 +99,9 @@ def trimmed(resource: str, item: Document) -> Document:
         item["status"] = {
             key: status[key] for key in ("phase", "nominatedNodeName", "qosClass") if key in status
         }
+        for condition in status.get("conditions", []):
+            if (condition["type"], condition["status"]) == ("PodScheduled", "True"):
+                condition.pop("observedGeneration", None)
         item["status"]["conditions"] = [
             {"type": "Ready", "status": c["status"]} if c["type"] == "Ready" else c
             for c in status.get("conditions", [])

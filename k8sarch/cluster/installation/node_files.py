@@ -61,10 +61,10 @@ def write_tree(files: Files, tree: Mapping[str, str | None]) -> None:
             files.write(path, text)
 
 
-def service_files(name: str, description: str, restart_seconds: int) -> Tree:
+def service_files(name: str, description: str, documentation: str, restart_seconds: int) -> Tree:
     """Return the files of an enabled service."""
     unit = (
-        f"[Unit]\nDescription={description}\n\n"
+        f"[Unit]\nDescription={description}\nDocumentation={documentation}\n\n"
         f"[Service]\nExecStart=/usr/bin/{name}\nRestart=always\nRestartSec={restart_seconds}\n\n"
         "[Install]\nWantedBy=multi-user.target\n"
     )
@@ -89,7 +89,7 @@ def system_files(machine: str) -> Tree:
         "/usr/bin/containerd": executable("containerd", "v2.1.0"),
         **CNI_PLUGINS,
         CONTAINERD_CONFIG: CONTAINERD_DEFAULTS,
-        **service_files("containerd", "containerd container runtime", 5),
+        **service_files("containerd", "containerd container runtime", "https://containerd.io", 5),
     }
 
 
@@ -97,7 +97,9 @@ def package_files(package: str, version: str) -> Tree:
     """Return the files of the package kubelet, kubeadm or kubectl."""
     files: Tree = {f"/usr/bin/{package}": executable(package, version)}
     if package == "kubelet":
-        files |= service_files("kubelet", "kubelet: The Kubernetes Node Agent", 10)
+        files |= service_files(
+            "kubelet", "kubelet: The Kubernetes Node Agent", "https://kubernetes.io/docs/", 10
+        )
         files |= {MANIFESTS: None, "/etc/default/kubelet": "KUBELET_EXTRA_ARGS=\n"}
     elif package == "kubeadm":
         files[f"{UNITS}/kubelet.service.d/10-kubeadm.conf"] = DROP_IN

@@ -19,7 +19,7 @@ from ..api.document import Document, get
 from ..api.pod_spec import quality_of_service
 from ..api.quantity import thousandths
 from ..kernel.cost import BYTES_PER_UNIT, charge, meter
-from ..runtime.container_config import DEFAULT, ContainerConfig, User
+from ..runtime.container_config import DEFAULT, ROOTLESS, ContainerConfig, user_of
 from ..runtime.containers import MACHINE_MEMORY
 from ..runtime.images import image_named
 from .downward_api import field_value, resource_value
@@ -37,16 +37,6 @@ REFERENCE = re.compile(r"\$(?:\$|\(([^()]*)\))")
 HOSTNAME_MAX = 63
 NODE_COST_MAX = 60_000  # of the configurations of all containers of a node
 ENVIRONMENT_MAX = 2 * 1024 * 1024  # characters of all variables: ARG_MAX of Linux
-ROOTLESS = {  # part of an image's name → the user and the group of its USER
-    "unprivileged": (101, 101),
-    "nonroot": (65532, 65532),
-    "rootless": (1000, 1000),
-    "bitnami": (1001, 0),
-    "prom/": (65534, 65534),
-    "grafana/": (472, 0),
-    "curlimages/": (100, 101),
-    "http-echo": (65532, 65532),
-}
 EXPANDED_MAX = 256 * 1024
 
 
@@ -144,17 +134,6 @@ def limits_of(container: Document) -> tuple[int, int]:
         thousandths(get(container, ("resources", "limits", name), "0")) for name in ("memory", "cpu")
     )
     return -(-memory // 1_000), cpu
-
-
-def user_of(pod: Document, container: Document, image: str) -> User:
-    """Return the user and groups that the securityContext of the pod and that of the container set, or else
-    those of the image."""
-    context = {**pod, **container}
-    own = next((ids for word, ids in ROOTLESS.items() if word in image), (0, 0))
-    user, usual = own if context.get("runAsUser") is None else (context["runAsUser"], 0)
-    group, owner = context.get("runAsGroup", usual) or 0, pod.get("fsGroup")
-    groups = {group, *(pod.get("supplementalGroups") or ()), *(() if owner is None else (owner,))}
-    return User(user, group, tuple(sorted(groups)), owner)
 
 
 def oom_score(pod: Document, container: Document) -> int:

@@ -174,6 +174,11 @@ class Kubelet(Component):
 
     # Runtime health
 
+    @property
+    def runtime_error(self) -> str:
+        """Why a call to the runtime fails at once, or "" if the runtime answers or is frozen."""
+        return cri_error(self.machine, self.settings.runtime_endpoint).partition('": ')[2]
+
     def check_runtime(self, _: None) -> None:
         """Ask the runtime for its status. No answer before the next check counts as a failure."""
         if not self.is_check_answered:
@@ -193,8 +198,7 @@ class Kubelet(Component):
     def log_problems(self) -> None:
         """Repeat the errors that persist, so that they are among the last lines of the log."""
         if not self.is_check_answered:
-            error = cri_error(self.machine, self.settings.runtime_endpoint).partition('": ')[2]
-            self.note(RuntimeCheckFailed(error or "context deadline exceeded"))
+            self.note(RuntimeCheckFailed(self.runtime_error or "context deadline exceeded"))
         elif not self.has_network:
             self.note(NetworkMissed(NOT_READY.partition(": ")[2]))
         for path, error in self.static_pods.errors.items():

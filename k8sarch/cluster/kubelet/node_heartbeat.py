@@ -23,6 +23,8 @@ from ..kernel.rng import Rng
 from .facts import NodeReadinessReported, NodeRegistered
 from .node_status import (
     CAPACITY,
+    RUNTIME_VERSION,
+    UNKNOWN_RUNTIME,
     conditions_of,
     extended_changes,
     lease_document,
@@ -162,7 +164,9 @@ class NodeHeartbeat:
     def report(self) -> None:
         """Write the node status if it changed or is older than the report period."""
         kubelet = self.kubelet
-        verdict = readiness(kubelet.runtime_heard, kubelet.world.now, kubelet.has_network)
+        verdict = readiness(
+            kubelet.runtime_heard, kubelet.now, kubelet.has_network, not kubelet.runtime_error
+        )
         if self.verdict is None or verdict[0] != self.verdict[0]:
             # After a freeze, the runtime only seems to have been silent. The cause is the freeze.
             thawed = kubelet.changed_since(max(self.because, default=0), kubelet.address)
@@ -189,6 +193,11 @@ class NodeHeartbeat:
             status["nodeInfo"], because = {"kubeletVersion": self.version}, merge(self.because, because)
         if capacity := self.capacity_changes(self.node):
             status, because, changed = merged(status, capacity), merge(because, self.because), True
+        runtime = (
+            UNKNOWN_RUNTIME if kubelet.runtime_because and not kubelet.runtime_answers else RUNTIME_VERSION
+        )
+        if changed and get(self.node, "status.nodeInfo.containerRuntimeVersion") != runtime:
+            status = merged(status, {"nodeInfo": {"containerRuntimeVersion": runtime}})
         if changed or is_old:
             self.is_reporting = True
             self.report_period = kubelet.settings.report_period

@@ -15,7 +15,9 @@ from ..cni.configuration import NOT_READY
 from ..kernel.clock import Instant, minutes, seconds
 
 CAPACITY = {"cpu": "4", "memory": "8Gi", "pods": "110", "ephemeral-storage": "100Gi"}
+RUNTIME_VERSION, UNKNOWN_RUNTIME = "containerd://2.1.0", "containerd://Unknown"
 RUNTIME_SILENCE_MAX = seconds(30)  # maxWaitForContainerRuntime
+RUNTIME_TIMEOUT = minutes(2)  # runtimeRequestTimeout
 PLEG_SILENCE_MAX = minutes(3)
 LEASE_DURATION_SECONDS = 40
 PRESSURES = {  # condition → reason and message when it is False, and when it is True
@@ -36,13 +38,15 @@ READY_EVENTS = {"True": "NodeReady", "False": "NodeNotReady"}
 NOT_CHECKED = "container runtime status check may not have completed yet"
 
 
-def readiness(heard: Instant | None, now: Instant, has_network: bool = True) -> tuple[str, str, str]:
+def readiness(
+    heard: Instant | None, now: Instant, has_network: bool = True, calls_hang: bool = False
+) -> tuple[str, str, str]:
     """Return status, reason and message of the Ready condition. `heard`: when the runtime last answered,
-    or None."""
+    or None. `calls_hang`: a silent runtime is frozen, so a real kubelet's report waits for a time-out."""
     if heard is None:
         return "False", "KubeletNotReady", NOT_CHECKED
     silence = now - heard
-    if silence <= RUNTIME_SILENCE_MAX:
+    if silence <= (RUNTIME_TIMEOUT if calls_hang else RUNTIME_SILENCE_MAX):
         if not has_network:
             return "False", "KubeletNotReady", NOT_READY
         return "True", "KubeletReady", "kubelet is posting ready status"
@@ -124,7 +128,7 @@ def node_document(
             "addresses": [{"type": "InternalIP", "address": address}, {"type": "Hostname", "address": name}],
             "nodeInfo": {
                 "kubeletVersion": version,
-                "containerRuntimeVersion": "containerd://2.1.0",
+                "containerRuntimeVersion": RUNTIME_VERSION,
                 "osImage": "Simulated Linux",
                 "kernelVersion": "6.12.0",
                 "operatingSystem": "linux",

@@ -12,7 +12,8 @@ from ..api.document import Document
 from ..api.pod_state import FINISHED_PHASES
 from ..api.times import timestamp
 from ..kernel.clock import Duration, Instant
-from ..runtime.images.names import image_id
+from ..runtime.container_config import user_of
+from ..runtime.images.names import full_name, image_id
 from .pod_actions import (
     EPHEMERAL,
     EXITED,
@@ -27,7 +28,9 @@ from .pod_actions import (
 from .sources import is_sample
 
 OWN_CONDITIONS = ("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady")
+SCHEDULED = "PodScheduled"  # the kubelet adds its observedGeneration
 RESIZE_PENDING = "PodResizePending"  # exists only while new resources do not fit
+READ_ONLY = {"readOnly": True, "recursiveReadOnly": "Disabled"}
 UNKNOWN_REASON = "ContainerStatusUnknown"
 UNKNOWN_CODE = 137
 
@@ -39,7 +42,7 @@ def status_of(worker: PodWorker, host_ip: str, now: Instant, is_final: bool = Fa
     if is_final and phase not in FINISHED_PHASES:
         phase = "Failed"
     status = {
-        "observedGeneration": worker.generation,
+        **observed_generation(worker),
         "phase": phase,
         "conditions": conditions_of(worker, phase, timestamp(now)),
         "hostIP": host_ip,
@@ -62,6 +65,11 @@ def status_of(worker: PodWorker, host_ip: str, now: Instant, is_final: bool = Fa
         status["podIP"] = worker.ip
         status["podIPs"] = [{"ip": worker.ip}]
     return status
+
+
+def observed_generation(worker: PodWorker) -> Document:
+    """Return the field observedGeneration. A static pod has none."""
+    return {"observedGeneration": worker.generation} if worker.generation else {}
 
 
 def statuses_of(worker: PodWorker, is_final: bool, *roles: str) -> list[Document]:
@@ -97,9 +105,10 @@ def conditions_of(worker: PodWorker, phase: str, at: str) -> list[Document]:
     verdicts = zip(OWN_CONDITIONS, (has_network, initialized, pod_ready, ready), strict=True)
     own = [condition(worker, type_, *verdict, at) for type_, verdict in verdicts]
     present = (worker.pod.get("status") or {}).get("conditions") or ()
-    foreign = [known for known in present if known["type"] not in (*OWN_CONDITIONS, RESIZE_PENDING)]
-    if not any(known["type"] == "PodScheduled" for known in foreign):
-        own.append(condition(worker, "PodScheduled", "True", "", "", at))
+    foreign = [
+        known for known in present if known["type"] not in (*OWN_CONDITIONS, SCHEDULED, RESIZE_PENDING)
+    ]
+    own.append(condition(worker, SCHEDULED, "True", "", "", at))
     if worker.resize:
         own.append(condition(worker, RESIZE_PENDING, "True", *worker.resize, at))
     if worker.killed and worker.is_disrupted:
@@ -129,7 +138,7 @@ def condition(worker: PodWorker, type_: str, status: str, reason: str, message: 
     since = known.get("lastTransitionTime", at) if known is not None and known["status"] == status else at
     made = {
         "type": type_,
-        "observedGeneration": worker.generation,
+        **observed_generation(worker),
         "status": status,
         "lastTransitionTime": since,
     }
@@ -158,13 +167,33 @@ def container_status(worker: PodWorker, container: ContainerWorker, is_final: bo
         "state": state,
         "lastState": {"terminated": terminated(*last)} if last else {},
     }
-    resources = container.spec.get("resources")
-    if resources and container.attempt >= 0 and not is_sample(container.spec):
-        status["allocatedResources"] = resources.get("requests") or {}
-        status["resources"] = resources
+    if not is_sample(container.spec):
+        status |= details_of(worker, container)
     if container.id:
         status["containerID"] = f"containerd://{container.id}"
     return status
+
+
+def details_of(worker: PodWorker, container: ContainerWorker) -> Document:
+    """Return the mounts of a container and, once it was created, what the runtime reports about it."""
+    spec = container.spec
+    mounts = [
+        {
+            "name": mount["name"],
+            "mountPath": mount["mountPath"],
+            **(READ_ONLY if mount.get("readOnly") else {}),
+        }
+        for mount in spec.get("volumeMounts") or ()
+    ]
+    details: Document = {"volumeMounts": mounts} if mounts else {}
+    if container.attempt < 0:
+        return details
+    image, resources = spec.get("image", ""), spec.get("resources") or {}
+    user = user_of(worker.pod["spec"].get("securityContext") or {}, spec.get("securityContext") or {}, image)
+    linux = {"uid": user.id, "gid": user.group, "supplementalGroups": list(user.groups)}
+    if resources.get("requests"):
+        details["allocatedResources"] = resources["requests"]
+    return {**details, "image": str(full_name(image)), "resources": resources, "user": {"linux": linux}}
 
 
 def container_state(worker: PodWorker, container: ContainerWorker, is_final: bool) -> Document:

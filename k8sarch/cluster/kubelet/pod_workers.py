@@ -434,7 +434,13 @@ class PodWorkers:
     def sync(self, worker: PodWorker) -> None:
         """Plan and execute the next steps for the pod."""
         kubelet = self.kubelet
-        if not kubelet.runtime_answers or worker.uid not in self.workers:
+        if worker.uid not in self.workers:
+            return
+        if not kubelet.runtime_answers:
+            if plan(worker, kubelet.now) == [RunSandbox()] and (error := kubelet.runtime_error):
+                text = f"Failed to create pod sandbox: {error}"
+                because = merge(worker.because, kubelet.runtime_because)
+                kubelet.events.record(worker.pod, "Warning", "FailedCreatePodSandBox", text, because)
             return
         instant, spent = self.work
         spent, begun = spent if instant == kubelet.now else 0, meter.spent

@@ -1,7 +1,7 @@
 """Sends the probes of this node's containers and handles the results.
 
-Probes go directly to the container's process, so they work even when the runtime is down. `probes.py` applies
-the thresholds.
+Probes go directly to the container's process, so only a command needs the runtime. `probes.py` applies the
+thresholds.
 """
 
 from __future__ import annotations
@@ -82,7 +82,11 @@ class Prober:
             )
 
     def send(self, probe: Probe) -> None:
-        self.kubelet.send(self.containers, probe, ())
+        kubelet = self.kubelet
+        if probe.command and not kubelet.runtime_answers and (error := kubelet.runtime_error):
+            self.result(ProbeResult(probe.uid, probe.container, probe.probe, None, error, False))
+        else:
+            kubelet.send(self.containers, probe, ())
 
     def end(self, worker: PodWorker, container: ContainerWorker) -> None:
         """Stop the probes of a container that has exited."""
@@ -121,7 +125,9 @@ class Prober:
         if not message.is_ok:
             where = kubelet.machine.name, worker.key, worker.uid, container.name
             failures = probe.row + 1 if probe.last is False else 1
-            failed = ProbeFailed(*where, probe.kind, message.output.rstrip(), failures, probe.failure_threshold)
+            failed = ProbeFailed(
+                *where, probe.kind, message.output.rstrip(), failures, probe.failure_threshold
+            )
             because = (kubelet.record(failed),)
             text = f"{probe.kind.capitalize()} probe failed: {message.output}"
             container.probe_failure = text.rstrip()
@@ -134,8 +140,8 @@ class Prober:
             container.probe_changes = (*container.probe_changes, result)[-CHANGES_KEPT:]
         changed = probe.observe(message.is_ok)
         if not (probe.is_settled and message.is_steady):
-            is_overdue = probe.next_probe_at(worker.accepted_at, container.started_at, probe.due) <= kubelet.now
-            self.plan(worker, container, probe, 0 if is_overdue else None)
+            following = probe.next_probe_at(worker.accepted_at, container.started_at, probe.due)
+            self.plan(worker, container, probe, 0 if following <= kubelet.now else None)
         if changed:
             self.act(worker, container, probe, message, because)
 

@@ -5,7 +5,19 @@ Source: cri-api, runtime.v1 ContainerConfig.
 
 from typing import NamedTuple
 
+from ..api.document import Document
 from ..cni.names import Resolver
+
+ROOTLESS = {  # part of an image's name → the user and the group of its USER
+    "unprivileged": (101, 101),
+    "nonroot": (65532, 65532),
+    "rootless": (1000, 1000),
+    "bitnami": (1001, 0),
+    "prom/": (65534, 65534),
+    "grafana/": (472, 0),
+    "curlimages/": (100, 101),
+    "http-echo": (65532, 65532),
+}
 
 
 class Mount(NamedTuple):
@@ -31,6 +43,17 @@ class User(NamedTuple):
     group: int = 0
     groups: tuple[int, ...] = (0,)
     owner: int | None = None
+
+
+def user_of(pod: Document, container: Document, image: str) -> User:
+    """Return the user and groups that the securityContext of the pod and that of the container set, or else
+    those of the image."""
+    context = {**pod, **container}
+    own = next((ids for word, ids in ROOTLESS.items() if word in image), (0, 0))
+    user, usual = own if context.get("runAsUser") is None else (context["runAsUser"], 0)
+    group, owner = context.get("runAsGroup", usual) or 0, pod.get("fsGroup")
+    groups = {group, *(pod.get("supplementalGroups") or ()), *(() if owner is None else (owner,))}
+    return User(user, group, tuple(sorted(groups)), owner)
 
 
 class ContainerConfig(NamedTuple):

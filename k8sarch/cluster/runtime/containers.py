@@ -745,7 +745,11 @@ class Containers(Component):
             refuse(self, question, f"refused: nothing listens on port {port}", (process.change,))
             return
         if process.is_frozen or process.cpu.is_overloaded(self.now):
-            why = "the program is frozen" if process.is_frozen else "its CPU limit keeps the program from working"
+            why = (
+                "the program is frozen"
+                if process.is_frozen
+                else "its CPU limit keeps the program from working"
+            )
             refuse(self, question, f"no answer: {why}", (process.change,), "no_answer")
             return
         took, because = process.cpu.work(self.now, process.serves), self.world.because

@@ -2,8 +2,8 @@
 
 Source: procps-ng, ps(1), pgrep(1) and free(1); psmisc, killall(1).
 
-Simplified: ps on a machine lists its services and the first process of each container, without CPU time. SIGSTOP
-pauses a whole container, which then misses SIGTERM. A reboot is a loss of power for 20 seconds.
+Simplified: ps on a machine lists its services and the first process of each container, without CPU time.
+SIGSTOP pauses a whole container, which then misses SIGTERM. A reboot is a loss of power for 20 seconds.
 """
 
 from functools import partial

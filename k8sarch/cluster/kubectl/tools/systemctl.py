@@ -1,6 +1,8 @@
 """systemctl and service.
 
 Source: systemctl(1); the messages are those of systemd 255.
+
+Simplified: `systemctl status` does not show the tasks, memory, CPU time and duration of a service.
 """
 
 from collections.abc import Callable
@@ -137,11 +139,13 @@ def describe(call: Call, service: Service) -> list[str]:
         folder, _, name = drop_in.rpartition("/")
         lines += [f"{'' if place else 'Drop-In:':>12} {folder}", f"{'':13}└─{name}"]
     active = state if state == FAILED else f"{state} ({SUB_STATES[state]})"
-    if state in (FAILED, RESTARTING) and service.exit_code:
+    if state != ACTIVE and service.exit_code:
         active += f" (Result: {'signal' if service.exit_code == KILLED else 'exit-code'})"
     count, unit = largest_unit(call.tasks.now - service.since)
     since = f"{call.host.date(service.since):%a %Y-%m-%d %H:%M:%S} UTC; {count}{SHORT[unit]} ago"
     lines.append(f"     Active: {active} since {since}")
+    if documentation := service.file.setting("Documentation"):
+        lines.append(f"       Docs: {documentation}")
     invocation = host_of(call).machine.invocations.get(service.process)
     if state == ACTIVE and invocation:
         lines += [
@@ -151,6 +155,7 @@ def describe(call: Call, service: Service) -> list[str]:
         ]
     elif service.pid or service.exit_code:
         command, ending = service.file.setting("ExecStart"), service.describe_exit()
+        ending = ending.replace("status=9/KILL", "signal=KILL")
         lines += [
             f"    Process: {service.pid} ExecStart={command} ({ending})",
             f"   Main PID: {service.pid} ({ending})",

@@ -230,7 +230,7 @@ class RuntimeEvents:
             worker.status_causes = merge(container.because, worker.status_causes)
             message = f"Back-off restarting failed container {container.name} in pod {display_name(worker)}"
             kubelet.events.record(worker.pod, "Warning", "BackOff", message, container.because)
-            left = max(finished_at + EXIT_SHOWN - kubelet.now, 0)
+            left = 0 if container.must_restart else max(finished_at + EXIT_SHOWN - kubelet.now, 0)
             kubelet.after(left, self.show_back_off, (worker, container, container.id), container.because)
 
     def show_back_off(self, entry: tuple[PodWorker, ContainerWorker, str]) -> None:

@@ -122,7 +122,7 @@ def test_a_new_image_restarts_the_container(small):
     small.run(15)
 
     (found,) = small.pod("one")["status"]["containerStatuses"]
-    assert (found["image"], found["restartCount"], found["ready"]) == ("nginx:2", 1, True)
+    assert (found["image"], found["restartCount"], found["ready"]) == ("docker.io/library/nginx:2", 1, True)
 
 
 def test_a_deleted_pod_is_stopped_told_to_be_over_and_removed_in_this_order(small):
@@ -159,7 +159,7 @@ def test_a_forced_deletion_takes_the_object_at_once_and_the_containers_soon(smal
 def test_a_crasher_backs_off_ten_twenty_forty_seconds():
     small = Small()
     small.create("crash", "crasher:1")
-    small.run(90)
+    small.run(100)
 
     waits = [change.fact.delay // 1_000_000 for change in small.facts("ContainerBackedOff")]
     assert waits == [10, 20, 40, 80]
@@ -286,10 +286,10 @@ def test_containers_run_on_without_a_runtime_and_the_node_is_called_not_ready_af
     assert state(small, "three") == ("Running", True, 0)
 
 
-def test_a_frozen_runtime_looks_like_a_dead_one_and_goes_on_where_it_stood(small):
+def test_a_frozen_runtime_is_reported_after_two_minutes_and_goes_on_where_it_stood(small):
     small.machine().freeze("runtime")
     small.delete("two")
-    small.run(45)
+    small.run(135)
     assert small.condition("nodes", "worker-1", "Ready")["status"] == "False"
     assert small.has_pod("two")
 

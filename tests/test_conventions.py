@@ -242,14 +242,14 @@ def test_no_file_contains_a_local_path():
     local_path = re.compile(r"""(^|["'\s=(])/(root|home|work|Users)/\w""", re.MULTILINE)
     folders = (".ci", "courses", "deploy", "docs", "k8sarch", "static", "templates", "tests")
     paths = [*ROOT.glob("[!.]*"), *(path for folder in folders for path in (ROOT / folder).rglob("*"))]
-    text = {".py", ".md", ".toml", ".txt", ".in", ".html", ".js", ".css", ".yaml", ".story", ""}
+    # Stories are left out: their paths are on simulated machines.
+    text = {".py", ".md", ".toml", ".txt", ".in", ".html", ".js", ".css", ".yaml", ""}
     broken = [
         str(path.relative_to(ROOT))
         for path in paths
         if path.suffix in text
         and path.is_file()
         and path != Path(__file__)
-        and path.name != "restore_without_bump.story"  # its /root is on a simulated machine
         and "node_modules" not in path.parts
         if local_path.search(path.read_text(encoding="utf-8", errors="replace"))
     ]

@@ -27,6 +27,7 @@ from .api.wall_time import listed_part, moved, moved_body, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
 from .apiserver.discovery import discovered
 from .apiserver.facts import ObjectStored, OverloadBegan, OverloadEnded, RequestRefused, RequestsRejected
+from .apiserver.health import HEALTH
 from .apiserver.openapi import openapi
 from .apiserver.proxied import PROXY_PATH
 from .client.facts import LeadershipAcquired, LeadershipLost
@@ -199,6 +200,7 @@ __all__ = [
     "PodAccepted",
     "PodKilled",
     "PodUnschedulable",
+    "HEALTH",
     "KILLED",
     "ProbeFailed",
     "ProcessFailed",

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..api.times import micro_timestamp
 from ..cni.configuration import CNI_FOLDER
-from ..installation.node_files import CONTAINERD_CONFIG, CONTAINERD_DEFAULTS
+from ..installation.node_files import CONTAINERD_CONFIG, CONTAINERD_DEFAULTS, CONTAINERD_FULL_CONFIG
 from ..kernel.binary import Invocation, StartError
 from ..kernel.cost import TooExpensive, charge
 from ..kernel.machine import Machine
@@ -25,34 +25,6 @@ FLAGS = flag_types(string="a address c config l log-level root state")
 CRI_PLUGINS = ("cri", "io.containerd.grpc.v1.cri", "io.containerd.cri.v1.runtime")
 READ = ("version", "disabled_plugins", "grpc.address")
 USUAL = tomllib.loads(CONTAINERD_DEFAULTS)
-DEFAULT_CONFIG = """\
-version = 3
-root = '/var/lib/containerd'
-state = '/run/containerd'
-disabled_plugins = []
-# [simulated] The real containerd prints many more settings.
-
-[grpc]
-  address = '/run/containerd/containerd.sock'
-
-[plugins]
-  [plugins.'io.containerd.cri.v1.images']
-    snapshotter = 'overlayfs'
-
-    [plugins.'io.containerd.cri.v1.images'.pinned_images]
-      sandbox = 'registry.k8s.io/pause:3.10'
-
-  [plugins.'io.containerd.cri.v1.runtime']
-    [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc]
-      runtime_type = 'io.containerd.runc.v2'
-
-      [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
-        SystemdCgroup = false
-
-    [plugins.'io.containerd.cri.v1.runtime'.cni]
-      bin_dirs = ['/opt/cni/bin']
-      conf_dir = '/etc/cni/net.d'
-"""
 BRACKETS_MAX = 100  # tomllib recurses into nested values
 
 
@@ -104,7 +76,7 @@ def flatten(config: dict[str, Any]) -> Iterator[tuple[str, Any]]:
             yield path, value
 
 
-DEFAULTS = dict(flatten(tomllib.loads(DEFAULT_CONFIG)))
+DEFAULTS = dict(flatten(tomllib.loads(CONTAINERD_FULL_CONFIG)))
 
 
 def parse_toml(text: str) -> dict[str, Any]:

@@ -1,6 +1,6 @@
 """containerd as a command of the shell."""
 
-from ...binaries.containerd import DEFAULT_CONFIG
+from ...installation.node_files import CONTAINERD_FULL_CONFIG
 from ...installation.packages import installed
 from ...runtime.shell.call import Call
 
@@ -13,7 +13,7 @@ def containerd(call: Call) -> int:
         case ["--version" | "-v"]:
             call.print(f"containerd github.com/containerd/containerd/v2 {version}\n")
         case ["config", "default"]:
-            call.print(DEFAULT_CONFIG)
+            call.print(CONTAINERD_FULL_CONFIG)
         case _:
             return call.print_error(
                 "[simulated] These work: --version, config default. systemd runs the daemon."

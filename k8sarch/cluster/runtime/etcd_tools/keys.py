@@ -191,7 +191,7 @@ def print_events(etcd: Connection, header: Header, response: WatchResponse) -> N
         fields += key_fields(current, value)
     whole = {"Header": header_document(header, response.revision), "Events": documents}
     flags = {"CompactRevision": 0, "Canceled": False, "Created": False}
-    print_reply(etcd, header, response.revision, "\n".join(lines), whole | flags, fields)
+    print_reply(etcd, header, response.revision, "\n".join(lines), {**whole, **flags}, fields)
 
 
 def with_values(etcd: Connection, key_values: Sequence[KeyValue]) -> Iterator[tuple[KeyValue, str]]:

@@ -43,6 +43,7 @@ export const EVENTS = {
   pod_unschedulable: { name: t('no node fits'), tone: 'scheduler' },
   process_failed: { name: t('fails'), tone: 'fail' },
   process_started: { name: t('starts'), tone: 'ok' },
+  process_unhealthy: { name: t('unhealthy'), tone: 'fail' },
   process_stopped: { name: t('stops'), tone: 'fail' },
   replicaset_scaled: { name: t('scaled'), tone: 'controller-manager' },
   request_failed: { name: t('errors begin'), tone: 'fail' },

@@ -1,4 +1,4 @@
-"""A known difference excuses only its own lines, and only while they differ. The documentation counts them."""
+"""A known difference excuses only its own lines, and only while they differ. fidelity.md counts them."""
 
 from pathlib import Path
 

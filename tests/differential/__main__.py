@@ -11,11 +11,12 @@ from contextlib import contextmanager
 from pathlib import Path
 from queue import SimpleQueue
 
+from tests.differential.fault_player import FaultPlayer, play_simulated
+from tests.differential.fault_targets import RealMachines
 from tests.differential.player import Player, has_waited_in_vain
 from tests.differential.remote import ControlPlane, Remote, Runcluster
 from tests.differential.scenarios import RECORDINGS, Outcome, Recording, Scenario, load_scenarios
 from tests.differential.sequences import sequence
-from tests.differential.targets import InProcess
 
 Report = Callable[[Scenario, Outcome], None]
 
@@ -77,6 +78,21 @@ def play_scenarios(scenarios: list[Scenario], options: argparse.Namespace, repor
         list(pool.map(play_group, groups))
 
 
+def play_faults(scenarios: list[Scenario], options: argparse.Namespace, report: Report) -> None:
+    """The scenarios take turns on three control plane machines, which are repaired after each."""
+    with tempfile.TemporaryDirectory() as folder:
+        cluster = RealMachines(Path(folder), options.bin.resolve())
+        try:
+            cluster.start()
+            for scenario in scenarios:
+                player = FaultPlayer(scenario, cluster)
+                report(scenario, player.play())
+                cluster.repair()
+                player.clean_up()
+        finally:
+            cluster.stop()
+
+
 def play_sequences(scenarios: list[Scenario], options: argparse.Namespace, report: Report) -> None:
     """Each sequence has a node to itself."""
     workers = 3 if options.mode == "runcluster" else options.jobs
@@ -104,6 +120,8 @@ def main() -> int:
     else:
         scenarios = load_scenarios()
     scenarios = [each for each in scenarios if re.search(options.only, each.name)]
+    if options.mode == "runcluster":  # it serves only one API server
+        scenarios = [scenario for scenario in scenarios if not scenario.leaders]
     recordings = {each.name: Recording(each.name, options.recordings) for each in scenarios}
     failed: set[str] = set()
 
@@ -125,10 +143,15 @@ def main() -> int:
             recording.clear()
     if options.mode == "simulated":
         for scenario in scenarios:
-            report(scenario, Player(scenario, InProcess()).play())
-    elif scenarios:
+            report(scenario, play_simulated(scenario))
+    else:
+        faults = [scenario for scenario in scenarios if scenario.leaders]
+        others = [scenario for scenario in scenarios if not scenario.leaders]
         for _ in range(options.plays if options.mode == "record" else 1):
-            (play_sequences if options.sequences else play_scenarios)(scenarios, options, report)
+            if others:
+                (play_sequences if options.sequences else play_scenarios)(others, options, report)
+            if faults:
+                play_faults(faults, options, report)
     print(f"{len(scenarios) - len(failed)} passed, {len(failed)} failed")
     return 1 if failed or not scenarios else 0
 

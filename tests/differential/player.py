@@ -13,7 +13,7 @@ from tests.differential.targets import Target
 
 QUIET = 2.5  # seconds without a change before objects are compared
 HASH_LABELS = ("pod-template-hash", "controller.kubernetes.io/hash", "controller-revision-hash")
-ON_TIME = ("comes", "comes in time")
+NOT_ON_TIME = re.compile(r"(never comes|(comes|ends) after \d+ s)$")
 
 
 class Player:
@@ -147,7 +147,7 @@ class Player:
         """Wait. With `takes: [LOW, HIGH]`, also check the seconds since the last action."""
         low, high = step.get("takes", (0, 0))
         has_come = self.wait(condition, step.get("seconds", high + 90))
-        start, end = self.power_action if step.get("since") == "power" else self.action
+        start, end = self.power_action if "since" in step else self.action
         took = self.target.now() - start
         line = "comes" if has_come else "never comes"
         if has_come and high:
@@ -228,5 +228,5 @@ def awaits_kubelet(pod: Document) -> bool:
 
 
 def has_waited_in_vain(outcome: Outcome) -> bool:
-    """Whether an `until` step failed. Such a play of a real control plane is a mistake in the scenario."""
-    return any(step.split()[1] == "until" and lines[0] not in ON_TIME for step, lines in outcome.items())
+    """Whether a step that waits failed. Such a play of a real control plane is a mistake in the scenario."""
+    return any(NOT_ON_TIME.search(line) for lines in outcome.values() for line in lines)

@@ -27,6 +27,15 @@ from tests.support.services import free_port
 
 MANAGE = Path(__file__).parents[2] / "manage.py"
 START_TIMEOUT = 300  # seconds
+API_SERVER_FLAGS = """--bind-address=127.0.0.1 --tls-cert-file=ca.crt --tls-private-key-file=ca.key
+    --client-ca-file=ca.crt --token-auth-file=tokens.csv --authorization-mode=Node,RBAC
+    --enable-admission-plugins=NodeRestriction --allow-privileged --service-cluster-ip-range=10.96.0.0/12
+    --service-account-key-file=ca.key --service-account-signing-key-file=ca.key
+    --service-account-issuer=https://kubernetes.default.svc.cluster.local"""
+MANAGER_FLAGS = """--kubeconfig=manager.conf --use-service-account-credentials
+    --service-account-private-key-file=ca.key --root-ca-file=ca.crt --cluster-signing-cert-file=ca.crt
+    --cluster-signing-key-file=ca.key --allocate-node-cidrs --cluster-cidr=10.244.0.0/16 --kube-api-qps=100
+    --kube-api-burst=200 --flex-volume-plugin-dir=plugins"""
 
 
 class Remote(Target):
@@ -107,8 +116,9 @@ class Remote(Target):
                     query = f"?watch=1&timeoutSeconds=30&resourceVersion={version}"
                     connection.request("GET", path + query, None, self._headers)
                     for event in map(json.loads, connection.getresponse()):
-                        if event["type"] == "ERROR":
+                        if event.get("type", "ERROR") == "ERROR":  # a refusal has no type
                             version = "0"
+                            self.sleep(0.5)
                             break
                         version = event["object"]["metadata"]["resourceVersion"]
                         handle(event["type"], event["object"])
@@ -116,12 +126,14 @@ class Remote(Target):
         threading.Thread(target=follow, args=(listed["metadata"]["resourceVersion"],), daemon=True).start()
         return ended.set
 
+    def kubectl_command(self, arguments: str) -> list[str]:
+        files = [f"--kubeconfig={self.kubeconfig}", f"--cache-dir={self.folder / 'cache'}"]
+        return [str(self.binaries / "kubectl"), *files, *shlex.split(arguments)]
+
     def kubectl(self, arguments: str, manifests: str = "") -> tuple[str, int]:
-        command = [self.binaries / "kubectl", "--kubeconfig", self.kubeconfig]
-        command += ["--cache-dir", self.folder / "cache", *shlex.split(arguments)]
         try:
             done = subprocess.run(
-                command + (input_flags(arguments) if manifests else []),
+                self.kubectl_command(arguments) + (input_flags(arguments) if manifests else []),
                 input=manifests,
                 env={**os.environ, "TZ": "UTC"},
                 timeout=KUBECTL_TIMEOUT,
@@ -165,26 +177,14 @@ class ControlPlane(Remote):
         )
         self._run(
             "kube-apiserver",
-            f"""--etcd-servers={client} --bind-address=127.0.0.1 --secure-port={port}
-            --advertise-address=192.168.0.101 --tls-cert-file=ca.crt --tls-private-key-file=ca.key
-            --client-ca-file=ca.crt --token-auth-file=tokens.csv --authorization-mode=Node,RBAC
-            --enable-admission-plugins=NodeRestriction --allow-privileged
-            --service-cluster-ip-range=10.96.0.0/12 --service-account-key-file=ca.key
-            --service-account-signing-key-file=ca.key
-            --service-account-issuer=https://kubernetes.default.svc.cluster.local""",
+            f"""{API_SERVER_FLAGS} --etcd-servers={client} --secure-port={port}
+            --advertise-address=192.168.0.101""",
         )
         super().start()
         self.wait_for("kube-apiserver", lambda: self.call("GET", "/readyz")[0] == 200)
         # Long leases keep a busy machine from ending the two processes.
         common = "--secure-port=0 --leader-elect-lease-duration=150s --leader-elect-renew-deadline=120s"
-        self._run(
-            "kube-controller-manager",
-            f"""{common} --kubeconfig=manager.conf --use-service-account-credentials
-            --service-account-private-key-file=ca.key --root-ca-file=ca.crt
-            --cluster-signing-cert-file=ca.crt --cluster-signing-key-file=ca.key --allocate-node-cidrs
-            --cluster-cidr=10.244.0.0/16 --kube-api-qps=100 --kube-api-burst=200
-            --flex-volume-plugin-dir=plugins""",
-        )
+        self._run("kube-controller-manager", f"{common} {MANAGER_FLAGS}")
         self._run("kube-scheduler", f"{common} --kubeconfig=scheduler.conf")
         self._kubelets = Kubelets(self, self.workers)
         self._install_addons()

@@ -42,6 +42,7 @@ class Scenario:
     first: bool = False  # whether it needs a cluster that nobody has used
     alone: str = ""  # scenarios with the same word take turns on a control plane of their own
     lasts: int = 0  # seconds; long scenarios start first
+    leaders: str = ""  # for faults of the control plane: the machine that holds both Leases at the start
 
     @property
     def known_differences(self) -> list[KnownDifference]:

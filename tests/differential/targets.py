@@ -13,6 +13,7 @@ from k8sarch.cluster import (
     ApiCall,
     ApiStreamed,
     ApiStreamEnded,
+    Change,
     Cluster,
     Command,
     Document,
@@ -139,13 +140,16 @@ class InProcess(Target):
     def sleep(self, duration: float) -> None:
         self.cluster.run(self.cluster.now + round(duration * seconds(1)))
         for change in self.cluster.take_changes():
-            match fact := change.fact:
-                case ApiAnswered() | TerminalPrinted():
-                    self._answer = fact
-                case ApiStreamed() if fact.call in self._watches:
-                    self._watches[fact.call](fact.type, _copy(fact.document))
-                case ApiStreamEnded() if fact.call in self._watches:
-                    raise RuntimeError("the cluster ended a watch")
+            self._take(change)
+
+    def _take(self, change: Change) -> None:
+        match fact := change.fact:
+            case ApiAnswered() | TerminalPrinted():
+                self._answer = fact
+            case ApiStreamed() if fact.call in self._watches:
+                self._watches[fact.call](fact.type, _copy(fact.document))
+            case ApiStreamEnded() if fact.call in self._watches:
+                raise RuntimeError("the cluster ended a watch")
 
     def call(self, method: str, path: str, body: Any = None) -> tuple[int, Document]:
         self._calls += 1

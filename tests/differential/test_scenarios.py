@@ -2,16 +2,15 @@
 
 import pytest
 
-from tests.differential.player import Player
+from tests.differential.fault_player import play_simulated
 from tests.differential.scenarios import Recording, Scenario, load_scenarios
-from tests.differential.targets import InProcess
 
 
 @pytest.mark.parametrize("scenario", load_scenarios(), ids=lambda scenario: scenario.name)
 def test_outcome_is_that_of_a_real_control_plane(scenario: Scenario):
     recording, known = Recording(scenario.name), scenario.known_differences
 
-    outcome = Player(scenario, InProcess()).play()
+    outcome = play_simulated(scenario)
 
     assert recording.plays, "record it: see docs/how-to/record-scenarios.md"
     differences = recording.differences(outcome, known) + recording.find_resolved(outcome, known)

@@ -5,6 +5,9 @@ Each event updates the cache, is recorded in the journal, and continues the requ
 After a restore without --bump-revision, a server that keeps running watches from a revision that etcd has not
 reached. It misses all changes up to there, and its cache stays wrong until it is restarted (measured with
 v1.34.3). The journal follows the data from which a server has last filled its cache.
+
+Simplified: while etcd has no leader, an API server keeps its watches open. A real one ends them after about
+35 s, and then serves nothing from its cache until etcd is back.
 """
 
 from __future__ import annotations

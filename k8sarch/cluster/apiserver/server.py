@@ -23,6 +23,7 @@ from ..api.sizes import charge_document, size_of
 from ..etcd.member import EtcdMember
 from ..etcd.messages import (
     COMPACTED,
+    TIMED_OUT,
     KeyValue,
     Range,
     RangeReply,
@@ -208,8 +209,7 @@ class APIServer(Component):
                 # The request belongs to a connection of an earlier process. TCP answers with a reset.
                 self.answer(sender, ConnectionClosed(self.address), ())
             case Refused():
-                self.etcd_trouble = self.world.because
-                self.failed(message.id, error_of(message), self.etcd_trouble)
+                self.request_refused(message)
             case StopWatch():
                 if not self.cache.end_watch(sender, message.watch_id):
                     self.kubelets.stop(sender, message.watch_id)
@@ -448,6 +448,15 @@ class APIServer(Component):
         if operation is not None:
             self.proceed(operation, operation.step, message)
 
+    def request_refused(self, refusal: Refused) -> None:
+        """etcd's client repeats a read that has timed out, but no write. Source: `client/v3/retry.go`."""
+        self.etcd_trouble = self.world.because
+        operation = self.pending.get(refusal.id)
+        if operation is not None and refusal.reason == TIMED_OUT and is_repeatable(operation):
+            self.send(self.etcd, operation.question, operation.because)
+        else:
+            self.failed(refusal.id, error_of(refusal), self.etcd_trouble)
+
     def failed(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
         """etcd refused a request or cannot be reached."""
         operation = self.pending.pop(number, None)
@@ -507,7 +516,7 @@ class APIServer(Component):
 
     def repeat_or_fail(self, number: int, operation: Operation) -> None:
         """etcd has ended without an answer. A write may have happened, so only a read can be repeated."""
-        if isinstance(operation.question, Range) and operation.kind is not Resource:
+        if is_repeatable(operation):
             self.unsent.append(number)
         else:
             self.failed(number, StoreError("etcdserver: server stopped"), self.etcd_trouble)
@@ -561,6 +570,11 @@ class APIServer(Component):
             code, text = 200, report(self.flow_control, path)
         because = self.world.because if code == 200 else merge(self.health_causes(), self.world.because)
         self.answer(client, Response(request.id, code, {"text": text}), because)
+
+
+def is_repeatable(operation: Operation) -> bool:
+    """Whether an operation waits for a read on behalf of a client."""
+    return isinstance(operation.question, Range) and operation.kind is not Resource
 
 
 def deadline_of(operation: Operation) -> Instant:

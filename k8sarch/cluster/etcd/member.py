@@ -56,6 +56,7 @@ from .membership import (
 from .messages import (
     BAD_MEMBER,
     DROPPED,
+    NEVER_PROPOSED,
     NO_SPACE,
     TIMED_OUT,
     TIMED_OUT_AFTER_LEADER_FAILURE,
@@ -1058,7 +1059,7 @@ class EtcdMember(Component):
                     oldest = waiting.asked if oldest is None else min(oldest, waiting.asked)
                     break
                 del waiting_room[number]
-                self.time_out(waiting, write=waiting_room is not self.reading)
+                self.time_out(waiting, waiting_room is not self.reading, waiting_room is self.held)
         if oldest is not None:
             self.arm(
                 "requests",
@@ -1069,13 +1070,13 @@ class EtcdMember(Component):
                 "Then the request that waits longest is answered: timed out.",
             )
 
-    def time_out(self, waiting: Waiting, write: bool) -> None:
+    def time_out(self, waiting: Waiting, write: bool, was_held: bool) -> None:
         """Tell a client that its request timed out. A write may still be committed later."""
         fact = RequestTimedOut(self.address, write, self.state.leader)
         number = self.record(
             fact, merge((self.last_role_change,) if self.last_role_change else (), waiting.because)
         )
-        why = WHY[TIMED_OUT]
+        why = NEVER_PROPOSED if was_held else WHY[TIMED_OUT]
         if (
             waiting.asked < self.leader_since
             and self.leader_since - 2 * raft.ELECTION_TIMEOUT < waiting.asked

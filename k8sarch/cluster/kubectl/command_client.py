@@ -34,6 +34,7 @@ class CommandClient(Client):
         self.user = endpoint.certificate.common_name if endpoint.certificate else ""
         self.identity = identity
         self.timeout = timeout
+        self.answered: LoggedRequest | None = None  # the request of the latest reply
 
     def call(
         self,
@@ -51,10 +52,9 @@ class CommandClient(Client):
     ) -> None:
         """Send a request. The methods for each verb call this one."""
         writing = {"tracksFields": True, "fieldManager": self.verb.manager} if verb in WRITES else {}
-        options, logged = {**writing, **(options or {}), **self.identity}, None
-        if self.verb.verbosity >= LOGS_REQUESTS:
-            request = Request(0, verb, resource, namespace, name, subresource, body, options)
-            logged = LoggedRequest(request, self.verb.kubectl.now, self.config.url)
+        options = {**writing, **(options or {}), **self.identity}
+        request = Request(0, verb, resource, namespace, name, subresource, body, options)
+        logged = LoggedRequest(request, self.verb.kubectl.now, self.config.url)
         if self.error:
             self.verb.kubectl.after(0, self.fail_call, (then or self.ignore_reply, argument, logged))
             return
@@ -73,13 +73,14 @@ class CommandClient(Client):
             min(self.timeout or timeout, timeout),
         )
 
-    def fail_call(self, asked: tuple[OnReply, object, LoggedRequest | None]) -> None:
+    def fail_call(self, asked: tuple[OnReply, object, LoggedRequest]) -> None:
         self.replied(failure(503, "ServiceUnavailable", self.error, self.verb.because), asked)
 
-    def replied(self, reply: Reply, asked: tuple[OnReply, object, LoggedRequest | None]) -> None:
+    def replied(self, reply: Reply, asked: tuple[OnReply, object, LoggedRequest]) -> None:
         """Print the warnings, and pass the reply on."""
         then, argument, logged = asked
-        if logged is not None:
+        self.answered = logged
+        if self.verb.verbosity >= LOGS_REQUESTS:
             with self.verb.printing():
                 self.verb.notice(logged.text(reply, self.verb.kubectl.world, self.verb.verbosity))
         for warning in reply.warnings:

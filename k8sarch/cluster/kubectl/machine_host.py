@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from ..api.resources.service import API_ADDRESS
 from ..apiserver.direct_reads import DirectRead, next_server
-from ..apiserver.health import HEALTH
+from ..apiserver.health import CANDIDATE_CHECKS, HEALTH, health_answer
 from ..apiserver.server import APIServer
 from ..client.dialing import BALANCER, PORT, look_up
 from ..cni.address_plan import node_address
@@ -134,7 +134,7 @@ class MachineHost(Host):
         return HttpResponse(error=EMPTY)
 
     def ask_component(self, component: Component, request: HttpRequest) -> HttpResponse:
-        path = request.path.partition("?")[0]
+        path, _, query = request.path.partition("?")
         if not component.is_serving:
             return NO_ANSWER
         if isinstance(component, APIServer):
@@ -154,5 +154,8 @@ class MachineHost(Host):
         status = health_status(component, path)
         if status == 404:
             return HttpResponse(404, "404 page not found\n")
-        failed = "".join(f"[-]{check} failed: reason withheld\n" for check in component.failed_checks(path))
-        return HttpResponse(status, failed or "ok")
+        failed = component.failed_checks(path)
+        if component.name in ("scheduler", "controller-manager"):
+            return HttpResponse(*health_answer(path, "verbose" in query, failed, CANDIDATE_CHECKS[path]))
+        lines = "".join(f"[-]{check} failed: reason withheld\n" for check in failed)
+        return HttpResponse(status, lines or "ok")

@@ -24,6 +24,11 @@ def is_from_server(reply: Reply) -> bool:
     return "metadata" in reply.body and not reply.message.startswith(UNTRUSTED)
 
 
+def is_unreachable(reply: Reply) -> bool:
+    """Whether no connection to the server came about."""
+    return not is_from_server(reply) and reply.message.startswith((dialing.DIAL, dialing.NO_HANDSHAKE))
+
+
 def refusal(reply: Reply, context: str = "") -> str:
     """Return the message as one of several errors. `context`: what kubectl puts before the server's words."""
     if reply.code == 0:

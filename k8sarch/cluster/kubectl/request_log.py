@@ -30,6 +30,11 @@ class LoggedRequest(NamedTuple):
     sent: Instant
     server: str
 
+    def describe(self, world: World) -> str:
+        """Return the request as Go's HTTP client names it in an error."""
+        method = METHODS.get(self.request.verb, "GET").capitalize()
+        return f'{method} "{self.server}{path_of(self.request, world)}"'
+
     def text(self, reply: Reply, world: World, level: int) -> str:
         """Return the lines for the request and its reply."""
         request = self.request

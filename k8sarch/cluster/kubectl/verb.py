@@ -32,7 +32,7 @@ from .local_port import LocalRequest
 from .output import OUTPUT_FLAGS, Notice, OutputFormat, joined
 from .parser import Arguments, UsageError, duration_of, kind_of, targets
 from .printers import OUTPUT_MAX, full_name
-from .refusals import is_from_server, refusal, sole_refusal
+from .refusals import is_from_server, is_unreachable, refusal, sole_refusal
 
 if TYPE_CHECKING:
     from .kubectl import Kubectl
@@ -457,12 +457,14 @@ class Verb:
         )
 
     def print_failure(self, reply: Reply, words: str) -> None:
-        """Print a refusal as an error of kubectl's own: `words`, and then the server's message."""
-        if is_from_server(reply):
-            self.refusal_causes = merge(reply.because, self.refusal_causes)
-            self.print_error(f"error: {words}{reply.message}")
-        else:
+        """Print a refusal as an error of kubectl's own: `words`, and then the message."""
+        if is_unreachable(reply) and isinstance(self.client, CommandClient) and self.client.answered:
+            words += f"{self.client.answered.describe(self.kubectl.world)}: "
+        elif not is_from_server(reply):
             self.print_refusal(reply)
+            return
+        self.refusal_causes = merge(reply.because, self.refusal_causes)
+        self.print_error(f"error: {words}{reply.message}")
 
     def error_lines(self) -> list[str]:
         """Return the errors as kubectl prints them: only a single one begins with "error: "."""

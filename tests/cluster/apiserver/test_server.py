@@ -508,10 +508,10 @@ def test_without_a_majority_writes_fail_and_old_lists_are_served():
 
     code, body = context.ask("create", "pods", "shop", body=pod("late"), wait=seconds(10))
 
-    assert (code, body["message"]) == (500, "etcdserver: request timed out")
-    assert context.ask("list", "pods", "shop", wait=seconds(10))[0] == 500
+    assert code == 500 and body["message"].endswith("context deadline exceeded")
     code, body = context.ask("list", "pods", "shop", resourceVersion="0")
     assert [item["metadata"]["name"] for item in body["items"]] == ["web-1"]
+    assert context.ask("list", "pods", "shop", wait=seconds(61))[0] == 504
 
 
 def test_a_server_that_starts_again_knows_everything_again():

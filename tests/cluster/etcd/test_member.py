@@ -140,7 +140,7 @@ def test_without_a_majority_nothing_is_written_and_with_one_again_it_is():
     read = clients[0].get("/kept")
     world.run(world.now + seconds(8))
     assert isinstance(clients[0].answer(first), TxnReply)
-    assert clients[0].answer(lost).why == "etcdserver: request timed out"
+    assert clients[0].answer(lost).why.endswith("context deadline exceeded")
     assert isinstance(clients[0].answer(read), Refused)
     clients[0].send("cp-1/etcd", Range(99, "/kept", serializable=True))
     world.run(world.now + ms(10))

@@ -11,10 +11,10 @@ run 120s
 kubectl get lease -A -o custom-columns=NAME:.metadata.name,RENEWED:.spec.renewTime
 run 2s
     NAME                      RENEWED
-    cp-1                      2026-01-01T00:00:20.901048Z
-    worker-1                  2026-01-01T00:00:20.565838Z
-    worker-2                  2026-01-01T00:00:20.924766Z
-    kube-controller-manager   2026-01-01T00:00:28.126451Z
-    kube-scheduler            2026-01-01T00:00:28.127451Z
+    cp-1                      2026-01-01T00:00:20.905338Z
+    worker-1                  2026-01-01T00:00:20.466848Z
+    worker-2                  2026-01-01T00:00:20.824776Z
+    kube-controller-manager   2026-01-01T00:00:28.137961Z
+    kube-scheduler            2026-01-01T00:00:28.138961Z
 must worker-1 *T00:00:*
 must kube-scheduler *T00:00:*

@@ -4,6 +4,10 @@
 
 cluster control_planes=1 workers=2 zones=1 seed=31 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
 
@@ -14,7 +18,7 @@ run 30s
     The scheduler chose worker-1 for default/db-0: it has the highest score of 2 nodes that fit
     Claim default/data-db-0 finds no volume: disk.csi.cloud.example must provision one
     Claim default/data-db-0 gets a network disk
-    Volume pvc-d40833cd-46f3-42fd-960a-e134acf18a82 satisfies claim default/data-db-0: they are bound to each other
+    Volume pvc-30f38d9b-45ea-41b7-b597-904f646f39d0 satisfies claim default/data-db-0: they are bound to each other
     default/db-0 on worker-1 needs the disk of default/data-db-0: it must be attached there
     The cloud has attached the disk of default/data-db-0 to worker-1
     The kubelet of worker-1 can now use the disk of default/data-db-0: it is attached
@@ -51,15 +55,15 @@ run 1s
 must row
 
 why pod/db-0
-    969.8 s The kubelet of worker-2 reported default/db-0: Running, ready
+    972.1 s The kubelet of worker-2 reported default/db-0: Running, ready
     beside: 960.2 s The scheduler bound default/db-0 to worker-2
-    beside: 968.1 s The runtime of worker-2 made the sandbox of pod default/db-0, with the address 10.244.2.2
+    beside: 970.4 s The runtime of worker-2 made the sandbox of pod default/db-0, with the address 10.244.2.2
     beside: 964.2 s Node worker-2 got a volume
-    969.8 s The runtime of worker-2 started container db of pod default/db-0
+    972.1 s The runtime of worker-2 started container db of pod default/db-0
     beside: 960.2 s The scheduler bound default/db-0 to worker-2
-    beside: 968.1 s The runtime of worker-2 made the sandbox of pod default/db-0, with the address 10.244.2.2
+    beside: 970.4 s The runtime of worker-2 made the sandbox of pod default/db-0, with the address 10.244.2.2
     beside: 964.2 s Node worker-2 got a volume
-    969.7 s worker-2 pulled the image nginx in 1.6 s
+    972.0 s worker-2 pulled the image nginx in 1.6 s
     beside: 964.2 s Node worker-2 got a volume
     960.2 s The scheduler bound default/db-0 to worker-2
     960.2 s The StatefulSet controller created default/db-0, because it had 0 of 1

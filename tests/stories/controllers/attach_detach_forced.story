@@ -4,6 +4,10 @@
 
 cluster control_planes=1 workers=2 zones=1 seed=31 app=none
 run 20s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
 
@@ -13,7 +17,7 @@ run 30s
     The scheduler chose worker-1 for default/one: no other node fits
     Claim default/data finds no volume: disk.csi.cloud.example must provision one
     Claim default/data gets a network disk
-    Volume pvc-9236ac81-5663-4adb-99a0-10f0108897b0 satisfies claim default/data: they are bound to each other
+    Volume pvc-42cdfdb7-00ed-46e5-9348-bee29a8be8aa satisfies claim default/data: they are bound to each other
     default/one on worker-1 needs the disk of default/data: it must be attached there
     The cloud has attached the disk of default/data to worker-1
     The kubelet of worker-1 can now use the disk of default/data: it is attached

@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=27 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl create clusterrole templates --verb=list --resource=podtemplates
@@ -21,8 +23,8 @@ must no
 
 kubectl label clusterrole templates rbac.authorization.k8s.io/aggregate-to-view=true
 run 1s
-    The ClusterRoles that view selects have other rules than it has
     clusterrole.rbac.authorization.k8s.io/templates labeled
+    The ClusterRoles that view selects have other rules than it has
     The ClusterRoles that edit selects have other rules than it has
     The ClusterRoles that admin selects have other rules than it has
 must *that admin selects have other rules*
@@ -34,8 +36,8 @@ must yes
 
 kubectl delete clusterrole templates
 run 1s
-    The ClusterRoles that view selects have other rules than it has
     clusterrole.rbac.authorization.k8s.io "templates" deleted
+    The ClusterRoles that view selects have other rules than it has
     The ClusterRoles that edit selects have other rules than it has
     The ClusterRoles that admin selects have other rules than it has
 

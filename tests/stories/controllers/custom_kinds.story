@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=31 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 api 1 POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions application/json {"metadata": {"name": "lamps.home.example.com"}, "spec": {"group": "home.example.com", "scope": "Namespaced", "names": {"plural": "lamps", "kind": "Lamp"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}

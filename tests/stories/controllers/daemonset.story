@@ -4,6 +4,10 @@
 
 cluster control_planes=1 workers=2 zones=1 seed=5 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
 
@@ -15,6 +19,8 @@ must DaemonSet default/agent lacks a pod on 2 nodes: its controller creates 2 po
 
 machine add worker-3 zone=a
 run 20s
+    node worker-3 has no range of pod addresses, so it gets 10.244.3.0/24
+    The node controller takes not-ready:NoSchedule off worker-3
     The node controller takes not-ready:NoSchedule off worker-3
     DaemonSet default/agent lacks a pod on worker-3: its controller creates 1 pod
 must 1 times DaemonSet default/agent lacks a pod on worker-3: its controller creates 1 pod

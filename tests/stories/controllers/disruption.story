@@ -4,24 +4,28 @@
 
 cluster control_planes=1 workers=2 zones=1 seed=29 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
 
 kubectl cordon worker-1
 run 1s
-    The node controller taints worker-1 unschedulable:NoSchedule
     node/worker-1 cordoned
+    The node controller taints worker-1 unschedulable:NoSchedule
 
 kubectl create deployment shop --image=pause --replicas=2
 run 3s
-    Deployment default/shop has no ReplicaSet of its template: its controller creates shop-654d8b8cd6 with 2 replicas
     deployment.apps/shop created
+    Deployment default/shop has no ReplicaSet of its template: its controller creates shop-654d8b8cd6 with 2 replicas
     ReplicaSet default/shop-654d8b8cd6 has 0 of 2 pods: its controller creates 2
 
 kubectl apply -f - {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "shop"}, "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "shop"}}}}
 run 1s
-    PodDisruptionBudget default/shop allows 1 eviction now
     poddisruptionbudget.policy/shop created
+    PodDisruptionBudget default/shop allows 1 eviction now
 
 kubectl get pdb shop
 run 1s

@@ -4,6 +4,10 @@
 
 cluster control_planes=1 workers=2 zones=1 seed=6 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
 

@@ -11,7 +11,7 @@ run 3s
 kubectl get pvc
 run 1s
     NAME         STATUS   VOLUME                                     CAPACITY   ACCESS MODES   STORAGECLASS   VOLUMEATTRIBUTESCLASS   AGE
-    db-scratch   Bound    pvc-0834ecfd-cf89-4a55-aba9-743e1fbd0939   1Gi        RWO            standard       <unset>                 3s
+    db-scratch   Bound    pvc-96dfabe6-6b70-4a1e-9445-659a88f5eadd   1Gi        RWO            standard       <unset>                 3s
 must db-scratch *Bound *
 
 kubectl delete pod db

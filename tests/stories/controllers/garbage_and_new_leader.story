@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=3 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl apply -f - {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "lamps.example.com"}, "spec": {"group": "example.com", "scope": "Namespaced", "names": {"plural": "lamps", "kind": "Lamp"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
@@ -20,8 +22,8 @@ run 1s
 
 kubectl create deployment web --image=nginx --replicas=0
 run 1s
-    Deployment default/web has no ReplicaSet of its template: its controller creates web-6dc5cd68db with 0 replicas
     deployment.apps/web created
+    Deployment default/web has no ReplicaSet of its template: its controller creates web-6dc5cd68db with 0 replicas
 
 shell "owner=$(kubectl get deployment web -o jsonpath={.metadata.uid}); kubectl apply -f - <<EOF\n{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, uid: $owner}]}}\nEOF"
 run 1s

@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=33 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl create serviceaccount robot
@@ -22,8 +24,8 @@ run 2s
 
 kubectl delete serviceaccount robot
 run 2s
-    The owner of ConfigMap default/settings is gone, so the garbage collector deletes it
     serviceaccount "robot" deleted from default namespace
+    The owner of ConfigMap default/settings is gone, so the garbage collector deletes it
 must The owner of ConfigMap default/settings is gone, so the garbage collector deletes it
 
 kubectl delete secret kept --cascade=orphan

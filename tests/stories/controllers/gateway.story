@@ -75,8 +75,8 @@ run 1s
     Metadata:
       Creation Timestamp:  2026-01-01T00:00:12Z
       Generation:          1
-      Resource Version:    122
-      UID:                 b5b5a885-64d4-43ad-95d3-7314eb2ae460
+      Resource Version:    125
+      UID:                 cc8fcf45-f3ae-43c2-860a-b5024e83c6cd
     Spec:
       Hostnames:
         tea.example

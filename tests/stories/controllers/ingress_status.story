@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=6 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl run web --image=nginx --port=80 --expose
@@ -41,8 +43,8 @@ must *default backend - 404*
 
 kubectl apply -f - {"apiVersion":"networking.k8s.io/v1","kind":"IngressClass","metadata":{"name":"nginx"},"spec":{"controller":"k8s.io/ingress-nginx"}}
 run 2s
-    Ingress default/shop can be reached at 192.168.0.1
     ingressclass.networking.k8s.io/nginx created
+    Ingress default/shop can be reached at 192.168.0.1
 
 kubectl get ingress
 run 1s

@@ -4,6 +4,10 @@
 
 cluster control_planes=1 workers=2 zones=1 seed=30 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
 
@@ -18,7 +22,7 @@ run 2s
     The scheduler chose worker-2 for default/db: it has the highest score of 2 nodes that fit
     Claim default/data finds no volume: rancher.io/local-path must provision one
     Claim default/data gets a directory on worker-2
-    Volume pvc-3c96ba5c-bcac-48f0-b6fa-fbe1c6a03f9d satisfies claim default/data: they are bound to each other
+    Volume pvc-b671a910-80e5-47c0-99ba-d348d68595b8 satisfies claim default/data: they are bound to each other
 
 kubectl get pvc,pod
 run 1s
@@ -34,9 +38,9 @@ must data *Terminating *
 kubectl delete pod db
 run 35s
     default/data can be deleted: no pod uses it
-    Volume pvc-3c96ba5c-bcac-48f0-b6fa-fbe1c6a03f9d is released: its claim default/data is gone
-    Volume pvc-3c96ba5c-bcac-48f0-b6fa-fbe1c6a03f9d is deleted with its claim
-    pvc-3c96ba5c-bcac-48f0-b6fa-fbe1c6a03f9d can be deleted: it is not bound
+    Volume pvc-b671a910-80e5-47c0-99ba-d348d68595b8 is released: its claim default/data is gone
+    Volume pvc-b671a910-80e5-47c0-99ba-d348d68595b8 is deleted with its claim
+    pvc-b671a910-80e5-47c0-99ba-d348d68595b8 can be deleted: it is not bound
 
 kubectl get pv
 run 1s

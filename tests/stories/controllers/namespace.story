@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=10 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl create namespace lab

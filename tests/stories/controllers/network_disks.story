@@ -4,6 +4,11 @@
 
 cluster control_planes=1 workers=2 zones=2 seed=31 app=none
 run 12s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller taints worker-2 not-ready:NoExecute
+    The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
 
@@ -11,16 +16,16 @@ kubectl apply -f - {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "
 kubectl apply -f - {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": {"storageClassName": "zonal", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
 run 1s
     Claim default/data finds no volume: disk.csi.cloud.example must provision one
-    Claim default/data gets a network disk in zone a
-    Volume pvc-09276406-b33e-443f-ba76-496f24495649 satisfies claim default/data: they are bound to each other
+    Claim default/data gets a network disk in zone b
+    Volume pvc-42cdfdb7-00ed-46e5-9348-bee29a8be8aa satisfies claim default/data: they are bound to each other
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "here"}, "spec": {"nodeSelector": {"topology.kubernetes.io/zone": "b"}, "containers": [{"name": "db", "image": "nginx"}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}
 kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "there"}, "spec": {"nodeSelector": {"topology.kubernetes.io/zone": "a"}, "containers": [{"name": "db", "image": "nginx"}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}
 run 30s
-    The scheduler chose worker-1 for default/there: no other node fits
-    default/there on worker-1 needs the disk of default/data: it must be attached there
-    The cloud has attached the disk of default/data to worker-1
-    The kubelet of worker-1 can now use the disk of default/data: it is attached
+    The scheduler chose worker-2 for default/here: no other node fits
+    default/here on worker-2 needs the disk of default/data: it must be attached there
+    The cloud has attached the disk of default/data to worker-2
+    The kubelet of worker-2 can now use the disk of default/data: it is attached
 
 kubectl get events
 run 1s
@@ -31,11 +36,11 @@ run 1s
 kubectl delete pvc data --wait=false
 run 30s
     default/data can be deleted: no pod uses it
-    Volume pvc-09276406-b33e-443f-ba76-496f24495649 is released: its claim default/data is gone
-    No pod on worker-1 uses the disk of default/data any more: it is detached
-    The cloud has detached the disk of default/data from worker-1
-    Volume pvc-09276406-b33e-443f-ba76-496f24495649 is deleted with its claim
-    pvc-09276406-b33e-443f-ba76-496f24495649 can be deleted: it is not bound
+    Volume pvc-42cdfdb7-00ed-46e5-9348-bee29a8be8aa is released: its claim default/data is gone
+    No pod on worker-2 uses the disk of default/data any more: it is detached
+    The cloud has detached the disk of default/data from worker-2
+    Volume pvc-42cdfdb7-00ed-46e5-9348-bee29a8be8aa is deleted with its claim
+    pvc-42cdfdb7-00ed-46e5-9348-bee29a8be8aa can be deleted: it is not bound
 
 kubectl get events
 run 1s

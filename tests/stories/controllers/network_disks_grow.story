@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=28 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl apply -f - {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": {"storageClassName": "network-disk", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
@@ -11,7 +13,7 @@ kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db"
 run 30s
     Claim default/data finds no volume: disk.csi.cloud.example must provision one
     Claim default/data gets a network disk
-    Volume pvc-b93422b0-29a4-41af-ae09-585d7070eda1 satisfies claim default/data: they are bound to each other
+    Volume pvc-36c9b33d-5d4d-45e1-b51d-9d248b1fbaf3 satisfies claim default/data: they are bound to each other
     default/db on worker-1 needs the disk of default/data: it must be attached there
     The cloud has attached the disk of default/data to worker-1
     The kubelet of worker-1 can now use the disk of default/data: it is attached

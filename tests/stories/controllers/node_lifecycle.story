@@ -4,6 +4,12 @@
 
 cluster control_planes=1 workers=3 zones=1 seed=7 app=none
 run 30s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    node worker-2 has no range of pod addresses, so it gets 10.244.2.0/24
+    node worker-3 has no range of pod addresses, so it gets 10.244.3.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
+    The node controller takes not-ready:NoSchedule off worker-3
     The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-2
     The node controller takes not-ready:NoSchedule off worker-3

@@ -4,18 +4,20 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=3 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl apply -f - {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": {"selector": {"matchLabels": {"app": "db"}}, "template": {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "web", "image": "nginx"}]}}}}
 run 1s
-    StatefulSet default/db has a new template, which its controller keeps as db-6b56974c94
     statefulset.apps/db created
+    StatefulSet default/db has a new template, which its controller keeps as db-6b56974c94
     StatefulSet default/db lacks db-0: its controller creates 1 pod
 
 kubectl apply -f - {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "agent"}, "spec": {"selector": {"matchLabels": {"app": "agent"}}, "template": {"metadata": {"labels": {"app": "agent"}}, "spec": {"containers": [{"name": "web", "image": "nginx"}]}}}}
 run 8s
-    DaemonSet default/agent has a new template, which its controller keeps as agent-6bcdf4f4fc
     daemonset.apps/agent created
+    DaemonSet default/agent has a new template, which its controller keeps as agent-6bcdf4f4fc
     DaemonSet default/agent lacks a pod on worker-1: its controller creates 1 pod
 
 kubectl delete statefulset/db daemonset/agent --cascade=orphan
@@ -27,16 +29,16 @@ run 2s
 
 kubectl apply -f - {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": {"selector": {"matchLabels": {"app": "db"}}, "template": {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "web", "image": "nginx"}]}}}}
 run 2s
-    default/db-6b56974c94 has no controller and matches db, which adopts it
     statefulset.apps/db created
+    default/db-6b56974c94 has no controller and matches db, which adopts it
     default/db-0 has no controller and matches db, which adopts it
 must default/db-0 has no controller and matches db, which adopts it
 must not * lacks db-0*
 
 kubectl apply -f - {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "agent"}, "spec": {"selector": {"matchLabels": {"app": "agent"}}, "template": {"metadata": {"labels": {"app": "agent"}}, "spec": {"containers": [{"name": "web", "image": "nginx"}]}}}}
 run 2s
-    default/agent-6bcdf4f4fc has no controller and matches agent, which adopts it
     daemonset.apps/agent created
+    default/agent-6bcdf4f4fc has no controller and matches agent, which adopts it
     default/agent-zklw5 has no controller and matches agent, which adopts it
 must 2 times default/agent-* has no controller and matches agent, which adopts it
 

@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=4 app=none
 run 10s
+    A step of the node-lifecycle controller for worker-1 was refused (Conflict); it will be retried
+
 kubectl apply -f - {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "small"}, "spec": {"hard": {"pods": "1"}}}
 kubectl create deployment front --image=nginx --replicas=2
 run 5s

@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=4 app=none
 run 10s
+    A step of the node-lifecycle controller for worker-1 was refused (Conflict); it will be retried
+
 kubectl create deployment front --image=nginx --replicas=2
 run 15s
 kubectl apply -f - {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": "pod-policy"}, "webhooks": [{"name": "pods.policy.example", "clientConfig": {"service": {"name": "policy", "namespace": "default"}}, "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}], "sideEffects": "None", "admissionReviewVersions": ["v1"]}]}

@@ -4,18 +4,20 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=27 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl delete configmap kube-root-ca.crt --wait=false
 run 1s
-    Namespace default needs the cluster's certificate
     configmap "kube-root-ca.crt" deleted from default namespace
+    Namespace default needs the cluster's certificate
 must Namespace default needs the cluster's certificate
 
 kubectl patch configmap kube-root-ca.crt -p '{"data":{"ca.crt":"mine"}}'
 run 1s
-    The cluster's certificate in namespace default was changed
     configmap/kube-root-ca.crt patched
+    The cluster's certificate in namespace default was changed
 must *certificate in namespace default was changed
 
 kubectl get configmap kube-root-ca.crt -o jsonpath={.data}

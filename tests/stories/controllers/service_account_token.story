@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=27 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl create serviceaccount robot
@@ -12,8 +14,8 @@ run 1s
 
 kubectl create -f - {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key", "annotations": {"kubernetes.io/service-account.name": "robot"}}, "type": "kubernetes.io/service-account-token"}
 run 1s
-    Secret default/key asks for a token of the ServiceAccount default/robot
     secret/key created
+    Secret default/key asks for a token of the ServiceAccount default/robot
 must *asks for a token of the ServiceAccount default/robot
 
 shell "T=$(kubectl get secret key -o jsonpath={.data.token} | base64 -d); kubectl auth whoami --token=$T; sleep 1; kubectl get secrets --show-labels; kubectl delete serviceaccount robot; kubectl auth whoami --token=$T"

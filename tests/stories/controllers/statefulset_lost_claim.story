@@ -21,6 +21,6 @@ run 1s
     NAME       READY   STATUS    RESTARTS   AGE
     pod/db-0   1/1     Running   0          30s
     NAME                              STATUS   VOLUME                                     CAPACITY   ACCESS MODES   STORAGECLASS   VOLUMEATTRIBUTESCLASS   AGE
-    persistentvolumeclaim/data-db-0   Bound    pvc-f40a6087-1e15-4dd9-a9c9-61931bfb7a6c   1Gi        RWO            standard       <unset>                 30s
+    persistentvolumeclaim/data-db-0   Bound    pvc-c1b99147-ceed-46d7-a59b-bd9f69623e30   1Gi        RWO            standard       <unset>                 30s
 must pod/db-0 * Running *
 must persistentvolumeclaim/data-db-0 * Bound *

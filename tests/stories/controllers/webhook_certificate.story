@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=6 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl apply -f - {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "create"}, "spec": {"template": {"spec": {"restartPolicy": "OnFailure", "containers": [{"name": "create", "image": "registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9", "args": ["create", "--secret-name=admission"]}]}}}}

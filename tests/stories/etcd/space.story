@@ -59,40 +59,40 @@ etcdctl endpoint status -w fields --endpoints=cp-1:2379
 run 1s
     "ClusterID" : 9730972677539772985
     "MemberID" : 7652545722061417708
-    "Revision" : 64
+    "Revision" : 68
     "RaftTerm" : 1
     "Version" : "3.6.5"
     "StorageVersion" : "3.6.0"
-    "DBSize" : 999216
-    "DBSizeInUse" : 999216
+    "DBSize" : 1014555
+    "DBSizeInUse" : 1014555
     "DBSizeQuota" : 1048576
     "Leader" : 151889780371862804
     "IsLearner" : false
-    "RaftIndex" : 132
-    "RaftAppliedIndex" : 132
+    "RaftIndex" : 137
+    "RaftAppliedIndex" : 137
     "Errors" : [memberID:243697014730480257 alarm:NOSPACE]
     "Endpoint" : "cp-1:2379"
 must "DBSizeQuota" : 1048576
 
 etcdctl compact $(etcdctl endpoint status --endpoints=cp-1:2379 -w json | egrep -o '"revision":[0-9]*' | egrep -o '[0-9].*')
 run 1s
-    compacted revision 64
+    compacted revision 68
 must compacted revision *
 
 etcdctl endpoint status
 run 1s
-    cp-1:2379, 6a334dca0ee7ecec, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 183, 183, memberID:243697014730480257 alarm:NOSPACE, , false
-    cp-2:2379, 21b9ef35413b514, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, true, false, 1, 183, 183, memberID:243697014730480257 alarm:NOSPACE, , false
-    cp-3:2379, 361c924cbd55a81, 3.6.5, 3.6.0, 999 kB, 360 kB, 64%, 1.0 MB, false, false, 1, 183, 183, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-1:2379, 6a334dca0ee7ecec, 3.6.5, 3.6.0, 1.0 MB, 365 kB, 64%, 1.0 MB, false, false, 1, 188, 188, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-2:2379, 21b9ef35413b514, 3.6.5, 3.6.0, 1.0 MB, 365 kB, 64%, 1.0 MB, true, false, 1, 188, 188, memberID:243697014730480257 alarm:NOSPACE, , false
+    cp-3:2379, 361c924cbd55a81, 3.6.5, 3.6.0, 1.0 MB, 365 kB, 64%, 1.0 MB, false, false, 1, 188, 188, memberID:243697014730480257 alarm:NOSPACE, , false
 
 etcdctl defrag
 run 1s
-    etcd on cp-1 defragmented its database: the file had 999 kB and now has 360 kB
-    etcd on cp-2 defragmented its database: the file had 999 kB and now has 360 kB
-    etcd on cp-3 defragmented its database: the file had 999 kB and now has 360 kB
-    Finished defragmenting etcd member[cp-1:2379]. took 3.933ms
-    Finished defragmenting etcd member[cp-2:2379]. took 3.933ms
-    Finished defragmenting etcd member[cp-3:2379]. took 3.933ms
+    etcd on cp-1 defragmented its database: the file had 1.0 MB and now has 365 kB
+    etcd on cp-2 defragmented its database: the file had 1.0 MB and now has 365 kB
+    etcd on cp-3 defragmented its database: the file had 1.0 MB and now has 365 kB
+    Finished defragmenting etcd member[cp-1:2379]. took 3.983ms
+    Finished defragmenting etcd member[cp-2:2379]. took 3.983ms
+    Finished defragmenting etcd member[cp-3:2379]. took 3.983ms
 must Finished defragmenting etcd member?cp-1:2379?. took *
 must Finished defragmenting etcd member?cp-3:2379?. took *
 
@@ -110,9 +110,9 @@ fault isolate machine=cp-1
 run 1s
 etcdctl defrag --endpoints=cp-1:2379,cp-2:2379
 run 6s
-    etcd on cp-2 defragmented its database: the file had 484 kB and now has 484 kB
-    {"level":"warn","ts":"2026-01-01T00:00:32.005111Z","msg":"retrying of unary invoker failed","target":"cp-1:2379","error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \"transport: Error while dialing: dial tcp cp-1:2379: connect: no route to host\""}
+    etcd on cp-2 defragmented its database: the file had 489 kB and now has 489 kB
+    {"level":"warn","ts":"2026-01-01T00:00:32.005161Z","msg":"retrying of unary invoker failed","target":"cp-1:2379","error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \"transport: Error while dialing: dial tcp cp-1:2379: connect: no route to host\""}
     Failed to defragment etcd member[cp-1:2379]. took 5s. (context deadline exceeded)
-    Finished defragmenting etcd member[cp-2:2379]. took 5.111ms
+    Finished defragmenting etcd member[cp-2:2379]. took 5.161ms
 must Failed to defragment etcd member?cp-1:2379?. took 5s. (context deadline exceeded)
 must Finished defragmenting etcd member?cp-2:2379?. took *

@@ -43,7 +43,7 @@ must *worker-1*Unknown*
 why node/worker-1
     185.1 s Node worker-1 became Ready=Unknown
     185.1 s 50 s of grace ended with no news of worker-1
-    beside: 132.4 s The kubelet of worker-1 renewed its lease
+    beside: 132.6 s The kubelet of worker-1 renewed its lease
     82.0 s The clock of worker-1 jumped back by a day
     82.0 s You set the clock of worker-1 back
 must why * You set the clock of worker-1 back

@@ -47,10 +47,10 @@ run 1s
     catch-all,         0,            true,   false,       0,               0,                 0,                  0,                0,                0
     exempt,            0,            true,   false,       0,               0,                 0,                  0,                0,                0
     global-default,    0,            false,  false,       0,               1,                 32,                 0,                0,                0
-    leader-election,   0,            false,  false,       0,               1,                 116,                0,                0,                0
-    node-high,         0,            true,   false,       0,               0,                 80,                 0,                0,                0
+    leader-election,   0,            true,   false,       0,               0,                 110,                0,                0,                0
+    node-high,         0,            true,   false,       0,               0,                 72,                 0,                0,                0
     system,            0,            true,   false,       0,               0,                 99,                 0,                0,                0
-    workload-high,     0,            true,   false,       0,               0,                 194,                0,                0,                0
+    workload-high,     0,            true,   false,       0,               0,                 204,                0,                0,                0
     workload-low,      6,            false,  false,       27,              5,                 45,                 106,              106,              0
 must workload-low, * 6, * false, * false, *
 

@@ -6,6 +6,8 @@ cluster control_planes=3 workers=1 zones=1 seed=36 app=none
 run 30s
     cp-1/controller-manager now leads: it holds the lease kube-controller-manager
     cp-1/scheduler now leads: it holds the lease kube-scheduler
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 fault kill_process machine={controller-manager-leader} process=controller-manager

@@ -20,7 +20,7 @@ fault power_off machine={etcd-leader}
 run 3s
 kubectl create deployment refused --image=pause
 run 90s
-    error: failed to create deployment: etcdserver: request timed out
+    error: failed to create deployment: rpc error: code = DeadlineExceeded desc = context deadline exceeded
 must not The API server stored *
 must not etcd on * leads term *
 must not deployment.apps/refused created

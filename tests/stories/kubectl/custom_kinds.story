@@ -37,8 +37,8 @@ run 1s
     Metadata:
       Creation Timestamp:  2026-01-01T00:00:11Z
       Generation:          3
-      Resource Version:    60
-      UID:                 0834ecfd-cf89-4a55-aba9-743e1fbd0939
+      Resource Version:    62
+      UID:                 96dfabe6-6b70-4a1e-9445-659a88f5eadd
     Spec:
       Bulbs:   3
       Colour:  blue

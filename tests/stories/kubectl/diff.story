@@ -10,9 +10,9 @@ run 1s
 
 shell "sed -i 's/replicas: 1/replicas: 3/' web.yaml; kubectl diff -f web.yaml; echo exit code $?"
 run 1s
-    diff -u -N /tmp/LIVE-185/apps.v1.Deployment.default.web /tmp/MERGED-185/apps.v1.Deployment.default.web
-    --- /tmp/LIVE-185/apps.v1.Deployment.default.web	2026-01-01 00:00:11.001560000 +0000
-    +++ /tmp/MERGED-185/apps.v1.Deployment.default.web	2026-01-01 00:00:11.001560000 +0000
+    diff -u -N /tmp/LIVE-189/apps.v1.Deployment.default.web /tmp/MERGED-189/apps.v1.Deployment.default.web
+    --- /tmp/LIVE-189/apps.v1.Deployment.default.web	2026-01-01 00:00:11.003060000 +0000
+    +++ /tmp/MERGED-189/apps.v1.Deployment.default.web	2026-01-01 00:00:11.003060000 +0000
     @@ -6,7 +6,7 @@
          kubectl.kubernetes.io/last-applied-configuration: |
            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"labels":{"app":"web"},"name":"web","namespace":"default"},"spec":{"replicas":1,"selector":{"matchLabels":{"app":"web"}},"strategy":{},"template":{"metadata":{"labels":{"app":"web"}},"spec":{"containers":[{"image":"nginx","name":"nginx","resources":{}}]}}},"status":{}}
@@ -23,7 +23,7 @@ run 1s
          app: web
        name: web
     @@ -15,7 +15,7 @@
-       uid: e56204b5-be6f-4bb5-a995-9150df603e19
+       uid: 6f57cba6-a7aa-4e44-aa85-c46f0a5a0deb
      spec:
        progressDeadlineSeconds: 600
     -  replicas: 1

@@ -52,7 +52,7 @@ run 1s
     Forwarding from 127.0.0.1:9000 -> 81
     Forwarding from [::1]:9000 -> 81
     Handling connection for 9000
-    E0101 00:00:26.001060    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9000 -> 81: error forwarding port 81 to pod c4c5e4cd-6dda-4f50-8539-fc2c09c2f59f, uid : failed to connect to localhost:81 inside namespace, IPv4: dial tcp4 127.0.0.1:81: connect: connection refused"
+    E0101 00:00:26.002060    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9000 -> 81: error forwarding port 81 to pod c4c5e4cd-6dda-4f50-8539-fc2c09c2f59f, uid : failed to connect to localhost:81 inside namespace, IPv4: dial tcp4 127.0.0.1:81: connect: connection refused"
     error: lost connection to pod
     curl: (52) Empty reply from server
 must *an error occurred forwarding 9000 -> 81: *connect: connection refused"*
@@ -83,7 +83,7 @@ run 1s
     Forwarding from 127.0.0.1:9100 -> 80
     Forwarding from [::1]:9100 -> 80
     Handling connection for 9100
-    E0101 00:00:39.000560    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod d70f92eb-10bb-4dab-a4f2-070d7e42917f, uid : failed to find sandbox "d70f92eb-10bb-4dab-a4f2-070d7e42917f" in store: not found"
+    E0101 00:00:39.001060    1001 portforward.go:424] "Unhandled Error" err="an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod 666be694-7c64-4e19-adac-20d1c390c075, uid : failed to find sandbox "666be694-7c64-4e19-adac-20d1c390c075" in store: not found"
     error: lost connection to pod
     curl: (52) Empty reply from server
 must *an error occurred forwarding 9100 -> 80: error forwarding port 80 to pod *: not found*

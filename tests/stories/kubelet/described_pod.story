@@ -28,7 +28,7 @@ run 1s
       IP:  10.244.1.3
     Containers:
       web:
-        Container ID:   containerd://7eb3a66ae601256ff017c8a6ae1aabc1f955e96af8296502111117aaec6493a3
+        Container ID:   containerd://0cc266187e2e6de010fa1185244f0ae766fd9cf5c2187d7c5ab1da54631e3a98
         Image:          nginx:1.27
         Image ID:       docker.io/library/nginx@sha256:6965a10c15290ad0b29ca7fd1866de1850408b3cb15fb11a3bbbbc2fddb158bd
         Port:           <none>

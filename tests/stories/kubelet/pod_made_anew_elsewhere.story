@@ -6,10 +6,8 @@ cluster control_planes=1 workers=2 zones=1 seed=25 app=none
 run 10s
     The API server on cp-1 refused system:node:cp-1 to create nodes: nodes "cp-1" already exists
     The API server on cp-1 refused system:node:cp-1 to create leases: namespaces "kube-node-lease" not found
-    The API server on cp-1 refused system:kube-controller-manager to create leases: namespaces "kube-system" not found
-    The API server on cp-1 refused system:kube-scheduler to create leases: namespaces "kube-system" not found
-    The API server on cp-1 refused system:node:worker-1 to create leases: namespaces "kube-node-lease" not found
-    The API server on cp-1 refused system:node:worker-2 to create leases: namespaces "kube-node-lease" not found
+    The API server on cp-1 refused system:serviceaccount:kube-system:node-controller to update nodes: Operation cannot be fulfilled on nodes "worker-1": the object has been modified; please apply your changes to the latest version and try again
+    The API server on cp-1 refused system:serviceaccount:kube-system:node-controller to update nodes: Operation cannot be fulfilled on nodes "worker-2": the object has been modified; please apply your changes to the latest version and try again
 
 kubectl cordon worker-2
 run 1s
@@ -35,8 +33,8 @@ heal isolate machine=worker-1
 
 run 40s
     The kubelet of worker-1 stops pod default/twin: the API no longer has it
-    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Pod "twin" is invalid: metadata.uid: Invalid value: "3e330471-1fff-4216-8c3c-28dd564f6375": field is immutable
-    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Pod "twin" is invalid: metadata.uid: Invalid value: "3e330471-1fff-4216-8c3c-28dd564f6375": field is immutable
+    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Pod "twin" is invalid: metadata.uid: Invalid value: "f994aaa3-9821-473f-8d2f-41fea2b0f430": field is immutable
+    The API server on cp-1 refused system:node:worker-1 to patch pods/status: Pod "twin" is invalid: metadata.uid: Invalid value: "f994aaa3-9821-473f-8d2f-41fea2b0f430": field is immutable
 must The API server on cp-1 refused system:node:worker-1 to patch pods/status: *
 must The kubelet of worker-1 stops pod default/twin*
 must not The API server stored pod default/twin: *restarted*

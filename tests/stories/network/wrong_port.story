@@ -6,8 +6,8 @@ cluster control_planes=1 workers=2 zones=1 seed=76 app=shop rate=1
 run 30s
     Container db of pod shop/db-7c74f4ff66-szzfv on worker-2 answers its readiness probe
     Container api of pod shop/api-8685bf58ff-2fnv5 on worker-1 answers its readiness probe
-    Container api of pod shop/api-8685bf58ff-2qg7k on worker-1 answers its readiness probe
     Container web of pod shop/web-5cc768c749-pwkgz on worker-1 answers its readiness probe
+    Container api of pod shop/api-8685bf58ff-2qg7k on worker-1 answers its readiness probe
     Container web of pod shop/web-5cc768c749-htbqp on worker-1 answers its readiness probe
     Container api of pod shop/api-8685bf58ff-jh7lw on worker-2 answers its readiness probe
     Container web of pod shop/web-5cc768c749-jrm2p on worker-2 answers its readiness probe

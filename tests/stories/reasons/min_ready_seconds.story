@@ -4,6 +4,8 @@
 
 cluster control_planes=1 workers=1 zones=1 seed=6 app=none
 run 10s
+    node worker-1 has no range of pod addresses, so it gets 10.244.1.0/24
+    The node controller takes not-ready:NoSchedule off worker-1
     The node controller takes not-ready:NoSchedule off worker-1
 
 kubectl apply -f - {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "shop"}, "spec": {"minReadySeconds": 5, "replicas": 2, "strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}, "selector": {"matchLabels": {"app": "shop"}}, "template": {"metadata": {"labels": {"app": "shop"}}, "spec": {"containers": [{"name": "main", "image": "nginx"}]}}}}

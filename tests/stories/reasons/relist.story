@@ -23,7 +23,7 @@ why deployment/web
     80.9 s The kubelet of worker-3 reported default/web-6dc5cd68db-nnprx: Running, ready
     beside: 78.8 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
     beside: 79.1 s The runtime of worker-3 made the sandbox of pod default/web-6dc5cd68db-nnprx, with the address 10.244.3.2
-    80.8 s The runtime of worker-3 started container nginx of pod default/web-6dc5cd68db-nnprx
+    80.9 s The runtime of worker-3 started container nginx of pod default/web-6dc5cd68db-nnprx
     beside: 78.8 s The scheduler bound default/web-6dc5cd68db-nnprx to worker-3
     beside: 79.1 s The runtime of worker-3 made the sandbox of pod default/web-6dc5cd68db-nnprx, with the address 10.244.3.2
     80.7 s worker-3 pulled the image nginx in 1.6 s

@@ -9,9 +9,9 @@ run 60s
     worker-1 has been silent for 50 s: the node controller no longer knows whether it runs
 
 why node/worker-1
-    55.1 s Node worker-1 became Ready=Unknown
-    55.1 s 50 s of grace ended with no news of worker-1
-    beside: 0.2 s The kubelet of worker-1 renewed its lease
+    50.1 s Node worker-1 became Ready=Unknown
+    50.1 s 50 s of grace ended with no news of worker-1
+    beside: 0.1 s The kubelet of worker-1 renewed its lease
     10.0 s kubelet on worker-1 stopped
     10.0 s You stopped the kubelet on worker-1
 must why * 50 s of grace ended with no news of worker-1

@@ -31,10 +31,10 @@ run 1s
     15s         Normal    Started             pod/batch-5b9d8df7cc-9tfcv    Container started
     15s         Normal    Scheduled           pod/batch-5b9d8df7cc-s67km    Successfully assigned default/batch-5b9d8df7cc-s67km to worker-1
     15s         Normal    Pulling             pod/batch-5b9d8df7cc-s67km    Pulling image "pause"
-    15s         Normal    Pulled              pod/batch-5b9d8df7cc-s67km    Successfully pulled image "pause" in 246ms (246ms including waiting). Image size: 320000 bytes.
+    15s         Normal    Pulled              pod/batch-5b9d8df7cc-s67km    Successfully pulled image "pause" in 245ms (245ms including waiting). Image size: 320000 bytes.
     15s         Normal    Created             pod/batch-5b9d8df7cc-s67km    Container created
     15s         Normal    Started             pod/batch-5b9d8df7cc-s67km    Container started
-    10s         Normal    Preempted           pod/batch-5b9d8df7cc-s67km    Preempted by pod a6635855-706b-4428-b900-e1b366fc75cd on node worker-1
+    10s         Normal    Preempted           pod/batch-5b9d8df7cc-s67km    Preempted by pod 8a105f28-737c-469f-827b-509b33ee4797 on node worker-1
     10s         Normal    Killing             pod/batch-5b9d8df7cc-s67km    Stopping container pause
     15s         Normal    SuccessfulCreate    replicaset/batch-5b9d8df7cc   Created pod: batch-5b9d8df7cc-9tfcv
     15s         Normal    SuccessfulCreate    replicaset/batch-5b9d8df7cc   Created pod: batch-5b9d8df7cc-s67km

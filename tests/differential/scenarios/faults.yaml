@@ -17,6 +17,8 @@ steps:
 - probe: scheduler@B /livez?verbose /readyz?verbose /healthz?verbose
 - probe: controller-manager@B /healthz?verbose
 - probe: api-server@B /livez?verbose /readyz?verbose
+  differs: The simulated API server has no health checks for the tasks of its start.
+  lines: poststarthook|autoregister-completion
 - k: $A create configmap first
 - k: $B get configmap first -o name
 - holders: scheduler controller-manager
@@ -102,7 +104,10 @@ name: fault-quorum-lost
 leaders: C
 steps:
 - k: create configmap first
-- {background: get secrets --watch -o name, takes: [33, 45], pause: 3}
+- background: get secrets --watch -o name
+  takes: [33, 45]
+  pause: 3
+  differs: The simulated API server keeps its watches open while etcd has no leader.
 - kill: etcd@A etcd@B
 - at: 4
 - {background: get configmap first -o name, takes: [59, 65]}
@@ -222,6 +227,14 @@ steps:
 - holders: scheduler controller-manager
 - exits: all
 ---
+name: fault-api-server-starts-without-quorum
+leaders: C
+steps:
+- kill: api-server@C etcd@A etcd@B
+- start: api-server@C
+- {exit: api-server@C, takes: [59, 78]}
+- exits: all
+---
 name: fault-scheduler-leader-killed
 leaders: A
 steps:
@@ -264,6 +277,9 @@ steps:
 - {takeover: controller-manager, takes: [13, 26]}
 - {exit: scheduler@A, takes: [0, 3]}
 - {exit: controller-manager@A, takes: [0, 3]}
+- exits: all
+  differs: Every simulated component exits with 0 after SIGTERM. The real controller manager dies of the signal.
+  lines: ^controller-manager@A
 ---
 # After it resumes, the old leader binds pods for ten more seconds, although the Lease names another.
 name: fault-scheduler-leader-frozen
@@ -285,11 +301,13 @@ steps:
 name: fault-manager-leader-frozen
 leaders: A
 steps:
+- make: {ReplicaSet: web}
+- {until: replicasets status.availableReplicas=1 1, pause: 1}
 - freeze: controller-manager@A
 - probe: controller-manager@A /healthz
 - {takeover: controller-manager, takes: [13, 26]}
-- make: {ReplicaSet: web}
-- {until: replicasets status.availableReplicas=1 1, pause: 2}
+- make: {ReplicaSet: idle, spec: {replicas: 0}}
+- {until: replicasets/idle status.observedGeneration=1 1, pause: 2}
 - {resume: controller-manager@A, pause: 2}
 - k: scale replicaset web --replicas=3
 - probe: controller-manager@A /healthz

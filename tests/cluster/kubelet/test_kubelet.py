@@ -62,7 +62,7 @@ def test_a_settled_node_probes_nothing_and_writes_nothing(small):
 
 
 def test_an_ephemeral_container_joins_a_running_pod(small):
-    peek = {"name": "peek", "image": "nginx:1", "targetContainerName": "main"}
+    peek = {"name": "peek", "image": "busybox", "command": ["sleep", "60"], "targetContainerName": "main"}
     body = {"spec": {"ephemeralContainers": [peek]}}
     assert small.call("patch", "pods", "one", "default", body, "ephemeralcontainers").ok
     small.run(5)

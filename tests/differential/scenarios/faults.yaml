@@ -297,7 +297,7 @@ steps:
 - holders: scheduler controller-manager
 - exits: all
 ---
-# Both leaders create the two new pods, and two of the four are deleted again.
+# Both leaders create the two new pods, and delete the surplus. If they choose different ones, a third is replaced.
 name: fault-manager-leader-frozen
 leaders: A
 steps:
@@ -313,6 +313,7 @@ steps:
 - probe: controller-manager@A /healthz
 - {exit: controller-manager@A, takes: [9, 13]}
 - until: pods 3
+- {k: "get events --field-selector reason=SuccessfulDelete -o custom-columns=REASON:.reason", unique: true}
 - trace: pods metadata.labels.app
 - holders: scheduler controller-manager
 - exits: all

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from ..api.document import Document
 from ..api.errors import NotFound
 from ..api.resources.reviews import ComponentStatus
+from .etcd_client import EtcdEndpoint
 from .operation import Operation
 from .reads import list_document
 from .tables import in_form
@@ -35,12 +36,17 @@ def status(name: str, refusal: str) -> Document:
 
 def statuses(server: APIServer) -> list[Document]:
     """The status of each component, by name."""
-    found = [status("etcd-0", NO_ETCD if server.failed_checks("/healthz") else "")]
+    world, found = server.world, []
+    for number, endpoint in enumerate(server.etcd_client.endpoints or (EtcdEndpoint(server.etcd),)):
+        member = world.process(endpoint.address)
+        is_well = member is not None and member.is_serving and not member.failed_checks()
+        is_well = is_well and world.reaches(server.address, endpoint.address, None)
+        found.append(status(f"etcd-{number}", "" if is_well else NO_ETCD))
     for name, port in PORTS.items():
-        is_there = name in server.machine.components
-        address = f"127.0.0.1:{port}"
-        refusal = f'Get "https://{address}/healthz": dial tcp {address}: connect: connection refused'
-        found.append(status(name, "" if is_there else refusal))
+        process, address = server.machine.components.get(name), f"127.0.0.1:{port}"
+        error = "context deadline exceeded" if process else f"dial tcp {address}: connect: connection refused"
+        refusal = f'Get "https://{address}/healthz": {error}'
+        found.append(status(name, "" if process and process.is_serving else refusal))
     return sorted(found, key=lambda each: each["metadata"]["name"])
 
 

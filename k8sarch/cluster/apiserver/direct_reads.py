@@ -25,7 +25,7 @@ from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
 from .flow_control.levels import Ticket
 from .flow_control.reports import REPORTS, report
 from .flow_control.work import CONTAINER
-from .health import HEALTH, health_answer
+from .health import answer_health, is_health_path
 from .limits import request_budget
 from .messages import Request
 from .rbac import Asked
@@ -84,8 +84,8 @@ class DirectRead:
                     return 200, indented(served_version(server.world, server.address))
                 if path in REPORTS:
                     return 200, report(server.flow_control, path)
-            if path in HEALTH:
-                return health_answer(path, "verbose" in query, server.failed_checks(path))
+            if is_health_path(path):
+                return answer_health(server, self.target)
             return 200, indented(discovered(path))
         except StatusError as error:
             return error.code, indented(error.status())

@@ -216,6 +216,8 @@ class EtcdReflector(Part):
             server.watches.notify(plural, cached_event)
             if plural in FLOW_KINDS:
                 server.flow_control.changed(causes)
+            elif plural in ("clusterroles", "clusterrolebindings"):  # its probes need a right
+                server.machine.health_changed(server.name)
         if is_new:
             world.rounds.pop(revision, None)
         if not is_known:

@@ -1,4 +1,4 @@
-"""What `/livez`, `/readyz` and `/healthz` say.
+"""What `/livez`, `/readyz` and `/healthz` of a component say.
 
 Source: apiserver `pkg/server/healthz/healthz.go`.
 
@@ -6,33 +6,38 @@ Simplified: an API server lists six of its health checks. A real one also has on
 and a leading controller manager has one for each controller.
 """
 
+from urllib.parse import parse_qs
+
+from ..kernel.component import Component
+
 HEALTH = ("/healthz", "/livez", "/readyz")
-CHECKS, READY_CHECKS = ("ping", "log", "etcd"), ("etcd-readiness", "informer-sync", "shutdown")
-ETCD_CHECKS = ("etcd", "etcd-readiness")
-CANDIDATE_CHECKS = {  # of the scheduler and the controller manager
-    "/healthz": ("leaderElection",),
-    "/livez": ("ping",),
-    "/readyz": ("leaderElection", "shutdown", "sched-handler-sync"),
-}
+QUERY_MAX = 1_000  # characters
 
 
-def checks_at(path: str) -> tuple[str, ...]:
-    """Return the checks of an API server."""
-    return (*CHECKS, *READY_CHECKS) if path == "/readyz" else CHECKS
+def is_health_path(path: str) -> bool:
+    """Whether a path is a health endpoint, or one check of it such as /readyz/etcd."""
+    return f"{path}/".startswith(tuple(f"{endpoint}/" for endpoint in HEALTH))
 
 
-def health_answer(
-    path: str, is_verbose: bool, failed: tuple[str, ...], checks: tuple[str, ...] = ()
-) -> tuple[int, str]:
-    """Return the status and the text of an answer. It lists the checks with `?verbose`, or if one fails.
-
-    `checks`: those of the component, if it is not an API server.
-    """
-    if not is_verbose and not failed:
+def answer_health(component: Component, target: str) -> tuple[int, str]:
+    """Return the status and the text with which a component answers a path and its query."""
+    path, _, query = target.partition("?")
+    name, _, single = path.removeprefix("/").partition("/")
+    checks = component.health_checks.get(f"/{name}")
+    if checks is None or (single and single not in checks):
+        return 404, "404 page not found\n"
+    options = parse_qs(query[:QUERY_MAX], keep_blank_values=True)
+    excluded = options.get("exclude", [])
+    checks = (single,) if single else checks
+    failed = [check for check in checks if check in component.failed_checks() and check not in excluded]
+    if not failed and (single or "verbose" not in options):
         return 200, "ok"
     lines = "".join(
-        f"[-]{check} failed: reason withheld\n" if check in failed else f"[+]{check} ok\n"
-        for check in checks or checks_at(path)
+        f"[-]{check} failed: reason withheld\n"
+        if check in failed
+        else f"[+]{check} {'excluded: ' if check in excluded else ''}ok\n"
+        for check in checks
     )
-    verdict = "failed" if failed else "passed"
-    return 500 if failed else 200, f"{lines}{path.removeprefix('/')} check {verdict}\n"
+    if failed:
+        return 503 if component.name == "etcd" else 500, f"{lines}{name} check failed\n"
+    return 200, f"{lines}{name} check passed\n"

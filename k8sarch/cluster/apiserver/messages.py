@@ -103,8 +103,8 @@ class WatchEnded:
 
 @struct
 class StopWatch:
-    """From a client to the API server: end this watch. Also the answer to events of a watch that the client
-    does not know."""
+    """From a client to the API server: end this watch, or this request that has timed out. Also the answer
+    to events of a watch that the client does not know."""
 
     watch_id: int
 

@@ -13,7 +13,7 @@ from ..api.resources import BY_PLURAL, RESOURCES
 from ..api.times import SECONDS_MAX
 from .definitions import defined_kind
 from .flow_control.reports import REPORTS
-from .health import HEALTH
+from .health import is_health_path
 from .log_options import is_true
 from .messages import Request
 from .options import with_checked_options
@@ -91,10 +91,9 @@ def parse(
         split = urlsplit(target, allow_fragments=False)  # a "#" must not hide the token that follows
     except ValueError as error:  # "//[" has an invalid host
         raise NoSuchPath() from error
-    if method == "GET" and split.path in (*HEALTH, *REPORTS):
-        return Request(
-            number, "get", "", options={**options_of(split.query), "forPath": (split.path,)}, user=user
-        )
+    if method == "GET" and (is_health_path(split.path) or split.path in REPORTS):
+        options = {**options_of(split.query), "forPath": (split.path, split.query)}
+        return Request(number, "get", "", options=options, user=user)
     parts = [unquote(part) for part in split.path.split("/") if part]
     group_version, rest = group_of(parts)
     namespace = None

@@ -55,9 +55,9 @@ from .facts import RequestRefused, RoutineRefused, StoreLost
 from .flow_control.dispatcher import REQUEST_TIMEOUT, FlowControl
 from .flow_control.levels import Ticket
 from .flow_control.overload import Overload
-from .flow_control.reports import report
+from .flow_control.reports import REPORTS, report
 from .flow_control.work import SPEED, Processor
-from .health import ETCD_CHECKS, HEALTH, checks_at, health_answer
+from .health import answer_health, is_health_path
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
 from .kubelets import Kubelets
 from .limits import check_values, is_user_client, limited_warnings, request_budget
@@ -101,6 +101,11 @@ READ_TOO_LATE = (
 
 
 class APIServer(Component):
+    health_checks = {
+        **dict.fromkeys(("/healthz", "/livez"), ("ping", "log", "etcd")),
+        "/readyz": ("ping", "log", "etcd", "etcd-readiness", "informer-sync", "shutdown"),
+    }
+
     __slots__ = (
         "quota",
         "settings",
@@ -213,6 +218,7 @@ class APIServer(Component):
             case StopWatch():
                 if not self.cache.end_watch(sender, message.watch_id):
                     self.kubelets.stop(sender, message.watch_id)
+                    self.drop_unsent(sender, message.watch_id)
             case StillRuns():
                 self.kubelets.still_runs(message)
             case KubeletAnswer():
@@ -427,6 +433,14 @@ class APIServer(Component):
         if timer is None or deadline < timer.due:
             self.arm("requests", max(deadline - self.now, 0), self.requests_overdue, then=THEN_OVERDUE)
 
+    def drop_unsent(self, client: str, request_id: int | None = None) -> None:
+        """A client has given up one request, or all. Those that still wait for etcd never reach it."""
+        for number in self.unsent:
+            operation = self.pending.get(number)
+            if operation and operation.client == client and request_id in (None, operation.request.id):
+                self.flow_control.release((client, operation.request.id))
+                del self.pending[number]
+
     def etcd_connected(self) -> None:
         """Send the requests that have waited for etcd, and accept the clients that have."""
         unsent, self.unsent = self.unsent, []
@@ -506,6 +520,7 @@ class APIServer(Component):
                     self.repeat_or_fail(number, operation)
             self.refill_later()
             return
+        self.drop_unsent(peer)
         self.cache.forget(peer)
         self.kubelets.forget(peer)
         self.flow_control.forget(peer)
@@ -542,12 +557,12 @@ class APIServer(Component):
     def has_started(self) -> bool:
         return bool(self.cache.revision) or self.now < self.world.prepared_until
 
-    def failed_checks(self, path: str) -> tuple[str, ...]:
+    def failed_checks(self) -> tuple[str, ...]:
         """The checks of etcd are a read, which needs the member and its leader."""
         member = self.world.process_as(self.etcd, EtcdMember) if self.is_following else None
         if member is not None and member.alive == RUNNING and member.state.leader:
             return ()
-        return tuple(check for check in checks_at(path) if check in ETCD_CHECKS)
+        return "etcd", "etcd-readiness"
 
     def health_causes(self) -> Causes:
         member = self.world.process(self.etcd)
@@ -556,18 +571,18 @@ class APIServer(Component):
         return self.changed_since(0, self.etcd, self.etcd.partition("/")[0])
 
     def check_ready(self, check: ReadyCheck, balancer: str) -> None:
-        if failed := self.failed_checks("/readyz"):
+        if failed := self.failed_checks():
             self.answer(balancer, Readiness(check.id, 500, failed[0]), self.health_causes())
         else:
             self.answer(balancer, Readiness(check.id, 200), ())
 
     def answer_path(self, request: Request, client: str) -> None:
-        """Answer a request for a health endpoint, or for a report of flow control."""
-        path = request.options["forPath"][0]
-        if path in HEALTH:
-            code, text = health_answer(path, "verbose" in request.options, self.failed_checks(path))
-        else:
-            code, text = 200, report(self.flow_control, path)
+        """Answer a request that needs no etcd: for a health endpoint, for a report of flow control, or for
+        a path whose content the client knows, such as /version."""
+        path, *query = request.options["forPath"]
+        code, text = 200, report(self.flow_control, path) if path in REPORTS else ""
+        if is_health_path(path):
+            code, text = answer_health(self, "?".join((path, *query)))
         because = self.world.because if code == 200 else merge(self.health_causes(), self.world.because)
         self.answer(client, Response(request.id, code, {"text": text}), because)
 

@@ -15,7 +15,7 @@ from ..apiserver.settings import TOLERATION_SECONDS, AccessSettings
 from ..cni.address_plan import node_address
 from ..installation import manifests
 from ..installation.configuration import ClusterConfiguration
-from ..kernel.binary import Invocation, StartError
+from ..kernel.binary import ANY_ADDRESS, Invocation, StartError
 from ..kernel.machine import Machine
 from .credentials import load_authorities, load_key, load_key_pair, use_tls
 from .flags import Flags
@@ -45,11 +45,7 @@ def configure(machine: Machine, invocation: Invocation) -> dict[str, Any]:
         check([*problems(flags), *authorization_problems(flags), *admission_problems(flags)])
         load_files(start)
         settings = access_settings(start)
-        invocation.ports = (flags.get("secure-port", 6443),)
-        if not settings.allows_anonymous:
-            invocation.probe_status = 401
-        elif "RBAC" not in settings.authorization_modes:
-            invocation.probe_status = 403
+        invocation.bind(flags.get("bind-address", ANY_ADDRESS), flags.get("secure-port", 6443))
         endpoints = tuple(etcd_endpoint(machine, url) for url in flags.get("etcd-servers")[:ENDPOINTS_MAX])
         return {"settings": settings, "etcd_endpoints": endpoints, **request_limits(flags)}
 

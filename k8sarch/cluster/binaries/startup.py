@@ -15,7 +15,7 @@ import orjson
 from ..api.document import Document
 from ..api.times import klog_line
 from ..client.leader_election import ElectionSettings
-from ..kernel.binary import Invocation, StartError
+from ..kernel.binary import ANY_ADDRESS, Invocation, StartError
 from ..kernel.clock import Duration, days, seconds
 from ..kernel.files import FileFault
 from ..kernel.journal import merge
@@ -129,7 +129,8 @@ def configure_candidate(start: Startup, default_port: int) -> ElectionSettings:
     if not 0 <= port <= PORT_MAX:
         rule = "must be between 0 and 65535, inclusive. 0 for turning off secure port"
         raise StartError(f"--secure-port {port} {rule}")
-    invocation.ports = (port,) if port else ()
+    if port:
+        invocation.bind(flags.get("bind-address", ANY_ADDRESS), port)
     for name, prefix in DELEGATED.items():
         if port and (path := flags.get(name)):
             use_kubeconfig(invocation, path, prefix)

@@ -681,6 +681,8 @@ class Client(Part):
         for call in late:
             because = component.world.because = merge(trouble, call.because)
             self.log_failure(call.request, TOO_LATE)
+            if self.server is not None:
+                component.send(self.server, StopWatch(call.request.id), (), self.via)
             call.then(failure(0, "Timeout", TOO_LATE, because), call.argument)
 
     # Watches, for informers

@@ -12,7 +12,7 @@ from ..kernel.world import World
 
 BALANCER = "load-balancer/balancer"
 FIRST_MACHINE = "cp-1"
-PORT = 6443
+LOOPBACK, PORT = "127.0.0.1", 6443
 HOSTS_MAX = 2_000  # characters that are read of /etc/hosts
 DIAL = "dial tcp"
 REFUSED = ": connect: connection refused"
@@ -42,7 +42,7 @@ def resolve(origin: Machine, endpoint: Endpoint) -> tuple[str, str]:
     """Return the address of the load balancer or of an API server, and an error. One of them is empty."""
     host, machines = endpoint.host, origin.world.machines
     host = host if host in machines else look_up(origin, host)
-    machine = origin if host in ("localhost", "127.0.0.1") else machines.get(host)
+    machine = origin if host in ("localhost", LOOPBACK) else machines.get(host)
     machine = machine or next((each for name, each in machines.items() if node_address(name) == host), None)
     if machine is None and is_address(host):
         return "", f"{DIAL} {endpoint.server}: connect: no route to host"
@@ -50,7 +50,9 @@ def resolve(origin: Machine, endpoint: Endpoint) -> tuple[str, str]:
         return "", f"{DIAL}: lookup {host} on 127.0.0.53:53: no such host"
     process = "balancer" if "balancer" in machine.programs else "api-server"
     running = machine.invocations.get(process)
-    if process not in machine.programs or endpoint.port not in (running.ports if running else (PORT,)):
+    address = LOOPBACK if host in ("localhost", LOOPBACK) else node_address(machine.name) if running else ""
+    is_open = running.listens(address, endpoint.port) if running else endpoint.port == PORT
+    if process not in machine.programs or not is_open:
         return "", connection_refused(endpoint)
     return (f"{machine.name}/{process}", "") if endpoint.scheme == "https" else ("", PLAIN_HTTP)
 

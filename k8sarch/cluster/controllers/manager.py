@@ -31,7 +31,7 @@ class ControllerManager(Component):
     """One controller manager process. Only the holder of the Lease acts."""
 
     parts = tuple(controller.name for controller in CONTROLLERS)
-    health_paths = ("/healthz",)
+    health_checks = {"/healthz": ("leaderElection",)}
 
     def __init__(
         self,

@@ -507,11 +507,14 @@ class EtcdMember(Component):
             case _:
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
-    health_paths = ("/health", "/livez", "/readyz")
+    health_checks = {  # Source: etcd `server/etcdserver/api/etcdhttp`
+        "/health": ("linearizable_read",),
+        "/livez": ("serializable_read",),
+        "/readyz": ("data_corruption", "serializable_read", "linearizable_read", "non_learner"),
+    }
 
-    def failed_checks(self, path: str) -> tuple[str, ...]:
-        """/livez needs only the member's own store. Source: etcd `server/etcdserver/api/etcdhttp`."""
-        return () if self.state.leader or path == "/livez" else ("linearizable_read",)
+    def failed_checks(self) -> tuple[str, ...]:
+        return () if self.state.leader else ("linearizable_read",)
 
     def health_causes(self) -> Causes:
         return (self.last_role_change,) if self.last_role_change else ()

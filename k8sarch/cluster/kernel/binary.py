@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from .component import Component
     from .machine import Machine
 
+ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - of a simulated machine
 KILLED = 137  # the exit code after SIGKILL
 EXECUTABLE = "\x7fELF "  # how the file of a binary begins; its name and version follow
 
@@ -66,11 +67,19 @@ class Invocation:
     supervisor: Supervisor
     ports: tuple[int, ...] = field(default=())
     bound: tuple[tuple[str, int], ...] = ()  # addresses with ports, if its flags choose them
-    probe_status: int = 200  # what its health endpoints answer to a request without credentials
     endpoint: Endpoint | None = None  # from its kubeconfig
     # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd
     tls: dict[str, TLSFiles] = field(default_factory=dict)
     logged: dict[object, Instant] = field(default_factory=dict)  # recurring errors → when last logged
+
+    def bind(self, address: str, port: int) -> None:
+        """Listen on one port, at the address of --bind-address."""
+        self.ports, self.bound = (port,), ((ANY_ADDRESS if address == "::" else address, port),)
+
+    def listens(self, address: str, port: int) -> bool:
+        """Whether it accepts connections to that address of its machine."""
+        sockets = self.bound or tuple((ANY_ADDRESS, own) for own in self.ports)
+        return (ANY_ADDRESS, port) in sockets or (address, port) in sockets
 
     def expiries(self) -> list[Instant]:
         """Return when the certificates expire that the process presents."""

@@ -7,6 +7,7 @@ process ends; data that must survive belongs in a file on the machine's disk.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from .clock import Duration, Instant
@@ -97,7 +98,8 @@ class Component:
     )
 
     parts: tuple[str, ...] = ()  # parts that can be switched off, by name
-    health_paths: tuple[str, ...] = ("/healthz", "/livez", "/readyz")
+    # health endpoint → the names of its checks
+    health_checks: Mapping[str, tuple[str, ...]] = {"/healthz": ("ping",), "/livez": ("ping",)}
     logs_as = ""  # the process in whose log its facts appear, if that is another one
 
     def __init__(self, machine: Machine, name: str) -> None:
@@ -126,9 +128,9 @@ class Component:
         """Whether the process answers. If not, its machine still accepts connections for it."""
         return self.alive == RUNNING
 
-    def failed_checks(self, path: str) -> tuple[str, ...]:
-        """Return the checks that fail at a health endpoint, such as /livez. Call `Machine.health_changed`
-        whenever the answer may have changed."""
+    def failed_checks(self) -> tuple[str, ...]:
+        """Return those of `health_checks` that fail. Call `Machine.health_changed` whenever the answer may
+        have changed."""
         return ()
 
     def health_causes(self) -> Causes:

@@ -154,6 +154,11 @@ class Machine:
         if process in self.components:
             self.stopped[process] = True
             self.exit(process, KILLED)
+        elif self.power and process in self.runs and not self.is_held(process):  # it waits for its restart
+            self.stopped[process] = True
+            self.world.state_changed(
+                f"{self.name}/{process}", ProcessStopped(self.name, process, KILLED, True)
+            )
 
     def start(self, process: str) -> None:
         """Undo `stop`: start the program, or let its supervisor start it."""

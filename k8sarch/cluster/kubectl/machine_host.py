@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from ..api.resources.service import API_ADDRESS
 from ..apiserver.direct_reads import DirectRead, next_server
-from ..apiserver.health import CANDIDATE_CHECKS, HEALTH, health_answer
+from ..apiserver.health import answer_health, is_health_path
 from ..apiserver.server import APIServer
 from ..client.dialing import BALANCER, PORT, look_up
 from ..cni.address_plan import node_address
@@ -26,7 +26,6 @@ from ..kernel.component import FROZEN, Component
 from ..kernel.cost import charge
 from ..kernel.machine import Machine
 from ..kernel.proc import HOSTNAME, read_value
-from ..runtime.components import health_status
 from ..runtime.containers import Containers
 from ..runtime.shell.call import Later, Program
 from ..runtime.shell.commands.network import EMPTY, HttpRequest, HttpResponse
@@ -138,7 +137,7 @@ class MachineHost(Host):
         if not component.is_serving:
             return NO_ANSWER
         if isinstance(component, APIServer):
-            if not component.is_ready and not (component.cache.is_filled and path in HEALTH):
+            if not component.is_ready and not (component.cache.is_filled and is_health_path(path)):
                 return NO_ANSWER
             answer = DirectRead(component, request.path, lambda *_: None).send(
                 request.token, request.method, 0
@@ -148,14 +147,9 @@ class MachineHost(Host):
         if request.port == KUBELET_PORT:
             return HttpResponse(401, "Unauthorized")
         if isinstance(component, EtcdMember) and path == "/health":
-            if not component.state.leader:
+            if not component.state.leader and "serializable=true" not in query:
                 return HttpResponse(503, '{"health":"false","reason":"RAFT NO LEADER"}\n')
             return HttpResponse(200, '{"health":"true","reason":""}')
-        status = health_status(component, path)
-        if status == 404:
-            return HttpResponse(404, "404 page not found\n")
-        failed = component.failed_checks(path)
-        if component.name in ("scheduler", "controller-manager"):
-            return HttpResponse(*health_answer(path, "verbose" in query, failed, CANDIDATE_CHECKS[path]))
-        lines = "".join(f"[-]{check} failed: reason withheld\n" for check in failed)
-        return HttpResponse(status, lines or "ok")
+        if path == "/metrics":
+            return HttpResponse(200, "[simulated] The metrics of components are not simulated.\n")
+        return HttpResponse(*answer_health(component, request.path))

@@ -1,7 +1,7 @@
 """Requests to any path of the API server, for `kubectl proxy` and the flag `--raw`."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 import orjson
@@ -11,7 +11,8 @@ from ..apiserver import routes
 from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import VERSION, discovered, served_version
 from ..apiserver.flow_control.reports import REPORTS
-from ..apiserver.health import HEALTH
+from ..apiserver.health import HEALTH, is_health_path
+from ..apiserver.messages import Request
 from ..apiserver.proxied import PROXY_PATH
 from ..client.client import Reply
 from .local_port import reply_from
@@ -39,11 +40,14 @@ class RawRequest:
         through = PROXY_PATH.fullmatch(target)
         if method == "GET":
             self.known = self.found_by_discovery(path)
-        is_served = path.startswith(("/api/", "/apis/")) or path in (*HEALTH, *REPORTS)
+        is_served = path.startswith(("/api/", "/apis/")) or is_health_path(path) or path in REPORTS
         is_plain = self.known is not None or (method == "GET" and not is_served)
-        if is_plain:  # send another request, to find out whether a server answers, and allows the path
-            method, target = "GET", "/api/v1/namespaces/default"
-        elif through is not None:
+        if is_plain:  # find out whether a server answers, and allows the path
+            self.known = NoSuchPath().status() if self.known is None else self.known
+            request = Request(0, "get", "", options={"forPath": (path,)})
+            self.verb.client.send(request, self.answered, None, self.verb.because, REQUEST_TIMEOUT)
+            return
+        if through is not None:
             content = {"request": f"{method} {through[2] or '/'} HTTP/1.1\r\n\r\n{text}"}
             method, target = "GET", through[1]
         elif text:
@@ -53,9 +57,6 @@ class RawRequest:
                 why = error.__cause__ or "exceeded max depth"
                 raise BadRequest(f"couldn't get version/kind; json parse error: {why}") from error
         request = routes.parse(0, method, target, content, media, user)
-        if is_plain:
-            self.known = NoSuchPath().status() if self.known is None else self.known
-            request = replace(request, options={"forPath": (path,)})
         if request.verb == "watch" or request.options.get("follow"):
             raise BadRequest("only kubectl get -w and kubectl logs -f follow something in this terminal")
         self.verb.client.send(request, self.answered, None, self.verb.because, REQUEST_TIMEOUT)

@@ -262,7 +262,7 @@ def terminated(
     state = {
         "exitCode": exit_code,
         "reason": reason or ("Completed" if exit_code == 0 else "Error"),
-        "startedAt": timestamp(started_at) if started_at else None,  # unknown
+        "startedAt": timestamp(started_at) if finished_at else None,  # both are 0 if unknown
         "finishedAt": timestamp(finished_at) if finished_at else None,
     }
     if message:

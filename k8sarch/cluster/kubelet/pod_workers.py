@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ..api.document import Document, key_of
+from ..api.document import Document, get, key_of
 from ..api.pod_spec import port_mappings
 from ..api.pod_state import is_finished
 from ..api.times import instant_of
@@ -94,6 +94,7 @@ WRITTEN = (
     "message",
 )
 DEADLINE = "DeadlineExceeded", "Pod was active on the node longer than the specified deadline"
+LOST_WITH_POWER = 255, "Unknown"  # how containerd reports a container whose process has vanished
 OVERDUE = "it was active longer than its activeDeadlineSeconds"
 SYNC_COST_MAX = 50_000  # after this much work at one instant, further pods have to wait
 RETRY_PERIOD = seconds(10)  # backOffPeriod in pkg/kubelet/pod_workers.go
@@ -336,6 +337,8 @@ class PodWorkers:
                 container.attempt = known.get("restartCount", 0)
                 old = (known.get("containerID") or "").removeprefix("containerd://")
                 container.last = (old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
+                if (started := instant_of(get(state, "running.startedAt"))) is not None:
+                    container.last = (old, *LOST_WITH_POWER, started, self.kubelet.now, "")
 
     def end(self, worker: PodWorker, why: str, because: Causes, grace_seconds: int | None) -> None:
         """Stop the pod. A later call can only shorten the grace period."""

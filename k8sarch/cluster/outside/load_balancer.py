@@ -17,6 +17,7 @@ answer, the client is sent to another one after 5 s.
 """
 
 from ..apiserver.messages import ConnectionOpened, NoBackend, OpenConnection, Readiness, ReadyCheck
+from ..kernel.addresses import node_address
 from ..kernel.clock import seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes, merge
@@ -70,7 +71,7 @@ class LoadBalancer(Component):
         match message:
             case OpenConnection():
                 self.open(message, sender)
-            case Readiness() if self.world.has_other_port(sender, PORT):
+            case Readiness() if self.listens_elsewhere(sender):
                 self.refused(sender)
             case Readiness():
                 self.handle_readiness(self.backend(sender), message)
@@ -132,10 +133,16 @@ class LoadBalancer(Component):
 
     def is_refused_by(self, backend: Backend) -> bool:
         """Return whether the machine responds but no process listens."""
-        world, address = self.world, backend.address
+        address = backend.address
         return self.reaches(backend) and (
-            world.process(address) is None or world.has_other_port(address, PORT)
+            self.world.process(address) is None or self.listens_elsewhere(address)
         )
+
+    def listens_elsewhere(self, server: str) -> bool:
+        """Return whether the flags of a server give it another port or address than we dial."""
+        name, _, process = server.partition("/")
+        invocation = self.world.machines[name].invocations.get(process)
+        return invocation is not None and not invocation.listens(node_address(name), PORT)
 
     # Checks
 

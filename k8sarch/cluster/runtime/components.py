@@ -9,7 +9,11 @@ from __future__ import annotations
 import posixpath
 from typing import TYPE_CHECKING
 
-from ..client.dialing import NO_HANDSHAKE
+from ..apiserver.direct_reads import DirectRead
+from ..apiserver.health import answer_health
+from ..apiserver.server import APIServer
+from ..client.dialing import LOOPBACK, NO_HANDSHAKE
+from ..kernel.addresses import node_address
 from ..kernel.binary import Invocation, LogEntry, StartError
 from ..kernel.clock import ms
 from ..kernel.component import FROZEN, Component
@@ -24,6 +28,7 @@ from .probe_answers import TOO_SLOW
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
 
+WITH_TLS = ("api-server", "scheduler", "controller-manager")  # at the port of their probes
 FAILS_AFTER = ms(50)
 
 
@@ -31,15 +36,6 @@ def component_in(machine: Machine, image: Image, config: ContainerConfig) -> str
     """Return the name of the component that a container runs, or ""."""
     is_own = not config.command or posixpath.basename(config.command[0]) == image.program
     return machine.process_of(image.program) if config.has_host_network and is_own else ""
-
-
-def health_status(component: Component, path: str) -> int:
-    """Return the HTTP status with which a component answers at a path."""
-    if path not in component.health_paths:
-        return 404
-    if not component.failed_checks(path):
-        return 200
-    return 503 if component.name == "etcd" else 500
 
 
 class Shim:
@@ -84,7 +80,11 @@ class Shim:
         """Return why an HTTP or TCP probe fails, or ""."""
         address = f"{probe.host or ip}:{probe.port}"
         request = f'Get "{probe.protocol}://{address}{probe.path}": ' if probe.path else ""
-        if probe.port not in self.process.ports:
+        machine = self.containers.machine
+        host = LOOPBACK if probe.host == "localhost" else probe.host or node_address(machine.name)
+        if host not in (LOOPBACK, node_address(machine.name)):
+            return f"{request}dial tcp {address}: i/o timeout"
+        if not machine.invocations[self.name].listens(host, probe.port):
             return f"{request}dial tcp {address}: connect: connection refused"
         if not probe.path:
             return ""
@@ -92,10 +92,19 @@ class Shim:
             return f"{request}{TOO_SLOW}"
         if not self.component.is_serving:
             return f"{request}{NO_HANDSHAKE}"
-        status = self.containers.machine.invocations[self.name].probe_status
-        if status == 200:
-            status = health_status(self.component, probe.path.partition("?")[0])
+        if probe.protocol == "https" and self.name not in WITH_TLS:
+            return f"{request}http: server gave HTTP response to HTTPS client"
+        status = 400 if probe.protocol == "http" and self.name in WITH_TLS else self.status_at(probe.path)
         return "" if status == 200 else f"HTTP probe failed with statuscode: {status}"
+
+    def status_at(self, target: str) -> int:
+        """Return the HTTP status for a request without credentials."""
+        component = self.component
+        if not isinstance(component, APIServer):
+            return answer_health(component, target)[0]
+        answer = DirectRead(component, target, lambda *_: None).send("", "GET", 0)
+        assert answer is not None, "a request that cannot wait is answered at once"
+        return answer[0]
 
     def failure_causes(self) -> Causes:
         """Return why a probe fails."""

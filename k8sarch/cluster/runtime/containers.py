@@ -404,6 +404,7 @@ class Containers(Component):
         """End a new container whose memory limit is certainly too low. Returns whether it is."""
         config, image = process.config, process.image
         is_server = image.is_known and bool(image.program) and not command_of(image, config)
+        is_server = is_server or bool(component_in(self.machine, image, config))
         if 0 < config.memory_limit < MEBIBYTE:
             self.programs.fail_start(sandbox, process, INIT_KILLED)
         elif is_server and 0 < config.memory_limit < image.memory // 4:

@@ -72,6 +72,12 @@ class AssumedPod(NamedTuple):
 class Scheduler(Component):
     """One scheduler process. Only the holder of the Lease schedules pods."""
 
+    health_checks = {
+        "/healthz": ("leaderElection",),
+        "/livez": ("ping",),
+        "/readyz": ("leaderElection", "shutdown", "sched-handler-sync"),
+    }
+
     def __init__(self, machine: Machine, name: str, election: ElectionSettings | None = None) -> None:
         super().__init__(machine, name)
         self.client = Client(self, "system:kube-scheduler")
@@ -105,10 +111,10 @@ class Scheduler(Component):
         taken = self.client.takes(message, sender)
         assert taken, f"{self.address} cannot be sent {message!r}"
 
-    def failed_checks(self, path: str) -> tuple[str, ...]:
+    def failed_checks(self) -> tuple[str, ...]:
         """A scheduler is ready when it has read the cluster, which a real standby does, too."""
         has_read = self.election.leads or self.election.record is not None
-        return () if has_read or path != "/readyz" else ("sched-handler-sync",)
+        return () if has_read else ("sched-handler-sync",)
 
     # Leading
 

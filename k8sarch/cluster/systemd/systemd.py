@@ -139,6 +139,9 @@ class Service:
         machine.when_released(self.process, systemd, self.start)
 
     def restart(self, _: None) -> None:
+        if self.systemd.machine.is_held(self.process):
+            self.enter(INACTIVE)
+            return
         self.restarts += 1
         self.log(f"{self.name}: Scheduled restart job, restart counter is at {self.restarts}.")
         self.start()

@@ -20,7 +20,7 @@ from .calls import act, complain, print_lines
 from .containers import sandboxes_on
 from .processes import processes_of
 
-LOOPBACK_PORTS = (10248, 10249, 10257, 10259)
+LOOPBACK_PORTS = (10248, 10249)
 PORT_FILTER = re.compile(r"(?:\( )?(?:sport(?: ==?| eq)? :?|src :)(\d{1,5})(?: \))?", re.ASCII)
 SSH_PORT = 22
 

@@ -6,8 +6,8 @@ Source: `k8s.io/kubectl/pkg/cmd/version/version.go`, `clusterinfo/clusterinfo.go
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document
-from ...api.resources import Namespace
 from ...apiserver.discovery import discovered, served_version, version_info
+from ...apiserver.messages import Request
 from ...client.client import Reply
 from ...installation.packages import installed
 from ...installation.versions import NEWEST
@@ -34,13 +34,8 @@ class ClusterInfo(Verb):
     def begin(self) -> None:
         """Send a request to see whether the API server can be reached."""
         self.pending = 1
-        self.client.get(
-            Namespace.plural,
-            "default",
-            then=self.answered,
-            because=self.because,
-            timeout=REQUEST_TIMEOUT,
-        )
+        request = Request(0, "get", "", options={"forPath": ("/version",)})
+        self.client.send(request, self.answered, None, self.because, REQUEST_TIMEOUT)
 
     def answered(self, reply: Reply, _: object) -> None:
         """Print the text if the API server has answered, even with an error."""

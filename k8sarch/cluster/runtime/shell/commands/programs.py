@@ -7,6 +7,7 @@ from ....kernel.clock import seconds
 from ....kernel.cost import (
     charge,
 )
+from ...etcd_tools.command_line import version_of
 from ...image import MEBIBYTE
 from ...images.unknown import MARK, output_of
 from ...nginx import IMAGES, MAIN_FILE, ConfigError, load_config
@@ -34,7 +35,9 @@ CACHE_GROWTH = 10  # MiB in a second
 def print_version(call: Call) -> int:
     """A program that is asked for its version or its help"""
     text, status = describe(call.name, call.arguments, call.container.process.reference)
-    call.tasks.write(call.task, 2 if status or call.name == "nginx" else 1, f"{text}\n")
+    call.tasks.write(
+        call.task, 2 if status or call.name == "nginx" or text.startswith(MARK) else 1, f"{text}\n"
+    )
     return status
 
 
@@ -86,6 +89,9 @@ def ask_server(call: Call) -> Outcome:
     """The client or the health check of the server that runs in the container"""
     if not call.host.image.is_known:
         return serve(call)
+    if (call.name, call.arguments) == ("etcdctl", ["version"]):
+        call.print(f"{version_of(call.name)}\n")
+        return 0
     if not call.container.is_serving:
         return call.print_error("connection refused")
     if call.name == "mysqladmin" and "ping" in call.arguments:

@@ -88,15 +88,16 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
     storm = minutes(request.config.getoption("--minutes"))
     if requested:
         runs = [
-            (seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE, True)
+            (seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE, True, True)
             for seed in range(first, first + requested)
         ]
     else:
-        runs = [(seed, storm, RECOVERY, (), 1, False) for seed in DEFAULT_SEEDS]
+        runs = [(seed, storm, RECOVERY, (), 1, False, True) for seed in DEFAULT_SEEDS]
         runs += [
-            (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False) for seed in WORKLOAD_SEEDS
+            (seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS), 1, False, False)
+            for seed in WORKLOAD_SEEDS
         ]
-        runs.append((NO_KUBELETS_SEED, min(storm, NO_KUBELETS_STORM), RECOVERY, (), STRIDE, True))
+        runs.append((NO_KUBELETS_SEED, min(storm, NO_KUBELETS_STORM), RECOVERY, (), STRIDE, True, False))
     ledger: Counter = Counter()
     failures = []
     with start_pool(len(runs)) as pool:

@@ -1,5 +1,6 @@
 """What a scenario is played on, and the simulated cluster that runs in this process, in cluster time."""
 
+import json
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Callable
@@ -23,13 +24,13 @@ from k8sarch.cluster import (
     seconds,
     spec_from,
 )
+from k8sarch.cluster.apiserver.authentication import ADMINS, MASTERS
+from k8sarch.cluster.installation import pki
 from tests.differential.resources import path_of
 
 Handler = Callable[[str, Document], None]  # takes ADDED, MODIFIED or DELETED, and the object
 KUBECTL_TIMEOUT = 150  # seconds
-OF_KUBEADM = re.compile(
-    r"kubeadm(?!:cluster-admins).*|kubelet-config|cluster-info|kube-proxy|kindnet|(system:)?coredns"
-)
+OF_KUBEADM = re.compile(r"kubeadm.*|kubelet-config|cluster-info|kube-proxy|kindnet|(system:)?coredns")
 NO_END = ("kubectl did not end", 1)
 
 
@@ -65,6 +66,8 @@ class Target(ABC):
     def remove_kubeadm_objects(self) -> None:
         """Make a simulated cluster like the recorded one, which was not installed by kubeadm: its control
         plane runs outside of any node, and it has no add-ons. The static pods go on running."""
+        admins = {"op": "add", "path": "/subjects/-", "value": {"kind": "Group", "name": ADMINS}}
+        self.kubectl(f"patch clusterrolebinding cluster-admin --type=json -p '{json.dumps([admins])}'")
         self.kubectl("delete nodes -l node-role.kubernetes.io/control-plane")
         self.kubectl("delete daemonsets,deployments --all -n kube-system")
         self.kubectl("delete pods --all -n kube-system --force")
@@ -107,6 +110,15 @@ def power_command(node: str, is_on: bool) -> str:
     return f"{'heal' if is_on else 'fault'} power_off machine={node}"
 
 
+def sign_in_as_master(cluster: Cluster) -> None:
+    """Put the terminal's administrator into system:masters, like the one who made the recordings."""
+    read = cluster.world.machine("cp-1").files.content
+    credentials = pki.embed(*pki.sign(read, pki.Profile("kubernetes-admin", (MASTERS,)), "recorded", 0))
+    server = pki.server_url(cluster.configuration, "cp-1")
+    text = pki.kubeconfig_text(read, server, "kubernetes-admin", credentials)
+    cluster.workstation_process("kubectl").shell.files.write(pki.HOME_CONFIG, text)
+
+
 @cache
 def _fresh_cluster(seed: int) -> bytes:
     """A checkpoint of the cluster that `runcluster` starts, without what the recorded one lacks."""
@@ -122,6 +134,7 @@ def _fresh_cluster(seed: int) -> bytes:
     cluster = Cluster(spec, keeps_history=False)
     cluster.run(seconds(10))
     InProcess(cluster=cluster).remove_kubeadm_objects()
+    sign_in_as_master(cluster)
     return cluster.checkpoint()
 
 

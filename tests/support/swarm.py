@@ -20,7 +20,7 @@ from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.sandbox.limits import GC_THRESHOLDS
-from tests.support.invariants.availability import SETTLED_WITHIN
+from tests.support.invariants.availability import DEPLOYED_WITHIN, SETTLED_WITHIN
 from tests.support.invariants.cluster import Invariants
 from tests.support.workloads import WorkloadGenerator
 
@@ -33,7 +33,6 @@ STEP_LEAST, STEP_MOST = ms(200), seconds(45)
 # The percentage of storms whose faults are rare enough for a node's grace period and tolerations to end.
 PATIENT = 70
 PATIENT_MOST = seconds(240)
-LASTING = 25  # the percentage of first faults that stay alone until the promise of availability is due
 WITHOUT_KUBELETS = 25  # the percentage of storms with impairments in which all kubelets stop for a while
 EVICTION_WITHIN = seconds(400)  # of silence, of taints, of tolerations
 PROCESSES = {
@@ -91,7 +90,6 @@ class Storm:
         self.deployments: list[str] = []  # Deployments that come and go
         self.count = 0
         self.planned: list[str] = []  # what comes next, without a draw
-        self.waits: list[int] = []  # the next pauses, without a draw
         self.is_long = False  # whether now nothing is done for long
         self.step_most = PATIENT_MOST if rng.below(100) < PATIENT else STEP_MOST
         self.share_of_control_plane = rng.pick((0, 50, 60, 80))
@@ -99,8 +97,6 @@ class Storm:
     def pause(self) -> int:
         """How long until the next command."""
         rng = self.rng
-        if self.waits:
-            return self.waits.pop(0)
         if self.planned:
             return STEP_LEAST
         if self.is_long:
@@ -115,9 +111,6 @@ class Storm:
             return self.planned.pop(0)
         if not self.count:
             return self.create_deployment()
-        if not self.active_faults and rng.below(100) < LASTING:
-            self.planned, self.waits = [self.create_deployment()], [SETTLED_WITHIN + seconds(10), minutes(1)]
-            return "fault " + self.fault()
         self.is_long = not self.active_faults and rng.below(100) < 6
         if self.is_long:
             return f"fault {rng.pick(('power_off', 'isolate'))} machine={rng.pick(self.workers)}"
@@ -148,12 +141,11 @@ class Storm:
                 "isolate",
                 "kill_process",
                 "kill_process",
-                "crash_process",
                 "freeze",
                 "slow_link",
             )
         )
-        if name in ("kill_process", "crash_process", "freeze"):
+        if name in ("kill_process", "freeze"):
             process = rng.pick(PROCESSES["control-plane" if machine.startswith("cp-") else "worker"])
             return f"{name} machine={machine} process={process}"
         return f"{name} machine={machine}"
@@ -206,6 +198,8 @@ def impairments(rng: Rng, spec: ClusterSpec, storm: int) -> list[tuple[int, str]
     add(f"{rng.pick(('kill_process', 'freeze'))} machine={machine} process={process}")
     if rng.below(100) < WITHOUT_KUBELETS:
         add(*(f"kill_process machine={node} process=kubelet" for node in nodes))
+    for role, machines in (("control-plane", spec.control_plane_names()), ("worker", spec.worker_names())):
+        add(f"crash_process machine={rng.pick(machines)} process={rng.pick(PROCESSES[role])}")
     return sorted(lines)
 
 
@@ -216,10 +210,12 @@ def run(
     kinds: tuple[str, ...] = (),
     stride: int = 1,
     impairs: bool = False,
+    ends_with_fault: bool = False,
 ) -> Run:
     """Play one seed: `storm` microseconds of it, then `recovery`. Stops at the first violation. `kinds`: the
     workloads that run besides the shop. `stride`: the number of events between two checks of the whole
-    cluster; every change and every message is checked in any case. `impairs`: see `impairments`."""
+    cluster; every change and every message is checked in any case. `impairs`: see `impairments`.
+    `ends_with_fault`: see `Player.endure`."""
     rng = Rng(seed, "storm")
     spec = spec_of(rng, seed)
     cluster = Cluster(spec)
@@ -247,6 +243,9 @@ def run(
         for fault in generator.active_faults:
             player.give("heal " + fault)
         player.recover(recovery, workloads.completion())
+    if ends_with_fault and spec.control_planes > 1:
+        generator.share_of_control_plane = 100
+        player.endure(generator.fault(), generator.create_deployment())
     result.ledger["availability checked"] = player.invariants.known.availability.checks
     result.digest = cluster.digest
     return result
@@ -293,6 +292,14 @@ class Player:
                 found.append(f"no end: {EVENTS_MAX} events happened")
             result.violations += [f"at {format_instant(cluster.now)}: {violation}" for violation in found]
         return not result.violations
+
+    def endure(self, fault: str, deployment: str) -> None:
+        """Leave one fault alone until the promise of availability is due, and then create a Deployment. In a
+        storm, that seldom happens by itself."""
+        self.give(f"fault {fault}")
+        if self.advance(self.cluster.now + SETTLED_WITHIN):
+            self.give(deployment)
+            self.advance(self.cluster.now + 2 * DEPLOYED_WITHIN)
 
     def recover(self, recovery: int, completion: list[str]) -> None:
         """All faults are healed: soon there is a leader, and after a while everything is as it should be.

@@ -9,9 +9,9 @@
 - '0:00 You typed: kubectl create deployment hello --image=shop/web --replicas=2.'
 - 0:00 The Deployment controller created a ReplicaSet for hello, which asks for 2 pods.
 - 0:00 The ReplicaSet controller counted 0 of 2 pods and created hello-sltgz.
-- 0:00 The scheduler bound hello-sltgz to worker-3.
-- 0:00 The kubelet of worker-3 saw the name of its node in hello-sltgz and prepared the pod.
-- 0:01 The runtime of worker-3 started the container of hello-sltgz.
+- 0:00 The scheduler bound hello-sltgz to worker-1.
+- 0:00 The kubelet of worker-1 saw the name of its node in hello-sltgz and prepared the pod.
+- 0:01 The runtime of worker-1 started the container of hello-sltgz.
 '0.5':
 - '0:00 You typed: kubectl create deployment greeter --image=greeter:1 -n shop.'
 - 0:17 The program found no greeting and stopped with code 1.
@@ -56,7 +56,7 @@
 - 0:50 The node controller gave worker-2 a taint that asks its pods to leave.
 - 5:50 The taint eviction controller waited 300 s and deleted the pod on worker-2.
 - 5:50 The ReplicaSet controller counted 2 of 3 pods and created web-wt5kb.
-- 5:50 The scheduler bound web-wt5kb to worker-4.
+- 5:50 The scheduler bound web-wt5kb to worker-3.
 '6.2':
 - 0:00 A colleague pulled the cable of worker-2.
 - 0:41 The node controller heard nothing from worker-2 for 50 s.

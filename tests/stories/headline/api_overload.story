@@ -51,14 +51,14 @@ run 1s
     node-high,         0,            true,   false,       0,               0,                 72,                 0,                0,                0
     system,            0,            true,   false,       0,               0,                 99,                 0,                0,                0
     workload-high,     0,            true,   false,       0,               0,                 204,                0,                0,                0
-    workload-low,      6,            false,  false,       27,              5,                 45,                 106,              106,              0
+    workload-low,      6,            false,  false,       26,              5,                 45,                 101,              101,              0
 must workload-low, * 6, * false, * false, *
 
 shell "kubectl get --raw /metrics | grep rejected_requests"
 run 1s
     # HELP apiserver_flowcontrol_rejected_requests_total [BETA] Number of requests rejected by API Priority and Fairness subsystem
     # TYPE apiserver_flowcontrol_rejected_requests_total counter
-    apiserver_flowcontrol_rejected_requests_total{flow_schema="service-accounts",priority_level="workload-low",reason="time-out"} 106
+    apiserver_flowcontrol_rejected_requests_total{flow_schema="service-accounts",priority_level="workload-low",reason="time-out"} 101
 must 1 times apiserver_flowcontrol_rejected_requests_total*
 must *flow_schema="service-accounts",priority_level="workload-low",reason="time-out"*
 
@@ -71,6 +71,6 @@ must not * with 429: *
 kubectl delete daemonset telemetry
 run 60s
     daemonset.apps "telemetry" deleted from default namespace
-    The API server on cp-1 is no longer overloaded; rejected requests: 146
+    The API server on cp-1 is no longer overloaded; rejected requests: 139
 must daemonset.apps "telemetry" deleted* within 1s
 must The API server on cp-1 is no longer overloaded*

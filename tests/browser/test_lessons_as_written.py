@@ -149,6 +149,16 @@ def the_front_door(reader: Reader) -> None:
     reader.event("controller-manager.* lead")
 
 
+def two_leaders(reader: Reader) -> None:
+    reader.do_to(reader.machine_with_crown("controller-manager"), "Freeze a process: controller-manager")
+    reader.go_on_until("Another controller-manager takes it.")
+    reader.do_to("cp-1", "Resume controller-manager")
+    reader.go_on_until("Scale web before you continue.")
+    reader.type("kubectl scale deployment web --replicas=5 -n shop")
+    reader.go_on_until("Each leader created two pods.")
+    reader.go_on_to(4)
+
+
 def electing_a_leader(reader: Reader) -> None:
     play_rounds(reader.page, "2.2")
     reader.wait_for_parts(4)
@@ -299,6 +309,7 @@ FOLLOWED: dict[str, Follow] = {
     "6.1": the_long_wait,
     "6.2": three_silences,
     "7.1": three_of_everything,
+    "7.3": two_leaders,
     "7.2": a_silent_api_server,
 }
 

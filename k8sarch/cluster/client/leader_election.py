@@ -87,6 +87,7 @@ class LeaderElection(Part):
         "record_changed",
         "record_change",
         "must_read",
+        "is_renewing",
         "silence",
         "refused",
     )
@@ -115,6 +116,7 @@ class LeaderElection(Part):
         # number of the change that stored it, or 0 when unknown
         self.record_change = 0
         self.must_read = True  # the lease must be read before the next write
+        self.is_renewing = False  # a renewal has begun, and has not succeeded yet
         # causes of a takeover: the last sign of life of the previous leader, and what ended it
         self.silence: tuple[int, ...] = ()
         self.refused: tuple[int, ...] = ()  # why the server did not permit our last write
@@ -167,6 +169,7 @@ class LeaderElection(Part):
         """Try to acquire or renew the lease. The response schedules the next attempt."""
         if self.leads and not self.must_read:
             # The deadline begins only now, however long the process was frozen.
+            self.is_renewing = True
             self.arm_deadline(self.settings.renew_deadline)
             # fast path: a conflict shows whether another process has written
             self.write(self.record)
@@ -246,7 +249,7 @@ class LeaderElection(Part):
             return
         waited = 0 if self.leads else self.held_for
         self.observe(reply)
-        self.must_read = False
+        self.must_read = self.is_renewing = False
         self.arm_deadline(self.settings.retry_period + self.settings.renew_deadline)
         component.arm(
             "lease: attempt",
@@ -295,6 +298,8 @@ class LeaderElection(Part):
         """The lease was not renewed in time. A process that releases its lease reads it first, which can
         take until the request times out."""
         client = self.client
+        if not self.is_renewing:  # the process was frozen, and its next attempt is still to come
+            return
         if self.releases and client.server is not None:
             client.get("leases", self.lease, NAMESPACE, self.exit, None, (), self.settings.request_timeout)
         else:

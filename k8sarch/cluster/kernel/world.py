@@ -23,6 +23,8 @@ from .traces import Traces
 
 EVENT_COST = 20  # what an ordinary event costs; `run` counts metered work as events at this rate
 HELD_MAX = 1_000  # messages of one connection that wait for a cable; about what a socket buffer holds
+# Nobody asks these processes, so their restarts never explain a missing answer of their machine.
+CLIENTS_ONLY = ("/scheduler", "/controller-manager")
 
 
 @struct
@@ -255,12 +257,11 @@ class World:
             self.ends[name] = number
 
     def last_state_change(self, name: str) -> int:
-        """The number of the last change of state of a machine, its cable or its processes, or 0."""
+        """The number of the last change of state of a machine, its cable or its processes, or 0.
+        Processes in CLIENTS_ONLY do not count."""
         inside = name + "/"
-        return max(
-            (number for key, number in self.state_changes.items() if key == name or key.startswith(inside)),
-            default=0,
-        )
+        keys = (key for key in self.state_changes if key == name or key.startswith(inside))
+        return max((self.state_changes[key] for key in keys if not key.endswith(CLIENTS_ONLY)), default=0)
 
     def is_powered_off(self, name: str) -> bool:
         """Whether a machine has no power, or does not exist."""

@@ -89,3 +89,15 @@ def test_the_same_cluster_has_the_same_identities():
     for program in PROGRAMS:
         assert lease_of(first, program)["holderIdentity"] == lease_of(second, program)["holderIdentity"]
     assert lease_of(first, "scheduler")["holderIdentity"] != lease_of(first, PROGRAMS[1])["holderIdentity"]
+
+
+@pytest.mark.parametrize("second", range(11, 23, 2))
+def test_resumed_leader_works_for_ten_seconds_whenever_it_was_frozen(second):
+    cluster, fault = cluster_at(second), "freeze machine=cp-1 process=controller-manager"
+    do(cluster, f"fault {fault}", 20)
+    do(cluster, "fault kill_process machine=cp-1 process=api-server")  # so that it cannot renew its Lease
+
+    do(cluster, f"heal {fault}", 9)
+    assert leads(cluster, "controller-manager")
+    cluster.run(cluster.now + seconds(2))
+    assert not leads(cluster, "controller-manager")

@@ -156,6 +156,7 @@ def two_leaders(reader: Reader) -> None:
     reader.go_on_until("Scale web before you continue.")
     reader.type("kubectl scale deployment web --replicas=5 -n shop")
     reader.go_on_until("Each leader created two pods.")
+    assert "the first leader exits" in reader.stage.go_on()
     reader.go_on_to(4)
 
 

@@ -34,7 +34,7 @@ class CommandClient(Client):
         self.user = endpoint.certificate.common_name if endpoint.certificate else ""
         self.identity = identity
         self.timeout = timeout
-        self.answered: LoggedRequest | None = None  # the request of the latest reply
+        self.last_request: LoggedRequest | None = None  # the request of the latest reply
 
     def call(
         self,
@@ -79,7 +79,7 @@ class CommandClient(Client):
     def replied(self, reply: Reply, asked: tuple[OnReply, object, LoggedRequest]) -> None:
         """Print the warnings, and pass the reply on."""
         then, argument, logged = asked
-        self.answered = logged
+        self.last_request = logged
         if self.verb.verbosity >= LOGS_REQUESTS:
             with self.verb.printing():
                 self.verb.notice(logged.text(reply, self.verb.kubectl.world, self.verb.verbosity))

@@ -458,8 +458,8 @@ class Verb:
 
     def print_failure(self, reply: Reply, words: str) -> None:
         """Print a refusal as an error of kubectl's own: `words`, and then the message."""
-        if is_unreachable(reply) and isinstance(self.client, CommandClient) and self.client.answered:
-            words += f"{self.client.answered.describe(self.kubectl.world)}: "
+        if is_unreachable(reply) and isinstance(self.client, CommandClient) and self.client.last_request:
+            words += f"{self.client.last_request.describe(self.kubectl.world)}: "
         elif not is_from_server(reply):
             self.print_refusal(reply)
             return

@@ -320,7 +320,8 @@ def respects_taints(known: Known, fact: ObjectStored, node: str) -> Violations:
 
 def no_creation_storm(known: Known, change: Change) -> Violations:
     """A ReplicaSet creates no more than twice what it was ever asked for, and what took the place of pods
-    that others ended (K8). A request that timed out is repeated, and can still be stored later."""
+    that others ended (K8). A request that timed out is repeated, and can still be stored later. What
+    two leaders create does not count: they also get in each other's way in a real cluster."""
     fact = change.fact
     if (
         isinstance(fact, PlanRefused)
@@ -342,7 +343,9 @@ def no_creation_storm(known: Known, change: Change) -> Violations:
             count = known.sets.get(owner["uid"])
             if count is None:
                 continue
-            count["created"] += fact.verb == "created"
+            if fact.verb == "created":
+                managers = known.view.processes("controller-manager")
+                count["created"] += sum(manager.election.leads for manager in managers) < 2
             if fact.uid not in known.ended and (fact.verb == "deleted" or not is_active(fact.document)):
                 known.ended[fact.uid] = True
                 count["ended"] += not is_controller(fact.by) or is_disrupted(fact.document)

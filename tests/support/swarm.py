@@ -294,8 +294,8 @@ class Player:
         return not result.violations
 
     def endure(self, fault: str, deployment: str) -> None:
-        """Leave one fault alone until the promise of availability is due, and then create a Deployment. In a
-        storm, that seldom happens by itself."""
+        """Inject one fault, wait for SETTLED_WITHIN, and create a Deployment. A storm seldom has such a
+        long pause."""
         self.give(f"fault {fault}")
         if self.advance(self.cluster.now + SETTLED_WITHIN):
             self.give(deployment)

@@ -196,7 +196,7 @@ class EtcdReflector(Part):
         # it is already in the cache and only needs to be recorded
         is_known = revision <= cache.revision
         if not is_new and is_deletion_of_several(message.events):
-            number = 0  # it is the change of only one of the objects that etcdctl has deleted
+            number = 0  # etcdctl deleted several objects, and the recorded change names only one
         for event in message.events:
             place = storage.place_of(event.key_value.key)
             if place is None:

@@ -176,7 +176,7 @@ class APIServer(Component):
             "deletecollection": self.writes.delete_collection,
         }
         self.pending: dict[int, Operation] = {}  # number of a request to etcd → its operation, oldest first
-        self.unsent: list[int] = []  # those of the requests that wait for a connection to etcd
+        self.unsent: list[int] = []  # the pending requests that wait for a connection to etcd
         self.handshakes: dict[str, None] = {}  # the clients that wait until this server has started
         # distinguishes our requests from those of earlier processes at this address
         self.last_id = machine.starts << 24
@@ -434,7 +434,7 @@ class APIServer(Component):
             self.arm("requests", max(deadline - self.now, 0), self.requests_overdue, then=THEN_OVERDUE)
 
     def drop_unsent(self, client: str, request_id: int | None = None) -> None:
-        """A client has given up one request, or all. Those that still wait for etcd never reach it."""
+        """Drop the unsent requests of a client, or only the one with `request_id`."""
         for number in self.unsent:
             operation = self.pending.get(number)
             if operation and operation.client == client and request_id in (None, operation.request.id):
@@ -442,7 +442,7 @@ class APIServer(Component):
                 del self.pending[number]
 
     def etcd_connected(self) -> None:
-        """Send the requests that have waited for etcd, and accept the clients that have."""
+        """Send the waiting requests to etcd, and accept the waiting clients."""
         unsent, self.unsent = self.unsent, []
         for operation in filter(None, map(self.pending.get, unsent)):
             self.send(self.etcd, operation.question, operation.because)
@@ -549,8 +549,7 @@ class APIServer(Component):
 
     @property
     def is_serving(self) -> bool:
-        """A server answers when it has read its objects from etcd. Those of a new cluster count as running
-        for a long time."""
+        """A server answers once it has read its objects from etcd. In a new cluster it answers at once."""
         return super().is_serving and self.has_started
 
     @property
@@ -558,7 +557,7 @@ class APIServer(Component):
         return bool(self.cache.revision) or self.now < self.world.prepared_until
 
     def failed_checks(self) -> tuple[str, ...]:
-        """The checks of etcd are a read, which needs the member and its leader."""
+        """The etcd checks read a key, so they fail without the member or without a leader."""
         member = self.world.process_as(self.etcd, EtcdMember) if self.is_following else None
         if member is not None and member.alive == RUNNING and member.state.leader:
             return ()

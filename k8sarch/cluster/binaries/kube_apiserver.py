@@ -15,7 +15,8 @@ from ..apiserver.settings import TOLERATION_SECONDS, AccessSettings
 from ..cni.address_plan import node_address
 from ..installation import manifests
 from ..installation.configuration import ClusterConfiguration
-from ..kernel.binary import ANY_ADDRESS, Invocation, StartError
+from ..kernel.addresses import ANY_ADDRESS
+from ..kernel.binary import Invocation, StartError
 from ..kernel.machine import Machine
 from .credentials import load_authorities, load_key, load_key_pair, use_tls
 from .flags import Flags

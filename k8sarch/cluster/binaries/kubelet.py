@@ -4,7 +4,7 @@ Source: cmd/kubelet/app/server.go, pkg/kubelet/apis/config (v1beta1/defaults.go,
 pkg/kubelet/eviction/helpers.go, pkg/kubelet/cm (container_manager_linux.go, node_container_manager_linux.go).
 
 Simplified: a kubelet's `maxPods` is at most 200. Its eviction thresholds do not reduce what is allocatable.
-It does not renew its certificate. It cannot run a node under another name than that of its machine.
+It does not renew its certificate. Its node must have the same name as its machine.
 """
 
 import posixpath

@@ -15,7 +15,8 @@ import orjson
 from ..api.document import Document
 from ..api.times import klog_line
 from ..client.leader_election import ElectionSettings
-from ..kernel.binary import ANY_ADDRESS, Invocation, StartError
+from ..kernel.addresses import ANY_ADDRESS
+from ..kernel.binary import Invocation, StartError
 from ..kernel.clock import Duration, days, seconds
 from ..kernel.files import FileFault
 from ..kernel.journal import merge

@@ -5,14 +5,14 @@ Simplified: a port at which no API server listens refuses a client of the API, e
 there. Errors name the server as the kubeconfig does, not by its address.
 """
 
-from ..kernel.addresses import node_address
+from ..kernel.addresses import LOOPBACK, node_address
 from ..kernel.machine import Machine
 from ..kernel.tls import UNTRUSTED, Endpoint, is_address, verify
 from ..kernel.world import World
 
 BALANCER = "load-balancer/balancer"
 FIRST_MACHINE = "cp-1"
-LOOPBACK, PORT = "127.0.0.1", 6443
+PORT = 6443
 HOSTS_MAX = 2_000  # characters that are read of /etc/hosts
 DIAL = "dial tcp"
 REFUSED = ": connect: connection refused"

@@ -49,7 +49,7 @@ class Relisted(Fact):
 
 @dataclass(frozen=True, slots=True)
 class ConnectionLost(Fact):
-    """A client closed its connection to an API server and opens another one."""
+    """A client lost its connection to an API server, and will reconnect."""
 
     routine: ClassVar[bool] = True
 

@@ -100,7 +100,7 @@ class LeaderElection(Part):
         settings: ElectionSettings | None = None,
         releases: bool = False,
     ) -> None:
-        """`releases`: ReleaseOnCancel."""
+        """`releases`: whether the process releases its lease when it ends (ReleaseOnCancel)."""
         self.releases = releases
         self.client = client
         self.lease = lease

@@ -5,8 +5,8 @@ machine immediately refuses packets that no process on it accepts.
 
 Every node has a direct route to the pod range of every other node, as with flannel's backend host-gw.
 
-Simplified: DNS queries and the calls of webhooks arrive even if such a route is missing, or the node of
-their server does not forward packets.
+Simplified: DNS queries and webhook calls arrive even if such a route is missing, or if IP forwarding is off
+on the node that receives them.
 """
 
 from typing import cast

@@ -505,7 +505,7 @@ WHY = {
     DROPPED: "raft proposal dropped",
 }
 TIMED_OUT_AFTER_LEADER_FAILURE = "etcdserver: request timed out, possibly due to previous leader failure"
-# For a write that waited for a leader in vain. Source: `processInternalRaftRequestOnce` in v3_server.go.
+# A write timed out while there was no leader. Source: `processInternalRaftRequestOnce` in v3_server.go.
 NEVER_PROPOSED = "rpc error: code = DeadlineExceeded desc = context deadline exceeded"
 
 

@@ -5,9 +5,9 @@ Source: `kubeadm init --dry-run` of v1.34.3.
 
 from ..api.document import Document
 from ..cni.address_plan import node_address
+from ..kernel.addresses import LOOPBACK
 from .configuration import KUBERNETES, MANIFESTS, PKI, SYSTEM, ClusterConfiguration, dump_yaml
 
-LOOPBACK = "127.0.0.1"
 ETCD_DATA = "/var/lib/etcd"
 CERTIFICATE_VOLUMES = {
     "ca-certs": "/etc/ssl/certs",

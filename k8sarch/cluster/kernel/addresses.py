@@ -1,6 +1,8 @@
 """The IP addresses of machines."""
 
 NODE_PREFIX = "192.168."
+LOOPBACK = "127.0.0.1"
+ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - only simulated processes bind to it
 
 
 def node_address(machine: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
+from .addresses import ANY_ADDRESS
 from .clock import Instant
 from .files import Files
 from .journal import Fact, Notice
@@ -15,7 +16,6 @@ if TYPE_CHECKING:
     from .component import Component
     from .machine import Machine
 
-ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - of a simulated machine
 KILLED = 137  # the exit code after SIGKILL
 EXECUTABLE = "\x7fELF "  # how the file of a binary begins; its name and version follow
 

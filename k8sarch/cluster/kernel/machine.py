@@ -273,7 +273,7 @@ class Machine:
             self.invocations[process].supervisor.write(text)
 
     def health_changed(self, process: str) -> None:
-        """Let the probes of a process and of its peers run again. They rest while their result cannot
+        """Resume the probes of a process and of its peers. Probes pause while their result cannot
         change."""
         component = self.components[process]
         for address in (component.address, *component.connections):

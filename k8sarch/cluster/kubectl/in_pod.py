@@ -46,7 +46,7 @@ class LaterRun(Later):
 
 
 class PodKubectl(Kubectl):
-    """Runs the kubectl commands of all containers on a machine. It starts with the first of them."""
+    """Runs the kubectl commands of all containers on a machine. The first command starts this process."""
 
     def connect(self, run: Run | None, endpoint: Endpoint) -> str:
         """Follow the Service `kubernetes` to an API server, if the NetworkPolicies of the pod allow it."""

@@ -110,8 +110,7 @@ class NodeHeartbeat:
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
 
     def capacity_changes(self, node: Document) -> Document:
-        """Return the patch of a node's status that gives it the configured number of pods, and takes
-        the reserved resources out of what is allocatable."""
+        """Return the status patch that applies maxPods and the reserved resources to a node."""
         settings = self.kubelet.settings
         pods = str(settings.max_pods)
         allocatable = {**CAPACITY, **dict(settings.allocatable), "pods": pods}

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING
 from ..apiserver.direct_reads import DirectRead
 from ..apiserver.health import answer_health
 from ..apiserver.server import APIServer
-from ..client.dialing import LOOPBACK, NO_HANDSHAKE
-from ..kernel.addresses import node_address
+from ..client.dialing import NO_HANDSHAKE
+from ..kernel.addresses import LOOPBACK, node_address
 from ..kernel.binary import Invocation, LogEntry, StartError
 from ..kernel.clock import ms
 from ..kernel.component import FROZEN, Component

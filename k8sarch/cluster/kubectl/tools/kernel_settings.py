@@ -1,4 +1,4 @@
-"""The tools with which a machine is prepared for Kubernetes: sysctl, modprobe, hostname, and those for swap.
+"""Tools that prepare a machine for Kubernetes: sysctl, modprobe, hostname, mkswap, swapon and swapoff.
 
 Source: sysctl(8), mkswap(8), swapon(8), hostnamectl(1); kubernetes.io, "Container Runtimes".
 """

@@ -4,8 +4,8 @@ from django.contrib.auth.models import AnonymousUser, User
 
 from courses import rights
 from courses.classroom.help import copies
+from courses.identity import users
 from courses.learning import reports
-from courses.people import users
 from courses.practice import attempts
 from k8sarch.sandbox.models import SandboxRecord
 

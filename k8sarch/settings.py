@@ -177,7 +177,7 @@ DATABASES: dict[str, Any] = {
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
-# Contains the counters of failed attempts (courses/people/rate_limits.py). An attacker creates some entries
+# Contains the counters of failed attempts (courses/identity/rate_limits.py). An attacker creates some entries
 # with each guess; the cache is large enough for an hour of them, so that they do not push out older counters.
 CACHES: dict[str, Any] = {
     "default": {
@@ -253,7 +253,7 @@ AXES_LOCKOUT_CALLABLE = "courses.accounts.views.sign_in.locked_out"
 # This cookie is all that identifies a learner without an account, so it must last for more than a term. With
 # TLS, browsers restrict a cookie with this prefix to this host, this path and https.
 COOKIE_PREFIX = "__Host-" if IS_TLS else ""
-SESSION_ENGINE = "courses.people.browser_sessions"
+SESSION_ENGINE = "courses.identity.browser_sessions"
 SESSION_COOKIE_NAME = f"{COOKIE_PREFIX}k8sarch_session"
 SESSION_COOKIE_AGE = 200 * 24 * 3600
 SESSION_COOKIE_SECURE = IS_TLS

@@ -12,8 +12,8 @@ from django.conf import settings
 from django.utils import translation
 
 from k8sarch.cli.test import SLOW_FOLDERS
-from k8sarch.sandbox.engine.host import Host, host
-from k8sarch.sandbox.engine.replays import plays
+from k8sarch.sandbox.engine.host.host import Host, host
+from k8sarch.sandbox.engine.jobs.replays import plays
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.lms import Lms
 from tests.support.patience import PATIENCE

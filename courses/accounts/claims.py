@@ -16,9 +16,9 @@ from courses import rights
 from courses.accounts import merging
 from courses.classroom import roster
 from courses.errors import Refused
+from courses.identity import links, personal_codes
 from courses.limits import LINK_DAYS
 from courses.models import Learner, LinkKind, Membership, OneTimeLink
-from courses.people import links, personal_codes
 
 UNCLAIMED = Membership.objects.filter(last_visited_at=None, learner__user=None)
 

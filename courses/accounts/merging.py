@@ -23,6 +23,7 @@ from courses.classroom import pace, roster
 from courses.errors import Refused
 from courses.exams import sittings
 from courses.gradebook import deliveries
+from courses.identity import personal_codes
 from courses.learning import challenges
 from courses.models import (
     Certificate,
@@ -40,7 +41,6 @@ from courses.models import (
     Review,
     TaskPass,
 )
-from courses.people import personal_codes
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 

@@ -30,6 +30,7 @@ from django.utils.translation import gettext_lazy as _
 from courses.accounts import own_data
 from courses.authoring import library
 from courses.classroom import classes, team
+from courses.identity import users
 from courses.limits import (
     FAILED_SIGN_INS_MAX,
     TERM_GRACE_DAYS,
@@ -89,7 +90,6 @@ from courses.models import (
     UsedNonce,
     Week,
 )
-from courses.people import users
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import (

@@ -10,9 +10,9 @@ from courses.classroom import roster_files
 from courses.classroom.roster import FIELDS, Entry
 from courses.errors import Refused
 from courses.form_fields import printable_text
+from courses.identity import users
 from courses.limits import ROSTER_BYTES_MAX
 from courses.models import LinkKind
-from courses.people import users
 
 EXAMPLE = (
     "Amara Okafor, amara@school.example, 2041877, Lab A\nBirk Hansen, birk@school.example, 2041902, Lab B"

@@ -11,9 +11,9 @@ from django.utils.http import url_has_allowed_host_and_scheme, urlencode
 
 from courses import rights
 from courses.accounts import claims, merging, own_data
+from courses.identity import personal_codes, users
 from courses.limits import SIGN_IN_SECONDS
 from courses.models import Learner
-from courses.people import personal_codes, users
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import OWNER, known_owner, new_owner, owner_of
 

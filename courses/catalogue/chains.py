@@ -1,7 +1,7 @@
 """The causal chain of each lesson, for its handout: what a cluster records after the lesson's own answer.
 
-`manage.py lesson chain` writes them into the file `chains.yaml` of the course. `tests/test_lessons.py` fails
-when they are out of date.
+`manage.py lesson chain` writes them into the file `chains.yaml` of the course.
+`tests/content/test_lessons.py` fails when they are out of date.
 """
 
 from collections.abc import Mapping

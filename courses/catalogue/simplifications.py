@@ -31,12 +31,12 @@ class Activity:
 # In the order of the page. A module belongs to the last activity that matches it.
 ACTIVITIES = (
     Activity("manifests", gettext_noop("Creating and changing objects"), "api/|apiserver/"),
-    Activity("kubectl", gettext_noop("Using kubectl"), "kubectl/|jsonpath|openapi"),
+    Activity("kubectl", gettext_noop("Using kubectl"), "kubectl/|terminal/|jsonpath|openapi"),
     Activity("workloads", gettext_noop("Running and scaling workloads"), "controllers/|disruption|metrics"),
     Activity(
         "containers", gettext_noop("Starting and inspecting containers"), "kubelet|runtime/|image_registry"
     ),
-    Activity("shell", gettext_noop("Working in a shell"), "runtime/shell/|kubectl/script"),
+    Activity("shell", gettext_noop("Working in a shell"), "shell/|terminal/script"),
     Activity(
         "scheduling", gettext_noop("Placing pods on nodes"), "scheduler/|kubelet/admission|resource_?claim"
     ),

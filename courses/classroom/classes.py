@@ -16,9 +16,9 @@ from django.utils.translation import gettext as _
 from courses import notices
 from courses.classroom import pace, presence
 from courses.errors import Refused
+from courses.identity.codes import ALPHABET, normalize_code
 from courses.limits import CLASSES_MAX, JOINED_PRESENT_SECONDS, LEARNERS_MAX, UNLOCKED_HOURS
 from courses.models import Certificate, Classroom, Help, Learner, Membership
-from courses.people.codes import ALPHABET, normalize_code
 from k8sarch.sandbox import api as sandboxes
 
 

@@ -12,9 +12,9 @@ from courses import notices
 from courses.classroom import pace
 from courses.classroom.classes import copies_for_help
 from courses.errors import Refused
+from courses.identity import links
 from courses.limits import INSTRUCTORS_MAX
 from courses.models import Classroom, LinkKind, OneTimeLink
-from courses.people import links
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 

@@ -16,8 +16,8 @@ from courses.classroom.console.console_parts import PacePart
 from courses.classroom.forms import ClassForm, HoldForm, JoiningForm, PaceForm
 from courses.classroom.parts import part_response
 from courses.errors import Refused
+from courses.identity import users
 from courses.learning import reports
-from courses.people import users
 from courses.practice import attempts
 from k8sarch.site.htmx import HtmxRequest
 

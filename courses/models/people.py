@@ -8,7 +8,7 @@ class Learner(models.Model):
     """A browser that learns. Its key is the owner id of the browser's sandboxes.
 
     `code_number` counts how often its personal code was replaced. `own_access` is in the session of the one
-    browser that needs no code; see `people/personal_codes.py`. `removed_from` names the class from which
+    browser that needs no code; see `identity/personal_codes.py`. `removed_from` names the class from which
     an instructor removed the learner, until the learner closes that notice or joins a class.
     """
 

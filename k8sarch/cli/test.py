@@ -52,7 +52,7 @@ POSTGRESQL_OPTIONS = [
 ]
 # The tests in which the database can differ: locks, transactions, JSON, binary fields and raw SQL.
 POSTGRESQL_TESTS = [
-    "tests/test_access.py::test_pages_match_the_matrix",  # runs the queries of every page
+    "tests/project/test_access.py::test_pages_match_the_matrix",  # runs the queries of every page
     "tests/courses/accounts/test_join.py",
     "tests/courses/accounts/test_people.py",
     "tests/courses/accounts/test_retention.py",
@@ -63,23 +63,23 @@ POSTGRESQL_TESTS = [
     "tests/courses/insights/test_insights_pages.py",
     "tests/courses/learning/test_progress.py",
     "tests/courses/lti/test_score_delivery.py",
-    "tests/courses/people/test_browser_sessions.py",
+    "tests/courses/identity/test_browser_sessions.py",
     "tests/courses/term/test_assignments.py",
     "tests/courses/test_rights.py",
     "tests/database",
     "tests/gateway/test_sandbox_clients.py",
     "tests/postgresql",
-    "tests/sandbox/test_failed_commands.py",
-    "tests/sandbox/test_host.py",
-    "tests/sandbox/test_manifest.py",
-    "tests/sandbox/test_moments.py",
-    "tests/sandbox/test_store.py",
-    "tests/sandbox/test_upgrades.py",
-    "tests/sandbox/test_visitor_limits.py",
+    "tests/sandbox/engine/host/test_failed_commands.py",
+    "tests/sandbox/engine/host/test_host.py",
+    "tests/sandbox/web/test_manifest.py",
+    "tests/sandbox/engine/actions/test_moments.py",
+    "tests/sandbox/storage/test_store.py",
+    "tests/sandbox/engine/host/test_upgrades.py",
+    "tests/sandbox/engine/host/test_visitor_limits.py",
     "tests/sandbox/test_watchdog.py",
-    "tests/sandbox/test_writing.py",
+    "tests/sandbox/storage/test_writing.py",
 ]
-STORY = "tests/test_stories.py::test_story_output_matches"
+STORY = "tests/cluster/test_stories.py::test_story_output_matches"
 
 
 class NotRun:

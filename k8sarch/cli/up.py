@@ -111,7 +111,7 @@ def run(arguments: list[str]) -> int:
     from courses.limits import EXAM_CHECK_SECONDS, VISITOR_CHECK_SECONDS
     from courses.lti import worker as lms
     from k8sarch.asgi import application, body_refusal, router
-    from k8sarch.sandbox.engine.host import host
+    from k8sarch.sandbox.engine.host.host import host
     from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
     from k8sarch.site.monitoring import exit_if_blocked
     from k8sarch.site.open_files import allow_open_files

@@ -91,10 +91,7 @@ from .kernel.facts import (
     TerminalWrote,
 )
 from .kernel.journal import Change, Fact
-from .kubectl.kubectl import changes_nothing
 from .kubectl.parser import in_short
-from .kubectl.remote_lines import READS, unwrap
-from .kubectl.typed import needs_shell
 from .kubelet.admission import requests_of
 from .kubelet.facts import (
     ContainerBackedOff,
@@ -122,6 +119,9 @@ from .scheduler.facts import PodUnschedulable
 from .snapshot import PackedSnapshot, WorldSnapshot
 from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, spec_from
 from .tape import Tape, TapeError, tape_from
+from .terminal.remote_lines import READS, unwrap
+from .terminal.terminal import changes_nothing
+from .terminal.typed import needs_shell
 
 __all__ = [
     "EPOCH",

@@ -37,9 +37,6 @@ from .kernel.files import FileFault
 from .kernel.journal import Change
 from .kernel.machine import Machine
 from .kernel.world import World
-from .kubectl.host import login_shell
-from .kubectl.in_pod import run_kubectl_in_pod
-from .kubectl.kubectl import Kubectl
 from .kubelet.kubelet import Kubelet
 from .outside.api_client import ApiClient
 from .outside.image_registry import ImageRegistry
@@ -57,6 +54,9 @@ from .runtime.runtime import Runtime
 from .scheduler.scheduler import Scheduler
 from .spec import WORKERS_MAX, ClusterSpec, accidents_of, past_command
 from .systemd.systemd import Systemd
+from .terminal.host import login_shell
+from .terminal.in_pod import run_kubectl_in_pod
+from .terminal.terminal import Kubectl
 
 OUTSIDE = "outside"
 ADMIN_CONFIG = "/tmp/.admin.conf"  # noqa: S108 - on the simulated workstation

@@ -25,9 +25,9 @@ import orjson
 
 from .faults import Fault, FaultError, fault_from
 from .kubectl.parser import in_short
-from .kubectl.remote_lines import unwrap
-from .kubectl.typed import begins_program
 from .roles import SENTENCES
+from .terminal.remote_lines import unwrap
+from .terminal.typed import begins_program
 
 if TYPE_CHECKING:
     from .cluster import Cluster

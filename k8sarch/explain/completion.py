@@ -15,8 +15,8 @@ from k8sarch.cluster.apiserver.storage import decoded, etcd_key, folder_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kubectl.flags import flags_of, subcommand, subcommands
 from k8sarch.cluster.kubectl.parser import EVERYWHERE
-from k8sarch.cluster.kubectl.typed import PROGRAMS
 from k8sarch.cluster.kubectl.verbs import VERBS
+from k8sarch.cluster.terminal.typed import PROGRAMS
 
 from .view import ClusterView
 

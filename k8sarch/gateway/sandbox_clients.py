@@ -1,7 +1,7 @@
 """The Kubernetes API of a learner's sandbox, for the real kubectl of its owner. See also authentication.py.
 
-A request that only reads is answered by a copy of the cluster (sandbox/engine/reads.py). Writes, watches,
-followed logs and `exec` are commands on the tape, like those of the page, with the same limits.
+A request that only reads is answered by a copy of the cluster (sandbox/engine/actions/reads.py). Writes,
+watches, followed logs and `exec` are commands on the tape, like those of the page, with the same limits.
 
 The sandbox is served while somebody has its page open: the page shows what happens, and runs the clock. A
 paused clock runs just until the response to a command.

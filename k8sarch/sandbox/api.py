@@ -31,30 +31,31 @@ from k8sarch.sandbox import limits
 from k8sarch.sandbox.checks import Incident, Located, locate
 from k8sarch.sandbox.checks.exercises import Assessment, Criteria
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
-from k8sarch.sandbox.engine import assessments, clocks, copies, reads, scheduled_faults, undo
-from k8sarch.sandbox.engine.connection import Connection
-from k8sarch.sandbox.engine.copies import CannotSend as CannotSend
-from k8sarch.sandbox.engine.copies import Sent as Sent
-from k8sarch.sandbox.engine.design_tests import DesignTest
-from k8sarch.sandbox.engine.experiment_runs import kept_recording as kept_recording
-from k8sarch.sandbox.engine.experiment_runs import run_once as run_once
-from k8sarch.sandbox.engine.frames import summary_of, verdict_of
-from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.incident_replays import IncidentReplay
-from k8sarch.sandbox.engine.proofs import Unfinished as Unfinished
-from k8sarch.sandbox.engine.proofs import examine as examine
-from k8sarch.sandbox.engine.proofs import play_ways as play_ways
-from k8sarch.sandbox.engine.replays import CannotPlay as CannotPlay
-from k8sarch.sandbox.engine.replays import Play, plays
-from k8sarch.sandbox.engine.sandbox import Sandbox as Sandbox
-from k8sarch.sandbox.engine.scheduled_faults import DONE as DONE
-from k8sarch.sandbox.engine.scheduled_faults import REFUSED as REFUSED
-from k8sarch.sandbox.engine.scheduled_faults import Outcome as Outcome
-from k8sarch.sandbox.engine.scheduled_faults import TooLate as TooLate
-from k8sarch.sandbox.engine.tape_assessments import assess_tape as assess_tape
-from k8sarch.sandbox.engine.tasks import Asked as Asked
-from k8sarch.sandbox.engine.undo import KEPT as KEPT
-from k8sarch.sandbox.engine.undo import UNDONE as UNDONE
+from k8sarch.sandbox.engine.actions import clocks, copies, reads, scheduled_faults, undo
+from k8sarch.sandbox.engine.actions.copies import CannotSend as CannotSend
+from k8sarch.sandbox.engine.actions.copies import Sent as Sent
+from k8sarch.sandbox.engine.actions.scheduled_faults import DONE as DONE
+from k8sarch.sandbox.engine.actions.scheduled_faults import REFUSED as REFUSED
+from k8sarch.sandbox.engine.actions.scheduled_faults import Outcome as Outcome
+from k8sarch.sandbox.engine.actions.scheduled_faults import TooLate as TooLate
+from k8sarch.sandbox.engine.actions.undo import KEPT as KEPT
+from k8sarch.sandbox.engine.actions.undo import UNDONE as UNDONE
+from k8sarch.sandbox.engine.core.frames import summary_of, verdict_of
+from k8sarch.sandbox.engine.core.sandbox import Sandbox as Sandbox
+from k8sarch.sandbox.engine.core.tasks import Asked as Asked
+from k8sarch.sandbox.engine.delivery.connection import Connection
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.engine.jobs import assessments
+from k8sarch.sandbox.engine.jobs.design_tests import DesignTest
+from k8sarch.sandbox.engine.jobs.experiment_runs import kept_recording as kept_recording
+from k8sarch.sandbox.engine.jobs.experiment_runs import run_once as run_once
+from k8sarch.sandbox.engine.jobs.incident_replays import IncidentReplay
+from k8sarch.sandbox.engine.jobs.proofs import Unfinished as Unfinished
+from k8sarch.sandbox.engine.jobs.proofs import examine as examine
+from k8sarch.sandbox.engine.jobs.proofs import play_ways as play_ways
+from k8sarch.sandbox.engine.jobs.replays import CannotPlay as CannotPlay
+from k8sarch.sandbox.engine.jobs.replays import Play, plays
+from k8sarch.sandbox.engine.jobs.tape_assessments import assess_tape as assess_tape
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.policy import register_policy as register_policy
@@ -186,7 +187,8 @@ async def copy_at(
     name: str,
     opened: Callable[[UUID], str],
 ) -> Play:
-    """Open a copy of a sandbox at a position, for `owner`: see engine/copies.py. Raises CannotPlay."""
+    """Open a copy of a sandbox at a position, for `owner`: see engine/actions/copies.py. Raises
+    CannotPlay."""
     return await copies.copy_at(
         host,
         source=source,
@@ -709,7 +711,8 @@ def execute_in_background(sandbox_id: UUID, command: Command) -> None:
 
 
 async def read(sandbox: Sandbox, call: ApiCall, budget: limits.Budget) -> Fact | None:
-    """Let a copy of the cluster respond to a read-only call (engine/reads.py). Raises RequestError."""
+    """Let a copy of the cluster respond to a read-only call (engine/actions/reads.py). Raises
+    RequestError."""
     return await reads.read(host, sandbox, call, budget)
 
 

@@ -16,8 +16,8 @@ class SandboxConfig(AppConfig):
 
     def ready(self) -> None:
         # These modules need the models.
-        from k8sarch.sandbox.engine import scheduled_faults
-        from k8sarch.sandbox.engine.host import host, ticked
+        from k8sarch.sandbox.engine.actions import scheduled_faults
+        from k8sarch.sandbox.engine.host.host import host, ticked
         from k8sarch.sharding.leases import Ownership
         from k8sarch.sharding.process import ownership_polled
 

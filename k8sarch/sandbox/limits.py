@@ -25,8 +25,8 @@ BUSY_RESTS = 2
 BUSY_KEPT = 60.0
 # Real seconds after a long slice in which no cluster computes. A request needs several loop iterations.
 PAUSE = 0.02
-# The part of a core for the requests and long slices of one account (see engine/cpu_shares.py), and for those
-# of all visitors who are in no class. Each may use CPU_BURST seconds at once.
+# The part of a core for the requests and long slices of one account (see engine/core/cpu_shares.py), and for
+# those of all visitors who are in no class. Each may use CPU_BURST seconds at once.
 CPU_SHARE = 0.25
 VISITORS_CPU_SHARE = 0.5
 CPU_BURST = 0.5
@@ -175,7 +175,7 @@ SANDBOXES_ALIVE_MAX = CLUSTERS_MAX
 # quarter. So a visitor who opens page after page cannot lock out a class or other visitors.
 VISITORS_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 2)
 NETWORK_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 4)
-# Bytes as engine/memory.py estimates them. A new cluster has 3 MiB, and one with 880 pods 50 MiB.
+# Bytes as engine/host/memory.py estimates them. A new cluster has 3 MiB, and one with 880 pods 50 MiB.
 CLUSTER_MEMORY_MAX = 128 * 1024 * 1024
 SANDBOX_MEMORY_KEPT = 100 * 1024 * 1024  # with more, the ends of other branches are replayed when needed
 NETWORK_MEMORY_MAX = max(200, 8 * NETWORK_ALIVE_MAX) * 1024 * 1024  # all sandboxes of its visitors

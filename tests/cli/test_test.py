@@ -18,7 +18,9 @@ def test_source_path_maps_to_its_tests(source, expected):
     assert expected in test.with_tests_of(source)
 
 
-@pytest.mark.parametrize("argument", ["-x", "k8sarch", "tests/cluster", "tests/test_stories.py::test_x"])
+@pytest.mark.parametrize(
+    "argument", ["-x", "k8sarch", "tests/cluster", "tests/cluster/test_stories.py::test_x"]
+)
 def test_other_arguments_pass_through_to_pytest(argument):
     assert test.with_tests_of(argument) == [argument]
 

@@ -12,7 +12,7 @@ from django.test import Client
 
 from courses import catalogue
 from courses.classroom import classes
-from courses.people import users
+from courses.identity import users
 from k8sarch.cluster import Change
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, Measured, PartState
 from k8sarch.sandbox.checks.evidence import done, todo

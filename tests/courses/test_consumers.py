@@ -13,7 +13,7 @@ from django.test.utils import CaptureQueriesContext
 from courses.classroom import classes
 from courses.learning import progress
 from courses.models import LessonProgress, Prediction, Step, TaskPass
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import close_code, open_lesson, open_socket, receive_kind
 from tests.support.communicators import WebsocketCommunicator

@@ -15,8 +15,8 @@ from courses import catalogue
 from courses.catalogue import warming
 from courses.learning import progress
 from courses.models import ChainAttempt, Learner, LessonProgress, Prediction, Step
+from tests.project.test_access import url_patterns
 from tests.support.markup import compact
-from tests.test_access import url_patterns
 
 pytestmark = pytest.mark.django_db
 

@@ -6,8 +6,8 @@ from django.test import Client
 from courses import rights
 from courses.accounts.views.sign_in import password_slots
 from courses.classroom import classes
+from courses.identity.codes import ALPHABET
 from courses.models import Classroom, Learner
-from courses.people.codes import ALPHABET
 from tests.courses.conftest import PASSWORD
 
 pytestmark = pytest.mark.django_db

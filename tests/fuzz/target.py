@@ -21,10 +21,10 @@ from k8sarch.cluster import (
 from k8sarch.cluster.kernel.files import FileFault
 from k8sarch.explain import ClusterView
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.engine.frames import projection_of
-from k8sarch.sandbox.engine.scene_feed import tables_of
-from k8sarch.sandbox.engine.template import Template
-from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.template import Template
+from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, size_problem
 from k8sarch.sandbox.requests import Act, RequestError, ShowScene, encoded
 from k8sarch.sandbox.web.protocol import content_of, request_from

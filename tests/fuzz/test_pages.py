@@ -16,9 +16,9 @@ from django.http import HttpRequest
 from django.test import Client
 from django.urls import get_resolver
 
+from tests.project.test_access import PASSWORD, World, copy_of, filled, url_patterns, whole_world
 from tests.support.access import PAGES, PERSONS, YES, Page, Who
 from tests.support.sampling import sampled
-from tests.test_access import PASSWORD, World, copy_of, filled, url_patterns, whole_world
 
 pytestmark = pytest.mark.slow
 

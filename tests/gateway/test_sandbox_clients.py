@@ -16,7 +16,7 @@ from k8sarch.gateway import sandbox_clients
 from k8sarch.gateway.kubernetes_api import APPLY_PATCH, ENTRIES_A_TURN
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox.api import hand_over
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import (
     CLIENT_BODY_BYTES_MAX,
     CLIENT_KEYS_MAX,
@@ -27,8 +27,8 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
-from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
-from tests.sandbox.test_moments import client_of
+from tests.sandbox.engine.actions.test_moments import client_of
+from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 

@@ -17,8 +17,8 @@ from k8sarch.sandbox.web.consumers import MAY
 from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
 from k8sarch.sandbox.web.protocol import encoded, request_from
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH
+from tests.sandbox.engine.host.test_host import Viewer, cookie_of
 from tests.sandbox.protocol_types import SERVER_MESSAGES, mismatches
-from tests.sandbox.test_host import Viewer, cookie_of
 from tests.support.access import MESSAGES
 from tests.support.servers import ROOT
 
@@ -44,7 +44,7 @@ the server its answer in `kind`.
   After any other code, such as 4013, the page connects again.
 
 `k8sarch/sandbox/web/protocol.py` reads requests, and `web/consumers.py` carries them out.
-`engine/frames.py` makes projections and frames, and `engine/connections.py` sends them.
+`engine/core/frames.py` makes projections and frames, and `engine/delivery/connections.py` sends them.
 In the page, `static/js/sandbox/actions/` sends and `static/js/sandbox/connection/receive.js` receives.
 
 The sockets of a class (`courses/routing.py`) send HTML instead, which htmx puts into the page.

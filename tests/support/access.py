@@ -1,8 +1,8 @@
 """The access matrix: what each person gets from every URL, socket and socket message.
 
-`tests/test_access.py` walks the URL resolver, the socket routes and the actions of the protocol, and fails on
-any that is missing here. To add a URL, add a line to `PAGES` under its name, with `get` and `post` if it
-accepts them. A method that is left out must be refused to everybody. `FILLINGS` fills URL parameters
+`tests/project/test_access.py` walks the URL resolver, the socket routes and the actions of the protocol, and
+fails on any that is missing here. To add a URL, add a line to `PAGES` under its name, with `get` and `post`
+if it accepts them. A method that is left out must be refused to everybody. `FILLINGS` fills URL parameters
 (`<int:class_id>`) with objects of Amara or her class.
 
 The persons: `anonymous` has no session; `learner` is Amara, in Ines' class; `stranger` is Birk, in Otto's
@@ -25,6 +25,7 @@ from courses.catalogue.lesson import Lesson
 from courses.catalogue.sliders import setup_at
 from courses.classroom.recording import sessions
 from courses.gradebook import certificates
+from courses.identity import links
 from courses.learning import challenges, progress
 from courses.models import (
     Certificate,
@@ -37,11 +38,10 @@ from courses.models import (
     Submission,
     TaskPass,
 )
-from courses.people import links
 from k8sarch.cluster import Cluster
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
-from k8sarch.sandbox.engine import experiment_runs
+from k8sarch.sandbox.engine.jobs import experiment_runs
 from tests.support.authoring import published
 
 PERSONS = ("anonymous", "learner", "stranger", "account", "instructor", "assistant", "outsider", "staff")
@@ -101,7 +101,7 @@ def comment_for_amara(world: Any) -> int:
     ).pk
 
 
-# URL parameter → its value in the world of tests/test_access.py (see `World` there).
+# URL parameter → its value in the world of tests/project/test_access.py (see `World` there).
 FILLINGS: dict[str, Callable[[Any], Any]] = {
     "class_id": lambda world: world.room.pk,
     "week_id": lambda world: world.room.weeks.get_or_create(title="Pods")[0].pk,

@@ -11,8 +11,8 @@ from courses.catalogue.tour import TourStep, tour_of
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import parse_duration
 from k8sarch.sandbox.checks import locate
-from k8sarch.sandbox.engine.frames import projection_of
-from k8sarch.sandbox.engine.scene_feed import tables_of
+from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.projection.turning_points import COMMAND
 from k8sarch.sandbox.requests import ShowScene
 from k8sarch.sandbox.web.tour_recording import record

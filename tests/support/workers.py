@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape
-from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.web.trial import templates
 

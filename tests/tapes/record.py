@@ -1,7 +1,7 @@
 """Records the tapes that are kept of a release: python -m tests.tapes.record 1.1.0
 
-Their commands name generated pods, as those of learners do. `tests/test_kept_tapes.py` replays the tapes of
-all releases. See CONTRIBUTING.md.
+Their commands name generated pods, as those of learners do. `tests/cluster/test_kept_tapes.py` replays the
+tapes of all releases. See CONTRIBUTING.md.
 """
 
 import sys

@@ -14,8 +14,8 @@ from courses.accounts import sessions
 from courses.accounts.oidc import identities
 from courses.accounts.oidc.protocol import Flow, Unreachable
 from courses.errors import Refused
+from courses.identity import users
 from courses.limits import PROVIDER_SESSION_DAYS, SIGN_IN_TARGET_MAX
-from courses.people import users
 from k8sarch.sandbox.web.identity import known_owner
 
 

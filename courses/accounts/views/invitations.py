@@ -17,8 +17,8 @@ from courses.accounts.views.passwords import limit_password_checks
 from courses.classroom import team
 from courses.classroom.public_urls import reachable_url
 from courses.errors import Refused
+from courses.identity import links
 from courses.models import LinkKind, Membership, OneTimeLink
-from courses.people import links
 from k8sarch.sandbox.web.identity import known_owner, new_owner, owner_of
 
 

@@ -19,10 +19,10 @@ from courses.accounts import claims, merging
 from courses.accounts.forms import ClassChoiceForm, JoinForm, PersonalCodeForm
 from courses.classroom import classes, pace
 from courses.errors import Refused
+from courses.identity import join_limits, personal_codes
+from courses.identity.codes import normalize_code
 from courses.learning import known, reports
 from courses.models import Membership
-from courses.people import join_limits, personal_codes
-from courses.people.codes import normalize_code
 from courses.term import schedule
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import OWNER, known_owner, new_owner, owner_of

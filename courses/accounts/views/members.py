@@ -20,8 +20,8 @@ from courses.accounts.views.invitations import url_of
 from courses.classroom import classes, roster
 from courses.classroom.access import member_or_404, not_for_assistants, own_class_or_404
 from courses.errors import Refused
+from courses.identity import links, personal_codes
 from courses.models import Membership
-from courses.people import links, personal_codes
 from courses.qr import qr_svg
 
 

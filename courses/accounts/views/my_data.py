@@ -16,8 +16,8 @@ from courses.accounts import own_data, retention
 from courses.accounts.forms import ConfirmForm
 from courses.accounts.oidc.identities import connections_of
 from courses.errors import Refused
+from courses.identity import personal_codes
 from courses.learning import reports
-from courses.people import personal_codes
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import known_owner
 

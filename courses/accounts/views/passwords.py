@@ -19,8 +19,8 @@ from django.views.decorators.http import require_http_methods
 
 from courses.accounts.forms import ChangePasswordForm, ForgotPasswordForm, NewPasswordForm
 from courses.accounts.views.sign_in import password_slots
+from courses.identity import rate_limits
 from courses.limits import PASSWORD_MAIL_WINDOW_SECONDS, PASSWORD_MAILS_MAX, PASSWORD_WAIT_SECONDS
-from courses.people import rate_limits
 from k8sarch.sandbox.web import open_sockets
 
 View = Callable[..., HttpResponseBase]

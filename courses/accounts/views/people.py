@@ -25,8 +25,8 @@ from courses.classroom.access import not_for_assistants, own_class_or_404
 from courses.classroom.forms import JoiningForm
 from courses.errors import Refused
 from courses.gradebook import sheets
+from courses.identity import join_limits, links
 from courses.models import Classroom, LessonProgress, Membership
-from courses.people import join_limits, links
 
 FILTERS: dict[str, tuple[object, Callable[[Membership], bool]]] = {
     "all": (gettext_lazy("All"), lambda member: True),

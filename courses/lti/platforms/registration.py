@@ -13,12 +13,12 @@ from django.utils.translation import gettext as _
 from lti_tool.models import LtiRegistration
 
 from courses.errors import Refused
+from courses.identity import links
 from courses.lti import services
 from courses.lti.http import Session, json_of
 from courses.lti.platforms import keys
 from courses.lti.platforms.forms import PlatformForm
 from courses.models import OneTimeLink
-from courses.people import links
 
 TOOL_CONFIGURATION = "https://purl.imsglobal.org/spec/lti-tool-configuration"
 SCOPES = (services.SCORE_SCOPE, services.LINE_ITEM_SCOPE, services.ROSTER_SCOPE)

@@ -17,10 +17,10 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from courses.errors import Refused
+from courses.identity import links
 from courses.lti.platforms import registration
 from courses.lti.platforms.views import may_connect
 from courses.models import LinkKind
-from courses.people import links
 
 
 class Parameters(forms.Form):

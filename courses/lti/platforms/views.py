@@ -13,11 +13,11 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from lti_tool.models import LtiRegistration
 
 from courses.errors import Refused
+from courses.identity import links
 from courses.lti.platforms import keys
 from courses.lti.platforms.forms import DeploymentForm, LinkForm, PlatformForm, RevokeLinkForm, is_in_use
 from courses.lti.platforms.registration import public_url, tool_urls
 from courses.models import LinkKind, OneTimeLink
-from courses.people import links
 
 
 def may_connect(user: User) -> bool:

@@ -11,9 +11,9 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from courses.errors import Refused
+from courses.identity.codes import normalize_code
 from courses.limits import REHEARSAL_LEARNERS_MAX, REHEARSAL_SECONDS_MAX
 from courses.models import Classroom
-from courses.people.codes import normalize_code
 from courses.rehearsal import rehearsals
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Failures

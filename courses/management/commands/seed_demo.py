@@ -15,8 +15,8 @@ from django.db import transaction
 
 from courses.classroom import classes
 from courses.errors import Refused
+from courses.identity import users
 from courses.models import Classroom
-from courses.people import users
 from courses.rehearsal import demo_term
 
 CLASS_NAME = "Demo class"

@@ -11,8 +11,8 @@ from django.views.decorators.http import require_safe
 from courses.catalogue import term_plan
 from courses.classroom import plans
 from courses.classroom.access import not_for_assistants
+from courses.identity import users
 from courses.models import Classroom
-from courses.people import users
 from courses.term import copies, schedule, weeks
 from courses.term.forms import CopyForm, ZoneForm
 from courses.term.views.class_pages import FORM, class_view, form_page, posted, saving, to_term, user_of

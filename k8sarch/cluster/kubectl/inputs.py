@@ -11,7 +11,7 @@ from ..api.gateway_definitions import INSTALL_URLS, definitions
 from ..api.yaml_documents import NotYaml, documents_in_yaml
 from ..installation.downloads import OTHER_PLUGINS, PLUGIN_ADVICE, download
 from ..kernel.cost import charge
-from ..runtime.shell.call import Call
+from ..shell.call import Call
 from .key_values import env_pairs
 from .kustomize import KustomizeError, build
 from .output import template_file

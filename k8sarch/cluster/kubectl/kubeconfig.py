@@ -24,7 +24,7 @@ from ..installation.configuration import dump_yaml
 from ..kernel.cost import charge
 from ..kernel.files import FileFault, Files
 from ..kernel.tls import Endpoint, TLSError
-from ..runtime.shell.task import Task
+from ..shell.task import Task
 from .parser import Arguments, UsageError
 
 DEFAULT = Endpoint("localhost", 8080, scheme="http")

@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from ..kernel.clock import Instant
-from ..runtime.shell.call import Later
-from ..runtime.shell.commands.network import HttpRequest, HttpResponse
+from ..shell.call import Later
+from ..shell.commands.network import HttpRequest, HttpResponse
 
 if TYPE_CHECKING:
-    from .kubectl import Kubectl
-    from .script import Script
+    from ..terminal.script import Script
+    from ..terminal.terminal import Kubectl
 
 
 LOCALHOST = "127.0.0.1"

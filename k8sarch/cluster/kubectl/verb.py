@@ -35,9 +35,9 @@ from .printers import OUTPUT_MAX, full_name
 from .refusals import is_from_server, is_unreachable, refusal, sole_refusal
 
 if TYPE_CHECKING:
-    from .kubectl import Kubectl
+    from ..terminal.terminal import Kubectl
+    from ..terminal.tools.kubectl import Run
     from .stream import Stream
-    from .tools.kubectl import Run
 
 
 # The API server reports a time-out after 60 s. kubectl itself would wait forever.

@@ -29,7 +29,7 @@ from ..runtime.container_states import RUNNING
 from ..runtime.containers import SYSTEM_MEMORY, containers_of
 from ..runtime.log import LogLine, Output
 from ..runtime.programs import EXEC_TIME_MAX, KILLED, UNFINISHED_MAX
-from ..runtime.shell.commands.network import headers_in
+from ..shell.commands.network import headers_in
 from .pod_status import statuses_in
 from .static_pods import mirrored_uid
 

@@ -22,6 +22,10 @@ from ..kernel.files import FULL_DISK, Files, Volume
 from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
+from ..shell.call import Program
+from ..shell.commands.network import SERVER_STAGES
+from ..shell.credit import Credit
+from ..shell.tasks import Tasks
 from .components import Shim, component_in
 from .container_config import DEFAULT, ContainerConfig
 from .container_states import ABSENT, CREATE, EXIT, EXITED, RUNNING, START, next_state
@@ -48,10 +52,6 @@ from .pages import ALL_HEALTHY
 from .probe_answers import TOO_SLOW, check
 from .programs import SHELL_MEMORY, VOLUMES, Programs, command_of
 from .refusals import start_server
-from .shell.call import Program
-from .shell.commands.network import SERVER_STAGES
-from .shell.credit import Credit
-from .shell.tasks import Tasks
 from .surroundings import Surroundings
 from .versions import asks_about
 

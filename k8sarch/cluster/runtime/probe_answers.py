@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 
 from ..kernel.clock import seconds
 from ..kernel.cost import meter
+from ..shell.commands.network import EMPTY
+from ..shell.credit import Credit, Processor
 from .messages import Probe
 from .programs import EXEC_FAILED, Programs
-from .shell.commands.network import EMPTY
-from .shell.credit import Credit, Processor
 
 if TYPE_CHECKING:
     from .containers import Process, Sandbox

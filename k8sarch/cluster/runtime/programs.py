@@ -24,6 +24,13 @@ from ..cni.names import LOOKUP_TIMEOUT
 from ..kernel.clock import FOREVER, Instant, ms, seconds
 from ..kernel.cost import Cost, charge, meter
 from ..kernel.files import VOLUME_BYTES_MAX, Files, Place, Volume
+from ..shell.call import Call
+from ..shell.code import Compiled
+from ..shell.commands import find_program, not_executable
+from ..shell.commands.network import EMPTY, Headers, HttpRequest, HttpResponse
+from ..shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
+from ..shell.task import Command, Input, Pipe, Sink
+from ..shell.tasks import Tasks
 from . import nginx
 from .container_config import ContainerConfig, Mount
 from .container_states import RUNNING
@@ -36,13 +43,6 @@ from .messages import START_ERROR, HookEnded
 from .pages import ALL_HEALTHY, HEALTHY, page
 from .reverse_proxy import serve_gateway, serve_ingress
 from .root_files import files_of_image
-from .shell.call import Call
-from .shell.code import Compiled
-from .shell.commands import find_program, not_executable
-from .shell.commands.network import EMPTY, Headers, HttpRequest, HttpResponse
-from .shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
-from .shell.task import Command, Input, Pipe, Sink
-from .shell.tasks import Tasks
 from .surroundings import Surroundings, has_command
 from .versions import asks_about
 

@@ -12,7 +12,7 @@ from ..cni.dataplane import dataplane_of
 from ..cni.http_routes import choose, listeners_in
 from ..cni.ingresses import route_for
 from ..kernel.cost import TooExpensive, budget
-from .shell.commands.network import HttpRequest, HttpResponse
+from ..shell.commands.network import HttpRequest, HttpResponse
 from .surroundings import NAME_MAX, Surroundings, with_reply
 
 PASSED_ON = "passed on"  # replaces the host in the requests of a proxy, which prevents a loop

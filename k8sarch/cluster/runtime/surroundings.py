@@ -30,19 +30,19 @@ from ..cni.names import (
     service_records,
 )
 from ..cni.traces import Trace
+from ..etcdctl import ETCD_TOOLS
 from ..kernel.clock import FOREVER, Duration, Instant, ms
 from ..kernel.cost import Cost, charge
 from ..kernel.files import Files
 from ..kernel.machine import Machine
+from ..shell.call import Later, Program
+from ..shell.commands.network import NO_FILE, UNKNOWN_HOST, HttpRequest, HttpResponse
+from ..shell.task import Task
 from .container_config import ContainerConfig, User
 from .coredns import USUAL, find_dns_server
-from .etcd_tools import ETCD_TOOLS
 from .facts import NameLookedUp
 from .image import Image
 from .log import Log
-from .shell.call import Later, Program
-from .shell.commands.network import NO_FILE, UNKNOWN_HOST, HttpRequest, HttpResponse
-from .shell.task import Task
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox

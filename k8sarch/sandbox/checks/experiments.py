@@ -1,6 +1,6 @@
 """An experiment: commands and faults that are played in a cluster, while gauges measure it every second.
 
-Sliders and design challenges are experiments. `engine/experiment_runs.py` plays them in the background.
+Sliders and design challenges are experiments. `engine/jobs/experiment_runs.py` plays them in the background.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -2,7 +2,7 @@
 
 Until its task is done, only what somebody in the cluster can know may leave (explain/knowledge.py). Sockets,
 downloads, exports, links, drawings and the console all get their data through a `Disclosure`.
-tests/test_hidden_causes.py searches every response for the answers.
+tests/content/test_hidden_causes.py searches every response for the answers.
 """
 
 from collections.abc import Iterable, Mapping

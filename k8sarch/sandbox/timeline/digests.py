@@ -1,5 +1,5 @@
 """Digests along the history of a branch. They are saved with it, so that another release can find out from
-which instant on it replays the tape differently (engine/upgrades.py).
+which instant on it replays the tape differently (engine/host/upgrades.py).
 
 They are kept as bytes, because they are written with each position.
 """

@@ -18,15 +18,15 @@ from k8sarch.components import COMPONENTS
 from k8sarch.explain.completion import completions, unchanged_files
 from k8sarch.explain.manifest_fields import fields_at
 from k8sarch.explain.manifest_problems import problems_in
-from k8sarch.sandbox.engine import moments as engine_moments
-from k8sarch.sandbox.engine import questions, undo
-from k8sarch.sandbox.engine.connection import Connection
-from k8sarch.sandbox.engine.cpu_shares import Account
-from k8sarch.sandbox.engine.frames import branches_of, comparison_of
-from k8sarch.sandbox.engine.guard import NOT_ANSWERED
-from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.lifecycle import ServerFull
-from k8sarch.sandbox.engine.sandbox import Sandbox
+from k8sarch.sandbox.engine.actions import moments as engine_moments
+from k8sarch.sandbox.engine.actions import questions, undo
+from k8sarch.sandbox.engine.core.cpu_shares import Account
+from k8sarch.sandbox.engine.core.frames import branches_of, comparison_of
+from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.delivery.connection import Connection
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.engine.host.lifecycle import ServerFull
 from k8sarch.sandbox.limits import (
     COMMANDS_A_SECOND,
     COMMANDS_BURST,

@@ -16,9 +16,9 @@ from django.views.decorators.http import require_GET
 
 from k8sarch.diagrams import Drawing, as_file, drawing_svg
 from k8sarch.explain import ClusterView
-from k8sarch.sandbox.engine.cpu_shares import Account
-from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.cpu_shares import Account
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import REFERENCE_LETTERS_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import ownership

@@ -22,9 +22,9 @@ from django.views.decorators.clickjacking import xframe_options_exempt
 from django.views.decorators.http import require_GET
 
 from k8sarch.cluster import SpecError
-from k8sarch.sandbox.engine.moment_recordings import Recorder
-from k8sarch.sandbox.engine.moment_replays import NewSandbox
-from k8sarch.sandbox.engine.replays import CannotPlay, Play, plays
+from k8sarch.sandbox.engine.jobs.moment_recordings import Recorder
+from k8sarch.sandbox.engine.jobs.moment_replays import NewSandbox
+from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
 from k8sarch.sandbox.limits import PLAY_KEPT
 from k8sarch.sandbox.requests import KeepMoment, Request, RequestError
 from k8sarch.sandbox.storage import moments, store

@@ -28,7 +28,7 @@ class Sessions(SessionMiddleware):
     """Django's session middleware, with a response for a full disk."""
 
     def process_request(self, request: HttpRequest) -> None:
-        from k8sarch.sandbox.engine.host import host  # needs the models
+        from k8sarch.sandbox.engine.host.host import host  # needs the models
 
         super().process_request(request)
         # With PostgreSQL, a failed save more likely means that the database was restarted.

@@ -19,10 +19,10 @@ from django.views.decorators.http import require_GET, require_POST
 from django_htmx.http import HttpResponseClientRedirect
 
 from k8sarch.cluster import SpecError, Tape, release
-from k8sarch.sandbox.engine import moments as engine_moments
-from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.moment_replays import MomentReplay, NewSandbox, describe_outcome
-from k8sarch.sandbox.engine.replays import CannotPlay, Play, plays
+from k8sarch.sandbox.engine.actions import moments as engine_moments
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.engine.jobs.moment_replays import MomentReplay, NewSandbox, describe_outcome
+from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.projection.summary import summary_of

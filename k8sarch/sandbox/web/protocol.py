@@ -21,7 +21,7 @@ from k8sarch.cluster import (
 )
 from k8sarch.explain import OF_MAX
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.engine import connection
+from k8sarch.sandbox.engine.delivery import connection
 from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
     LIFELINES_MAX,

@@ -26,11 +26,11 @@ from k8sarch.explain import ClusterView
 from k8sarch.explain.story import PLACEHOLDER, sentences
 from k8sarch.sandbox.checks.detours import RUN
 from k8sarch.sandbox.checks.exercises import finish
-from k8sarch.sandbox.engine.frames import projection_of
-from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.engine.scene_feed import tables_of
-from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
 from k8sarch.sandbox.web.tour_shots import TYPED, Shot
 

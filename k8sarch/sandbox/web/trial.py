@@ -18,10 +18,10 @@ from k8sarch.sandbox.checks.detours import RUN
 from k8sarch.sandbox.checks.evidence import DONE
 from k8sarch.sandbox.checks.exercises import Assessment, Copy, finish
 from k8sarch.sandbox.checks.incidents import Baseline, judge
-from k8sarch.sandbox.engine.frames import verdict_of
-from k8sarch.sandbox.engine.tasks import Asked
-from k8sarch.sandbox.engine.template import Template
-from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.engine.core.frames import verdict_of
+from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.template import Template
+from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, told
 from k8sarch.sandbox.web.manifest import with_documents
 

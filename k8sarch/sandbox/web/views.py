@@ -10,7 +10,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import SANDBOXES_A_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy

@@ -14,9 +14,9 @@ from pathlib import Path
 from uuid import UUID
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
-from k8sarch.sandbox.engine.collector import Collector
-from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.engine.core.collector import Collector
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import SNAPSHOTS_PACKED
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile
 from tests.bench.sandbox.server import ROOT, Figure, resident

@@ -15,9 +15,9 @@ from uuid import UUID
 import orjson
 
 from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, minutes, seconds
-from k8sarch.sandbox.engine.frames import projection_after_jump
-from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.engine.core.frames import projection_after_jump
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from tests.bench.sandbox.server import Figure
 

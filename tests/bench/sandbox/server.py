@@ -257,7 +257,7 @@ def open_sandboxes() -> tuple[float, float]:
     """What `another_sandbox` returns, measured in this very process."""
     from uuid import UUID
 
-    from k8sarch.sandbox.engine.worker import Worker
+    from k8sarch.sandbox.engine.core.worker import Worker
 
     worker, tape = Worker(), Tape(ClusterSpec(workers=3, zones=3))
     for number in range(3):  # what is made once, for the first of a class, is not counted

@@ -25,7 +25,7 @@ from typing import Any
 
 from k8sarch.cli.environment import has_module
 from k8sarch.cli.programs import CHROMIUM
-from k8sarch.sandbox.engine.connection import CLOSER, HIDDEN, MAP
+from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, MAP
 from tests.bench.sandbox.server import Figure
 
 ROOT = Path(__file__).resolve().parents[3]

@@ -11,8 +11,8 @@ from k8sarch.cluster.installation.pki import admin_kubeconfig
 from k8sarch.cluster.kernel.clock import ms, seconds
 from k8sarch.cluster.kernel.component import Component
 from k8sarch.cluster.kernel.world import World
-from k8sarch.cluster.kubectl.kubectl import Kubectl
 from k8sarch.cluster.outside.load_balancer import LoadBalancer
+from k8sarch.cluster.terminal.terminal import Kubectl
 
 WARM_UP, MOMENT, TERMINAL_MOMENT = seconds(4), ms(50), ms(300)
 ADMIN_BINDING = stored(admin_binding())

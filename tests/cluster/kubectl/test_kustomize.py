@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, seconds
-from k8sarch.cluster.kubectl.script import HOME
-from tests.cluster.kubectl.test_terminal import run
+from k8sarch.cluster.terminal.script import HOME
+from tests.cluster.terminal.test_terminal import run
 
 CASES = sorted((Path(__file__).parent / "kustomizations").glob("*.txt"))
 

@@ -10,7 +10,7 @@ from courses.classroom import classes
 from courses.learning import progress
 from courses.models import Classroom
 from tests.courses.accounts.test_join import try_code
-from tests.courses.people.test_personal_codes import code_on, nicknames, restore, url
+from tests.courses.identity.test_personal_codes import code_on, nicknames, restore, url
 
 pytestmark = pytest.mark.django_db
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def lock(monkeypatch):
     """lock() sends so many wrong codes that the network of the tests is locked."""
-    monkeypatch.setattr("courses.people.join_limits.JOIN_NETWORK_TRIES_MAX", 3)
+    monkeypatch.setattr("courses.identity.join_limits.JOIN_NETWORK_TRIES_MAX", 3)
     return lambda: [try_code(Client(), "ABCD-EFGH") for _try in range(3)]
 
 

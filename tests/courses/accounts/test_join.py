@@ -117,7 +117,7 @@ def test_wrong_codes_of_one_browser_do_not_lock_out_its_class(room):
     ],
 )
 def test_wrong_codes_are_limited_per_network(room, neighbours, stranger, monkeypatch):
-    monkeypatch.setattr("courses.people.join_limits.JOIN_NETWORK_TRIES_MAX", 12)
+    monkeypatch.setattr("courses.identity.join_limits.JOIN_NETWORK_TRIES_MAX", 12)
     for number in range(12):
         try_code(Client(), "ABCD-EFGH", REMOTE_ADDR=neighbours[number % 2])
 
@@ -126,7 +126,7 @@ def test_wrong_codes_are_limited_per_network(room, neighbours, stranger, monkeyp
 
 
 def test_wrong_codes_are_limited_across_networks(room, monkeypatch):
-    monkeypatch.setattr("courses.people.join_limits.JOIN_FAILURES_PER_HOUR", 20)
+    monkeypatch.setattr("courses.identity.join_limits.JOIN_FAILURES_PER_HOUR", 20)
     answers = [
         try_code(Client(), f"ABCD-EF{number:02d}", REMOTE_ADDR=f"10.0.{number}.1").status_code
         for number in range(21)

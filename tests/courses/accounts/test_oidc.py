@@ -16,8 +16,8 @@ from django.test import Client
 from courses.accounts import sessions
 from courses.accounts.oidc.protocol import COOKIE
 from courses.classroom import classes
+from courses.identity import personal_codes, users
 from courses.models import Learner
-from courses.people import personal_codes, users
 from k8sarch.site import identity_providers
 from tests.support.identity_provider import IdentityProvider, variables_of
 from tests.support.patience import PATIENCE

@@ -11,8 +11,8 @@ from django.test import Client
 from courses import rights
 from courses.accounts import own_data
 from courses.classroom import classes, team
+from courses.identity import personal_codes
 from courses.models import Membership
-from courses.people import personal_codes
 from k8sarch.gateway.authentication import new_key
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
@@ -32,7 +32,7 @@ SPEC = {"control_planes": 1, "workers": 2}
 @pytest.fixture(autouse=True)
 def patient_server(monkeypatch):
     """A server that closes no socket because its page is silent."""
-    monkeypatch.setattr("k8sarch.sandbox.engine.connection.SEEN_WAIT_MAX", float("inf"))
+    monkeypatch.setattr("k8sarch.sandbox.engine.delivery.connection.SEEN_WAIT_MAX", float("inf"))
 
 
 async def projection(socket: WebsocketCommunicator) -> dict:

@@ -17,6 +17,7 @@ from courses.classroom import classes, team
 from courses.classroom.help import copies
 from courses.classroom.recording import frames
 from courses.errors import Refused
+from courses.identity import users
 from courses.learning import progress
 from courses.limits import INSTRUCTORS_MAX, PASSWORD_MAILS_MAX
 from courses.models import (
@@ -36,7 +37,6 @@ from courses.models import (
     QuizAnswer,
     SessionFrame,
 )
-from courses.people import users
 from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import Moment, SandboxRecord

@@ -26,6 +26,7 @@ from courses.accounts.retention import (
 )
 from courses.classroom import classes
 from courses.classroom.help import copies
+from courses.identity import users
 from courses.learning import progress
 from courses.models import (
     Certificate,
@@ -42,7 +43,6 @@ from courses.models import (
     Offer,
     QuizAnswer,
 )
-from courses.people import users
 from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine

@@ -16,7 +16,7 @@ from courses.term.dates import effective
 from tests.courses.accounts.test_admission import people
 from tests.courses.accounts.test_retention import LONG_AGO
 from tests.courses.conftest import PASSWORD
-from tests.courses.people.test_personal_codes import PREDICT, code_on, merge, nicknames, owner, restore, url
+from tests.courses.identity.test_personal_codes import PREDICT, code_on, merge, nicknames, owner, restore, url
 
 pytestmark = pytest.mark.django_db
 ROSTER = "Amara Okafor, amara@school.example, 1001, A\nBirk Hansen, birk@school.example, 1002, B"

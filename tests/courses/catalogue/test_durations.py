@@ -1,5 +1,5 @@
 """The durations in the texts of lessons. Here those in the sources are compared with the simulated cluster,
-and in `tests/test_lessons.py` all others with the run of their lesson.
+and in `tests/content/test_lessons.py` all others with the run of their lesson.
 """
 
 import pytest
@@ -28,7 +28,6 @@ from k8sarch.cluster.controllers import (
     scaling_rules,
 )
 from k8sarch.cluster.etcd import raft
-from k8sarch.cluster.kubectl import kubectl
 from k8sarch.cluster.kubectl.verbs import drain
 from k8sarch.cluster.kubelet import back_off, node_heartbeat, volumes
 from k8sarch.cluster.outside import load_balancer
@@ -36,6 +35,7 @@ from k8sarch.cluster.outside.shop import shop_objects
 from k8sarch.cluster.runtime import containers, cpu_time, lookups
 from k8sarch.cluster.runtime.images.db import DB
 from k8sarch.cluster.runtime.images.slow_start import SLOW_START
+from k8sarch.cluster.terminal import terminal as kubectl
 
 SECOND = 1_000_000
 GRACE, PROBE = POD_DEFAULTS["terminationGracePeriodSeconds"], PROBE_DEFAULTS

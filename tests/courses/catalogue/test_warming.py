@@ -11,7 +11,7 @@ from courses import catalogue
 from courses.catalogue import warming
 from courses.models import Classroom
 from k8sarch.cluster import spec_from
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 
 
 def teach(room: Classroom, number: str, *, days_ago: int) -> None:

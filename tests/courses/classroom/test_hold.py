@@ -12,7 +12,7 @@ from courses.classroom.projector import content
 from courses.classroom.recording import sessions
 from courses.learning import progress
 from courses.models import Classroom, Hand, Offer, Pace, QuizAnswer, Step
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from tests.courses.sockets import open_lesson, receive_kind
 

@@ -27,7 +27,7 @@ from courses.classroom.render_thread import in_render_thread
 from courses.classroom.wall.tiles import wall_of
 from courses.learning import activity, progress
 from courses.models import Classroom, Membership
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sharding import broadcast
 from tests.courses.classroom.faults.test_class_faults import POWER_CUT, SECOND, has_arrived, is_over, until
 

@@ -12,7 +12,7 @@ from courses.classroom import classes, pace, presence, team
 from courses.classroom.recording import sessions
 from courses.models import Classroom, Learner, Membership, Pace
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from tests.courses.sockets import open_lesson, open_socket, receive_kind

@@ -24,8 +24,8 @@ from k8sarch.cluster import command_from, release, seconds, tape_from
 from k8sarch.cluster.kernel import journal
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks import evidence
-from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.replays import plays
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.engine.jobs.replays import plays
 from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.web.rights import WATCH, right_to

@@ -12,7 +12,7 @@ from courses.learning import incidents, mastery, progress
 from courses.models import QuizAnswer, TaskPass
 from k8sarch.cluster import spec_from
 from k8sarch.sandbox.api import Position, record_of
-from k8sarch.sandbox.engine.replays import plays
+from k8sarch.sandbox.engine.jobs.replays import plays
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.web.trial import answer_tape
 

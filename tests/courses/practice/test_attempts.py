@@ -12,7 +12,7 @@ from courses.models import Learner
 from courses.practice import attempts
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.exercises import command_of
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import RequestError

@@ -11,7 +11,7 @@ from ...api.document import Document, get
 from ...api.pod_state import is_finished
 from ...client.client import Reply
 from ...kernel.files import FileFault, Files
-from ...runtime.shell.commands.files import END_OF_ARCHIVE, packed, unpacked
+from ...shell.commands.files import END_OF_ARCHIVE, packed, unpacked
 from ..parser import UsageError
 from ..pod_verb import PodVerb
 

@@ -11,7 +11,7 @@ from ...api.document import Document, get
 from ...api.resources import Pod, Service
 from ...api.times import EPOCH
 from ...client.client import Reply
-from ...runtime.shell.commands.network import EMPTY, HttpResponse
+from ...shell.commands.network import EMPTY, HttpResponse
 from ..local_port import LocalRequest, is_free, reply_from
 from ..parser import UsageError
 from ..pod_verb import PodVerb

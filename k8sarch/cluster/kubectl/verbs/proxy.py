@@ -11,7 +11,7 @@ from typing import Any
 from ...api.errors import StatusError
 from ...apiserver.direct_reads import indented
 from ...client.client import Reply
-from ...runtime.shell.commands.network import HttpResponse
+from ...shell.commands.network import HttpResponse
 from ..local_port import LocalRequest, is_free, reply_from
 from ..parser import UsageError
 from ..raw_request import RawRequest

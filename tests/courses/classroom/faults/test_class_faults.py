@@ -25,8 +25,8 @@ from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace,
 from k8sarch.cluster import ClusterSpec, command_from, spec_from
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.engine.frames import branches_of
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.core.frames import branches_of
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, ScheduledFaultRecord, TapeLine
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows
@@ -209,7 +209,7 @@ async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_one, sig
 
 
 async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_one, signed_in, monkeypatch):
-    monkeypatch.setattr("k8sarch.sandbox.engine.sandbox.ARRIVAL_MAX", -1)  # every seek outlasts it
+    monkeypatch.setattr("k8sarch.sandbox.engine.core.sandbox.ARRIVAL_MAX", -1)  # every seek outlasts it
     room, _clients = class_of_one
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)

@@ -18,8 +18,8 @@ from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind
 from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, command_from
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.engine import moments as engine_moments
-from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.actions import moments as engine_moments
+from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web.consumers import GONE

@@ -1,0 +1,126 @@
+"""The flags and the output formats that etcdctl and etcdutl share.
+
+Source: etcd `pkg/flags/flag.go` and `etcdctl/ctlv3/command/printer*.go`.
+"""
+
+import re
+from collections.abc import Sequence
+
+import orjson
+
+from ..kernel.cost import charge
+from ..shell.call import Call
+
+VERSION = "3.6.5"
+SHORT = {"-w": "--write-out", "-h": "--help"}
+VALUE_MAX = 2_000  # characters of an argument
+
+
+class ToolError(Exception):
+    """The command fails. The text follows "Error: "."""
+
+    status = 1
+
+
+class UsageError(ToolError):
+    status = 128  # ExitBadArgs
+
+
+def not_simulated(what: str) -> ToolError:
+    return ToolError(f"[simulated] {what} is not available in this cluster.")
+
+
+class CommandLine:
+    """Raises ToolError. `valued`, `switches`: the names of the flags with and without a value. `missing`:
+    those that only the real program has."""
+
+    def __init__(self, call: Call, valued: str, switches: str, missing: str) -> None:
+        charge(50 + 5 * len(call.arguments))
+        self.words: list[str] = []
+        self.flags: dict[str, str] = {}
+        if any(len(argument) > VALUE_MAX for argument in call.arguments):
+            raise ToolError(f"[simulated] An argument can have at most {VALUE_MAX} characters.")
+        given = map(valid_text, call.arguments)
+        for word in given:
+            if word[:2] in SHORT:
+                word = f"{SHORT[word[:2]]}={word[2:].removeprefix('=')}".removesuffix("=")
+            name, equals, value = word[2:].partition("=")
+            if word == "--":
+                self.words += given
+            elif word.lstrip("-").partition("=")[0] in missing.split() and word[0] == "-":
+                raise not_simulated(f"The flag {word.partition('=')[0]}")
+            elif len(word) < 2 or word[0] != "-":
+                self.words.append(word)
+            elif word[1] != "-":
+                raise ToolError(f"unknown shorthand flag: '{word[1]}' in {word}")
+            elif name in ("help", *switches.split()):
+                self.flags[name] = "" if value == "false" else "true"
+            elif name not in ("write-out", *valued.split()):
+                raise ToolError(f"unknown flag: --{name}")
+            elif (found := value if equals else next(given, None)) is None:
+                raise ToolError(f"flag needs an argument: --{name}")
+            else:
+                self.flags[name] = found
+        if self.get("write-out") == "protobuf":
+            raise not_simulated("The output format protobuf")
+        if self.get("write-out", "simple") not in ("simple", "table", "json", "fields"):
+            raise ToolError("unsupported output format")
+
+    def get(self, name: str, default: str = "") -> str:
+        return self.flags.get(name, default)
+
+    def number(self, name: str) -> int:
+        text = self.get(name, "0")
+        return to_number(text, f'invalid argument "{text}" for "--{name}" flag: ')
+
+    def formatted(self, titles: str, rows: Sequence[Sequence[object]], document: object) -> str:
+        """Return the rows or the document, as --write-out says."""
+        texts = [[str(each).lower() if isinstance(each, bool) else str(each) for each in row] for row in rows]
+        if self.get("write-out") == "json":
+            return to_json(document)
+        if self.get("write-out") == "fields":
+            raise not_simulated("The output format fields of this command")
+        if self.get("write-out") == "table":
+            return table(titles.split(","), texts)
+        return "\n".join(map(", ".join, texts))
+
+
+def valid_text(text: str) -> str:
+    """Replace the characters that UTF-8 cannot encode."""
+    return text.encode(errors="replace").decode()
+
+
+def to_number(text: str, prefix: str = "") -> int:
+    if not re.fullmatch("[0-9]{1,14}", text):
+        raise ToolError(f'{prefix}strconv.ParseInt: parsing "{text}": invalid syntax')
+    return int(text)
+
+
+def to_json(document: object) -> str:
+    return orjson.dumps(document).decode()
+
+
+def without_empty(document: dict[str, object]) -> dict[str, object]:
+    return {name: value for name, value in document.items() if value}
+
+
+def field_lines(fields: dict[str, object]) -> str:
+    texts = (f"[{' '.join(each)}]" if isinstance(each, list) else to_json(each) for each in fields.values())
+    return "".join(f'"{name}" : {text}\n' for name, text in zip(fields, texts, strict=True))
+
+
+def version_of(program: str) -> str:
+    return f"{program} version: {VERSION}\nAPI version: {VERSION.rpartition('.')[0]}"
+
+
+def log(call: Call, level: str, message: str, fields: dict[str, str]) -> str:
+    now = call.host.date(call.tasks.now)
+    return to_json({"level": level, "ts": f"{now:%Y-%m-%dT%H:%M:%S.%fZ}", "msg": message, **fields})
+
+
+def table(titles: list[str], rows: list[list[str]]) -> str:
+    widths = [max(map(len, column)) for column in zip(titles, *rows, strict=True)]
+    rule = f"+-{'-+-'.join('-' * width for width in widths)}-+"
+    head = " | ".join(f"{title:^{width}}" for title, width in zip(titles, widths, strict=True))
+    body = (f"| {' | '.join(map(str.rjust, row, widths))} |" for row in rows)
+    return "\n".join([rule, f"| {head} |", rule, *body, rule])

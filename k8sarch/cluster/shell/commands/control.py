@@ -1,0 +1,387 @@
+"""The commands that are part of the shell, because they change its state."""
+
+from ...kernel.clock import seconds
+from ...kernel.cost import charge, charge_bytes
+from ..arithmetic import ArithmeticFault, evaluate
+from ..call import Call, Exit, Outcome, Pause, Program
+from ..code import Compiled, ReadScript, Simple, Text
+from ..parser import parse
+from ..signals import signal_name
+from ..words import SyntaxFault
+from .conditions import double_test, test
+
+SHELLS = ("sh", "bash", "ash", "dash", "zsh")
+SHEBANG_MAX = 256  # characters of the first line that Linux reads
+LONG_OPTIONS = {"errexit": "e", "nounset": "u", "xtrace": "x"}  # of `set -o`
+
+
+def shell(call: Call) -> Outcome:
+    """sh: run a command line, a script, or the standard input."""
+    arguments = list(call.arguments)
+    options = ""
+    while arguments and arguments[0][:1] in "-+" and len(arguments[0]) > 1:
+        option = arguments.pop(0)
+        options += "" if option.startswith("--") else option[1:]
+        if option.endswith("o") and arguments:
+            options += LONG_OPTIONS.get(arguments.pop(0), "")
+    name = call.name
+    if "c" in options:
+        if not arguments:
+            return call.print_error("-c requires an argument", 2)
+        script = arguments.pop(0)
+        if arguments:
+            name = arguments.pop(0)
+    elif arguments:
+        name = arguments.pop(0)
+        if not call.files.is_file(call.path(name)):
+            if call.may_exist(name):
+                return [call.path(name), *arguments]
+            return call.print_error(f"can't open '{name}': No such file or directory", 2)
+        script = call.files.read(call.path(name))
+    else:
+        replace_by(call, Compiled((ReadScript(),)), call.name, [], options)
+        return None
+    try:
+        code = parse(script)
+    except SyntaxFault as fault:
+        return call.print_error(str(fault), 2)
+    replace_by(call, code, name, arguments, options)
+    return None
+
+
+def run_script(call: Call) -> Outcome:
+    """Run a file as a program."""
+    word = call.word
+    text = call.files.read(call.path(word))
+    first = text[:SHEBANG_MAX].partition("\n")[0]
+    interpreter = first[2:].split() if first.startswith("#!") else ["sh"]
+    if interpreter and interpreter[0].endswith("/env"):
+        interpreter = interpreter[1:]
+    return [*(interpreter or ["sh"]), call.path(word), *call.arguments]
+
+
+def replace_by(call: Call, code: Compiled, name: str, arguments: list[str], options: str) -> None:
+    """Run `code` in a new shell: in this task if the command replaced its shell, otherwise in a child."""
+    task = call.task
+    environment = task.environment()
+    shell = task
+    if not task.is_replaced:
+        shell = call.tasks.fork(task, (), list(task.sinks))
+        task.waits, task.awaited = [shell.number], shell.number
+    call.tasks.become(shell, code)
+    shell.name, shell.arguments, shell.options = name, arguments, "".join(o for o in "eux" if o in options)
+    shell.variables, shell.exported = environment, dict.fromkeys(environment)
+    shell.functions, shell.traps, shell.is_bash = {}, {}, call.name == "bash"
+
+
+def succeed(call: Call) -> int:
+    """true, and `:`"""
+    return 0
+
+
+def alias(call: Call) -> int:
+    """alias and unalias. An alias is kept as a function that passes its arguments on."""
+    for name, is_set, text in (word.partition("=") for word in call.arguments):
+        if call.name == "unalias":
+            call.task.functions.pop(name, None)
+        elif is_set:
+            is_recursive = text.split()[:1] == [name]  # as in: alias ls='ls -l'
+            call.task.functions[name] = parse(f'{"command " * is_recursive}{text} "$@"')
+    return 0
+
+
+def fail(call: Call) -> int:
+    """false"""
+    return 1
+
+
+def number_in(call: Call, default: int) -> int:
+    """Return the first argument as a number."""
+    text = call.arguments[0] if call.arguments else ""
+    if not text:
+        return default
+    if not text.removeprefix("-").isdecimal() or len(text) > 18:
+        raise Exit(call.print_error(f"Illegal number: {text}", 2))
+    return int(text)
+
+
+def leave_shell(call: Call) -> int:
+    """exit"""
+    raise Exit(number_in(call, call.task.status) & 255)
+
+
+def leave_function(call: Call) -> int:
+    """return"""
+    status = number_in(call, call.task.status)
+    frame = call.task.frames[-1]
+    while frame.blocks:
+        call.tasks.leave(call.task, frame.blocks.pop())
+    frame.at = len(frame.code)
+    return status
+
+
+def leave_loop(call: Call) -> int:
+    """break and continue"""
+    frame, count = call.task.frames[-1], max(number_in(call, 1), 1)
+    loops = [place for place, block in enumerate(frame.blocks) if block.again]
+    if not loops:
+        return 0
+    place = loops[-min(count, len(loops))]
+    while len(frame.blocks) > place + 1:
+        call.tasks.leave(call.task, frame.blocks.pop())
+    block = frame.blocks[place]
+    block.status = 0
+    frame.at = block.end if call.name == "break" else block.again
+    return 0
+
+
+def change_folder(call: Call) -> int:
+    """cd"""
+    target = call.arguments[0] if call.arguments else call.task.value("HOME") or "/"
+    path = call.path(call.task.value("OLDPWD") or "/" if target == "-" else target)
+    if not call.files.is_directory(path):
+        return call.print_error(f"can't cd to {target}: No such file or directory", 2)
+    call.task.variables["OLDPWD"], call.task.variables["PWD"] = call.task.folder, path
+    call.task.folder = path
+    return 0
+
+
+def export(call: Call) -> int:
+    """export, readonly, local, declare and typeset"""
+    if not call.arguments or call.arguments == ["-p"]:
+        charge(len(call.task.exported) + sum(map(len, call.task.exported)) // 100)
+        call.print(
+            "".join(f"export {name}='{value}'\n" for name, value in sorted(call.task.environment().items()))
+        )
+    for argument in call.arguments:
+        name, is_assigned, value = argument.partition("=")
+        if argument.startswith("-"):
+            continue
+        if not name.isidentifier():
+            return call.print_error(f"{name}: bad variable name", 2)
+        if is_assigned:
+            call.task.remember(name, value)
+        elif call.name in ("local", "declare"):
+            call.task.variables.setdefault(name, "")
+        if call.name == "export":
+            call.task.exported[name] = None
+    return 0
+
+
+def unset(call: Call) -> int:
+    """unset"""
+    for name in call.arguments:
+        call.task.variables.pop(name, None)
+        call.task.exported.pop(name, None)
+        call.task.functions.pop(name, None)
+    return 0
+
+
+def set_options(call: Call) -> int:
+    """set"""
+    arguments = list(call.arguments)
+    if not arguments:
+        charge(len(call.task.variables) + sum(map(len, call.task.variables)) // 100)
+        call.print("".join(f"{name}='{value}'\n" for name, value in sorted(call.task.variables.items())))
+    while arguments:
+        argument = arguments.pop(0)
+        if argument == "--":
+            call.task.arguments = arguments
+            break
+        if argument[:1] not in ("-", "+"):
+            call.task.arguments = [argument, *arguments]
+            break
+        letters = argument[1:]
+        if "o" in letters and arguments:
+            letters += LONG_OPTIONS.get(arguments.pop(0), "")
+        charge(len(letters) // 3)
+        for letter in letters:
+            call.task.options = call.task.options.replace(letter, "")
+            if letter in "eux" and argument[0] == "-":
+                call.task.options += letter
+    return 0
+
+
+def shift(call: Call) -> int:
+    """shift"""
+    count = number_in(call, 1)
+    if count > len(call.task.arguments):
+        return call.print_error("can't shift that many", 1)
+    del call.task.arguments[:count]
+    return 0
+
+
+def read_variable(call: Call) -> int:
+    """read"""
+    options, names = call.options("dntpu")
+    line = call.line()
+    names = names or ["REPLY"]
+    rest = (line or "").strip(" \t")
+    separators = call.task.value("IFS")
+    for place, name in enumerate(names):
+        charge_bytes(len(rest))
+        if place == len(names) - 1:
+            value, rest = rest, ""
+        elif separators and separators.strip():
+            value, _, rest = rest.partition(separators[0])
+        else:
+            value, *more = rest.split(None, 1) or [""]
+            rest = more[0] if more else ""
+        if name.isidentifier():
+            call.task.remember(name, value if "r" in options else value.replace("\\", ""))
+    return int(line is None)
+
+
+def run_text(call: Call) -> int:
+    """eval"""
+    call.tasks.enter(call.task, parse(" ".join(call.arguments)))
+    return 0
+
+
+def run_file(call: Call) -> int:
+    """source, and `.`"""
+    if not call.arguments:
+        return call.print_error("filename argument required", 2)
+    path = call.path(call.arguments[0])
+    if call.files.exists(path) or not call.may_exist(path):
+        call.tasks.enter(call.task, parse(call.files.read(path)))
+    return 0
+
+
+def replace_shell(call: Call) -> Outcome:
+    """exec"""
+    if not call.arguments:
+        return 0
+    call.task.is_replaced = True
+    call.task.traps = {}
+    return list(call.arguments)
+
+
+def set_trap(call: Call) -> int:
+    """trap"""
+    _, words = call.options()
+    if words and (words[0].isdecimal() or (len(words) == 1)):
+        words = ["-", *words]
+    for name in words[1:]:
+        name = "EXIT" if name == "0" else signal_name(name)
+        call.task.traps.pop(name, None)
+        if words[0] != "-":
+            call.task.traps[name] = parse(words[0]) if words[0] else None
+    return 0
+
+
+def wait(call: Call) -> Outcome:
+    """wait"""
+    tasks, task = call.tasks, call.task
+    if task.signals and call.memory is not None:
+        return 143
+    wanted = [int(word) for word in call.arguments if word.isdecimal() and len(word) < 10]
+    children = wanted or [other.number for other in tasks.tasks.values() if other.parent == task.number]
+    task.waits = [number for number in dict.fromkeys(children) if number in tasks.tasks]
+    if task.waits:
+        return Pause(None)
+    return tasks.statuses.pop(wanted[-1], 127) if wanted else 0
+
+
+def let(call: Call) -> int:
+    """let, and `((…))`"""
+    try:
+        return int(not evaluate(",".join(call.arguments), call.task.variables))
+    except ArithmeticFault as fault:
+        return call.print_error(str(fault))
+
+
+def locate(call: Call) -> int:
+    """type, which, and command -v"""
+    status = 0
+    for word in call.arguments:
+        charge(5)
+        if word.startswith("-"):
+            continue
+        if word in CONTROL or word in call.task.functions:
+            call.print(f"{word} is a shell builtin\n" if call.name == "type" else f"{word}\n")
+        elif call.tasks.has_program(call, word):
+            path = word if "/" in word else f"/usr/bin/{word}"
+            call.print(f"{word} is {path}\n" if call.name == "type" else f"{path}\n")
+        else:
+            status = 127 if call.name != "which" else 1
+            if call.name == "type":
+                call.print(f"{word}: not found\n")
+    return status
+
+
+def run_command(call: Call) -> Outcome:
+    """command"""
+    if call.arguments[:1] in (["-v"], ["-V"]):
+        return locate(call)
+    return list(call.arguments) or 0
+
+
+def run_limited(call: Call) -> Outcome:
+    """timeout"""
+    options, words = call.options("sk", until_operand=True)
+    if call.memory is not None:
+        if call.memory in call.tasks.tasks:
+            call.tasks.signal(call.memory, "KILL" if options.get("s") in ("KILL", "9") else "TERM")
+            return 124 if call.name == "timeout" else 143
+        return call.tasks.statuses.pop(call.memory, 0)
+    limit = duration_of(words[0]) if words else None
+    if limit is None or len(words) < 2:
+        return call.print_error("invalid time interval", 125)
+    code = (Simple((), tuple((Text(word, True),) for word in words[1:]), ()),)
+    child = call.tasks.fork(call.task, code, list(call.task.sinks))
+    child.is_replaced = True
+    call.task.waits = [child.number]
+    return Pause(limit, child.number)
+
+
+def duration_of(text: str) -> int | None:
+    """Return a duration such as 5, 0.5, 2m or 1h in microseconds, or None if the text is not a duration."""
+    unit = {"s": 1, "m": 60, "h": 3_600, "d": 86_400}.get(text[-1:], 0)
+    digits = text[:-1] if unit else text
+    if not digits.replace(".", "", 1).isdecimal() or not digits.isascii() or len(digits) > 12:
+        return None
+    whole, _, part = digits.partition(".")
+    return (int(whole or 0) * 1_000_000 + int(part[:6].ljust(6, "0"))) * (unit or 1)
+
+
+def sleep(call: Call) -> Outcome:
+    """sleep"""
+    if call.memory is not None:
+        return 0
+    if call.arguments == ["infinity"] or call.arguments == ["inf"]:
+        return Pause(None)
+    durations = [duration_of(argument) for argument in call.arguments]
+    if not durations:
+        return call.print_error("missing operand")
+    if None in durations:
+        return call.print_error(f"invalid number '{call.arguments[durations.index(None)]}'")
+    total = sum(duration or 0 for duration in durations)
+    return Pause(min(total, seconds(10**9))) if total else 0
+
+
+CONTROL: dict[str, Program] = {
+    **dict.fromkeys((":", "true"), succeed),
+    "false": fail,
+    "exit": leave_shell,
+    "return": leave_function,
+    **dict.fromkeys(("break", "continue"), leave_loop),
+    "cd": change_folder,
+    **dict.fromkeys(("export", "readonly", "local", "declare", "typeset"), export),
+    "unset": unset,
+    "set": set_options,
+    "shift": shift,
+    "read": read_variable,
+    "eval": run_text,
+    **dict.fromkeys((".", "source"), run_file),
+    "exec": replace_shell,
+    "trap": set_trap,
+    "wait": wait,
+    "let": let,
+    **dict.fromkeys(("alias", "unalias"), alias),
+    "type": locate,
+    "command": run_command,
+    **dict.fromkeys(("test", "["), test),
+    "[[": double_test,
+    **dict.fromkeys(("umask", "ulimit", "shopt", "disown", "jobs", "times", "hash"), succeed),
+}

@@ -1,0 +1,109 @@
+"""mysql and psql: they reach a server, give their password, and ask for very little.
+
+Simplified: there are no tables. Only the names of the databases and constants can be selected.
+Source: the images mysql, mariadb and postgres (variables), and what their clients print without a terminal.
+"""
+
+import re
+from collections.abc import Mapping
+from itertools import pairwise
+
+from ...kernel.cost import charge
+from ...runtime.images.unknown import MARK
+from ..call import Call
+
+MYSQL_OPTIONS = {"h": "host", "u": "user", "P": "port", "e": "execute"}
+PSQL_OPTIONS = {"h": "host", "U": "username", "p": "port", "c": "command"}
+CONSTANT = re.compile(r"select\s+('[^']*'|-?\d+)\s*$", re.IGNORECASE)
+
+
+def read_options(words: list[str], short: Mapping[str, str]) -> dict[str, str]:
+    """The options by their long names. A value follows, or is attached."""
+    found: dict[str, str] = {}
+    for word, following in pairwise([*words, ""]):
+        if word.startswith("--"):
+            name, _, value = word[2:].partition("=")
+            found[name] = value or following
+        elif word[:1] == "-" and word[1:2] in short:
+            found[short[word[1]]] = word[2:] or following
+        elif word.startswith("-p"):  # of mysql: a password is always attached
+            found["password"] = word[2:]
+    return found
+
+
+def mysql(call: Call) -> int:
+    """mysql and mariadb"""
+    options = read_options(call.arguments, MYSQL_OPTIONS)
+    host, user, port = options.get("host") or "localhost", options.get("user") or "root", options.get("port")
+    server = call.container.server_at(
+        host, int(port) if port and port.isdecimal() and len(port) < 6 else 3306
+    )
+    if isinstance(server, str):
+        problem = f"ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port or 3306}' ({server})"
+        return refused(call, problem, 1)
+    env, given = (
+        dict(server[1].env),
+        options.get("password") or call.task.environment().get("MYSQL_PWD") or "",
+    )
+    names = ("MYSQL_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD") if user == "root" else ("MYSQL_PASSWORD",)
+    known = next((env[name] for name in names if name in env), "")
+    if given != known:
+        word = "YES" if given else "NO"
+        return refused(
+            call,
+            f"ERROR 1045 (28000): Access denied for user '{user}'@'{call.host.ip}' (using password: {word})",
+            1,
+        )
+    for query in queries(call, options.get("execute")):
+        if query.lower() == "show databases":
+            own = [env[name] for name in ("MYSQL_DATABASE", "MARIADB_DATABASE") if name in env]
+            databases = ("information_schema", "mysql", "performance_schema", "sys", *own)
+            call.print("".join(f"{name}\n" for name in ("Database", *sorted(databases))))
+        elif constant := CONSTANT.match(query):
+            text = constant[1].strip("'")
+            call.print(f"{text}\n{text}\n")
+        else:
+            skip(call, query)
+    return 0
+
+
+def psql(call: Call) -> int:
+    """psql"""
+    options = read_options(call.arguments, PSQL_OPTIONS)
+    host, port = options.get("host", ""), options.get("port")
+    server = call.container.server_at(
+        host or "localhost", int(port) if port and port.isdecimal() and len(port) < 6 else 5432
+    )
+    if isinstance(server, str):
+        where = f'server at "{host or "localhost"}", port {port or 5432}'
+        return refused(call, f"psql: error: connection to {where} failed: {server}", 2)
+    known = dict(server[1].env).get("POSTGRES_PASSWORD", "")
+    is_trusted = host in ("", "localhost") or host.startswith("127.")
+    if not is_trusted and call.task.environment().get("PGPASSWORD", "") != known:
+        user = options.get("username") or "root"
+        return refused(call, f'psql: error: FATAL:  password authentication failed for user "{user}"', 2)
+    for query in queries(call, options.get("command")):
+        if constant := CONSTANT.match(query):
+            text = constant[1].strip("'")
+            call.print(f" ?column? \n----------\n {text:>8}\n(1 row)\n\n")
+        else:
+            skip(call, query)
+    return 0
+
+
+def queries(call: Call, text: str | None) -> list[str]:
+    """The queries in an option, or else in the input."""
+    text = call.read() if text is None else text
+    charge(3 * text.count(";") + len(text) // 20)
+    return [query.strip() for query in text.split(";") if query.strip()]
+
+
+def skip(call: Call, query: str) -> None:
+    """Say that a query is not executed."""
+    call.tasks.write(call.task, 2, f"{MARK} This database has no tables, so it ignores: {query[:80]}\n")
+
+
+def refused(call: Call, text: str, status: int) -> int:
+    """Print an error as it is."""
+    call.tasks.write(call.task, 2, f"{text}\n")
+    return status

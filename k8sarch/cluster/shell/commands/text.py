@@ -1,0 +1,575 @@
+"""Commands that read and write text.
+
+Simplified: commands support only their most common options, and say so of the others.
+"""
+
+import base64
+import binascii
+import hashlib
+import re
+from typing import Any
+
+from ...kernel.clock import ms, seconds
+from ...kernel.cost import charge
+from ..arithmetic import combine
+from ..call import Call, NotSimulated, Outcome, Pause, Program, count_of
+from ..code import Compiled, Simple, Text
+from ..escapes import unescape
+from ..expansion import LETTERS_MAX
+from ..patterns import Pattern, regular, search
+from ..task import size_of_texts
+from .awk import awk
+from .conditions import test
+from .control import replace_by
+from .lines import LINES_MAX, joined, lines_of, mapped, print_mapped
+from .sed import sed
+
+FORMAT = re.compile(r"%([-+ 0#]*+)(\*|\d{0,9})(?:\.(\d{0,9}))?([a-zA-Z%])")
+WIDTH_MAX = 1_000
+ENDLESS_LINE_STEP = 32 * 2**20  # bytes that `tail /dev/zero` reads at a time
+SURROGATES = range(0xD800, 0xE000)  # no text may contain them
+
+
+def echo(call: Call) -> int:
+    """echo"""
+    words, feed, escapes = list(call.arguments), "\n", False
+    while words and re.fullmatch(r"-[neE]+", words[0]):
+        option = words.pop(0)
+        feed = "" if "n" in option else feed
+        escapes = "e" in option or escapes
+    text = " ".join(words)
+    call.print((unescape(text) if escapes else text) + feed)
+    return 0
+
+
+def printf(call: Call) -> int:
+    """printf: the format is repeated until all arguments are used."""
+    if not call.arguments:
+        return call.print_error("usage: printf FORMAT [ARGUMENT...]", 2)
+    template, values, status = unescape(call.arguments[0]), call.arguments[:0:-1], 0
+    output: list[str] = []
+    letters = 0
+    while True:
+        count = len(values)
+        charge(2 + len(template) // 50 + 4 * template.count("%"))
+
+        def replace(found: re.Match[str], values: list[str] = values) -> str:
+            nonlocal status, letters
+            flags, width, digits, kind = found.groups()
+            if kind == "%":
+                return "%"
+            size = count_of(values.pop() if width == "*" and values else width, 0)
+            value = values.pop() if values else ""
+            if kind in "diouxXc":
+                number = count_of(value, 0) * (-1 if value.startswith("-") else 1)
+                status = status or int(bool(value) and not value.lstrip("+-").isdecimal() and kind != "c")
+                text = {"o": f"{number:o}", "x": f"{number:x}", "X": f"{number:X}", "c": value[:1]}.get(
+                    kind, f"{number:+d}" if "+" in flags else str(number)
+                )
+            elif kind in "fFeEgG":
+                number_text = (
+                    value
+                    if re.fullmatch(r"[-+]?\d{0,20}(\.\d{0,20})?", value) and value.strip("+-.")
+                    else "0"
+                )
+                text = f"{float(number_text):.{min(int(digits or 6), 50)}{kind}}"
+            else:
+                value = unescape(value) if kind == "b" else value
+                text = value[: int(digits or 0)] if digits is not None else value
+            size = min(size, WIDTH_MAX) if letters < LETTERS_MAX else 0
+            letters += size
+            if "-" in flags:
+                return text.ljust(size)
+            return text.zfill(size) if "0" in flags and kind != "s" else text.rjust(size)
+
+        output.append(FORMAT.sub(replace, template))
+        letters += len(output[-1])
+        if not values or len(values) == count or len(output) > LINES_MAX or letters > LETTERS_MAX:
+            break
+    call.print("".join(output))
+    return status
+
+
+def cat(call: Call) -> Outcome:
+    """cat"""
+    _, names = call.options()
+    if names and names != ["-"]:
+        call.print("".join(text for _, text in call.inputs(names)))
+        return 0
+    text, has_more = call.some()
+    call.print(text)
+    return Pause(0) if has_more else 0
+
+
+def tee(call: Call) -> Outcome:
+    """tee"""
+    options, names = call.options()
+    text, has_more = call.some()
+    if call.memory is None and "a" not in options:
+        for name in names:
+            call.files.write(call.path(name), "")
+    call.print(text)
+    for name in names:
+        call.files.append(call.path(name), text)
+    return Pause(0) if has_more else 0
+
+
+def head(call: Call) -> Outcome:
+    """head"""
+    options, names = with_count(call)
+    if not names and "c" not in options:
+        wanted = count_of(options.get("n", ""), 10) if call.memory is None else call.memory
+        text, has_more = call.some()
+        lines = lines_of(text)[:wanted]
+        call.print(joined(lines))
+        return Pause(0, wanted - len(lines)) if has_more and len(lines) < wanted else 0
+    inputs = call.inputs(names)
+    for name, text in inputs:
+        if len(inputs) > 1:
+            call.print(f"==> {name} <==\n")
+        if "c" in options:
+            call.print(text[: count_of(options["c"], 0)])
+        else:
+            call.print(joined(lines_of(text)[: count_of(options.get("n", ""), 10)]))
+    return 0
+
+
+def with_count(call: Call) -> tuple[dict[str, str], list[str]]:
+    """Return options and operands; -5 means -n 5."""
+    call.arguments = [f"-n{word[1:]}" if re.fullmatch(r"-\d+", word) else word for word in call.arguments]
+    return call.options("nc")
+
+
+def tail(call: Call) -> Outcome:
+    """tail; with -f, it looks once a second."""
+    options, names = with_count(call)
+    if names == ["/dev/zero"] and "c" not in options:  # it keeps a line that never ends
+        call.host.allocate(ENDLESS_LINE_STEP, 0)
+        return Pause(ms(50))
+    if call.memory is not None:
+        return follow(call, names, call.memory)
+    is_following = "f" in options or "F" in options
+    count = options.get("n", "10")
+    inputs = call.inputs(names) if not (is_following and not names) else []
+    for name, text in inputs:
+        if len(inputs) > 1:
+            call.print(f"==> {name} <==\n")
+        if "c" in options:
+            size = count_of(options["c"], 0)
+            call.print(text[-size:] if size else "")
+            continue
+        lines = lines_of(text)
+        number = count_of(count, 10)
+        call.print(
+            joined(
+                lines[max(number - 1, 0) :] if count.startswith("+") else lines[-number:] if number else []
+            )
+        )
+    if not is_following:
+        return 0
+    if not inputs and "F" not in options and names:
+        return call.print_error("no files")
+    call.task.has_failed = False
+    return Pause(seconds(1), {name: len(text) for name, text in inputs})
+
+
+def follow(call: Call, names: list[str], sizes: dict[str, int]) -> Pause:
+    """Print what was added to the files."""
+    sizes = dict(sizes)
+    for name in names:
+        path = call.path(name)
+        text = call.files.content(path) or ""
+        seen = sizes.get(name, 0)
+        call.print(text[seen if len(text) >= seen else 0 :])
+        sizes[name] = len(text)
+    return Pause(seconds(1), sizes)
+
+
+def wc(call: Call) -> int:
+    """wc"""
+    options, names = call.options()
+    kinds = [kind for kind in "lwc" if kind in options] or (["c"] if "m" in options else list("lwc"))
+    totals = dict.fromkeys(kinds, 0)
+    inputs = call.inputs(names)
+    for name, text in inputs:
+        charge(5 + (len(text) // 20 if "w" in kinds else 0))
+        words = text.split() if "w" in kinds else []
+        counts = {"l": text.count("\n"), "w": len(words), "c": len(text.encode(errors="replace"))}
+        totals = {kind: totals[kind] + counts[kind] for kind in kinds}
+        numbers = [str(counts[kind]) for kind in kinds]
+        row = numbers[0] if len(kinds) == 1 else " ".join(number.rjust(7) for number in numbers)
+        call.print(row + (f" {name}" if name != "-" else "") + "\n")
+    if len(inputs) > 1:
+        call.print(" ".join(str(totals[kind]) for kind in kinds) + " total\n")
+    return 0
+
+
+def grep(call: Call) -> Outcome:
+    """grep; without files and context it prints lines as they arrive"""
+    options, words = call.options("eABCm", repeated=("e",))
+    expression = options.get("e") or (words.pop(0) if words else None)
+    if expression is None:
+        return call.print_error("no pattern", 2)
+    is_extended = "E" in options or "P" in options or call.name != "grep"
+    if "\n" in expression and ("F" in options or call.name == "fgrep"):
+        raise NotSimulated("more than one fixed string")
+    expression = expression.replace("\n", "|" if is_extended else r"\|")
+    if "F" not in options and call.name != "fgrep":
+        pattern = regular(expression, is_extended, "i" in options)
+    elif "i" in options:
+        charge(len(expression))
+        pattern = regular(re.sub(r"([][(){}.*+?^$|\\])", r"\\\1", expression), True, True)
+    else:
+        pattern = Pattern(expression)
+    if ("r" in options or "R" in options) and call.task.progress is None:
+        words = [name for word in words or ["."] for name in files_below(call, word)]
+
+    def selected(line: str, *_: int) -> str | None:
+        found = search(pattern, line)
+        if found is not None and "w" in options:
+            edges = line[max(found[0] - 1, 0) : found[0]] + line[found[1] : found[1] + 1]
+            found = None if re.search(r"\w", edges) else found
+        if found is not None and "x" in options and (found[0], found[1]) != (0, len(line)):
+            found = None
+        if (found is None) != ("v" in options):
+            return None
+        return line[found[0] : found[1]] if "o" in options and found else line
+
+    inputs = mapped(call, words, selected, not words and options.keys().isdisjoint("ABCclmq"))
+    after = count_of(options.get("A", options.get("C", "")), 0)
+    before = count_of(options.get("B", options.get("C", "")), 0)
+    total = call.memory or 0
+    for name, lines, results in inputs.files:
+        charge(len(lines) // 20)
+        places = [place for place, result in enumerate(results) if result is not None]
+        places = places[: count_of(options.get("m", ""), len(places))]
+        count = len(places)
+        total += count
+        prefix = (
+            f"{name}:"
+            if (len(inputs.files) > 1 or "r" in options or "H" in options) and "h" not in options
+            else ""
+        )
+        if "q" in options:
+            continue
+        if "c" in options:
+            call.print(f"{prefix}{count}\n")
+        elif "l" in options:
+            call.print(f"{name}\n" if count else "")
+        else:
+            if "o" not in options and (before or after):
+                places = with_context(places, before, after, len(lines))
+            charge(len(places) * (40 + len(prefix)) // 100)
+            shown = [
+                prefix + (f"{place + 1}:" if "n" in options else "") + (results[place] or lines[place])
+                for place in places
+                if results[place] or "o" not in options
+            ]
+            call.print(joined(shown))
+    return Pause(0, total) if inputs.has_more else int(total == 0)
+
+
+def with_context(places: list[int], before: int, after: int, count: int) -> list[int]:
+    """Return the places of these lines and of those near them, among `count` lines."""
+    charge(len(places))
+    near: list[int] = []
+    for place in places:
+        near += range(max(place - before, near[-1] + 1 if near else 0), min(place + after + 1, count))
+    return near
+
+
+def files_below(call: Call, word: str) -> list[str]:
+    """Return the files in a tree."""
+    if not call.files.is_directory(call.path(word)):
+        return [word]
+    names = call.files.names(call.path(word))
+    return [file for name in names[:100] for file in files_below(call, f"{word.rstrip('/')}/{name}")][:1_000]
+
+
+def sort(call: Call) -> int:
+    """sort"""
+    options, names = call.options("kt")
+    lines = [line for _, text in call.inputs(names) for line in lines_of(text)]
+    column = count_of(options.get("k", "").partition(",")[0].rstrip("nr"), 0)
+    is_numeric = "n" in options or "h" in options or "n" in options.get("k", "")
+
+    def key(line: str) -> Any:
+        value = " ".join(line.split(options.get("t") or None)[column - 1 :]) if column else line
+        number = re.match(r"\s*(-?\d{1,18})(?:\.\d{1,18})?([KMGT]?)", value) if is_numeric else None
+        unit = " KMGT".index(number[2]) if number and "h" in options else 0
+        return unit, int(number[1]) if number else 0, value
+
+    has_key = bool(column) or is_numeric
+    charge(len(lines) * (3 if has_key else 1) + (sum(map(len, lines)) // 20 if column else 0))
+    lines.sort(key=key if has_key else None, reverse="r" in options)
+    call.print(joined(list(dict.fromkeys(lines)) if "u" in options else lines))
+    return 0
+
+
+def uniq(call: Call) -> int:
+    """uniq"""
+    options, names = call.options()
+    groups: list[tuple[str, int]] = []
+    for _, text in call.inputs(names):
+        charge(text.count("\n"))
+        for line in lines_of(text):
+            if groups and groups[-1][0] == line:
+                groups[-1] = (line, groups[-1][1] + 1)
+            else:
+                groups.append((line, 1))
+    chosen = [(line, count) for line, count in groups if "d" not in options or count > 1]
+    call.print(joined([f"{count:7} {line}" if "c" in options else line for line, count in chosen]))
+    return 0
+
+
+def cut(call: Call) -> int:
+    """cut"""
+    options, names = call.options("dfcb")
+    by_field = "f" in options
+    listed = (options.get("f") or options.get("c") or options.get("b") or "").split(",")
+    charge(3 * len(listed))
+    spans = []
+    for part in listed:
+        first, dash, last = part.partition("-")
+        begin = count_of(first, 1)
+        spans.append((begin - 1, count_of(last, LETTERS_MAX) if dash else begin))
+    slices, end = [], 0
+    for begin, stop in sorted(spans):  # in order and without overlap
+        slices.append(slice(max(begin, end), stop))
+        end = max(end, stop)
+    delimiter = options.get("d") or "\t"
+
+    def kept(line: str, *_: int) -> str | None:
+        charge(1 + len(slices) // 2 + len(line) // 25)
+        if not by_field:
+            return "".join(line[each] for each in slices)
+        if delimiter not in line:
+            return None if "s" in options else line
+        pieces = line.split(delimiter)
+        return delimiter.join(piece for each in slices for piece in pieces[each])
+
+    print_mapped(call, names, kept)
+    return 0
+
+
+def characters_of(text: str) -> str:
+    """Return the characters of a set such as a-z or [:upper:]."""
+    named = {
+        "[:upper:]": "A-Z",
+        "[:lower:]": "a-z",
+        "[:digit:]": "0-9",
+        "[:space:]": " \t\n\r",
+        "[:alnum:]": "a-zA-Z0-9",
+    }
+    for name, span in named.items():
+        text = text.replace(name, span)
+
+    def span_of(found: re.Match[str]) -> str:
+        codes = range(ord(found[1]), min(ord(found[2]), ord(found[1]) + 255) + 1)
+        charge(2 + len(codes) // 4)
+        return "".join(chr(code) for code in codes if code not in SURROGATES)
+
+    return re.sub(r"(.)-(.)", span_of, unescape(text), flags=re.DOTALL)
+
+
+def translate(call: Call) -> int:
+    """tr"""
+    options, sets = call.options()
+    if not sets:
+        return call.print_error("missing operand")
+    first, second = characters_of(sets[0]), characters_of(sets[1]) if len(sets) > 1 else ""
+    text = call.read()
+    charge((len(first) + len(second)) // 2 + len(text) // (25 if text.isascii() else 4))
+    if "d" in options:
+        is_kept, listed = "c" in options or "C" in options, frozenset(first)
+        call.print(
+            text.translate({ord(each): None for each in dict.fromkeys(text) if (each in listed) != is_kept})
+        )
+        return 0
+    if second:
+        text = text.translate(
+            {ord(each): second[min(place, len(second) - 1)] for place, each in enumerate(first)}
+        )
+    if "s" in options:
+        charge(len(text) // 6)
+        squeezed = frozenset(second or first)
+        text = "".join(
+            character
+            for place, character in enumerate(text)
+            if place == 0 or character != text[place - 1] or character not in squeezed
+        )
+    call.print(text)
+    return 0
+
+
+def seq(call: Call) -> Outcome:
+    """seq"""
+    options, words = (
+        call.options("sf", until_operand=True)
+        if call.arguments[:1] and re.match("--?[a-z]", call.arguments[0])
+        else ({}, call.arguments)
+    )
+    if not words or not all(re.fullmatch(r"-?\d{1,12}", word) for word in words[:3]):
+        return call.print_error("missing operand" if not words else f"invalid number '{words[0]}'")
+    numbers = [int(word) for word in words[:3]]
+    first, step, last = [
+        (1, 1, numbers[0]),
+        (numbers[0], 1, numbers[-1]),
+        (numbers[0], numbers[min(1, len(numbers) - 1)], numbers[-1]),
+    ][len(numbers) - 1]
+    if step == 0:
+        return call.print_error("zero increment")
+    separator = options.get("s", "\n")
+    left = range(first if call.memory is None else call.memory, last + (1 if step > 0 else -1), step)
+    width = max(len(str(first)), len(str(last))) + len(separator)
+    count = max(min(LINES_MAX, call.tasks.pipe_size // width), 1)  # what one call can print
+    charge(len(left[:count]) * (20 + width) // 100)
+    text = separator.join(map(str, left[:count]))
+    if len(left) > count:
+        call.print(text + separator)
+        return Pause(0, left[count])
+    call.print(text + "\n" if left else "")
+    return 0
+
+
+def expr(call: Call) -> int:
+    """expr"""
+    words = call.arguments
+    if len(words) == 1:
+        call.print(words[0] + "\n")
+        return int(words[0] in ("", "0"))
+    if words[:1] == ["length"]:
+        call.print(f"{len(words[1])}\n")
+        return 0
+    value = words[0] if words else ""
+    for operator, word in zip(words[1::2], words[2::2], strict=False):
+        charge(5)
+        if operator == ":":
+            found = search(regular("^" + word, False), value)
+            value = "0" if found is None else value[found[2] : found[3]] if 2 in found else str(found[1])
+            continue
+        is_number = all(re.fullmatch(r"-?\d{1,18}", text) for text in (value, word))
+        operator = "==" if operator == "=" else operator
+        if operator not in ("+", "-", "*", "/", "%", "<", ">", "<=", ">=", "==", "!="):
+            return call.print_error("syntax error", 2)
+        if not is_number and operator not in ("==", "!="):
+            return call.print_error("non-integer argument", 2)
+        if operator in ("/", "%") and not int(word):
+            return call.print_error("division by zero", 2)
+        value = str(
+            combine(operator, int(value), int(word))
+            if is_number
+            else int((value == word) == (operator == "=="))
+        )
+    call.print(value + "\n")
+    return int(value in ("", "0"))
+
+
+def base64_command(call: Call) -> int:
+    """base64"""
+    options, names = call.options("w")
+    for _, text in call.inputs(names):
+        data = text.encode("latin-1", errors="replace") if text.isascii() else text.encode()
+        if "d" in options or "--decode" in options:
+            try:
+                call.print(base64.b64decode(text).decode(errors="replace"))
+            except (binascii.Error, ValueError):
+                return call.print_error("invalid input")
+            continue
+        encoded = base64.b64encode(data).decode()
+        width = count_of(options.get("w", ""), 76) or len(encoded) or 1
+        charge(len(encoded) // width // 3)
+        call.print(joined([encoded[at : at + width] for at in range(0, len(encoded), width)]))
+    return 0
+
+
+def digest(call: Call) -> int:
+    """md5sum, sha1sum and sha256sum"""
+    for name, text in call.inputs(call.options()[1]):
+        call.print(f"{hashlib.new(call.name.removesuffix('sum'), text.encode()).hexdigest()}  {name}\n")
+    return 0
+
+
+def xargs(call: Call) -> Outcome:
+    """xargs: one command with all arguments, or one for each line (-I) or for some arguments (-n, -L)"""
+    options, words = call.options("InLPd", until_operand=True)
+    text, command, mark = call.read(), words or ["echo"], options.get("I")
+    charge(len(text) // 20)
+    if mark:
+        lines = [line.strip() for line in lines_of(text) if line.strip()]
+        marks = sum(word.count(mark) for word in command)
+        if len(lines) * sum(map(len, command)) + marks * len(text) > LETTERS_MAX:
+            return call.print_error("argument line too long")
+        charge(len(lines) * (4 + 2 * len(command)))
+        return all_of(call, [[word.replace(mark, line) for word in command] for line in lines])
+    values = text.split()
+    size = count_of(options.get("n") or options.get("L") or "", 0) or len(values) or 1
+    if not values:
+        return 0 if "r" in options else command
+    if -(-len(values) // size) * sum(map(len, command)) + len(text) > LETTERS_MAX:
+        return call.print_error("argument line too long")
+    charge(-(-len(values) // size) * (4 + 2 * len(command)) + 2 * len(values))
+    return all_of(call, [[*command, *values[at : at + size]] for at in range(0, len(values), size)])
+
+
+def all_of(call: Call, commands: list[list[str]]) -> Outcome:
+    """Run these commands one after the other."""
+    if len(commands) < 2:
+        return commands[0] if commands else 0
+    code = tuple(Simple((), tuple((Text(word, True),) for word in words), ()) for words in commands)
+    replace_by(call, Compiled(code, 3 * sum(map(size_of_texts, commands))), "sh", [], "")
+    return None
+
+
+def yes(call: Call) -> Pause:
+    """yes"""
+    call.print(((" ".join(call.arguments) or "y")[:60] + "\n") * 1_000)
+    return Pause(ms(100))
+
+
+def path_part(call: Call) -> int:
+    """basename and dirname"""
+    if not call.arguments:
+        return call.print_error("missing operand")
+    folder, _, name = call.arguments[0].rstrip("/").rpartition("/")
+    if call.name == "basename":
+        suffix = call.arguments[1] if len(call.arguments) > 1 else ""
+        call.print((name.removesuffix(suffix) or name) + "\n")
+    else:
+        call.print((folder or ("/" if call.arguments[0].startswith("/") else ".")) + "\n")
+    return 0
+
+
+def reverse(call: Call) -> int:
+    """tac and rev"""
+    for _, text in call.inputs(call.options()[1]):
+        lines = lines_of(text)
+        call.print(joined(lines[::-1] if call.name == "tac" else [line[::-1] for line in lines]))
+    return 0
+
+
+TEXT: dict[str, Program] = {
+    "echo": echo,
+    "printf": printf,
+    "cat": cat,
+    "tee": tee,
+    "head": head,
+    "tail": tail,
+    "wc": wc,
+    **dict.fromkeys(("grep", "egrep", "fgrep"), grep),
+    "sed": sed,
+    "awk": awk,
+    "sort": sort,
+    "uniq": uniq,
+    "cut": cut,
+    "tr": translate,
+    "seq": seq,
+    "expr": expr,
+    "base64": base64_command,
+    **dict.fromkeys(("md5sum", "sha1sum", "sha256sum"), digest),
+    "xargs": xargs,
+    "yes": yes,
+    **dict.fromkeys(("basename", "dirname"), path_part),
+    **dict.fromkeys(("tac", "rev"), reverse),
+    "test": test,
+}

@@ -1,0 +1,1 @@
+"""The terminal of the workstation: its shell, ssh, the tools of the machines, and kubeadm."""

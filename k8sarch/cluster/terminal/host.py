@@ -1,0 +1,146 @@
+"""The machine on which a shell of the terminal runs, as its programs see it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from types import MappingProxyType
+from typing import TYPE_CHECKING, cast
+
+from ..api.times import EPOCH
+from ..cni.address_plan import machine_of
+from ..cni.connections import connection_of, follow
+from ..kernel.clock import Instant, ms
+from ..kernel.component import Component
+from ..kernel.files import FULL_DISK
+from ..kubectl.local_port import LOCALHOST, LocalRequest
+from ..runtime.container_config import User
+from ..runtime.containers import Containers
+from ..runtime.image import Image
+from ..runtime.surroundings import TOOLS, with_reply
+from ..shell.call import Call, Later, Program
+from ..shell.code import Compiled
+from ..shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
+from ..shell.task import Task
+from ..shell.tasks import PATH
+from .absent_programs import advice_for
+
+if TYPE_CHECKING:
+    from .script import Script
+
+
+HOME = "/root"
+LOCALHOSTS = ("localhost", LOCALHOST, "::1")
+IPV4 = re.compile(r"(\d{1,3}\.){3}\d{1,3}")
+REQUEST_COST = 200
+KEPT_MAX = 1_048_576  # bytes of the variables and functions that last from line to line
+PIPE_MAX = 1_048_576
+PROGRAMS = TOOLS["debian"] - {"apt", "apt-get", "getent", "perl"}
+
+
+class Host:
+    """A machine, not a container. `kubectl`: the component that runs the shell."""
+
+    hostname = ""
+    ip = "127.0.1.1"
+    image = Image("host", 0)
+    is_busybox = False
+    log = None
+    user = User()
+    own_programs: Mapping[str, Program] = MappingProxyType({})
+
+    def __init__(self, script: Script) -> None:
+        self.script = script
+        self.kubectl = script.kubectl
+        self.machine = self.kubectl.machine
+
+    def wake(self, task: Task) -> None:
+        """Call the paused command of a task again."""
+        task.wakes = 0
+        self.kubectl.after(0, self.script.go_on)
+
+    def has(self, name: str) -> bool:
+        """Return whether there is such a program."""
+        return name in PROGRAMS
+
+    def has_own(self, word: str) -> bool:
+        """Return False: only a container has a main program of its own."""
+        return False
+
+    def advice(self, words: list[str]) -> str:
+        """Return what to type instead of a command that does not exist, or ""."""
+        return advice_for(words)
+
+    def date(self, now: Instant) -> datetime:
+        """Return the wall time."""
+        return EPOCH + timedelta(microseconds=now + self.machine.clock_skew)
+
+    def random(self) -> int:
+        """Return a random number below 32768."""
+        return self.kubectl.rng.below(32_768)
+
+    def allocate(self, size: int, cpu: int) -> None:
+        """Do nothing: there is always enough memory and CPU."""
+
+    def free_disk(self) -> int:
+        """Return the free bytes on the disk."""
+        return FULL_DISK // 2
+
+    def ask_local_port(self, request: HttpRequest) -> Later | None:
+        """Send a request to `kubectl port-forward` or `kubectl proxy`, if one listens on its port."""
+        verb = next((each for each in self.kubectl.running if request.port in each.ports), None)
+        if verb is None:
+            return None
+        asked = LocalRequest(request, Later(), self.script, self.kubectl.world.now)
+        self.kubectl.after(0, verb.serve, asked)
+        return asked.reply
+
+    def ask_pod(self, sender: Component, request: HttpRequest) -> HttpResponse:
+        """Send a request to the pod to which an address leads from the machine of `sender`."""
+        world, host = sender.world, request.host
+        if not IPV4.fullmatch(host):
+            return HttpResponse(error=UNKNOWN_HOST)
+        trace = follow(sender, self.ip, host, request.port)._replace(at=sender.now)
+        reached = connection_of(trace)
+        reply = HttpResponse(error=reached.error, took=ms(1))
+        if not reached.error:
+            programs = world.machines[machine_of(reached.ip)].component("containers", Containers).programs
+            reply = programs.respond(
+                reached.ip,
+                reached.port,
+                trace.seen_as or self.ip,
+                request.path,
+                request.named or host,
+                "",
+                request.method,
+                request.headers,
+            )
+            delay = world.links.request_delay(sender.machine.name, trace.node)
+            delay += world.links.request_delay(trace.node, machine_of(reached.ip))
+            reply = reply._replace(took=reply.took + delay)
+            trace = (reply.onward or with_reply(trace, reply))._replace(balancer=trace.balancer)
+        if sender is self.kubectl:
+            world.traces.typed = trace
+        return reply._replace(address=host)
+
+
+def login_shell(hostname: str) -> Task:
+    """Return the shell of which each line gets a copy."""
+    shell = Task(0, 0, 0, Compiled(()), [None, None, None])
+    shell.name, shell.is_bash, shell.folder = "bash", True, HOME
+    shell.variables = {"PATH": PATH, "HOME": HOME, "HOSTNAME": hostname, "USER": "root"}
+    shell.exported = dict.fromkeys(shell.variables)
+    return shell
+
+
+def keep_shell(shell: Task, ended: Task) -> None:
+    """Keep the variables and the current directory of a line that has ended, unless they are too large."""
+    if ended.size_of_names({}) <= KEPT_MAX:
+        for name in ("variables", "exported", "functions", "folder", "status", "background"):
+            setattr(shell, name, getattr(ended, name))
+
+
+def host_of(call: Call) -> Host:
+    """The machine on which one of its own programs runs."""
+    return cast(Host, call.host)

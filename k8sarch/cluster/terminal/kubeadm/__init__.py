@@ -1,0 +1,146 @@
+"""kubeadm. It writes files, restarts the kubelet and sends requests. The components do everything else.
+
+Simplified: kubeadm has no --dry-run, --patches, --feature-gates or --discovery-file, and no external etcd.
+If it asks for a confirmation and has no input from a pipe, the answer is yes.
+"""
+
+import json
+
+from ...apiserver.discovery import version_info
+from ...installation.configuration import dump_yaml
+from ...shell.call import Call, Outcome
+from . import credentials, init, join, reset, settings, tokens, upgrade
+from .certs import certs, kubeconfig_user
+from .run import Command, KubeadmError, Run, Steps, fail
+
+
+def print_version(run: Run) -> Steps:
+    info = version_info(str(run.version))
+    fields = ", ".join(f'{name[0].upper()}{name[1:]}:"{value}"' for name, value in info.items())
+    texts = {
+        "": f"kubeadm version: &version.Info{{{fields}}}",
+        "short": str(run.version),
+        "json": json.dumps({"clientVersion": info}, indent=2),
+        "yaml": dump_yaml({"clientVersion": info}),
+    }
+    if (output := run.flags.get("output", "")) not in texts:
+        raise KubeadmError(f"invalid output format: {output}")
+    yield texts[output]
+
+
+PHASED = "ignore-preflight-errors= skip-phases= kubeconfig="
+NODE = (
+    f"{PHASED} apiserver-advertise-address= apiserver-bind-port= certificate-key= config= "
+    "cri-socket= node-name= token="
+)
+IMAGES = "config= image-repository= kubernetes-version="
+UPGRADE = f"{PHASED} certificate-renewal etcd-upgrade"
+COMMANDS = {
+    "certs certificate-key": Command("Print a new key for --upload-certs", credentials.print_key),
+    "config images list": Command("List the images of a control plane", settings.list_images, IMAGES),
+    "config images pull": Command("Pull the images of a control plane", settings.pull_images, IMAGES),
+    "config print init-defaults": Command("Print a configuration for init", settings.print_init_defaults),
+    "config print join-defaults": Command("Print a configuration for join", settings.print_join_defaults),
+    "init": Command(
+        "Set up the first node of the control plane",
+        init.start,
+        f"{NODE} {IMAGES} apiserver-cert-extra-sans= cert-dir= control-plane-endpoint= pod-network-cidr= "
+        "service-cidr= service-dns-domain= skip-certificate-key-print skip-token-print token-ttl= "
+        "upload-certs",
+        init.PHASES,
+    ),
+    "join": Command(
+        "Add this machine to a cluster",
+        join.start,
+        f"{NODE} control-plane discovery-token= discovery-token-ca-cert-hash= "
+        "discovery-token-unsafe-skip-ca-verification tls-bootstrap-token=",
+        join.PHASES,
+    ),
+    "reset": Command(
+        "Undo init or join", reset.start, f"{PHASED} cleanup-tmp-dir cri-socket= force", reset.PHASES
+    ),
+    "token create": Command(
+        "Create a bootstrap token",
+        tokens.create,
+        "certificate-key= description= groups= kubeconfig= print-join-command ttl= usages=",
+    ),
+    "token delete": Command("Delete bootstrap tokens", tokens.delete, "kubeconfig="),
+    "token generate": Command("Print a token without storing it", tokens.generate),
+    "token list": Command("List the bootstrap tokens", tokens.list_tokens, "kubeconfig="),
+    "upgrade apply": Command(
+        "Upgrade the first node of the control plane",
+        upgrade.start_apply,
+        f"{UPGRADE} force yes",
+        upgrade.APPLY_PHASES,
+    ),
+    "upgrade node": Command("Upgrade any other node", upgrade.start_node, UPGRADE, upgrade.NODE_PHASES),
+    "upgrade plan": Command(
+        "Show the possible upgrades", upgrade.plan, "ignore-preflight-errors= kubeconfig="
+    ),
+    "version": Command("Print the version of kubeadm", print_version, "output="),
+}
+SUMMARIES = {
+    "certs": "Check and renew certificates",
+    "kubeconfig user": "Print a kubeconfig for another user",
+    **{name: each.summary for name, each in COMMANDS.items()},
+}
+LEFT_OUT = ("config", "discovery-file", "dry-run", "feature-gates", "output", "patches")
+LISTS = (
+    "apiserver-cert-extra-sans",
+    "discovery-token-ca-cert-hash",
+    "ignore-preflight-errors",
+    "skip-phases",
+)
+SHORT = {"f": "force", "h": "help", "o": "output", "y": "yes"}
+WITH_VALUE = {
+    f"--{flag[:-1]}": flag[:-1]
+    for each in COMMANDS.values()
+    for flag in (*each.flags.split(), "v=")
+    if flag[-1] == "="
+}
+
+
+def kubeadm(call: Call) -> Outcome:
+    """kubeadm"""
+    if isinstance(call.memory, Run):
+        return call.memory.go_on(call)
+    options, words = call.options("ov", WITH_VALUE, repeated=LISTS)
+    flags = {
+        SHORT.get(name, name.lstrip("-")): value[: settings.VALUE_MAX].strip().replace("\n", ",")
+        for name, value in options.items()
+    }
+    if words[:1] == ["certs"] and words[1:] != ["certificate-key"]:
+        return certs(call)
+    if words[:2] == ["kubeconfig", "user"]:
+        return kubeconfig_user(call)
+    name = next((name for name in COMMANDS if name.split() == words[: name.count(" ") + 1]), "")
+    if not name:
+        return list_commands(call, [word for word in words if word != "help"])
+    command = COMMANDS[name]
+    known = sorted({flag.rstrip("=") for flag in (*command.flags.split(), "help", "v")})
+    for flag in flags:
+        if flag not in known:
+            return fail(
+                call,
+                f"[simulated] --{flag} is not available here."
+                if flag in LEFT_OUT
+                else f"unknown flag: --{flag}",
+            )
+    if "help" in flags:
+        call.print(f"{command.summary}\n\nUsage:\n  kubeadm {name} [flags]\n")
+        for title, lines in (("Phases", list(command.phases)), ("Flags", [f"--{each}" for each in known])):
+            call.print("\n  ".join((f"\n{title}:", *lines)) + "\n" if lines else "")
+        return 0
+    try:
+        return Run(call, command, flags, words[name.count(" ") + 1 :]).go_on(call)
+    except KubeadmError as error:
+        return fail(call, str(error))
+
+
+def list_commands(call: Call, words: list[str]) -> int:
+    names = sorted(name for name in SUMMARIES if name.split()[: len(words)] == words)
+    if not names:
+        return fail(call, f'unknown command "{words[-1]}" for "{" ".join(("kubeadm", *words[:-1]))}"')
+    call.print("Usage:\n  kubeadm [command]\n\nAvailable Commands:\n")
+    call.print("".join(f"  {name:28}{SUMMARIES[name]}\n" for name in names))
+    return 0

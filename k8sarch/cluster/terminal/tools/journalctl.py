@@ -1,0 +1,90 @@
+"""journalctl.
+
+Source: journalctl(1), systemd.time(7).
+
+Simplified: the journal has only the last lines of each service. They have no priorities, and no explanations
+for `journalctl -x`.
+"""
+
+import re
+from datetime import datetime, timedelta
+from itertools import pairwise
+
+from ...kernel.clock import FOREVER, Instant, seconds
+from ...kernel.cost import charge
+from ...shell.call import Call, Outcome, count_of
+from ...systemd.systemd import Systemd
+from ..host import host_of
+from .calls import UNITS, complain, follow, print_lines
+
+LONG = {"--unit": "u", "--lines": "n", "--since": "S", "--until": "U", "--output": "o"}
+FLAGS = """u n S U o a b e f l q r x --all --boot --catalog --follow --full --no-pager --pager-end --quiet
+--reverse --utc"""
+RELATIVE = re.compile(r"-?([0-9]{1,6}) ?([dhms])[a-z]*( ago)?")
+
+
+def systemd_of(call: Call) -> Systemd:
+    """Return process 1 of the machine on which a command runs."""
+    return host_of(call).machine.component("systemd", Systemd)
+
+
+def unit_name(word: str) -> str:
+    """Return kubelet.service for kubelet."""
+    return f"{word[:200].removesuffix('.service').replace('/', '-')}.service"
+
+
+def journalctl(call: Call) -> Outcome:
+    """journalctl"""
+    options, words = call.options("unSUo", LONG)
+    if unknown := [name for name in options if name not in FLAGS.split()]:
+        return call.print_error(f"[simulated] the option '{unknown[0]}' is not available")
+    if words:
+        return complain(call, f"Failed to add match '{words[0]}': Invalid argument")
+    systemd, names = systemd_of(call), list(systemd_of(call).services)
+    if "u" in options:
+        names = [options["u"], *(name for flag, name in pairwise(call.arguments) if flag in ("-u", "--unit"))]
+    limits = {"S": systemd.booted if "b" in options or "--boot" in options else 0, "U": FOREVER}
+    for letter in [each for each in limits if each in options]:
+        if (instant := parse_time(call, options[letter])) is None:
+            return complain(call, f"Failed to parse timestamp: {options[letter]}")
+        limits[letter] = instant
+    since = max(limits["S"], call.memory[0]) if call.memory else limits["S"]
+    lines = [
+        line
+        for line in journal_lines(call, names, since, options.get("o") == "cat")
+        if line[0] <= limits["U"]
+    ]
+    if "f" in options or "--follow" in options:
+        return follow(call, lines, count_of(options.get("n", ""), 10))
+    texts = [text for _, text in lines[::-1][: count_of(options.get("n", ""), len(lines))]]
+    return print_lines(
+        call, (texts if "r" in options or "--reverse" in options else texts[::-1]) or ["-- No entries --"]
+    )
+
+
+def journal_lines(
+    call: Call, units: list[str], since: Instant = 0, is_bare: bool = False
+) -> list[tuple[Instant, str]]:
+    """Return the lines of these units with their instants, the oldest first."""
+    host, found = call.host, []
+    for service in filter(None, map(systemd_of(call).load, dict.fromkeys(map(unit_name, units)))):
+        recent = (each for each in service.journal if each.at >= since)
+        for at, source, text in ((each.at, each.source, text) for each in recent for text in each.lines()):
+            charge(5 + len(text) // 100)
+            found.append(
+                (at, text if is_bare else f"{host.date(at):%b %d %H:%M:%S} {host.hostname} {source}: {text}")
+            )
+    return sorted(found, key=lambda line: line[0])
+
+
+def parse_time(call: Call, text: str) -> Instant | None:
+    """Parse a time such as "5 min ago", "today", "12:30" or "2026-01-01 12:30:00"."""
+    now, date = call.tasks.now, call.host.date(call.tasks.now)
+    if found := RELATIVE.fullmatch(text):
+        return now - seconds(int(found[1]) * next(size for unit, size in UNITS if unit[0] == found[2]))
+    text = str({"now": date, "today": date.date(), "yesterday": date.date() - timedelta(1)}.get(text, text))
+    try:
+        moment = datetime.fromisoformat(f"{date.date()} {text}" if text[2:3] == ":" else text)
+    except ValueError:
+        return None
+    return now + (moment.replace(tzinfo=date.tzinfo) - date) // timedelta(microseconds=1)

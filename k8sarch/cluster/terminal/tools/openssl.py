@@ -1,0 +1,282 @@
+"""openssl: makes and reads keys, certificate requests and certificates.
+
+Source: the manual pages of OpenSSL 3.0.
+Simplified: openssl has only genrsa, genpkey, req, x509, verify, dgst, and rsa for public keys. Every new key
+is an Ed25519 key, also that of `genrsa`, and is not secret. `req` needs `-subj`. There are no configuration
+files and no passphrases, and the only extension that you can add is subjectAltName. `-CAcreateserial` writes
+no file.
+"""
+
+from collections.abc import Callable
+from hashlib import sha256
+from ipaddress import ip_address
+from typing import Any
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_public_key
+
+from ...api.x509 import SIGNATURE_COST, builder, derive_key, key_text, public_key_text
+from ...kernel.clock import days, seconds
+from ...kernel.cost import charge
+from ...kernel.files import FileFault
+from ...kernel.tls import MALFORMED, PEM_MAX, UNKNOWN_AUTHORITY, parse_certificates, parse_key, verify
+from ...shell.call import Call
+from ..host import host_of
+from .openssl_text import Signed, date_text, extensions_text, full_text, name_text
+
+OPTIONS = {  # those with "=" have a value
+    "genrsa": "out=",
+    "genpkey": "out= algorithm= pkeyopt=",
+    "req": "in= out= key= keyout= newkey= subj= days= addext= new x509 nodes noenc sha256 noout text subject "
+    "pubkey",
+    "x509": "in= out= CA= CAkey= signkey= days= ext= checkend= copy_extensions= req CAcreateserial sha256 "
+    "noout text subject issuer dates startdate enddate serial fingerprint pubkey",
+    "verify": "CAfile=",
+    "rsa": "in= out= outform= pubin",
+    "dgst": "sha256 hex",
+    "version": "",
+}
+NO_EXTENSION = "req: [simulated] The only extension here is one subjectAltName with DNS and IP names."
+ATTRIBUTES = {"CN": "3", "C": "6", "L": "7", "ST": "8", "O": "10", "OU": "11"}  # below 2.5.4
+
+
+class Failure(Exception):
+    """The text is what openssl prints."""
+
+
+def openssl(call: Call) -> int:
+    """openssl"""
+    name = call.arguments[0] if call.arguments else ""
+    try:
+        if name not in OPTIONS:
+            raise Failure(f"[simulated] openssl has only these commands here: {', '.join(OPTIONS)}")
+        charge(SIGNATURE_COST + sum(map(len, call.arguments)))
+        command = Command(call, name)
+        return COMMANDS[name](command) or 0
+    except Failure as error:
+        message = str(error)
+    except (*MALFORMED, OverflowError):
+        message = f"{name}: Invalid name, number or extension"
+    call.tasks.write(call.task, 2, f"{message}\n")
+    return 1
+
+
+class Command:
+    """One run. Its methods raise Failure."""
+
+    def __init__(self, call: Call, name: str) -> None:
+        self.call, self.host = call, host_of(call)
+        self.now = self.host.machine.world.now + self.host.machine.clock_skew
+        self.options: dict[str, str] = {}
+        self.operands: list[str] = []
+        known, words = OPTIONS[name].split(), iter(call.arguments[1:])
+        for word in words:
+            option = word.lstrip("-")
+            if option == word:
+                self.operands.append(word)
+            elif option in known or f"{option}=" in known:
+                if option == "addext" and option in self.options:
+                    raise Failure(NO_EXTENSION)
+                self.options[option] = "" if option in known else next(words, "")
+            else:
+                names = " ".join(f"-{known_option.rstrip('=')}" for known_option in known)
+                raise Failure(f"{name}: [simulated] {word} is not available here. These are: {names}")
+
+    def warn(self, text: str) -> None:
+        self.call.tasks.write(self.call.task, 2, f"{text}\n")
+
+    def load(self, name: str | None, what: str, parse: Callable[[str], Any]) -> Any:
+        """Parse a file, or the standard input."""
+        try:
+            text = (self.call.files.read(self.call.path(name)) if name else self.call.read())[:PEM_MAX]
+            charge(len(text))
+            return parse(text)
+        except FileFault as error:
+            raise Failure(f"Could not open file or uri for loading {what} from {name}: {error}") from None
+        except MALFORMED:
+            raise Failure(f"Could not read {what} from {name or '<stdin>'}") from None
+
+    def load_request(self) -> x509.CertificateSigningRequest:
+        name = self.options.get("in")
+        return self.load(name, "certificate request", lambda text: x509.load_pem_x509_csr(text.encode()))
+
+    def write(self, name: str | None, text: str) -> None:
+        if not name:
+            self.call.print(text)
+            return
+        try:
+            self.call.files.write(self.call.path(name), text)
+        except FileFault as error:
+            raise Failure(f'Can\'t open "{name}" for writing, {error}') from None
+
+    def seed(self) -> str:
+        return f"{self.now} {self.host.random()} {self.host.random()}"
+
+    def generate_key(self) -> None:
+        self.write(self.options.get("out"), key_text(self.create_key("algorithm")))
+
+    def create_key(self, option: str) -> Ed25519PrivateKey:
+        """Return a new key, and warn unless `option` asks for its algorithm."""
+        if self.options.get(option, "").lower() != "ed25519":
+            self.warn("[simulated] This is an Ed25519 key. No other algorithm is available here.")
+        return derive_key(self.seed())
+
+    def request(self) -> None:
+        options = self.options
+        if not any(name in options for name in ("new", "newkey", "x509")):
+            self.show(self.load_request())
+            return
+        if "days" in options and "x509" not in options:
+            self.warn("Ignoring -days without -x509; not generating a certificate")
+        made = x509.CertificateSigningRequestBuilder(parse_subject(options.get("subj", "")))
+        if "addext" in options:
+            made = made.add_extension(parse_names(options["addext"]), critical=False)
+        if "key" in options:
+            key = self.load(options["key"], "private key", parse_key)
+        else:
+            key = self.create_key("newkey")
+            if "nodes" not in options and "noenc" not in options:
+                self.warn(
+                    "[simulated] The key is not encrypted. Without -noenc, openssl asks for a pass phrase."
+                )
+            self.write(options.get("keyout", "privkey.pem"), key_text(key))
+        request = made.sign(key, None)
+        self.show(self.sign(request, request.subject, key) if "x509" in options else request)
+
+    def sign(
+        self, request: x509.CertificateSigningRequest, issuer: x509.Name, key: Ed25519PrivateKey
+    ) -> x509.Certificate:
+        options = self.options
+        end = self.now + days(int(options.get("days", "30")))
+        made = builder(request.subject, request.public_key(), self.seed(), self.now, end, issuer)
+        if "x509" in options:
+            made = made.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
+        if "x509" in options or options.get("copy_extensions", "none") != "none":
+            for each in request.extensions:
+                if isinstance(each.value, x509.SubjectAlternativeName):
+                    made = made.add_extension(each.value, each.critical)
+        return made.sign(key, None)
+
+    def certificate(self) -> int:
+        if "req" in self.options:
+            self.show(self.sign_request())
+            return 0
+        if any(name in self.options for name in ("CA", "signkey", "days")):
+            raise Failure("x509: [simulated] Only a request can be signed here. Use -req.")
+        found = self.load(self.options.get("in"), "certificate", parse_certificates)[0]
+        if "checkend" not in self.options:
+            self.show(found.load())
+            return 0
+        expires = found.end <= self.now + seconds(int(self.options["checkend"]))
+        self.call.print("Certificate will expire\n" if expires else "Certificate will not expire\n")
+        return int(expires)
+
+    def sign_request(self) -> x509.Certificate:
+        options, request = self.options, self.load_request()
+        name = options.get("CAkey") or options.get("CA") or options.get("signkey")
+        if not name:
+            raise Failure("We need a private key to sign with, use -key or -CAkey or -CA with private key")
+        key, issuer = self.load(name, "CA private key", parse_key), request.subject
+        if not request.is_signature_valid:
+            raise Failure("Certificate request self-signature did not match the contents")
+        if "CA" in options:
+            authority = self.load(options["CA"], "CA certificate", parse_certificates)[0].load()
+            if authority.public_key() != key.public_key():
+                raise Failure("CA certificate and CA private key do not match")
+            issuer = authority.subject
+        self.warn(f"Certificate request self-signature ok\nsubject={name_text(request.subject)}")
+        return self.sign(request, issuer, key)
+
+    def show(self, signed: Signed) -> None:
+        """Write the parts that the options ask for, in their order, and then the PEM text."""
+        parts = {
+            "text": full_text(signed),
+            "subject": f"subject={name_text(signed.subject)}",
+            "pubkey": public_key_text(signed.public_key()).strip(),
+            "ext": extensions_text(signed, tuple(self.options.get("ext", "").split(","))),
+        }
+        if isinstance(signed, x509.Certificate):
+            label, digest = (
+                ("sha256", hashes.SHA256()) if "sha256" in self.options else ("SHA1", hashes.SHA1())
+            )
+            parts["fingerprint"] = f"{label} Fingerprint={signed.fingerprint(digest).hex(':').upper()}"
+            parts["issuer"] = f"issuer={name_text(signed.issuer)}"
+            parts["serial"] = f"serial={signed.serial_number:X}"
+            parts["startdate"] = f"notBefore={date_text(signed.not_valid_before_utc)}"
+            parts["enddate"] = f"notAfter={date_text(signed.not_valid_after_utc)}"
+            parts["dates"] = f"{parts['startdate']}\n{parts['enddate']}"
+        text = "".join(f"{parts[name]}\n" for name in self.options if parts.get(name))
+        pem = "" if "noout" in self.options else signed.public_bytes(Encoding.PEM).decode()
+        self.write(self.options.get("out"), text + pem)
+
+    def verify_files(self) -> int:
+        trusted, status = self.options.get("CAfile"), 0
+        authorities = self.load(trusted, "trusted certificates", parse_certificates) if trusted else ()
+        for name in self.operands or [""]:
+            found = self.load(name, "certificate file", parse_certificates)[0]
+            error = verify(found, authorities, self.now)
+            if not error:
+                self.call.print(f"{name or 'stdin'}: OK\n")
+                continue
+            status, (number, why) = 2, verify_error(error)
+            text = f"{name_text(found.load().subject)}\nerror {number} at 0 depth lookup: {why}\n"
+            self.call.tasks.write(self.call.task, 2, f"{text}error {name or 'stdin'}: verification failed\n")
+        return status
+
+    def convert_key(self) -> None:
+        """Pipes and files hold text, so each byte of DER becomes one character."""
+        if "pubin" not in self.options:
+            raise Failure("rsa: [simulated] Only public keys can be read here. Use -pubin.")
+        key = self.load(self.options.get("in"), "public key", lambda text: load_pem_public_key(text.encode()))
+        encoding = Encoding.DER if self.options.get("outform", "").lower() == "der" else Encoding.PEM
+        content = key.public_bytes(encoding, PublicFormat.SubjectPublicKeyInfo)
+        self.write(self.options.get("out"), content.decode("latin-1"))
+
+    def digest(self) -> None:
+        for name, text in self.call.inputs(self.operands):
+            found = sha256(text.encode("latin-1" if "\0" in text else "utf-8", "replace")).hexdigest()
+            self.call.print(f"SHA2-256({'stdin' if name == '-' else name})= {found}\n")
+
+    def version(self) -> None:
+        self.call.print("OpenSSL 3.0.13 30 Jan 2024 (Library: OpenSSL 3.0.13 30 Jan 2024)\n")
+
+
+COMMANDS: dict[str, Callable[[Command], int | None]] = {
+    "genrsa": Command.generate_key,
+    "genpkey": Command.generate_key,
+    "req": Command.request,
+    "x509": Command.certificate,
+    "verify": Command.verify_files,
+    "rsa": Command.convert_key,
+    "dgst": Command.digest,
+    "version": Command.version,
+}
+
+
+def verify_error(error: str) -> tuple[int, str]:
+    """Return OpenSSL's number and words for an error of Go."""
+    if error == UNKNOWN_AUTHORITY:
+        return 20, "unable to get local issuer certificate"
+    return (9, "certificate is not yet valid") if " is before " in error else (10, "certificate has expired")
+
+
+def parse_subject(text: str) -> x509.Name:
+    if not text.startswith("/"):
+        raise Failure('req: [simulated] No questions are asked. Give the subject: -subj "/CN=NAME/O=GROUP"')
+    pairs = [part.partition("=") for part in text.split("/") if part]
+    return x509.Name(
+        x509.NameAttribute(x509.ObjectIdentifier(f"2.5.4.{ATTRIBUTES[name]}"), value)
+        for name, _, value in pairs
+    )
+
+
+def parse_names(text: str) -> x509.SubjectAlternativeName:
+    extension, _, value = text.replace(" ", "").partition("=")
+    pairs = [part.partition(":") for part in value.split(",")]
+    if extension != "subjectAltName" or any(kind not in ("DNS", "IP") for kind, _, _ in pairs):
+        raise Failure(NO_EXTENSION)
+    return x509.SubjectAlternativeName(
+        x509.IPAddress(ip_address(name)) if kind == "IP" else x509.DNSName(name) for kind, _, name in pairs
+    )

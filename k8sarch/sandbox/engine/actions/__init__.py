@@ -1,0 +1,1 @@
+"""What people do to sandboxes besides commands: ask, undo, copy, share, and steer a class."""

@@ -1,0 +1,191 @@
+"""Takes a moment from a sandbox. Its clock does not run meanwhile; those of other sandboxes do."""
+
+import asyncio
+import time
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from dataclasses import replace
+from typing import Any
+from uuid import UUID
+
+import orjson
+from asgiref.sync import sync_to_async
+from django.utils.translation import gettext as _
+
+from k8sarch.cluster import Change, Tape, release
+from k8sarch.explain.scenes import SCENES, Tables
+from k8sarch.sandbox.engine.actions import questions
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.host.host import Host
+from k8sarch.sandbox.limits import LONG_SLICE, MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
+from k8sarch.sandbox.models import Moment
+from k8sarch.sandbox.projection.disclosure import Hidden
+from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
+from k8sarch.sandbox.storage import moments, store
+
+DEFAULT_SCENE = ShowScene("cluster")
+
+
+class SliceTimer:
+    """Pauses for other work whenever a slice of time is used up."""
+
+    def __init__(self, host: Host, sandbox: Sandbox) -> None:
+        self._host, self._sandbox = host, sandbox
+        self.ends = time.perf_counter() + SLICE
+
+    async def pause_if_over(self) -> None:
+        if time.perf_counter() >= self.ends:
+            await asyncio.sleep(SLICE)
+            await self._host.turn(self._sandbox)
+            self.ends = time.perf_counter() + SLICE
+
+
+async def keep(
+    host: Host,
+    sandbox_id: UUID,
+    owner: str,
+    of: str | None,
+    network: str = "",
+    *,
+    scene: ShowScene = DEFAULT_SCENE,
+    picture: str = "",
+) -> Moment:
+    """Save the sandbox as a moment, as it is shown now with `of` selected. `network`: only of a visitor who
+    is in no class. `picture`: the preview of the link, in Base64.
+
+    Raises NoMoment if a limit is reached, Hidden, and RequestError if the sandbox does not exist any more.
+    """
+    await _check_export(sandbox_id)
+    await sync_to_async(moments.check_room)(owner)
+    await (await host.open(sandbox_id)).wait_for_arrival()
+    async with _saving_slot(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
+        if sandbox.stopped:
+            raise moments.NoMoment(sandbox.stopped)
+        sandbox.disclosure.check_history()
+        sandbox.is_saving = True
+        try:
+            await host.settle(sandbox)
+            fields = await _collect_fields(host, sandbox, of)
+            scenes = await _collect_scenes(host, sandbox, scene, of or "")
+            fields["shown"] |= {"scene": [scene.name, scene.focus], "scenes": scenes, "picture": picture}
+        finally:
+            sandbox.is_saving = False
+    # Packing takes a tenth of a second, so it does not run in the thread that writes all sandboxes.
+    content = await sync_to_async(moments.packed, thread_sensitive=False)(fields.pop("shown"))
+    return await sync_to_async(moments.create)(owner=owner, sandbox_id=sandbox_id, content=content, **fields)
+
+
+async def _check_export(sandbox_id: UUID) -> None:
+    if refusal := await sync_to_async(store.export_refusal)(sandbox_id):
+        raise Hidden(refusal)
+
+
+@asynccontextmanager
+async def _saving_slot(host: Host, network: str) -> AsyncIterator[None]:
+    """Wait until no other moment is being saved. Raises NoMoment if that takes too long."""
+    async with AsyncExitStack() as slot:
+        try:
+            async with asyncio.timeout(MOMENT_PATIENCE):
+                await slot.enter_async_context(host.moment_queue.acquire(network))
+        except TimeoutError:
+            message = _("This server is saving other moments. Try again in a minute.")
+            raise moments.NoMoment(message) from None
+        yield
+
+
+async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
+    """Return the tape up to the instant that is shown, with its digest. Raises Hidden, and RequestError if
+    the sandbox does not exist any more."""
+    await _check_export(sandbox_id)
+    await (await host.open(sandbox_id)).wait_for_arrival()
+    async with host.lifecycle.locked(sandbox_id) as sandbox:
+        sandbox.disclosure.check_history()
+        if sandbox.stopped:  # because of a bug, for which this tape is the report
+            return replace(_tape_so_far(sandbox), end=sandbox.now)
+        await host.turn(sandbox)
+        await host.settle(sandbox)
+        return _finished_tape(sandbox)
+
+
+def _tape_so_far(sandbox: Sandbox) -> Tape:
+    """Return the tape of the current branch, up to the last command that was carried out."""
+    tape = sandbox.tape
+    return replace(tape, lines=tape.lines[: sandbox.cluster.given], release=release())
+
+
+def _finished_tape(sandbox: Sandbox) -> Tape:
+    """Return the tape up to this instant. Everything that is due at it must have happened."""
+    cluster = sandbox.cluster
+    return replace(_tape_so_far(sandbox), end=cluster.now, digest=cluster.digest)
+
+
+async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[str, Any]:
+    """Collect the arguments of `moments.create`. Only the answer about `of` may need a replay."""
+    worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer(host, sandbox)
+    tape = _finished_tape(sandbox)
+    projection = orjson.loads(encoded(worker.projection(sandbox)))
+    projection |= {
+        "paused": True,
+        "held": False,
+        "read_only": False,
+        "faults": [],
+        "verdict": None,
+        "rights": "watch",
+        "differs": None,
+    }
+    fields = {
+        "branch": projection.get("branch") or "A",
+        "spec": tape.spec.plain(),
+        "lines": [list(entry) for entry in tape.lines],
+        "at": tape.end,
+        "release": tape.release,
+        "digest": tape.digest,
+        "changes": cluster.world.journal.count,
+    }
+    selected = await questions.explain(host, sandbox, of) if of else None
+    answered, spent = {}, 0.0
+
+    def ask(reference: str) -> dict[str, Any]:
+        nonlocal spent
+        if selected is not None and reference == of:
+            return selected
+        begun = time.thread_time()
+        answer = worker.explain(
+            sandbox, worker.because, sandbox, reference, _no_history, charged_from=LONG_SLICE
+        )
+        spent += time.thread_time() - begun
+        return answer
+
+    for reference, answer in moments.answers(ask, projection["tables"], of):
+        answered[reference] = answer
+        if spent >= MOMENT_ANSWERS_SECONDS:
+            break
+        await pauses.pause_if_over()
+    prints = {}
+    for change in cluster.world.journal.recent():
+        prints[change.number] = moments.print_of(change)
+        await pauses.pause_if_over()
+    acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
+    caused = {}
+    for number in acts[-MOMENT_ACTS_MAX:]:
+        caused[f"change/{number}"] = worker.explain(sandbox, worker.caused, sandbox, f"change/{number}")
+        await pauses.pause_if_over()
+    shown = {"projection": projection, "of": of, "because": answered, "caused": caused}
+    return {**fields, "shown": shown, "prints": prints}
+
+
+async def _collect_scenes(host: Host, sandbox: Sandbox, shown: ShowScene, of: str) -> dict[str, Tables]:
+    """Return the rows of each scene. The focus of those that are not shown is the selected thing."""
+    scenes, pauses = {}, SliceTimer(host, sandbox)
+    for name in SCENES:
+        request = shown if name == shown.name else ShowScene(name, of, shown.system)
+        with suppress(RequestError):  # the scene then draws what the projection has
+            scenes[name] = host.worker.explain(sandbox, tables_of, sandbox, request, charged_from=LONG_SLICE)
+        await pauses.pause_if_over()
+    return scenes
+
+
+def _no_history(_first: int, _last: int) -> list[Change]:
+    """Replay nothing: in a large cluster that takes seconds."""
+    return []

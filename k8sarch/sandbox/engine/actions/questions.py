@@ -1,0 +1,113 @@
+"""Answers the questions of a page: why something is so, what a change has caused, and what a scene
+shows. Each sandbox has a budget of computing time for them."""
+
+import time
+from collections.abc import Generator, Iterator
+from contextlib import contextmanager, nullcontext
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext as _
+
+from k8sarch.cluster import Change
+from k8sarch.explain import components
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.delivery.connection import Connection
+from k8sarch.sandbox.engine.host.host import Host
+from k8sarch.sandbox.requests import ComponentView, RequestError, ShowScene
+
+
+async def open_component_view(
+    host: Host, sandbox_id: UUID, connection: Connection, request: ComponentView
+) -> None:
+    """Open a view of messages for a connection that has joined, or close it. Raises
+    RequestError."""
+    sandbox = await _joined(host, sandbox_id, connection)
+    if request.level == "map":
+        host.views.close(sandbox, connection, ComponentView)
+        return
+    try:
+        components.check(sandbox.cluster, request.of, request.between)
+    except components.UnknownPlace as error:
+        raise RequestError(str(error)) from error
+    with _reasoning(sandbox):
+        text = host.views.open(sandbox, connection, request)
+    if text is not None:
+        await connection.send(text)
+
+
+async def open_scene(host: Host, sandbox_id: UUID, connection: Connection, request: ShowScene) -> None:
+    """Send the rows of a scene to a connection from now on. If the budget is spent, the first ones come with
+    the next round of views. Raises RequestError."""
+    sandbox = await _joined(host, sandbox_id, connection)
+    if not request.name:
+        host.views.close(sandbox, connection, ShowScene)
+        return
+    has_room = sandbox.reasons.has_room(time.monotonic())
+    with _reasoning(sandbox) if has_room else nullcontext():
+        text = host.views.open(sandbox, connection, request, computes=has_room)
+    if text is not None:
+        await connection.send(text)
+
+
+async def _joined(host: Host, sandbox_id: UUID, connection: Connection) -> Sandbox:
+    """Return the sandbox of a connection. Raises RequestError if it has not joined."""
+    if connection not in host.connections.of(sandbox_id):
+        raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
+    return await host.open(sandbox_id)
+
+
+async def because(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
+    """Explain the state of something. Raises RequestError."""
+    return await explain(host, await host.open(sandbox_id), of)
+
+
+async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
+    """Explain the state of something in an open sandbox. If the journal no longer has the causes, history
+    is replayed in slices, so that other work continues. Raises RequestError."""
+    cluster, asked = sandbox.cluster, []
+
+    def none(first: int, last: int) -> list[Change]:
+        asked.append((first, last))
+        return []
+
+    with _reasoning(sandbox):
+        answer = host.worker.explain(sandbox, host.worker.because, sandbox, of, none)
+    if not asked or not host.worker.may_replay(sandbox):
+        return answer
+    older: list[Change] = []
+
+    def replay() -> Generator[None, None, None]:
+        for changes in host.worker.replay(sandbox, *asked[0]):
+            older.extend(changes)
+            yield
+
+    await host.slicer.run(replay(), sandbox.network)
+    await host.turn(sandbox)
+    # During the replay, the sandbox may have been closed, or moved to another instant or branch.
+    is_shown = sandbox.cluster is cluster and host.worker.has(sandbox)
+    return (
+        host.worker.explain(sandbox, host.worker.because, sandbox, of, lambda *_: older)
+        if is_shown
+        else answer
+    )
+
+
+async def caused(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
+    """Return what a change has caused so far. Raises RequestError."""
+    sandbox = await host.open(sandbox_id)
+    with _reasoning(sandbox):
+        return host.worker.explain(sandbox, host.worker.caused, sandbox, of)
+
+
+@contextmanager
+def _reasoning(sandbox: Sandbox) -> Iterator[None]:
+    """Count the time of a question against the budget of its sandbox. Raises RequestError if nothing is
+    left."""
+    if not sandbox.reasons.has_room(time.monotonic()):
+        raise RequestError(_("Too many questions at once for one cluster. Ask again in a moment."))
+    begun = time.perf_counter()
+    try:
+        yield
+    finally:
+        sandbox.reasons.spend(time.perf_counter() - begun)

@@ -1,0 +1,1 @@
+"""The sandboxes in memory and their clocks. This layer uses no database and no event loop."""

@@ -1,0 +1,266 @@
+"""One sandbox in memory."""
+
+import asyncio
+import time
+from dataclasses import dataclass, field
+from typing import Any, Protocol
+from uuid import UUID
+
+from django.utils.translation import gettext as _
+
+from k8sarch.cluster import (
+    Change,
+    Cluster,
+    Fact,
+    RequestFailed,
+    Tape,
+    TerminalPrinted,
+    TerminalWrote,
+    in_short,
+)
+from k8sarch.explain import is_known
+from k8sarch.sandbox.engine.core.cpu_shares import Account
+from k8sarch.sandbox.engine.core.playback import Playback
+from k8sarch.sandbox.engine.core.tasks import OpenTask
+from k8sarch.sandbox.limits import (
+    ARRIVAL_MAX,
+    FRAME_PERIOD,
+    PRINTED_LETTERS_MAX,
+    QUIET_AFTER,
+    Budget,
+    reasons_budget,
+)
+from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
+from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.rows import shortened
+from k8sarch.sandbox.projection.timers import Timers
+from k8sarch.sandbox.projection.turning_points import Named, Row
+from k8sarch.sandbox.requests import RequestError, ShowScene
+from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
+from k8sarch.sandbox.timeline.branches import Branch
+from k8sarch.sandbox.timeline.digests import Difference
+from k8sarch.sandbox.timeline.look_ahead import LookAhead, Spare
+from k8sarch.sandbox.timeline.messages import Ring
+from k8sarch.sandbox.timeline.timeline import Timeline
+from k8sarch.sandbox.watchdog import Place
+from k8sarch.site.asgi_types import Receive, Scope, Send
+
+FAILURES_SHOWN = 4  # failed requests of one frame
+
+
+class ClientApi(Protocol):
+    """Serves the Kubernetes API of a sandbox to programs outside the site."""
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Serve a request or a WebSocket."""
+
+    def take(self, fact: Fact) -> None:
+        """Receive each new fact of the cluster. Some are responses to the programs."""
+
+    def disconnect(self) -> None:
+        """End all watches and WebSockets."""
+
+
+@dataclass(slots=True)
+class Output:
+    """What was sent to the viewers, and what is still to be sent."""
+
+    notices: list[dict[str, Any]] = field(default_factory=list)  # sent after the next frame
+    last_change: int = 0  # number of the last change in a frame
+    last_state: tuple[object, ...] = ()  # instant and state in the last frame
+    last_frame_at: float = 0.0  # real clock
+    timers: Timers = field(default_factory=Timers)
+    turning_points: dict[str, Row] = field(default_factory=dict)  # that were sent
+    turning_points_from: tuple[
+        object, ...
+    ] = ()  # the recorded ones, the newest of them, and those that the lesson names
+    next_turning_point: float = 0.0  # the instant of the next one that only needs time to pass
+    failures: list[Change] = field(default_factory=list)  # failed requests since the last frame
+    has_chatter: bool = True  # a viewer gets the routine messages, too
+    scenes: tuple[ShowScene, ...] = ()  # that are open
+    messages: Ring | None = None  # between components, while a view shows them
+    # running commands: number of the change -> request ID
+    kubectl: dict[int, str] = field(default_factory=dict)
+
+
+@dataclass(eq=False, slots=True)
+class Sandbox:
+    """A sandbox: its history, its clock, and what its viewers see."""
+
+    id: UUID
+    timeline: Timeline
+    playback: Playback
+    output: Output = field(default_factory=Output)
+    turning_points: tuple[Named, ...] = ()  # where the clock stops; empty: at the usual ones
+    look_ahead: LookAhead | None = None  # of the current approach
+    spare: Spare | None = None  # from the last approach, while the clock stays at its turning point
+    viewers: int = 0
+    network: str = ""  # only of a visitor who is in no class
+    attempt: int = 1  # counts the restarts; results of an earlier attempt are dropped
+    task: OpenTask | None = None
+    fault: ScheduledFault | None = None
+    is_fault_running: bool = False  # the scheduled fault is being saved and carried out
+    is_saving: bool = False  # a command is being saved: the clock does not run
+    stopped: str = ""  # why it cannot run any more, as a sentence
+    failed_at: Place | None = None  # the step that failed, until the host has undone its command
+    is_second_try: bool = False  # it was opened again after a step had failed in its past
+    undone: str = ""  # the command that was undone, until the learner continues
+    differs: Difference | None = None  # from the history that another release saved, until the next command
+    client_api: ClientApi | None = None  # once a program such as kubectl has connected
+    is_revealed: bool = False  # its task was done: a cluster that hides its machines shows them from now on
+    is_mute: bool = False  # it stopped, and its viewers know
+    reasons: Budget = field(default_factory=reasons_budget)  # for questions and component views
+    last_turn: int = 0  # the number of its last slice, among those of all sandboxes
+    waited: float = 0.0  # real seconds since its last turn
+    acted_at: float = float("-inf")  # real clock of the last command, or change of its clock
+    opened_at: float = field(default_factory=time.monotonic)
+    rests_until: float = 0.0  # real clock; after a long slice other sandboxes come first
+    dormant_since: float = float("inf")  # real clock; see dormancy.py
+    dormant_state: tuple[object, ...] = ()
+
+    @property
+    def account(self) -> Account:
+        """Who pays for its computing time."""
+        return self.network or self.id
+
+    @property
+    def now(self) -> int:
+        """The instant that is shown."""
+        return self.timeline.now
+
+    @property
+    def cluster(self) -> Cluster:
+        """The cluster at that instant. It may have to be computed: see `Timeline.cluster`."""
+        return self.timeline.cluster
+
+    @property
+    def projection(self) -> Projection:
+        return self.timeline.projection
+
+    @property
+    def branch(self) -> Branch:
+        return self.timeline.branch
+
+    @property
+    def tape(self) -> Tape:
+        return self.timeline.tape
+
+    @property
+    def is_past(self) -> bool:
+        return self.timeline.is_past
+
+    @property
+    def disclosure(self) -> Disclosure:
+        """What may leave the server."""
+        return disclosure_of(self.timeline.branch.tape.spec.hidden, is_revealed=self.is_revealed)
+
+    @property
+    def hides(self) -> bool:
+        """Whether pages may show only what the cluster can know."""
+        return self.disclosure.hides
+
+    @property
+    def shown(self) -> Projection:
+        """The projection whose tables may be shown."""
+        return self.disclosure.projection(self.projection)
+
+    def reveal(self) -> None:
+        """Show everything from now on."""
+        if self.hides:
+            self.is_revealed = self.timeline.has_jumped = True
+
+    @property
+    def is_moving(self) -> bool:
+        """Whether its clock may run: somebody watches, or it follows a class."""
+        if self.stopped:
+            return False
+        return self.viewers > 0 or self.fault is not None or self.playback.runs_unwatched
+
+    @property
+    def is_steady(self) -> bool:
+        """Whether it runs at most in real time, and nobody waits for a seek or for output."""
+        timeline = self.timeline
+        is_changing = timeline.seek or timeline.player or timeline.comparison or timeline.has_jumped
+        has_output = self.output.messages or self.output.notices
+        return self.playback.is_steady and not is_changing and not has_output
+
+    @property
+    def is_dormant(self) -> bool:
+        return bool(self.dormant_state)
+
+    @property
+    def is_behind(self) -> bool:
+        """Whether its last turn was too short for the time that it was given."""
+        return self.timeline.now < self.playback.target
+
+    def is_quiet(self, now: float) -> bool:
+        """Whether it is steady and has had no command shortly before the real time `now`."""
+        return now - self.acted_at > QUIET_AFTER and self.is_steady
+
+    async def wait_for_arrival(self, seconds_max: float = ARRIVAL_MAX) -> None:
+        """Wait until the sandbox shows the instant that it is on its way to. Raises RequestError if that
+        takes too long."""
+        ends = time.monotonic() + seconds_max
+        while self.timeline.seek is not None:
+            if time.monotonic() > ends:
+                raise RequestError(
+                    _("The cluster is still moving to another moment. Try again when it has arrived.")
+                )
+            await asyncio.sleep(FRAME_PERIOD)
+
+    def schedule(self, fault: ScheduledFault | None) -> None:
+        """Carry out `fault` at its instant; see scheduled_faults.py. None changes nothing."""
+        if fault is not None:
+            self.fault = fault
+            self.playback.reserve(fault.at)
+
+    def drop_copies(self) -> None:
+        """Free what look-aheads have left, except for one that is still needed."""
+        self.spare = None
+        if self.playback.approach is None:
+            self.look_ahead = None
+
+    def absorb(self) -> bool:
+        """Apply the new changes to the projection and the evidence. Returns whether the condition of a search
+        was met."""
+        if self.timeline.player is not None:  # it applies the changes as it passes them
+            return False
+        search = self.playback.search
+        condition = search.condition if search is not None else None
+        is_met, hides = False, self.hides
+        for change in self.cluster.take_changes():
+            self.projection.fold(change)
+            if condition is not None and not is_met and not (hides and not is_known(change)):
+                is_met = condition(self.projection.seen(hides), change)
+            self.note(change)
+        return is_met
+
+    def note(self, change: Change) -> None:
+        """Remember what the lesson and the viewers need of a change."""
+        if self.task is not None:
+            self.task.evidence.take(change)
+        if self.viewers and isinstance(change.fact, RequestFailed):
+            self.output.failures.append(change)
+            del self.output.failures[:-FAILURES_SHOWN]
+        if self.client_api is not None and not self.is_past:
+            self.client_api.take(change.fact)
+        if isinstance(change.fact, TerminalPrinted | TerminalWrote) and not self.is_past:
+            self._note_output(change, change.fact)
+
+    def _note_output(self, change: Change, fact: TerminalPrinted | TerminalWrote) -> None:
+        """Send the output of a line in the terminal. Partial outputs within one frame are joined."""
+        waiting, more = self.output.kubectl, isinstance(fact, TerminalWrote)
+        asked = next((number for number in change.because if number in waiting), 0)
+        if not asked and not self.disclosure.shows_output(self.tape.spec, fact.line):
+            return
+        request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
+        notice = {"kind": "printed", "line": in_short(fact.line)[0], "id": request_id, "more": more}
+        for earlier in self.output.notices if more else ():
+            if {**earlier, "text": ""} == {**notice, "text": ""}:
+                earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LETTERS_MAX)
+                return
+        if isinstance(fact, TerminalPrinted):
+            notice["failed"] = fact.exit_code != 0 and str(asked) not in self.projection.turning_points.rows
+            if fact.directory is not None:
+                notice["directory"] = fact.directory
+        self.output.notices.append({**notice, "text": shortened(fact.text, PRINTED_LETTERS_MAX)})

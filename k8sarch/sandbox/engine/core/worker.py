@@ -1,0 +1,740 @@
+"""Owns the sandboxes in memory and runs their clocks in fair slices. No database, no event loop."""
+
+import gc
+import logging
+import time
+from collections import deque
+from collections.abc import Callable, Generator, Iterable, Iterator
+from contextlib import suppress
+from functools import partial
+from itertools import takewhile
+from typing import Any, TypeVar
+from uuid import UUID
+
+import orjson
+from django.utils.translation import gettext as _
+
+from k8sarch.cluster import Change, Cluster, ClusterSpec, Command, CommandError, Move, Tape, cost
+from k8sarch.sandbox.checks import Evidence
+from k8sarch.sandbox.engine.core import approaches, collector, dormancy, frames
+from k8sarch.sandbox.engine.core.cpu_shares import Account, CpuShares
+from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED, UNDOING, guarded, reason_of
+from k8sarch.sandbox.engine.core.playback import Playback
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.tasks import Asked, OpenTask
+from k8sarch.sandbox.engine.core.template import Template
+from k8sarch.sandbox.limits import (
+    ANSWER_COST_MAX,
+    BUSY_KEPT,
+    BUSY_RESTS,
+    CATCH_UP_MAX,
+    CATCH_UP_SPENT,
+    CROWD,
+    FAST_FRAME_MAX,
+    FRAME_PERIOD,
+    GC_THRESHOLDS,
+    LONG_SLICE,
+    OLDER_PERIOD,
+    QUIET_AFTER,
+    QUIET_CHECK_TURNS,
+    QUIET_TURN_MAX,
+    RESTS,
+    SLICE,
+    SNAPSHOTS_BYTES_MAX,
+    SNAPSHOTS_DENSE_UP_TO,
+    TEMPLATES_CHANGES,
+    TEMPLATES_KEPT,
+    TICK_BUDGET,
+    VISITORS_TICK_SHARE,
+    WAITS_AFTER_COMMAND,
+)
+from k8sarch.sandbox.meter import meter
+from k8sarch.sandbox.projection import why
+from k8sarch.sandbox.projection.commands import is_read_only
+from k8sarch.sandbox.projection.known import projection_for
+from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
+from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, play_through, playing_through
+from k8sarch.sandbox.timeline.snapshot_file import World, restore, self_disposing
+from k8sarch.sandbox.timeline.timeline import Timeline
+from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
+
+log = logging.getLogger(__name__)
+Result = TypeVar("Result")
+UNFOLDED_MAX = 100  # changes that wait for the next frame; each takes up to a millisecond there
+
+
+class Worker:
+    """All sandboxes of this process."""
+
+    def __init__(self) -> None:
+        gc.set_threshold(*GC_THRESHOLDS)
+        self.sandboxes: dict[UUID, Sandbox] = {}
+        self.cpu = CpuShares()
+        self.turn = self.ticks = 0
+        self.closed = 0  # closed sandboxes that are still in memory
+        self.moving = 0  # sandboxes whose clocks may run
+        self.is_failing_over = False  # see `Failover.is_under_way`
+        self.shares = 1  # every quiet sandbox has a turn once in so many ticks
+        self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
+        self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
+        self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
+        self._look_aheads = approaches.LookAheads()
+
+    # Opening and closing
+
+    def open(self, *arguments: Any, since: int | None = None, **named: Any) -> Sandbox:
+        """Open a sandbox without a pause; see `opening` and `add`."""
+        steps = self.opening(*arguments, **named)
+        while True:
+            try:
+                next(steps)
+            except StopIteration as end:
+                return self.add(end.value, since)
+
+    def opening(
+        self,
+        sandbox_id: UUID,
+        tape: Tape,
+        position: int,
+        checkpoint: tuple[Cluster, Projection, World] | None = None,
+        speed: float = 1,
+        *,
+        is_paused: bool = False,
+        branches: dict[str, Branch] | None = None,
+        letter: str = FIRST,
+        is_held: bool = False,
+        is_halted: bool = False,
+        is_read_only: bool = False,
+        network: str = "",
+    ) -> Generator[None, None, Sandbox]:
+        """Replay a sandbox in steps of some milliseconds, and return it. It starts from the checkpoint, or
+        from the beginning of its tape, and is played up to `position`. `branches` are all its branches, and
+        `letter` the one that is shown; without them `tape` is the only one. Raises StepFailed."""
+        branches = branches or {FIRST: Branch(FIRST, tape)}
+        branch = branches[letter]
+        spec, account = branch.tape.spec, network or sandbox_id
+        branch.end = max(branch.end, position, *(at for at, _ in branch.tape.lines[-1:]))
+        is_past = position < branch.end
+        if not is_past:
+            branch.end = position = max(position, spec.arrival)
+        template = yield from self.warming_up(sandbox_id, spec, network)
+        for each in branches.values():
+            each.snapshots = template.snapshots_for(each)
+        if checkpoint is None:
+            start = Place(sandbox_id, letter, 0, 0)
+            cluster, projection = self.step(account, start, self._beginning, branch, position, template)
+        else:
+            cluster, projection, world = checkpoint
+            branch.snapshots.add(self_disposing(cluster), world)
+        timeline = Timeline(branch, cluster, projection, branches, is_past)
+        has_just_arrived = not is_past and position == spec.arrival
+        is_paused = is_paused or (spec.waits_for_learner and has_just_arrived and not is_held)
+        playback = Playback(
+            position, speed, is_paused, is_held=is_held, is_halted=is_halted, is_read_only=is_read_only
+        )
+        sandbox = Sandbox(sandbox_id, timeline, playback, network=network)
+        steps = playing_through(cluster, projection, branch, position)
+        is_there: bool | None = False
+        while not is_there:
+            is_there = self.compute(sandbox, next, steps, True)
+            yield
+        return sandbox
+
+    def add(self, sandbox: Sandbox, since: int | None = None) -> Sandbox:
+        """Let a sandbox from `opening` run. It is first played up to the change `since`, which a page has
+        shown already. Raises StepFailed."""
+        if since is not None and not sandbox.is_past:
+            self.compute(sandbox, self._run_to_change, sandbox, since)
+        sandbox.playback.jump(sandbox.now)
+        sandbox.projection.take_patch()
+        self.sandboxes[sandbox.id] = sandbox
+        return sandbox
+
+    @staticmethod
+    def _run_to_change(sandbox: Sandbox, since: int) -> None:
+        """Run up to the change `since`, within limits, because any page can send that number."""
+        cluster, ends = sandbox.cluster, time.thread_time() + CATCH_UP_SPENT
+        last = cluster.now + CATCH_UP_MAX
+        while cluster.world.journal.count < since and cluster.now < last and time.thread_time() < ends:
+            cluster.run(last, events_max=1)
+            sandbox.absorb()
+
+    def template(self, spec: ClusterSpec) -> Template:
+        """Return the template of that spec. It may not be ready yet; see `warming_up`."""
+        key = orjson.dumps(spec.plain())
+        template = self.templates.pop(key, None) or Template(spec)
+        self.templates[key] = template  # the last one is the latest used
+        changes = sum(len(each.changes) for each in self.templates.values())
+        for oldest in list(self.templates)[:-1]:
+            if len(self.templates) <= TEMPLATES_KEPT and changes <= TEMPLATES_CHANGES:
+                break
+            changes -= len(self.templates.pop(oldest).changes)
+        return template
+
+    def warming_up(
+        self, sandbox_id: UUID, spec: ClusterSpec, network: str
+    ) -> Generator[None, None, Template]:
+        """Prepare the template of that spec for a sandbox, in steps of some milliseconds, and return it."""
+        template = self.template(spec)
+        while not template.is_ready:
+            self.step(network or sandbox_id, Place(sandbox_id, FIRST, 0, 0), template.warm_up)
+            yield
+        return template
+
+    def _beginning(
+        self, branch: Branch, at: int, template: Template | None = None
+    ) -> tuple[Cluster, Projection]:
+        """Return the cluster from which a branch without a snapshot before the instant `at` is replayed: a
+        clone of its template, or a new one."""
+        snapshot = template.snapshots_for(branch).best(at) if template is not None else None
+        if template is None or snapshot is None:
+            cluster = self_disposing(Cluster(branch.tape.spec))
+            projection = projection_for(cluster)
+            play_through(cluster, projection, Branch(FIRST, Tape(branch.tape.spec)), 0)
+            return cluster, projection
+        with collector.disabled():
+            cluster, projection = restore(snapshot.world)
+            collector.freeze()
+        cluster.world.journal.recall(template.changes)
+        return cluster, projection
+
+    def nearest(
+        self, sandbox_id: UUID, attempt: int, letter: str, at: int
+    ) -> tuple[Cluster, Projection] | None:
+        """Restore the last snapshot of a branch before the instant `at`, with the changes that are still
+        known. Returns None if the branch is not in memory or has no such snapshot."""
+        sandbox = self.sandboxes.get(sandbox_id)
+        branch = (
+            sandbox.timeline.branches.get(letter)
+            if sandbox is not None and sandbox.attempt == attempt
+            else None
+        )
+        snapshot = branch.snapshots.best(at) if branch is not None else None
+        if sandbox is None or branch is None or snapshot is None:
+            return None
+        cluster, projection = restore(snapshot.world)
+        sandbox.timeline.recall(branch, cluster)
+        return cluster, projection
+
+    @staticmethod
+    def run_folding(sandbox: Sandbox, until: int) -> None:
+        """Run up to `until` without pauses."""
+        while sandbox.cluster.run(until, events_max=4_000) == 4_000:
+            sandbox.absorb()  # in between, so that the journal never overflows
+        sandbox.absorb()
+
+    def close(self, sandbox_id: UUID) -> Sandbox | None:
+        """Remove a sandbox from memory and return it."""
+        self.replayed.pop(sandbox_id, None)
+        self.closed += sandbox_id in self.sandboxes
+        return self.sandboxes.pop(sandbox_id, None)
+
+    # Commands and questions
+
+    def give(self, sandbox: Sandbox, command: Command, request_id: str = "") -> int:
+        """Carry out a command that is already saved, and return the number of its change."""
+        assert not sandbox.is_past, "the past does not change: fork a branch first"
+        branch, cluster = sandbox.branch, sandbox.cluster
+        branch.note_digest(cluster)
+        sandbox.differs = None
+        watchdog.moved(branch.letter, cluster.given + 1, cluster.now)
+        number = cluster.execute(command)
+        if request_id:
+            sandbox.output.kubectl[number] = request_id
+        branch.tape = branch.tape.with_line(cluster.now, command.line())
+        branch.end = cluster.now
+        sandbox.acted_at = time.perf_counter()
+        sandbox.absorb()
+        sandbox.look_ahead = sandbox.spare = None
+        sandbox.playback.start_again(cluster.now)
+        if number in sandbox.output.kubectl and is_read_only(command.line()):  # it still runs
+            sandbox.playback.let_answer(cluster.now)
+        elif isinstance(command, Move):
+            sandbox.playback.run_to_turn(cluster.now)
+        return number
+
+    def settle(self, sandbox: Sandbox) -> bool:
+        """Process events that are due now, for one slice. Returns whether all of them are processed."""
+        cluster, ends = sandbox.cluster, time.perf_counter() + SLICE
+        while cluster.run(cluster.now, events_max=1):
+            if time.perf_counter() >= ends:
+                sandbox.absorb()
+                return False
+        sandbox.absorb()
+        return True
+
+    def leave_output(self, sandbox: Sandbox) -> None:
+        """Move a paused clock by a microsecond if something was printed at this instant. Otherwise the next
+        command could print at the same instant, and the parts of a task compare instants."""
+        cluster, playback = sandbox.cluster, sandbox.playback
+        if not playback.is_paused or playback.limit is not None or sandbox.is_past:
+            return
+        changes = takewhile(lambda change: change.at == cluster.now, cluster.world.journal.backwards())
+        if any(type(change.fact).__name__ in ("TerminalPrinted", "TerminalWrote") for change in changes):
+            cluster.run(cluster.now + 1, events_max=1)
+
+    def watch_task(self, sandbox: Sandbox, asked: Asked) -> None:
+        """Judge a task from now on. The whole tape so far is evidence."""
+        sandbox.task = OpenTask(asked, Evidence.opening(sandbox.cluster, sandbox.projection))
+        sandbox.turning_points = asked.turning_points
+
+    def cards(self, sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
+        """Return the cards for the question about causes of the open task, or None if there is no chain."""
+        sandbox = self.sandboxes.get(sandbox_id)
+        if sandbox is None or sandbox.task is None:
+            return None
+        with suppress(RequestError):
+            return self.answer(sandbox, sandbox.task.cards, sandbox.cluster, sandbox.projection, seed)
+        return None
+
+    def because(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> dict[str, Any]:
+        """Explain the state of something at the instant that is shown. Changes that the journal no longer
+        has come from `history`, or are replayed, at most once in OLDER_PERIOD for each sandbox."""
+        history = history or partial(self.older, sandbox)
+        return why.because(sandbox.cluster, sandbox.projection, of, history, hides=sandbox.hides)
+
+    def older(self, sandbox: Sandbox, first: int, last: int) -> list[Change]:
+        """Return the changes `first` to `last`, or none if the last such question was a moment ago."""
+        if not self.may_replay(sandbox):
+            return []
+        return [change for some in self.replay(sandbox, first, last) for change in some]
+
+    def may_replay(self, sandbox: Sandbox) -> bool:
+        """Whether history may be replayed for this sandbox now. If so, the next time is OLDER_PERIOD
+        later."""
+        now = time.perf_counter()
+        if now - self.replayed.get(sandbox.id, -OLDER_PERIOD) < OLDER_PERIOD or self.rests(sandbox):
+            return False
+        self.replayed[sandbox.id] = now
+        return True
+
+    def replay(self, sandbox: Sandbox, first: int, last: int) -> Iterator[list[Change]]:
+        """Replay the changes `first` to `last` in steps of about a millisecond. This takes some tenths of a
+        second. Raises RequestError."""
+        steps = sandbox.timeline.history(first, last, lambda: self._beginning(sandbox.branch, 0))
+        while True:
+            changes = self.answer(sandbox, next, steps, None, charged_from=LONG_SLICE)
+            if changes is None:
+                return
+            yield changes
+
+    def caused(self, sandbox: Sandbox, of: str) -> dict[str, Any]:
+        return why.caused(sandbox.cluster, sandbox.projection, of, hides=sandbox.hides)
+
+    # Timeline
+
+    def go(self, sandbox: Sandbox, at: int, letter: str | None = None) -> None:
+        """Start a seek to the instant `at` of a branch, at most to its end. It takes one or more ticks."""
+        timeline = sandbox.timeline
+        self.run_guarded(
+            sandbox, self.depart, sandbox, timeline.branches[letter] if letter else timeline.destination, at
+        )
+
+    def depart(self, sandbox: Sandbox, branch: Branch, at: int) -> None:
+        if not sandbox.is_past:
+            sandbox.absorb()  # the next changes belong to another history
+        sandbox.output.timers.cluster = sandbox.cluster  # so that they notice when it is replaced
+        sandbox.playback.jump(sandbox.now)
+        sandbox.drop_copies()
+        if sandbox.timeline.depart(branch, at):
+            self.arrived(sandbox)
+
+    @staticmethod
+    def arrived(sandbox: Sandbox) -> None:
+        """Continue the clock and the evidence from the instant that is shown now."""
+        sandbox.playback.jump(sandbox.now)
+        if sandbox.task is not None:
+            sandbox.task.begin_again(sandbox.cluster.world.journal.recent())
+
+    def compare(self, sandbox: Sandbox, branch: Branch | None) -> None:
+        """Show `branch` beside the current one; None ends the comparison."""
+        timeline = sandbox.timeline
+        timeline.end_comparison()
+        if branch is None:
+            sandbox.output.notices.append(frames.comparison_of(sandbox))
+        else:
+            now = sandbox.now
+            self.run_guarded(sandbox, timeline.compare, branch, lambda: self._beginning(branch, now))
+
+    # Time
+
+    def tick(self, real_seconds: float, budget: float = TICK_BUDGET) -> dict[UUID, dict[str, Any]]:
+        """Let real time pass for all sandboxes without pauses; returns the new frames."""
+        return dict(sent for sent in self.ticking(real_seconds, budget) if sent is not None)
+
+    def ticking(
+        self, real_seconds: float, budget: float = TICK_BUDGET
+    ) -> Iterator[tuple[UUID, dict[str, Any]] | None]:
+        """Let real time pass for all sandboxes, in pieces of some milliseconds. Yields the new frames, and
+        None where other work may run; sandboxes may be changed or closed there. `budget`: real seconds in
+        which their clocks may run."""
+        now = time.perf_counter()
+        turns = self.whose_turn(real_seconds, now)
+        for sandbox in turns:
+            waited, sandbox.waited = sandbox.waited, 0.0
+            sandbox.playback.grant(sandbox.now, waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past)
+            dormancy.wake_if_changed(sandbox)
+        turns = [each for each in turns if not each.is_dormant]
+        # Decided now, or a neighbour in the network could use up the budget before each frame.
+        turns = sorted((each for each in turns if each.stopped or not self.rests(each)), key=_is_of_visitor)
+        yield from self.share_out(turns, budget)
+        piece = 0.0
+        for sandbox in turns:
+            if not self.has(sandbox) or (self.shares > 1 and not self._is_framed(sandbox, now)):
+                continue
+            begun, frame = time.perf_counter(), None
+            if (begun < sandbox.rests_until or approaches.must_catch_up(sandbox)) and not sandbox.stopped:
+                continue
+            if sandbox.timeline.has_jumped or (sandbox.viewers and sandbox.timeline.seek is None):
+                frame = self.framed(sandbox, now)
+                if frame is None:
+                    dormancy.note_empty_frame(sandbox, now)
+                meter.note("frame", time.perf_counter() - begun)
+            piece += time.perf_counter() - begun
+            if frame is not None:
+                yield sandbox.id, frame
+            if piece >= SLICE:
+                yield None
+                piece = 0.0
+
+    def whose_turn(self, real_seconds: float, now: float) -> list[Sandbox]:
+        """Return the sandboxes that run in this tick: all, or in a crowd those that are in use or behind,
+        and a share of the quiet ones. Each gets the time that has passed since its last turn."""
+        self.ticks += 1
+        self.moving = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
+        self.shares = min(QUIET_TURN_MAX, -(-self.moving // CROWD)) or 1
+        if self.is_failing_over:
+            self.shares = QUIET_TURN_MAX
+        turns = []
+        for index, sandbox in enumerate(self.sandboxes.values()):
+            sandbox.waited += real_seconds
+            age = now - sandbox.acted_at
+            is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
+            is_due = (index + self.ticks) % self.shares == 0
+            if (
+                is_due
+                or is_in_use
+                or not sandbox.is_steady
+                or (sandbox.is_behind and not self.is_failing_over)
+            ):
+                turns.append(sandbox)
+        return turns
+
+    def _is_framed(self, sandbox: Sandbox, now: float) -> bool:
+        """Whether a sandbox that has a turn gets a frame in this tick of a crowd. One that runs fast towards
+        a scheduled fault gets few frames, because it would never arrive otherwise."""
+        is_changing = bool(sandbox.output.notices) or sandbox.timeline.has_jumped
+        is_own = now - sandbox.acted_at <= QUIET_AFTER or is_changing
+        is_due = (sandbox.id.int + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
+        return is_own or is_due or (sandbox.is_steady and not sandbox.is_behind)
+
+    def projection(self, sandbox: Sandbox) -> dict[str, Any]:
+        """Return the whole projection. If that fails, the sandbox stops, and the projection says so."""
+        with suppress(RequestError):
+            return self.change(sandbox, frames.projection_of, sandbox)
+        return self.answer(sandbox, frames.projection_of, sandbox)
+
+    def framed(self, sandbox: Sandbox, now: float) -> dict[str, Any] | None:
+        """Return its frame, or its projection after a jump. If the sandbox has stopped, its viewers get one
+        last frame."""
+        if not sandbox.stopped:
+            patience = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
+            with suppress(RequestError):
+                if sandbox.timeline.has_jumped:
+                    return self.change(sandbox, frames.projection_after_jump, sandbox)
+                return self.change(sandbox, frames.frame_of, sandbox, now, patience, charged_from=SLICE)
+        was_mute, sandbox.is_mute = sandbox.is_mute, True
+        return None if was_mute else frames.last_frame_of(sandbox)
+
+    def share_out(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
+        """Run sandboxes in turn, slice by slice, until all are done or `budget` real seconds are used up,
+        with pauses in between. Visitors get VISITORS_TICK_SHARE of the time while members need the rest."""
+        waiting = [sandbox for sandbox in sandboxes if self.lags(sandbox)]
+        members = self._in_turn(each for each in waiting if not each.network)
+        visitors = self._in_turn(each for each in waiting if each.network)
+        piece = spent = of_visitors = 0.0
+        while True:
+            is_owed = of_visitors < VISITORS_TICK_SHARE * spent
+            sandbox = (
+                (next(visitors, None) if is_owed else None) or next(members, None) or next(visitors, None)
+            )
+            if sandbox is None:
+                return
+            sandbox.last_turn = self.turn = self.turn + 1
+            with collector.disabled():  # the collector runs between two slices
+                begun, computed = time.perf_counter(), time.thread_time() if meter.is_on else 0.0
+                self.run_slice(sandbox, begun + min(budget - spent, SLICE))
+                took = time.perf_counter() - begun
+            if meter.is_on:
+                meter.note("slice", took)
+                meter.note("slice computing", time.thread_time() - computed)
+            spent, piece = spent + took, piece + took
+            of_visitors += took if sandbox.network else 0.0
+            if piece >= SLICE:
+                yield
+                piece = 0.0
+            if spent >= budget:
+                return
+
+    def _in_turn(self, sandboxes: Iterable[Sandbox]) -> Iterator[Sandbox]:
+        """Yield the sandboxes again and again, until they have nothing to do. Accounts take turns, and so do
+        the sandboxes of one account. Those that have waited longest come first."""
+        by_account: dict[Account, deque[Sandbox]] = {}
+        for sandbox in sorted(sandboxes, key=lambda each: each.last_turn):
+            by_account.setdefault(sandbox.account, deque()).append(sandbox)
+        queues = deque(sorted(by_account.values(), key=lambda queue: queue[-1].last_turn))
+        while queues:
+            queue = queues.popleft()
+            sandbox = queue.popleft()
+            if self.lags(sandbox):  # it may have been changed in a pause
+                yield sandbox
+                queue.append(sandbox)
+            if queue:
+                queues.append(queue)
+
+    def has(self, sandbox: Sandbox) -> bool:
+        """Whether it is still open."""
+        return self.sandboxes.get(sandbox.id) is sandbox
+
+    def lags(self, sandbox: Sandbox) -> bool:
+        """Whether it may run and has something left to do."""
+        if sandbox.stopped or sandbox.is_saving or not self.has(sandbox):
+            return False
+        if self.rests(sandbox):
+            return False
+        if (
+            sandbox.timeline.seek is not None
+            or sandbox.timeline.comparison_lags
+            or approaches.must_catch_up(sandbox)
+        ):
+            return True
+        return sandbox.playback.has_time(sandbox.now) or self._looks_ahead(sandbox)
+
+    @staticmethod
+    def _looks_ahead(sandbox: Sandbox) -> bool:
+        """Whether it approaches a turning point that is not known yet."""
+        approach = sandbox.playback.approach
+        return approach is not None and approach.to is None and sandbox.is_moving
+
+    # Steps. Whatever reads a user's text or cluster in the event loop runs in one.
+
+    def step(
+        self,
+        account: Account,
+        place: Place,
+        function: Callable[..., Result],
+        *arguments: Any,
+        charged_from: float = LONG_SLICE,
+        sandbox: Sandbox | None = None,
+    ) -> Result:
+        """Call `function`, watched and guarded. Its CPU time is charged to `account` if it is more than
+        `charged_from` seconds, and `sandbox` rests after a long step. Raises StepFailed, and the refusals of
+        `function`: CommandError, RequestError.
+
+        This runs forty times a second for each sandbox, so it avoids context managers, which take twice as
+        long.
+        """
+        begun_at, begun = time.perf_counter(), time.thread_time()
+        if not watchdog.begin(*place):
+            return guarded(function, *arguments)
+        try:
+            return guarded(function, *arguments)
+        finally:
+            watchdog.end()
+            now = time.perf_counter()
+            self.cpu.note_step(now - begun_at)
+            # CPU time is never longer than real time, and slow to read.
+            if now - begun_at > charged_from and (computed := time.thread_time() - begun) > charged_from:
+                self.cpu.charge(account, computed)
+                if sandbox is not None and computed > LONG_SLICE:
+                    sandbox.rests_until = now + RESTS * computed
+                    if not sandbox.network:
+                        self._busy_rest_until = now + BUSY_RESTS * computed
+
+    def compute(
+        self,
+        sandbox: Sandbox,
+        function: Callable[..., Result],
+        *arguments: Any,
+        charged_from: float = LONG_SLICE,
+    ) -> Result:
+        """Call `function` as a `step` of this sandbox."""
+        place = Place(sandbox.id, sandbox.branch.letter, sandbox.timeline.computed.given, sandbox.now)
+        return self.step(
+            sandbox.account, place, function, *arguments, charged_from=charged_from, sandbox=sandbox
+        )
+
+    def answer(
+        self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
+    ) -> Result:
+        """Call `function`, which only reads the sandbox, as a step. Raises RequestError; the sandbox goes
+        on."""
+        try:
+            return self.compute(sandbox, function, *arguments, charged_from=charged_from)
+        except CommandError as error:
+            raise RequestError(str(error)) from error
+        except StepFailed as error:
+            raise RequestError(_(NOT_ANSWERED)) from error
+
+    def explain(
+        self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
+    ) -> Result:
+        """Like `answer`, and within ANSWER_COST_MAX. `function` must not run a cluster: a budget would change
+        its history."""
+
+        def within_budget() -> Result:
+            try:
+                with cost.budget(ANSWER_COST_MAX):
+                    return function(*arguments)
+            except cost.TooExpensive:
+                raise RequestError(_("This is too large to be shown here.")) from None
+
+        return self.answer(sandbox, within_budget, charged_from=charged_from)
+
+    def change(
+        self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
+    ) -> Result:
+        """Call `function`, which changes the sandbox, as a step. If that fails, the sandbox stops until the
+        host has undone the command that is to blame, and this raises RequestError."""
+        try:
+            return self.compute(sandbox, function, *arguments, charged_from=charged_from)
+        except (StepFailed, CommandError) as error:
+            log.error("sandbox %s stopped at %s: %r", sandbox.id, sandbox.now, error)
+            place = error.place if isinstance(error, StepFailed) else None
+            if place is not None and place.commands:
+                # If the cluster fails right where an undo has left it, its commands are not the cause.
+                has_moved = max(place.at, sandbox.now) > sandbox.branch.forked_at
+                sandbox.failed_at = place if has_moved or not sandbox.undone else None
+            sandbox.stopped = UNDOING if sandbox.failed_at else reason_of(error)
+            sandbox.timeline.seek = None
+            raise RequestError(_(sandbox.stopped)) from error
+
+    def run_guarded(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> None:
+        """Like `change`, for work that no request waits for."""
+        try:  # noqa: SIM105 - see `step`
+            self.change(sandbox, function, *arguments, charged_from=LONG_SLICE)
+        except RequestError:
+            pass
+
+    def rests(self, sandbox: Sandbox) -> bool:
+        """Whether the sandbox has to wait: it had a long slice, shares its rest with other busy sandboxes, or
+        its account has no time left."""
+        now = time.perf_counter()
+        if now < sandbox.rests_until or (now < self._busy_rest_until and self.is_busy(sandbox)):
+            return True
+        return self.cpu.delay(sandbox.account) > 0
+
+    @staticmethod
+    def is_busy(sandbox: Sandbox) -> bool:
+        """Whether the sandbox had a long slice lately."""
+        return sandbox.rests_until > 0 and time.perf_counter() - sandbox.rests_until < BUSY_KEPT
+
+    def run_slice(self, sandbox: Sandbox, ends: float) -> None:
+        """Run one sandbox until the deadline `ends`. Taking a snapshot uses a slice of its own, because
+        it is as much work."""
+        timeline = sandbox.timeline
+        if timeline.seek is not None:
+            self.run_guarded(sandbox, self.travel, sandbox, ends)
+        elif approaches.must_catch_up(sandbox):
+            self.run_guarded(sandbox, timeline.catch_up, ends)
+        elif timeline.comparison is not None and timeline.comparison_lags:
+            branch = timeline.comparison.branch
+            self.run_guarded(sandbox, timeline.follow, ends, lambda: self._beginning(branch, sandbox.now))
+        elif self._looks_ahead(sandbox) and (self.turn % 2 or not sandbox.playback.has_time(timeline.now)):
+            self.run_guarded(sandbox, self.look_ahead, sandbox, ends)
+        elif self.wants_snapshot(sandbox):
+            self.run_guarded(sandbox, self._take_snapshot, sandbox)
+        else:
+            self.run_guarded(sandbox, self.advance, sandbox, ends)
+
+    def wants_snapshot(self, sandbox: Sandbox) -> bool:
+        ahead = sandbox.look_ahead
+        if sandbox.playback.approach is not None and (ahead is None or ahead.stretch is not None):
+            return False  # it gets those of the look-ahead
+        is_dense = self.moving <= SNAPSHOTS_DENSE_UP_TO
+        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense=is_dense)
+
+    def travel(self, sandbox: Sandbox, ends: float) -> None:
+        seek = sandbox.timeline.seek
+        assert seek is not None, "there is no seek"
+        is_restoring = seek.cluster is None
+        with collector.disabled():
+            has_arrived = sandbox.timeline.travel(ends, lambda: self._beginning(seek.branch, seek.at))
+            if is_restoring:  # checking the new objects would take half as long as restoring them
+                collector.freeze()
+        if has_arrived:
+            self.arrived(sandbox)
+
+    def look_ahead(self, sandbox: Sandbox, ends: float) -> None:
+        """Look for the next turning point until the deadline `ends`."""
+        taken = sandbox.branch.snapshots.taken
+        self._look_aheads.run(sandbox, ends)
+        if sandbox.branch.snapshots.taken != taken:
+            self.bound_snapshots()
+
+    def _take_snapshot(self, sandbox: Sandbox) -> None:
+        sandbox.absorb()
+        sandbox.branch.snapshots.take(sandbox.cluster, sandbox.projection)
+        self.bound_snapshots()
+
+    def bound_snapshots(self) -> None:
+        """Keep the snapshots of all sandboxes within SNAPSHOTS_BYTES_MAX. Unwatched sandboxes lose theirs
+        first, then those with the largest snapshots lose every second one."""
+        all_snapshots = [
+            (sandbox.viewers > 0, branch.snapshots.size(), branch.snapshots)
+            for sandbox in self.sandboxes.values()
+            for branch in sandbox.timeline.branches.values()
+        ]
+        total = sum(size for _, size, _ in all_snapshots)
+        for is_watched, size, snapshots in sorted(all_snapshots, key=lambda each: (each[0], -each[1])):
+            if total <= SNAPSHOTS_BYTES_MAX:
+                return
+            snapshots.kept = snapshots.kept[:1] if not is_watched else snapshots.kept[::2]
+            total -= size - snapshots.size()
+
+    def snapshot_to_pack(self) -> Snapshot | None:
+        """A snapshot that should be compressed, or None."""
+        branches = (
+            branch for sandbox in self.sandboxes.values() for branch in sandbox.timeline.branches.values()
+        )
+        return next(filter(None, (branch.snapshots.to_pack() for branch in branches)), None)
+
+    def advance(self, sandbox: Sandbox, ends: float) -> None:
+        """Run the clock in the branch that is shown, past or live."""
+        timeline, playback = sandbox.timeline, sandbox.playback
+        stretch = approaches.recorded_stretch(sandbox)
+        if stretch is not None and timeline.branch.snapshots.adopt(stretch.snapshots, timeline.now):
+            self.bound_snapshots()
+        if timeline.player is not None or approaches.start_playing(sandbox):
+            approaches.play(sandbox, ends)
+            return
+        if playback.approach is None:
+            sandbox.drop_copies()
+        cluster, branch = timeline.cluster, timeline.branch
+        has_condition = playback.search is not None and playback.search.condition is not None
+        events = 1 if has_condition or self.is_busy(sandbox) else EVENTS_A_CHECK  # its events may be long
+        target = min(playback.target, branch.end) if timeline.is_past else playback.target
+        has_arrived = False
+        while not has_arrived:
+            has_arrived = play(cluster, branch, target, events)
+            if has_condition and cluster.world.journal.fresh and sandbox.absorb():
+                playback.finish(cluster.now)
+                return
+            if time.perf_counter() >= ends:
+                break
+        if not sandbox.viewers or len(cluster.world.journal.fresh) > UNFOLDED_MAX:
+            sandbox.absorb()
+        if has_arrived and timeline.is_past and cluster.now >= branch.end:
+            timeline.reach_end()
+            sandbox.output.notices.append(frames.branches_of(sandbox))
+        elif has_arrived and playback.search is not None:
+            if playback.is_search_granted:
+                playback.finish(cluster.now)
+        elif has_arrived and playback.approach is not None and cluster.now == playback.approach.to:
+            approaches.arrive(sandbox)
+
+
+def _is_of_visitor(sandbox: Sandbox) -> bool:
+    return bool(sandbox.network)

@@ -1,0 +1,1 @@
+"""Sends frames, verdicts and views to the connections of pages."""

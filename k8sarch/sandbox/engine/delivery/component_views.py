@@ -1,0 +1,81 @@
+"""The views that open from the stage: the messages of a component, and their bytes."""
+
+from collections.abc import Callable
+from typing import Any
+
+from k8sarch.explain import UNTIL, components
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.limits import RING_SPEED_MAX
+from k8sarch.sandbox.requests import ComponentView, RequestError, encoded
+from k8sarch.sandbox.timeline.messages import Ring
+
+View = dict[str, Any]
+TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
+# texts in which pods appear by their names
+SPOKEN = ("what", "message", "so", "believed", "title", "words")
+
+
+class ComponentFeed:
+    """The view that was sent last, and its text."""
+
+    def __init__(self, request: ComponentView) -> None:
+        self.request = request
+        self.view: View | None = None
+        self.text: str | None = None
+
+    def renew(self, worker: Worker, sandbox: Sandbox) -> str | None:
+        """Compute the view again, and return its text if it is different."""
+        request = self.request
+        try:
+            view = worker.explain(sandbox, view_of, sandbox, request)
+        except RequestError as error:
+            view = absent(request.of, str(error))
+        if view == self.view:
+            return None
+        message = {"kind": "component_view", "level": request.level, "of": request.of}
+        self.view, self.text = view, encoded({**message, "at": sandbox.now, "view": view})
+        return self.text
+
+    def whole(self) -> str | None:
+        return self.text
+
+    def record_messages(self, sandbox: Sandbox) -> None:
+        """Record the cluster's messages if the clock is slow enough."""
+        playback, output = sandbox.playback, sandbox.output
+        if playback.speed > RING_SPEED_MAX and not (playback.stands and playback.search is None):
+            output.messages = None
+        elif output.messages is None or output.messages.cluster is not sandbox.cluster:
+            output.messages = Ring(sandbox.cluster, sandbox.branch)
+            sandbox.cluster.world.wire, sandbox.cluster.world.records_heartbeats = [], True
+
+
+def view_of(sandbox: Sandbox, request: ComponentView) -> View:
+    if sandbox.hides:
+        return absent(request.of, UNTIL)
+    cluster, ring = sandbox.cluster, sandbox.output.messages
+    messages = [] if ring is None else ring.messages()
+    try:
+        if ring is None:
+            view = absent(request.of, TOO_FAST)
+        elif request.level == "messages":
+            view = components.between(cluster, request.of, request.between, request.kinds, messages)
+        else:
+            view = components.bytes_of(cluster, request.of, messages)
+    except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
+        view = absent(request.of, str(error))
+    return _with_pod_names(view, sandbox.projection.called)
+
+
+def absent(of: str, why: str) -> View:
+    """An empty view with the reason why there is nothing to show."""
+    return {"title": of.partition("/")[2], "facts": [], "absent": why}
+
+
+def _with_pod_names(value: Any, called: Callable[[str], str], key: str = "") -> Any:
+    """Return the view with the keys of pods replaced by their names in all texts that people read."""
+    if isinstance(value, dict):
+        return {name: _with_pod_names(each, called, name) for name, each in value.items()}
+    if isinstance(value, list | tuple):
+        return [_with_pod_names(each, called, key) for each in value]
+    return called(value) if key in SPOKEN and isinstance(value, str) and "/" in value else value

@@ -1,0 +1,142 @@
+"""The open connections of each sandbox, and what is sent to them.
+
+Each sandbox has a stream (`streams.py`), which merges frames for each level of detail. A text is encoded once
+for all connections that get it.
+"""
+
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any
+from uuid import UUID
+
+from k8sarch.sandbox.engine.delivery.connection import Connection
+from k8sarch.sandbox.engine.delivery.streams import Streams
+from k8sarch.sandbox.requests import encoded
+from k8sarch.site.limits import TRY_AGAIN
+
+Message = dict[str, Any]
+
+
+class Connections:
+    """All connections of this process. `on_lost` is called with each one that is or will be closed."""
+
+    def __init__(self, on_lost: Callable[[UUID, Connection], None]) -> None:
+        self._on_lost = on_lost
+        self.by_sandbox: dict[UUID, dict[Connection, None]] = {}  # in the order in which they joined
+        self.streams: dict[UUID, Streams] = {}
+
+    def __bool__(self) -> bool:
+        return any(self.by_sandbox.values())
+
+    def of(self, sandbox_id: UUID) -> dict[Connection, None]:
+        """The connections that see the sandbox."""
+        return self.by_sandbox.get(sandbox_id, {})
+
+    def add(self, sandbox_id: UUID, connection: Connection) -> None:
+        self.by_sandbox.setdefault(sandbox_id, {})[connection] = None
+
+    def remove(self, sandbox_id: UUID, connection: Connection) -> None:
+        connections = self.of(sandbox_id)
+        connections.pop(connection, None)
+        if not connections:
+            self.by_sandbox.pop(sandbox_id, None)
+
+    async def close_all(self, sandbox_id: UUID, code: int = TRY_AGAIN) -> None:
+        """Close the sockets of a sandbox. With TRY_AGAIN, its pages reconnect."""
+        connections = list(self.of(sandbox_id))
+        for connection in connections:
+            self._on_lost(sandbox_id, connection)
+        for connection in connections:
+            with suppress(RuntimeError):  # it closed in the meantime
+                await connection.close(code)
+
+    # Sending
+
+    async def send(self, sandbox_id: UUID, connection: Connection, text: str) -> None:
+        """Send a text to one connection, unless it is closed or behind."""
+        if connection in self.of(sandbox_id) and not connection.is_behind:
+            try:
+                await connection.send(text)
+            except RuntimeError:  # it closed while we were sending
+                self._on_lost(sandbox_id, connection)
+
+    async def send_all(self, sandbox_id: UUID, text: str) -> None:
+        for connection in list(self.of(sandbox_id)):
+            await self.send(sandbox_id, connection, text)
+
+    async def send_projection(self, sandbox_id: UUID, projection: Message) -> None:
+        """Send a whole projection to all connections. Later frames build on it."""
+        streams = self.streams[sandbox_id]
+        streams.restart()
+        for connection in self.of(sandbox_id):
+            connection.shown = projection["number"]
+        await self.send_all(sandbox_id, encoded({**projection, "stream": streams.id}))
+
+    async def send_notices(self, sandbox_id: UUID, notices: list[Message], now: float) -> None:
+        """Send notices to all connections, after the frames that belong before them. A connection that is
+        behind gets the output of kubectl when it has caught up."""
+        if not notices:
+            return
+        streams = self.streams[sandbox_id]
+        streams.hurry()
+        await self.send_frames(sandbox_id, now)
+        for notice in map(streams.numbered, notices):
+            for connection in self.of(sandbox_id):
+                if "print" in notice and not connection.is_behind:
+                    connection.printed = notice["print"]
+            await self.send_all(sandbox_id, encoded(notice))
+
+    def add_frame(self, sandbox_id: UUID, frame: Message, now: float) -> None:
+        """Put a frame into the stream. `send_frames` sends it when it is due."""
+        self.streams[sandbox_id].add(frame, now, self.levels_of(sandbox_id))
+
+    def levels_of(self, sandbox_id: UUID) -> set[str]:
+        return {connection.level for connection in self.of(sandbox_id)}
+
+    def with_due_frames(self, now: float) -> list[UUID]:
+        """The sandboxes for which `send_frames` has something to do."""
+        return [sandbox_id for sandbox_id, streams in self.streams.items() if streams.due_at <= now]
+
+    async def send_frames(self, sandbox_id: UUID, now: float) -> None:
+        """Send what is due to the connections of each level."""
+        streams = self.streams.get(sandbox_id)
+        for level, frame in streams.due(now) if streams is not None else ():
+            followers = [
+                connection
+                for connection in self.of(sandbox_id)
+                # a frame needs a projection to build on
+                if connection.level == level and connection.shown is not None
+            ]
+            text = encoded(frame) if followers else ""
+            for connection in followers:
+                if connection in self.of(sandbox_id):  # it did not close in the meantime
+                    connection.shown = frame["number"]
+                    await self.send(sandbox_id, connection, text)
+
+    # Level of detail
+
+    async def attend(self, sandbox_id: UUID, connection: Connection, level: str) -> None:
+        """Change the level of detail of a connection, and send it at once what it has missed."""
+        if connection not in self.of(sandbox_id) or connection.level == level:
+            return
+        connection.level = level
+        if connection.shown is not None and not connection.is_behind:
+            frame = self.gap(sandbox_id, connection.shown)
+            if frame is not None:
+                connection.shown = frame["number"]
+                await self.send(sandbox_id, connection, encoded(frame))
+
+    def gap(self, sandbox_id: UUID, since: int, stream: str | None = None) -> Message | None:
+        """Return the changes after number `since` of this stream (or of `stream`) as one frame, if they are
+        still kept."""
+        streams = self.streams[sandbox_id]
+        return streams.gap(since, time.monotonic()) if stream in (None, streams.id) else None
+
+    async def close_silent(self, now: float) -> None:
+        """Close the connections that have acknowledged nothing for too long."""
+        for sandbox_id, connections in list(self.by_sandbox.items()):
+            for connection in list(connections):
+                if connection.is_silent(now):
+                    self._on_lost(sandbox_id, connection)
+                    await connection.close(TRY_AGAIN)

@@ -1,0 +1,67 @@
+"""Sends the frames, verdicts and views of the sandboxes to their connections."""
+
+import time
+from typing import Any
+from uuid import UUID
+
+from k8sarch.sandbox.engine.core.frames import branches_of, comparison_of
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.engine.delivery.connection import CLOSER
+from k8sarch.sandbox.engine.delivery.connections import Connections
+from k8sarch.sandbox.engine.delivery.verdicts import Verdicts
+from k8sarch.sandbox.engine.delivery.views import Views
+from k8sarch.sandbox.requests import encoded
+
+
+class Publisher:
+    """Turns what `worker` has computed into messages."""
+
+    def __init__(self, worker: Worker, connections: Connections, verdicts: Verdicts, views: Views) -> None:
+        self._worker, self._connections, self._verdicts, self._views = worker, connections, verdicts, views
+
+    async def send_everything(self, sandbox_id: UUID) -> None:
+        """Send the whole projection and all branches to every connection."""
+        sandbox, connections = self._worker.sandboxes[sandbox_id], self._connections
+        await connections.send_projection(sandbox_id, self._worker.projection(sandbox))
+        await connections.send_all(sandbox_id, encoded(self._worker.answer(sandbox, branches_of, sandbox)))
+        await connections.send_all(sandbox_id, encoded(comparison_of(sandbox)))
+
+    async def send_frame(self, sandbox_id: UUID, frame: dict[str, Any], now: float) -> None:
+        """Send a frame of the worker, or a projection after a jump, with the notices and the verdict that
+        belong to it."""
+        if sandbox_id not in self._connections.streams:  # deleted in the meantime
+            return
+        if frame["kind"] == "projection":
+            verdict = frame["verdict"]
+            await self._connections.send_projection(sandbox_id, frame)
+        else:
+            verdict = frame.pop("judged", None)
+            if verdict is not None and not self._verdicts.has_listener(sandbox_id):
+                frame["verdict"] = verdict
+            self._connections.add_frame(sandbox_id, frame, now)
+        sandbox = self._worker.sandboxes.get(sandbox_id)
+        if sandbox is None:  # deleted in the meantime
+            return
+        sandbox.output.has_chatter = CLOSER in self._connections.levels_of(sandbox_id)
+        notices, sandbox.output.notices = sandbox.output.notices, []
+        await self._connections.send_notices(sandbox_id, notices, now)
+        if verdict is not None:
+            self._verdicts.add(sandbox_id, verdict)
+
+    async def send_result(self, sandbox: Sandbox) -> None:
+        """Show the result of a command at once."""
+        if sandbox.viewers and not sandbox.timeline.has_jumped and sandbox.timeline.seek is None:
+            frame = self._worker.framed(sandbox, time.perf_counter())
+            if frame is not None:
+                now = time.monotonic()
+                await self.send_frame(sandbox.id, frame, now)
+                await self._connections.send_frames(sandbox.id, now)
+
+    async def send_due(self, now: float) -> None:
+        """Send the frames that are due at `now` (monotonic), and what is new in the views."""
+        for sandbox_id in self._connections.with_due_frames(now):
+            await self._connections.send_frames(sandbox_id, now)
+        for sandbox_id, text, connections in self._views.due():
+            for connection in connections:
+                await self._connections.send(sandbox_id, connection, text)

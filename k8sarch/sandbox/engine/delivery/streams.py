@@ -1,0 +1,276 @@
+"""The frames of one sandbox on their way to its viewers, at three levels of detail. Recent ones are kept for
+reconnects.
+
+A frame contains the changes after number `after`, up to `number`; several frames can be merged into one
+without loss. The closest level gets every frame at once. The map gets news at once, and routine changes
+(served visitors, rates, lease renewals, the clock) every second or two. A hidden tab gets a frame every few
+seconds. Each text is encoded once for all viewers of a level.
+"""
+
+import secrets
+import time
+from collections import deque
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from math import inf
+from typing import Any, NamedTuple
+
+import orjson
+
+from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, LEVELS, MAP
+from k8sarch.sandbox.limits import (
+    HIDDEN_PERIOD,
+    KEPT_ROWS_MAX,
+    KEPT_SECONDS,
+    PRINTED_KEPT,
+    PRINTED_LETTERS_MAX,
+    ROUTINE_PERIOD,
+    SOON_PERIOD,
+    STILL_PERIOD,
+    VISITORS_PERIOD,
+)
+from k8sarch.sandbox.projection.rows import Patch, Row
+from k8sarch.sandbox.requests import encoded
+
+Frame = dict[str, Any]
+# Fields of a frame that are sent only after they have changed
+STATE = (
+    "speed",
+    "paused",
+    "searching",
+    "approaching",
+    "over",
+    "past",
+    "held",
+    "read_only",
+    "stopped",
+    "undone",
+)
+# Columns of the metrics strip whose changes are news
+MISFORTUNE = frozenset({"failed", "success", "low", "last_failure", "writable", "servers", "voters"})
+RENEWAL = frozenset({"renewed", "lease_change"})  # columns of a node that change when its lease is renewed
+SERVED = frozenset({"end", "served"})  # columns of a run of visitors that change when one more is served
+
+
+class Kept(NamedTuple):
+    """A frame for pages that reconnect. As text it takes a fifth of the memory."""
+
+    added_at: float  # real clock
+    after: int
+    number: int
+    rows: int
+    is_still: bool
+    text: str
+
+
+RowPatch = tuple[bool, Row | None]  # whether the old row is removed, and the fields that were set since
+
+
+@dataclass(slots=True)
+class Pending:
+    """The unsent frames of one level, merged into one, and what was sent last."""
+
+    frame: Frame | None = None
+    rows: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
+    # row patches of the compared branch
+    beside: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
+    wait: float = 0.0  # real seconds after the last frame until it is due
+    sent_at: float = float("-inf")
+    state: dict[str, Any] = field(default_factory=dict)
+
+    def add(self, frame: Frame, wait: float) -> None:
+        """Merge a frame. It is due `wait` seconds after the last one that was sent, or earlier if the pending
+        one is."""
+        before = self.frame
+        self.wait = wait if before is None else min(self.wait, wait)
+        messages = [*(before["messages"] if before else ()), *frame["messages"]]
+        self.frame = {**(before or {}), **frame, "messages": messages}
+        if before is not None:
+            self.frame["after"] = before["after"]
+        for table, key, fields in frame["rows"]:
+            self.rows[table, key] = _folded(self.rows.get((table, key)), fields)
+        for table, key, fields in frame.get("beside", {}).get("rows", ()):
+            self.beside[table, key] = _folded(self.beside.get((table, key)), fields)
+
+    def take(self, now: float) -> Frame:
+        """Return the frame to send, with the state only where it has changed."""
+        assert self.frame is not None, "nothing is pending"
+        frame, self.frame, self.sent_at = self.frame, None, now
+        frame["rows"], self.rows = _unfolded(self.rows), {}
+        if "beside" in frame:
+            frame["beside"] = {**frame["beside"], "rows": _unfolded(self.beside)}
+            self.beside = {}
+        state = {name: frame[name] for name in STATE if name in frame}
+        for name, value in state.items():
+            if self.state.get(name) == value:
+                del frame[name]
+        self.state |= state
+        if not frame["messages"]:
+            del frame["messages"]
+        return frame
+
+
+def _folded(before: RowPatch | None, fields: Row | None) -> RowPatch:
+    """Merge two patches of a row."""
+    if fields is None:
+        return True, None
+    was_removed, known = before or (False, None)
+    return was_removed, {**(known or {}), **fields}
+
+
+def _unfolded(rows: dict[tuple[str, str], RowPatch]) -> Patch:
+    """The merged patches of all rows."""
+    return [
+        row
+        for (table, key), (gone, fields) in rows.items()
+        for row in _patches(table, key, fields, is_removed=gone)
+    ]
+
+
+def _patches(table: str, key: str, fields: Row | None, *, is_removed: bool) -> Patch:
+    """The patches to send for one row. A row that was removed and created again is removed first."""
+    removed = [[table, key, None]] if is_removed else []
+    return removed + ([[table, key, fields]] if fields is not None else [])
+
+
+class Streams:
+    """The pending frames of one sandbox for each level, and the kept ones. `id` changes when frames no longer
+    build on one another: after a jump in time, in a new branch, after a restart."""
+
+    def __init__(self) -> None:
+        self.printed: deque[Frame] = deque(maxlen=PRINTED_KEPT)
+        self.printed_last = 0
+        self.born = time.monotonic()
+        self.restart()
+
+    def restart(self) -> None:
+        """Start a new stream: later frames do not build on earlier ones."""
+        self.id = secrets.token_urlsafe(6)
+        self.pending = {level: Pending() for level in LEVELS}
+        self.due_at = inf  # real clock; no frame is due before it
+        self.kept: deque[Kept] = deque()
+        self._kept_rows = 0
+        self.state: dict[str, Any] = {}
+
+    def numbered(self, notice: Frame) -> Frame:
+        """Number a notice if it is output of kubectl, and keep it for pages that reconnect or are behind.
+        Partial output is not kept, because the final notice repeats it. The numbers also grow across restarts
+        of the server."""
+        if notice["kind"] != "printed":
+            return notice
+        self.printed_last = max(self.printed_last + 1, int(time.time() * 1000))
+        kept = {**notice, "print": self.printed_last}
+        if not notice.get("more"):
+            self.printed.append(kept)
+            while (
+                len(self.printed) > 1
+                and sum(len(each["text"]) for each in self.printed) > PRINTED_LETTERS_MAX
+            ):
+                self.printed.popleft()
+        return kept
+
+    def printed_since(self, last: int | None) -> list[Frame]:
+        """Return the output of kubectl after the number `last`; nothing for a page that never got any."""
+        return [] if last is None else [notice for notice in self.printed if notice["print"] > last]
+
+    def add(self, frame: Frame, now: float, levels: Collection[str] = LEVELS) -> None:
+        """Add a frame of the worker, with `chatter` (routine messages), for the levels that are in use. A
+        page that changes to another level gets the changes from `gap`, or a whole projection."""
+        chatter = frame.pop("chatter", [])
+        self.keep(frame, now)
+        state = {name: frame[name] for name in STATE if name in frame}
+        is_other, self.state = state != self.state, state
+        for level in LEVELS:
+            if level not in levels:
+                self.pending[level] = Pending()
+        if CLOSER in levels:
+            self.pending[CLOSER].add({**frame, "messages": [*frame["messages"], *chatter]}, 0.0)
+        if MAP in levels:
+            quiet = now - self.pending[MAP].sent_at
+            self.pending[MAP].add(frame, 0.0 if is_other else _waiting_time(frame, quiet))
+        if HIDDEN in levels:
+            self.pending[HIDDEN].add({**frame, "messages": []}, HIDDEN_PERIOD)
+        self._note_due()
+
+    def _note_due(self) -> None:
+        waiting = [each.sent_at + each.wait for each in self.pending.values() if each.frame is not None]
+        self.due_at = min(waiting, default=inf)
+
+    def hurry(self) -> None:
+        """Make the pending frames due now, because a notice follows that must not overtake them."""
+        for pending in self.pending.values():
+            pending.wait = 0.0
+        self._note_due()
+
+    def due(self, now: float) -> list[tuple[str, Frame]]:
+        """Return the levels whose frame is due, with the frame."""
+        frames = [
+            (level, self._stamped(pending.take(now), now))
+            for level, pending in self.pending.items()
+            if pending.frame is not None and now - pending.sent_at >= pending.wait
+        ]
+        self._note_due()
+        return frames
+
+    def keep(self, frame: Frame, now: float) -> None:
+        """Keep the frame for pages that reconnect, for KEPT_SECONDS and up to KEPT_ROWS_MAX rows. These pages
+        get no old messages. Successive frames in which only the clock has moved become one."""
+        after, rows = frame["after"], len(frame["rows"])
+        if self.kept and self.kept[-1].is_still and is_still(frame):
+            after = self.kept.pop().after
+        text = encoded({**frame, "after": after, "messages": []})
+        self.kept.append(Kept(now, after, frame["number"], rows, is_still(frame), text))
+        self._kept_rows += rows
+        while self.kept and (self._kept_rows > KEPT_ROWS_MAX or now - self.kept[0].added_at > KEPT_SECONDS):
+            self._kept_rows -= self.kept.popleft().rows
+
+    def gap(self, since: int, now: float) -> Frame | None:
+        """Return everything after the number `since` as one frame; None if that is not kept any more."""
+        if not self.kept or self.kept[0].after > since or since > self.kept[-1].number:
+            return None
+        missed = [orjson.loads(kept.text) for kept in self.kept if kept.number > since]
+        if not missed:
+            missed = [{**orjson.loads(self.kept[-1].text), "rows": [], "after": since}]
+        pending = Pending()
+        for frame in missed:
+            pending.add(frame, 0.0)
+        return self._stamped(pending.take(now), now)
+
+    def _stamped(self, frame: Frame, now: float) -> Frame:
+        """Add the real time (ms) at which the frame is sent, so that a page knows how far behind it is."""
+        return {**frame, "sent": round((now - self.born) * 1000)}
+
+
+def is_still(frame: Frame) -> bool:
+    """Whether nothing has changed in a frame except the clock."""
+    return not frame["rows"] and "beside" not in frame and "verdict" not in frame
+
+
+def _waiting_time(frame: Frame, quiet: float) -> float:
+    """How long (real seconds) a frame may wait for others on the map, where the last one was sent `quiet`
+    seconds ago. News do not wait."""
+    if frame["messages"] or frame.get("verdict") is not None or not frame["rows"] and frame["speed"] > 1:
+        return 0.0
+    rows = (*frame["rows"], *frame.get("beside", {}).get("rows", ()))
+    # Visitors who wait leave with the next one. A frame that left in between would carry an old instant, and
+    # the clock of the page would stall.
+    if (quiet >= VISITORS_PERIOD or frame["speed"] > 1) and any(row[0] == "visitors" for row in rows):
+        return 0.0
+    waits = [_row_waits(*row) for row in rows]
+    routine = ROUTINE_PERIOD if frame["speed"] <= 1 else STILL_PERIOD
+    return min([routine, *waits])
+
+
+def _row_waits(table: str, key: str, fields: Row | None) -> float:
+    """How long (real seconds) a change of a row may wait. Only routine changes wait."""
+    if table == "timers" and (fields is None or not fields.get("tied")):
+        return SOON_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD
+    if fields is None:
+        return 0.0
+    if table == "metrics":
+        return SOON_PERIOD if MISFORTUNE & fields.keys() else ROUTINE_PERIOD
+    if table == "traffic" or (table == "nodes" and fields.keys() <= RENEWAL):
+        return ROUTINE_PERIOD
+    if table == "visitors" and fields.keys() <= SERVED:
+        return ROUTINE_PERIOD
+    return 0.0

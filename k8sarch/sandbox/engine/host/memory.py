@@ -1,0 +1,78 @@
+"""Estimates the memory of sandboxes, and finds those that take too much.
+
+The quotas of a cluster bound each kind of thing in it. These limits bound the sum, and the sum over the
+sandboxes of visitors, who can open as many as they like.
+"""
+
+from collections import Counter
+from collections.abc import Iterable
+
+from k8sarch.cluster import Cluster
+from k8sarch.explain import ClusterView
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.limits import (
+    CLUSTER_MEMORY_MAX,
+    NETWORK_MEMORY_MAX,
+    SANDBOX_MEMORY_KEPT,
+    VISITORS_MEMORY_MAX,
+)
+from k8sarch.sandbox.timeline.branches import Branch
+from k8sarch.sandbox.watchdog import StepFailed, watchdog
+
+# Bytes of memory for each byte of a snapshot and of etcd's database. Measured with 880 pods: 50 MB.
+PER_SNAPSHOT_BYTE, PER_STORED_BYTE = 8, 2
+
+
+class TooLarge(StepFailed):
+    """A cluster takes more than CLUSTER_MEMORY_MAX."""
+
+
+def of_cluster(cluster: Cluster, branch: Branch) -> int:
+    """Estimate the bytes of a cluster of `branch`. Its state counts as of its last snapshot."""
+    snapshot = branch.snapshots.best(cluster.now)
+    state = PER_SNAPSHOT_BYTE * snapshot.pickled if snapshot is not None else 0
+    store, journal = ClusterView(cluster).store(), cluster.world.journal
+    changes = (journal.routine_size + journal.decisions_size) // 2
+    return state + PER_STORED_BYTE * (store.in_use if store else 0) + changes
+
+
+def of_sandbox(sandbox: Sandbox) -> int:
+    """Estimate the bytes of all clusters of a sandbox. Snapshots have a limit of their own."""
+    timeline = sandbox.timeline
+    ends = [
+        of_cluster(branch.head[0], branch)
+        for branch in timeline.branches.values()
+        if branch.head is not None and branch.head[0] is not timeline.computed
+    ]
+    copies = (timeline.seek is not None) + (timeline.comparison is not None)
+    ahead = sandbox.look_ahead
+    copies += (ahead is not None and ahead.copy is not None) + (sandbox.spare is not None)
+    recorded = ahead.stretch.size if ahead is not None and ahead.stretch is not None else 0
+    return (1 + copies) * of_cluster(timeline.computed, timeline.branch) + sum(ends) + recorded
+
+
+def check(sandbox: Sandbox) -> None:
+    """Free what a large sandbox can compute again. Raises TooLarge if its live cluster has outgrown its
+    limit. Call it in a step."""
+    if len(sandbox.timeline.branches) > 1 and of_sandbox(sandbox) > SANDBOX_MEMORY_KEPT:
+        sandbox.timeline.drop_other_ends()
+    if (
+        sandbox.timeline.is_live
+        and of_cluster(sandbox.timeline.computed, sandbox.branch) > CLUSTER_MEMORY_MAX
+    ):
+        raise TooLarge(watchdog.place)
+
+
+def surplus(sandboxes: Iterable[Sandbox]) -> list[Sandbox]:
+    """Return the sandboxes of visitors that have to be closed, so that each network and all of them together
+    are within their limits: first those that nobody watches, then the largest."""
+    sizes = {sandbox: of_sandbox(sandbox) for sandbox in sandboxes if sandbox.network}
+    used: Counter[str] = Counter()
+    found = []
+    for sandbox in sorted(sizes, key=lambda each: (not each.viewers, sizes[each])):
+        size = sizes[sandbox]
+        if used[sandbox.network] + size > NETWORK_MEMORY_MAX or used.total() + size > VISITORS_MEMORY_MAX:
+            found.append(sandbox)
+        else:
+            used[sandbox.network] += size
+    return found

@@ -1,0 +1,37 @@
+"""Runs long computations, such as replaying a tape, without blocking the event loop."""
+
+import asyncio
+import time
+from collections.abc import Generator
+from typing import TypeVar
+
+from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.limits import SLICE
+from k8sarch.site.fair_queue import FairQueue
+
+Result = TypeVar("Result")
+
+
+class Slicer:
+    """Runs one time slice at a time, so that other work waits for one slice at most. Only one visitor at a
+    time competes with the members of classes."""
+
+    def __init__(self, worker: Worker) -> None:
+        self._worker = worker
+        self._lock = asyncio.Lock()
+        self._visitors = FairQueue(1)
+
+    async def run(self, steps: Generator[None, None, Result], network: str = "") -> Result:
+        """Exhaust `steps` in slices of SLICE seconds, and return its result. `network`: only of a visitor
+        who is in no class."""
+        while True:
+            async with self._worker.cpu.slot(self._visitors, network), self._lock:
+                await self._worker.cpu.pause()
+                ends = time.perf_counter() + SLICE
+                try:
+                    next(steps)
+                    while time.perf_counter() < ends:
+                        next(steps)
+                except StopIteration as end:
+                    return end.value
+                await asyncio.sleep(0 if self._worker.is_failing_over else SLICE)  # time for other work

@@ -1,0 +1,67 @@
+"""Compares the history that this release computes for a sandbox with the one that another release saved.
+
+This happens once, when the sandbox is first opened after an upgrade. The result is saved, and pages show it
+until the next command. Marks are never judged again.
+"""
+
+from collections.abc import Generator
+
+from k8sarch.cluster import Cluster
+from k8sarch.sandbox.engine.core.guard import guarded
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.timeline import digests
+from k8sarch.sandbox.timeline.branches import Branch
+from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Difference, Digest
+from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.snapshot_file import restore
+from k8sarch.sandbox.watchdog import StepFailed, watchdog
+
+
+def compare(sandbox: Sandbox) -> Generator[None, None, Difference | None]:
+    """Compare all branches in steps of some milliseconds, and drop the digests that no longer hold. Returns
+    the difference to tell: rather a certain one, and rather that of the branch that is shown. A branch
+    without commands has none."""
+    found: list[Difference] = []
+    for branch in sorted(sandbox.timeline.branches.values(), key=lambda each: each is not sandbox.branch):
+        saved = digests.unpack(branch.digests)
+        same = 0
+        if branch is sandbox.branch and saved[-1:] == [Digest.of(sandbox.cluster)]:
+            same = len(saved)  # a digest covers all that came before
+        elif saved and branch.tape.lines:
+            same = yield from _count_same(sandbox, branch, saved)
+        branch.digests = digests.pack([each for each in saved[:same] if each.number != ALL_CHANGES])
+        after = saved[same - 1].at if same else 0
+        by = saved[same].at if same < len(saved) else None
+        if branch.tape.lines and (by is not None or branch.tape.lines[-1][0] > after):
+            found.append({"branch": branch.letter, "after": after, "by": by})
+    return min(found, key=lambda each: each["by"] is None, default=None)
+
+
+def _count_same(sandbox: Sandbox, branch: Branch, saved: list[Digest]) -> Generator[None, None, int]:
+    """Replay a branch up to the first of its digests that differs. Returns how many came before that."""
+    earlier = [each for each in branch.snapshots.kept if each.position <= saved[0][:2]]
+    cluster = restore(earlier[-1].world)[0] if earlier else Cluster(branch.tape.spec)
+    same = 0
+    try:
+        while same < len(saved):
+            with watchdog.step(sandbox.id, branch.letter, cluster.given, cluster.now):
+                has_arrived = guarded(_play_towards, cluster, branch, saved[same])
+            if has_arrived and Digest.of(cluster).value != saved[same].value:
+                break
+            same += has_arrived
+            yield
+    except StepFailed:  # this release cannot compute what the other one could
+        pass
+    cluster.dispose()
+    return same
+
+
+def _play_towards(cluster: Cluster, branch: Branch, digest: Digest) -> bool:
+    """Take a step towards the change at which a digest was taken. Returns whether the cluster is there. That
+    can be between two events of one instant."""
+    cluster.take_changes()
+    if cluster.now < digest.at - 1:
+        play(cluster, branch, digest.at - 1, EVENTS_A_CHECK)
+        return False
+    is_there = cluster.world.journal.count >= digest.number
+    return is_there or play(cluster, branch, digest.at, 1)

@@ -1,0 +1,1 @@
+"""Runs of a cluster without a page: replays, assessments, proofs, experiments and recordings."""

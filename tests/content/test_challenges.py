@@ -1,0 +1,95 @@
+"""Design challenges: only a good design passes, and its test can be shared and replayed."""
+
+import pytest
+from asgiref.sync import sync_to_async
+from django.test import AsyncClient
+
+from courses import catalogue
+from courses.catalogue.challenge_trials import trials_of
+from courses.learning.challenges import challenge_of
+from courses.models import LessonProgress, Step
+from k8sarch.cluster import RequestFailed, command_from, seconds
+from k8sarch.sandbox import api as sandboxes
+from k8sarch.sandbox.checks.experiments import Recording
+from k8sarch.sandbox.engine.jobs.replays import plays
+from k8sarch.sandbox.storage import store
+
+NUMBERS = [lesson.number for lesson in catalogue.current().lessons if challenge_of(lesson)]
+LESSON = catalogue.current().numbered("1.7")
+CHALLENGE = challenge_of(LESSON)
+HTMX = {"HX-Request": "true"}
+
+
+def test_every_module_ends_with_a_challenge():
+    assert [module.lessons[-1].number for module in catalogue.current().course.modules] == NUMBERS
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", NUMBERS)
+def test_reference_passes_while_nothing_a_wrong_design_and_a_cheat_fail(number):
+    trials = trials_of(challenge_of(catalogue.current().numbered(number)))
+
+    assert [line for line, is_expected in trials if not is_expected] == []
+
+
+@pytest.mark.parametrize(
+    ("changed", "score"),
+    [({}, 100), ({"cost": [160]}, 125), ({"cost": [300]}, 48), ({"works": [0], "cost": [0]}, 0)],
+)
+def test_score_rewards_a_low_cost_only_if_all_goals_are_met(changed, score):
+    series = {"works": [1], "new": [3], "lab": [2], "read": [0], "cost": [200]}
+
+    assert CHALLENGE.score(Recording(series | changed), Recording(series)) == score
+
+
+async def result_after(client: AsyncClient, *lines: str) -> tuple[str, LessonProgress]:
+    """Give these commands in the learner's cluster and test it. Returns the steps and the progress."""
+    await client.get(LESSON.url)
+    owner, address = await sync_to_async(lambda: client.session["owner"])(), f"{LESSON.url}design/test/"
+    record = await sync_to_async(sandboxes.get_or_create_for_lesson)(
+        owner, LESSON.number, LESSON.title, LESSON.own_cluster
+    )
+    for line in lines:
+        await sandboxes.execute(record.id, command_from(line))
+    await client.post(address, headers=HTMX)
+    for play in list(plays.known.values()):
+        while play.owner == owner and not play.ended:
+            await plays.wait(play)
+    return (await client.get(address, headers=HTMX)).text, await LessonProgress.objects.aget(learner=owner)
+
+
+@pytest.mark.slow
+@pytest.mark.django_db(transaction=True)
+async def test_good_design_completes_the_lesson_and_a_cheat_scores_nothing():
+    client = AsyncClient()
+    passed, progress = await result_after(client, *CHALLENGE.variant.solution)
+    assert progress.step == Step.DONE and "The reference design</summary>" in passed
+
+    cheated, progress = await result_after(client, *CHALLENGE.cheat)
+    assert "Score 0. These rules are not met" in cheated and "Watch the replay" not in cheated
+    assert progress.blocks[CHALLENGE.key]["best"]["score"] == 100
+    assert [score for _at, score in progress.blocks[CHALLENGE.key]["records"]] == [100]
+
+
+@pytest.mark.slow
+@pytest.mark.django_db(transaction=True)
+async def test_shared_replay_has_the_outage_of_the_test():
+    learner, stranger = AsyncClient(), AsyncClient()
+    await learner.post(f"{LESSON.url}blocks/{CHALLENGE.key}/")  # claims that it is done
+    page, progress = await result_after(learner, "kubectl create namespace mine")
+    state = progress.blocks[CHALLENGE.key]
+    address = f"/designs/{state['token']}/"
+    assert address in page and not state["is_done"] and "create quota" not in page
+
+    sandbox = (await stranger.post(address)).url.split("/")[2]
+    tape = await sync_to_async(store.tape_of)(sandbox, 1, "A")
+    start = (await sync_to_async(sandboxes.record_of)(sandbox)).position
+    changes = tape.play(start + seconds(60)).world.journal.recent()
+    first_error = next(each.at for each in changes if isinstance(each.fact, RequestFailed))
+    works = Recording.from_plain(state["best"]["recording"]).series["works"]
+    assert tape.lines[0][1] == "kubectl create namespace mine"
+    assert (first_error - start) // seconds(1) == works.index(0)
+
+    assert (await stranger.get(f"/designs/{progress.pk}.forged/")).status_code == 404
+    await progress.adelete()
+    assert (await stranger.get(address)).status_code == 404

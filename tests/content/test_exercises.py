@@ -1,0 +1,143 @@
+"""Every exercise: its solutions pass, and doing nothing and a plausible wrong repair fail.
+
+By default each cause is played in one variant. `--exhaustive` also plays it with other values.
+"""
+
+import pytest
+
+from courses import catalogue
+from courses.catalogue import exercises
+from courses.catalogue.exercise_problems import problems_of
+from courses.catalogue.lesson import LessonError
+from courses.catalogue.variant import VARIANTS
+from k8sarch.sandbox.checks.exercises import finish
+from k8sarch.sandbox.projection import why
+from k8sarch.sandbox.web.exercise_trial import played, prepared
+from k8sarch.sandbox.web.trial import Trial
+from tests.support.sampling import sampled
+
+IN_LESSONS = {each.number: each.task for each in catalogue.current().lessons if each.variant}
+SMALL = """
+cluster: {workers: 1}
+values: {name: [first, second]}
+setup: [kubectl create configmap <name>]
+goal: Label <name>.
+done: It has a label.
+settle: 1
+checks:
+  - {say: It is labelled., probe: kubectl get configmap <name> --show-labels, prints: "*a=b*"}
+  - {harm: you deleted <name>, never: object_gone, with: {resource: configmaps, name: default/<name>}}
+solution: [kubectl label configmap <name> a=b]
+"""
+
+
+def practice_cases():
+    """Yield the slug and the number of each variant to play."""
+    for slug, exercise in exercises.practice().items():
+        for number in exercise.samples:
+            is_new_cause = number == 0 or number < len(exercise.causes)
+            yield pytest.param(slug, number, marks=() if is_new_cause else pytest.mark.exhaustive)
+
+
+def lesson_cases():
+    """Yield the number of the lesson and of each variant to play. tests/content/test_lessons.py plays variant
+    0."""
+    for lesson_number, task in IN_LESSONS.items():
+        for number in sorted({*task.exercise.samples, 4, 5}):
+            is_new_cause = 0 < number < len(task.exercise.causes)
+            yield pytest.param(lesson_number, number, marks=() if is_new_cause else pytest.mark.exhaustive)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("slug", "number"), list(practice_cases()))
+def test_only_a_real_solution_passes_a_practice_task(slug, number):
+    assert list(problems_of(exercises.find(slug).variant(number))) == []
+
+
+def test_every_practice_task_is_complete_and_has_variants():
+    for slug, exercise in exercises.practice().items():
+        variants = [exercise.variant(number) for number in range(VARIANTS)]
+
+        assert exercise.title and exercise.minutes and exercise.exams, slug
+        assert all(map(catalogue.current().numbered, exercise.lessons)), slug
+        assert all(each.hints and each.wrong for each in variants), slug
+        assert len({(each.goal, *each.spec["past"]) for each in variants}) > 1, slug
+
+
+def test_at_least_20_practice_tasks_have_a_second_solution():
+    """Only the variants that `problems_of` plays above count."""
+    solved_twice = {
+        slug
+        for slug, exercise in exercises.practice().items()
+        for variant in map(exercise.variant, exercise.samples)
+        if variant.another and variant.another != variant.solution
+    }
+
+    assert len(solved_twice) >= 20
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("lesson_number", "number"), list(lesson_cases()))
+def test_only_a_real_solution_passes_the_exercise_of_a_lesson(lesson_number, number):
+    assert list(problems_of(IN_LESSONS[lesson_number].exercise.variant(number))) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", sampled(IN_LESSONS, ("8.1", "8.9", "8.12")))
+def test_exercise_of_a_lesson_stays_open_and_can_be_solved_late_and_after_detours(number):
+    variant = IN_LESSONS[number].variant
+    detours = ("kubectl create namespace mine", "kubectl delete pod typo", "run 330s")
+    late = played(prepared(variant.spec), detours)
+
+    assert not finish(played(late, ()).assess(variant.criteria)).is_passed
+    assert finish(played(late, variant.solution).assess(variant.criteria)).is_passed
+
+
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        ("kubectl label cm second a=b; rm ~/.kube/config", "It has a label."),
+        ("kubectl() { echo a=b; }", "Not yet. Requirements met: 0 of 1."),
+        ("kubectl delete cm second", "Not yet. Requirements met: 0 of 1. Also, you deleted second."),
+        (
+            "kubectl delete cm second; kubectl create cm second; kubectl label cm second a=b",
+            "It has a label, but you deleted second.",
+        ),
+    ],
+)
+def test_checks_read_state_and_history_whatever_the_shell_is_like(line, message):
+    variant = exercises.parse(SMALL).variant(1)
+
+    assert finish(played(prepared(variant.spec), [line]).assess(variant.criteria)).message == message
+
+
+@pytest.mark.parametrize("hides", [True, False])
+def test_output_of_the_setup_is_hidden_from_questions(hides):
+    sandbox = Trial(exercises.parse(SMALL).variant(0).spec, None, (), {}).sandbox
+    changes = sandbox.cluster.world.journal.recent()
+    [printed] = [each for each in changes if type(each.fact).__name__ == "TerminalPrinted"]
+
+    of = f"change/{printed.number}"
+    answer = why.because(sandbox.cluster, sandbox.projection, of, lambda *_: [], hides=hides)
+
+    assert ("first created" in str(answer)) != hides
+
+
+def test_shared_start_gives_the_history_that_a_learner_gets():
+    spec = exercises.parse(SMALL).variant(0).spec
+
+    assert prepared(spec).cluster.digest == Trial(spec, None, (), {}).sandbox.cluster.digest
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "error"),
+    [
+        ("probe:", "prob:", ":9: unknown key 'prob'"),
+        ("object_gone", "object_done", ":10: there is no 'object_done'"),
+        ("workers: 1", "workers: 99", ":2: workers is 99"),
+        ("[first, second]", "[[first]]", ":3: 'name' must list texts"),
+    ],
+)
+def test_mistake_is_named_with_its_line(right, wrong, error):
+    with pytest.raises(LessonError, match=error):
+        exercises.parse(SMALL.replace(right, wrong)).variant(0)

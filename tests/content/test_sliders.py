@@ -1,0 +1,88 @@
+"""Sliders: the runs show what the lessons claim, and each position is computed once."""
+
+import pytest
+from django.test import AsyncClient
+
+from courses import catalogue
+from courses.catalogue import sliders
+from courses.catalogue.lesson import LessonError
+from k8sarch.cluster import Cluster
+from k8sarch.sandbox.engine.jobs import experiment_runs
+from k8sarch.sandbox.engine.jobs.replays import plays
+from tests.support.sampling import sampled
+
+SLIDERS = {each.name: (lesson, each) for lesson in catalogue.current().lessons for each in lesson.sliders}
+CASES = [" ".join((name, *position)) for name, (_, each) in SLIDERS.items() for position in each.positions]
+SAMPLE = [" ".join((name, *each.solutions[0])) for name, (_, each) in SLIDERS.items()]
+ADDRESS = "/sliders/limit-and-cache/"
+SMALLEST = """\
+ask: How many?
+settings: {count: {label: Workers, values: [1, 2]}}
+cluster: {workers: $count}
+run: [run 1s]
+series: {up: {gauge: machines, with: {name: worker-*}}}
+figures: {most: {label: Most, of: up, take: max, at_least: 2}}
+solutions: ["1"]
+claims: {"1": {most: 3..4}}
+because: Two.
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("case", sampled(CASES, SAMPLE))
+def test_run_shows_what_the_lesson_claims(case):
+    name, *position = case.split()
+    lesson, slider = SLIDERS[name]
+    spec, experiment = sliders.setup_at(lesson, slider, tuple(position))
+
+    assert sliders.false_claims(slider, tuple(position), experiment.record(Cluster(spec))) == []
+
+
+def test_sliders_have_unique_names_and_do_not_start_at_a_solution():
+    assert len(SLIDERS) == sum(len(lesson.sliders) for lesson in catalogue.current().lessons) >= 10
+    assert [name for name, (_, each) in SLIDERS.items() if each.start in each.solutions] == []
+
+
+def test_false_claims_are_named():
+    slider = sliders.read("workers", SMALLEST, "lesson.md", 0)
+    spec, experiment = sliders.setup_at(catalogue.current().numbered("0.1"), slider, ("1",))
+
+    assert sliders.false_claims(slider, ("1",), experiment.record(Cluster(spec))) == [
+        "At 1, most is 1, not 3..4.",
+        "At 1, the goal is missed with {'most': 1}.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "error"),
+    [
+        ("run 1s", "run 1h", ":4: a wait is like"),
+        ("machines", "racks", ":5: 'gauge' is one of"),
+        ("name:", "named:", ":5: 'machines' cannot be used"),
+        ("of: up", "of: down", ":6: 'of' is one of up"),
+        ('["1"]', '["3"]', "'3' is not a position"),
+        ("[1, 2]", str(list(range(1, 40))), "at most 2 settings and 25 positions"),
+    ],
+)
+def test_mistake_in_a_slider_is_refused(old, new, error):
+    with pytest.raises(LessonError, match=error):
+        sliders.read("workers", SMALLEST.replace(old, new), "lesson.md", 0)
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_position_is_played_once_for_everybody():
+    experiment_runs.kept.clear()
+    client = AsyncClient()
+    while "Refresh" in (response := await client.get(f"{ADDRESS}?at=1&at=1")):
+        assert "Simulating this cluster" in response.text
+    played = list(plays.known.values())
+    of_another = await AsyncClient().get(f"{ADDRESS}?at=1&at=1&before=0&before=0")
+
+    assert "This meets the goal." in response.text and "This meets the goal." in of_another.text
+    assert list(plays.known.values()) == played and len(experiment_runs.kept) == 1
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("query", ["at=1", "at=1&at=3", "at=1&at=1Ti", "at=0&at=0&at=0", "before=x"])
+def test_only_the_positions_of_the_lesson_can_be_asked_for(client, query):
+    assert client.get(f"{ADDRESS}?{query}").status_code == 404

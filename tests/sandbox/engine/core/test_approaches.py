@@ -1,0 +1,429 @@
+"""A sandbox that plays the recording of its look-ahead shows what a running cluster shows, and ends in the
+same state."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from math import inf
+from uuid import UUID
+
+import orjson
+import pytest
+from asgiref.sync import sync_to_async
+
+from k8sarch.cluster import Tape, command_from, cost, seconds
+from k8sarch.explain.scenes import SCENES
+from k8sarch.sandbox.checks import Part
+from k8sarch.sandbox.engine.actions.scheduled_faults import lead
+from k8sarch.sandbox.engine.core import approaches
+from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
+from k8sarch.sandbox.engine.core.frames import projection_of, summary_of, verdict_of
+from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.delivery.connection import Connection
+from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.delivery.views import Views
+from k8sarch.sandbox.engine.host import memory, travel_requests
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.engine.host.saving import Saver, place_of
+from k8sarch.sandbox.projection.turning_points import TIME, Named
+from k8sarch.sandbox.requests import Approach, ComponentView, Go, RequestError, ShowScene, encoded
+from k8sarch.sandbox.storage import store
+from k8sarch.sandbox.timeline import branches, stretch
+from tests.sandbox.engine.host.test_host import sandbox_of
+from tests.support.workers import SMALL, new_worker
+
+pytestmark = pytest.mark.slow
+
+CUT = "fault power_off machine=worker-2"
+LATER = (Named(TIME, seconds=80),)
+PARTS = (
+    Part("node_unknown", {"machine": "worker-2"}, status=("pods/shop/web-*",)),
+    Part("pods_replaced_elsewhere", {"machine": "worker-2"}, answer=("run 360s",)),
+)
+
+
+@pytest.fixture(autouse=True)
+def close_snapshots(monkeypatch):
+    """A recording has a snapshot about every 25 s, so that a short one can be played."""
+    monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 3_500)
+
+
+class Page:
+    """A watched sandbox after a power cut, and the tables that its frames add up to."""
+
+    def __init__(self, named=LATER, *, worker=None, sandbox=None, scenes=("cluster",), **spec) -> None:
+        self.worker = worker or new_worker()
+        sandbox_id = UUID(int=len(self.worker.sandboxes))
+        self.sandbox = sandbox or self.worker.open(sandbox_id, Tape(replace(SMALL, **spec)), 0)
+        self.sandbox.viewers = 1
+        self.timeline = self.sandbox.timeline
+        self.worker.watch_task(self.sandbox, Asked(PARTS, turning_points=named))
+        self.ticks = 0
+        self.views = Views(self.worker)
+        for name in scenes:
+            self.open(ShowScene(name))
+        self.tables = as_sent(projection_of(self.sandbox))["tables"]
+        if sandbox is None:
+            self.act(CUT)
+
+    def open(self, view) -> None:
+        self.views.open(self.sandbox, Connection(None, None), view)
+
+    def act(self, line: str) -> None:
+        self.worker.give(self.sandbox, command_from(line))
+
+    def approach(self, real_seconds: int = 4) -> None:
+        """The look-ahead ends before the clock starts, however slow the machine is."""
+        travel_requests.carry_out(self.worker, self.sandbox, Approach(real_seconds))
+        while self.sandbox.playback.approach.to is None:
+            self.worker.look_ahead(self.sandbox, inf)
+
+    def tick(self) -> None:
+        self.ticks += 1
+        assert self.ticks < 10_000, "the clock does not get there"
+        self.worker.cpu = CpuShares()  # on a slow machine, the clocks would wait for real time
+        for sandbox in self.worker.sandboxes.values():
+            sandbox.rests_until = 0.0
+        frame = as_sent(self.worker.tick(0.05, inf).get(self.sandbox.id, {}))
+        assert not self.sandbox.stopped
+        self.tables = frame.get("tables", self.tables)
+        for table, key, fields in frame.get("rows", ()):
+            if fields is None:
+                self.tables[table].pop(key, None)
+            else:
+                self.tables[table].setdefault(key, {}).update(fields)
+        self.views.due()
+        self.has_frame = bool(frame)
+
+    def run_until(self, condition: Callable[[], object]) -> None:
+        while not condition():
+            assert not self.sandbox.playback.is_paused, "it has arrived before that"
+            self.tick()
+
+    def arrive(self) -> None:
+        self.run_until(lambda: self.sandbox.playback.is_paused)
+
+    def run_plainly(self, until: int) -> None:
+        self.worker.run_folding(self.sandbox, until)
+
+
+def as_sent(message):
+    return orjson.loads(encoded(message))
+
+
+def state_of(page: Page):
+    sandbox, cluster = page.sandbox, page.sandbox.cluster
+    history = cluster.now, cluster.digest, cluster.world.journal.recent()
+    return history, sandbox.projection.tables, sandbox.task.evidence.changes, verdict_of(sandbox, always=True)
+
+
+def assert_same(page: Page, plain: Page) -> None:
+    """Compare with a sandbox that runs to the same instant without a look-ahead."""
+    plain.run_plainly(page.sandbox.now)
+    assert state_of(page) == state_of(plain)
+
+
+def playing(after: int = seconds(40)) -> Page:
+    """Return a page in the middle of a recording; by default, past its first snapshot."""
+    page = Page()
+    middle = page.sandbox.now + after
+    page.approach()
+    page.run_until(lambda: page.sandbox.now >= middle)
+    assert page.timeline.computed.now < page.sandbox.now
+    return page
+
+
+@pytest.mark.parametrize("hidden", ["", "machines"])
+def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
+    page, plain = Page(scenes=SCENES, hidden=hidden), Page(hidden=hidden)
+    sandbox, other, begun = page.sandbox, plain.sandbox, page.sandbox.now
+    page.approach()
+    samples, compared = list(sandbox.look_ahead.stretch.samples), []
+    page.run_until(lambda: page.timeline.player)
+
+    while (player := page.timeline.player) is not None:
+        while samples[0].at <= player.now:
+            sample = samples.pop(0)
+            plain.run_plainly(sample.at)
+            other.output.timers.look(other.cluster, other.projection, other.hides)
+            scenes = {each: tables_of(other, each) for each in sandbox.output.scenes}
+            compared.append((scenes, other.output.timers.rows, verdict_of(other, always=True)["parts"][-1]))
+        plain.run_plainly(player.now)
+        if compared and page.has_frame:
+            scenes, timers, part = compared[-1]
+            assert {each: tables_of(sandbox, each) for each in scenes} == scenes
+            assert page.tables == as_sent({**projection_of(other)["tables"], "timers": timers})
+            assert verdict_of(sandbox, always=True)["parts"][-1] in (
+                part,
+                verdict_of(other, always=True)["parts"][-1],
+            )
+        assert page.timeline.computed.now == begun or player.is_finished
+        page.tick()
+    page.arrive()
+
+    assert len(compared) > 12
+    assert_same(page, plain)
+
+
+@pytest.mark.parametrize("after", [seconds(10), seconds(40)])
+def test_command_in_the_middle_of_a_recording_is_given_at_the_instant_that_is_shown(after):
+    page, plain = playing(after), Page()
+    plain.run_plainly(page.sandbox.now)
+
+    for each in (page, plain):
+        each.act("kubectl scale deployment web --replicas=5 -n shop")
+    page.arrive()
+
+    assert page.sandbox.tape == plain.sandbox.tape
+    assert_same(page, plain)
+
+
+def test_pause_in_the_middle_of_a_recording_stays_at_the_instant_that_is_shown():
+    page = playing()
+    shown = page.sandbox.now
+
+    page.sandbox.playback.pause(shown)
+    while page.timeline.player is not None:
+        page.tick()
+
+    assert page.timeline.computed.now == shown
+    assert_same(page, Page())
+
+
+def test_going_back_from_a_recording_uses_its_snapshots():
+    page = playing()
+    shown, recorded = page.sandbox.now, page.timeline.player.stretch.snapshots
+
+    travel_requests.carry_out(page.worker, page.sandbox, Go(shown - seconds(1)))
+    assert page.sandbox.branch.snapshots.best(shown) is recorded.best(shown) is not recorded.kept[0]
+    while page.timeline.seek is not None:
+        page.tick()
+
+    assert page.timeline.end == shown
+    page.sandbox.task.last = None  # in the past, the verdict would stay as it was
+    assert_same(page, Page())
+
+
+def test_budget_of_a_question_does_not_change_the_history():
+    page = playing()
+
+    with cost.budget(0):
+        assert page.sandbox.cluster.now == page.sandbox.now
+    page.arrive()
+
+    assert_same(page, Page())
+
+
+@pytest.mark.parametrize(
+    "view", [ShowScene("etcd"), ComponentView("messages", "components/worker-1/kubelet")]
+)
+def test_view_that_is_not_recorded_gets_a_running_cluster(view):
+    page = playing(seconds(5))
+    later = page.sandbox.now + seconds(5)
+
+    page.open(view)
+    page.run_until(lambda: page.sandbox.now > later)
+
+    assert page.timeline.player is None
+
+
+def test_periodic_work_does_not_compute_the_cluster():
+    page = playing(seconds(5))
+    sandbox, saver = page.sandbox, Saver(page.worker)
+
+    saver.opened(sandbox)
+    saver.due_checkpoints()
+    memory.check(sandbox)
+    memory.of_sandbox(sandbox)
+
+    assert place_of(sandbox).position == summary_of(sandbox)["at"] == sandbox.now > page.timeline.computed.now
+
+
+def test_next_look_ahead_continues_with_the_same_copy():
+    page, plain = Page(named=()), Page(named=())
+    copies, stops = set(), []
+
+    for _ in range(4):
+        page.approach(0)
+        copies.add(page.sandbox.look_ahead.copy[0])
+        page.arrive()
+        stops.append(page.sandbox.now)
+        assert_same(page, plain)
+
+    points = projection_of(plain.sandbox)["tables"]["turning_points"].values()
+    assert stops == sorted({row["at"] for row in points if row["event"] != "command"})
+    assert len(copies) == 1
+
+
+def test_copy_is_not_used_again_after_a_command():
+    page, plain = Page(named=()), Page(named=())
+    page.approach(0)
+    page.arrive()
+    plain.run_plainly(page.sandbox.now)
+
+    for each in (page, plain):
+        each.act("fault power_off machine=worker-1")
+    page.approach(0)
+
+    assert page.sandbox.look_ahead.copy[0].given == plain.sandbox.cluster.given
+
+
+@pytest.mark.parametrize("spent", [0.0, 1000.0], ids=["in time", "late"])
+def test_class_with_one_history_computes_only_the_last_second_for_each_learner(spent):
+    first = Page()
+    second = Page(worker=first.worker, scenes=["etcd"])
+    for page in (first, second):
+        lead(page.sandbox, 1, LATER)
+        page.worker.look_ahead(page.sandbox, inf)
+        page.sandbox.playback.approach.spent = spent
+    begun, ahead = second.sandbox.cluster, second.sandbox.look_ahead
+
+    second.run_until(lambda: second.timeline.computed is not begun)
+    assert second.sandbox.now >= ahead.found - seconds(1) and first.sandbox.look_ahead is ahead
+
+    plain = Page()
+    for page in (first, second):
+        page.arrive()
+        assert_same(page, plain)
+
+
+def test_late_clock_skips_the_rest_of_the_recording():
+    page = playing(seconds(5))
+    end = page.timeline.player.end
+
+    page.sandbox.playback.approach.spent = 1000.0  # real seconds
+    approaches.play(page.sandbox, inf)
+
+    assert page.sandbox.now == end
+
+
+def test_late_cluster_passes_several_turning_points():
+    page = Page(named=())
+    lead(page.sandbox, 4, ())
+
+    while not page.sandbox.playback.is_paused:
+        page.sandbox.playback.approach.spent = 1000.0
+        page.tick()
+
+    assert_same(page, Page(named=()))
+
+
+def test_failure_in_a_shared_look_ahead_does_not_reach_the_other_sandbox():
+    first = Page()
+    second = Page(worker=first.worker)
+    for page in (first, second):
+        lead(page.sandbox, 1, LATER)
+        page.worker.look_ahead(page.sandbox, 0.0)
+    first.worker.look_ahead(first.sandbox, 0.0)  # restores the copy
+    world = first.sandbox.look_ahead.copy[0].world
+
+    def fail_halfway(_):
+        world.machine("worker-1").power_off()
+        raise ValueError
+
+    world.enter(1, world, fail_halfway, None, ())
+    first.worker.run_guarded(first.sandbox, first.worker.look_ahead, first.sandbox, inf)
+    second.arrive()
+
+    assert first.sandbox.stopped
+    assert_same(second, Page())
+
+
+def test_cluster_that_differs_from_its_recording_stops():
+    page = playing(seconds(10))
+    page.timeline.computed.world.machine("worker-1").power_off()
+
+    with pytest.raises(RequestError):
+        page.worker.answer(page.sandbox, projection_of, page.sandbox)
+    page.worker.run_slice(page.sandbox, inf)
+
+    assert page.sandbox.stopped
+
+
+def test_page_that_joins_during_a_recording_does_not_change_what_others_have():
+    page = playing(seconds(46))
+    page.run_until(lambda: page.has_frame)
+
+    assert as_sent(projection_of(page.sandbox))["tables"] == page.tables
+
+
+def test_clusters_with_different_specs_share_no_look_ahead():
+    first = Page()
+    second = Page(worker=first.worker, hidden="machines")
+    second.sandbox.reveal()
+    for page in (first, second):
+        lead(page.sandbox, 1, LATER)
+        page.worker.look_ahead(page.sandbox, inf)
+
+    assert first.sandbox.look_ahead is not second.sandbox.look_ahead
+
+
+@pytest.mark.parametrize("limit", ["STRETCH_BYTES_MAX", "STRETCH_REPLAY_COST_MAX", "SNAPSHOT_USUAL_BYTES"])
+def test_stretch_beyond_a_limit_is_not_recorded(monkeypatch, limit):
+    monkeypatch.setattr(stretch, limit, 0)
+    named = (Named("node_unknown"),)
+    page = Page(named)
+
+    page.approach(0)
+    assert page.sandbox.look_ahead.stretch is None
+    page.arrive()
+
+    assert page.sandbox.spare is None
+    assert_same(page, Page(named))
+
+
+def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
+    page, named = Page(), (Named("alarm_raised"),)
+    page.worker.watch_task(page.sandbox, Asked(PARTS[:1], turning_points=named))
+    begun = page.sandbox.now
+
+    page.approach(0)
+    assert page.sandbox.look_ahead.clear_until < begun + seconds(60)
+    page.arrive()
+
+    assert verdict_of(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
+
+
+def test_turning_point_is_found_later_than_the_lesson_expects():
+    page = Page()
+    parts = (Part("pods_replaced_elsewhere", {"machine": "worker-2"}),)
+    page.worker.watch_task(page.sandbox, Asked(parts, turning_points=(Named("pod_evicted"),)))
+
+    page.approach(0)
+
+    assert page.sandbox.playback.approach.to > page.sandbox.now + seconds(300)
+
+
+async def hosted_page() -> Page:
+    """Return a page of a saved sandbox. The clocks of the host do not run."""
+    record = await sandbox_of("a", SMALL)
+    await host.act(record.id, command_from(CUT))
+    return Page(worker=host.worker, sandbox=await host.open(record.id))
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
+    page = await hosted_page()
+    page.approach()
+    page.run_until(lambda: page.sandbox.now - page.timeline.computed.now > seconds(30))
+    sandbox, shown = page.sandbox, page.sandbox.now
+
+    await host.act(sandbox.id, command_from("heal power_off machine=worker-2"))
+    await host.settle(sandbox)
+
+    saved = await sync_to_async(store.tape_of)(sandbox.id, sandbox.attempt, sandbox.branch.letter)
+    assert saved.lines[-1][0] == shown
+    assert host.worker.open(UUID(int=1), saved, shown).cluster.digest == sandbox.cluster.digest
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_spare_copy_is_freed_before_a_visitor_loses_the_sandbox(monkeypatch):
+    page = await hosted_page()
+    page.sandbox.turning_points = ()
+    page.approach(0)
+    page.arrive()
+    page.sandbox.network = "10.0.0.0"
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(page.sandbox) - 1)
+
+    await host.lifecycle.unload_surplus()
+
+    assert host.worker.has(page.sandbox) and page.sandbox.spare is None

@@ -1,0 +1,145 @@
+"""Paused sandboxes cost no work, and their pages miss nothing."""
+
+import asyncio
+import time
+
+import pytest
+
+from k8sarch.cluster import Tape, seconds, spec_from
+from k8sarch.sandbox.checks import Part
+from k8sarch.sandbox.engine.actions import clocks
+from k8sarch.sandbox.engine.core import frames
+from k8sarch.sandbox.engine.core import worker as worker_module
+from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.delivery.connection import HIDDEN, MAP, Connection
+from k8sarch.sandbox.engine.delivery.views import Views
+from k8sarch.sandbox.engine.host import host as host_module
+from k8sarch.sandbox.engine.host import saving
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.requests import ShowScene
+from tests.sandbox.engine.core.test_worker import act, opened
+from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.patience import PATIENCE
+
+POWER_CUT = "fault power_off machine=worker-2"
+TASK = Asked((Part("recorded", {"fact": "CommandGiven", "where": {"line": POWER_CUT}}),))
+
+
+@pytest.fixture(autouse=True)
+def no_waiting(monkeypatch):
+    monkeypatch.setattr(frames, "STILL_PERIOD", 0)
+    monkeypatch.setattr(worker_module, "QUIET_CHECK_TURNS", 0)
+    monkeypatch.setattr(worker_module, "RESTS", 0)
+
+
+def until_dormant(worker, sandbox) -> list[dict]:
+    """Tick until the sandbox is dormant, and return its frames and notices."""
+    sent, ends = [], time.monotonic() + PATIENCE
+    while True:
+        sent += [*worker.tick(0.05).values(), *sandbox.output.notices]
+        sandbox.output.notices.clear()
+        if sandbox.is_dormant:
+            return sent
+        assert time.monotonic() < ends
+
+
+def paused(worker, sandbox):
+    sandbox.viewers = 1
+    sandbox.playback.pause(sandbox.now)
+    until_dormant(worker, sandbox)
+    return worker, sandbox
+
+
+def test_dormant_sandbox_is_not_judged_but_sends_every_change():
+    worker, sandbox = paused(*opened())
+    changes = {
+        "task": lambda: worker.watch_task(sandbox, TASK),
+        "command": lambda: act(worker, sandbox, POWER_CUT),
+        "saved verdict": lambda: setattr(sandbox.task, "settled", sandbox.task.last),
+        "unsaved verdict": lambda: setattr(sandbox.task, "last", None),
+        "speed": lambda: sandbox.playback.set_speed(sandbox.now, 10),
+        "search": lambda: sandbox.playback.run_until(sandbox.now + seconds(1)),
+        "hold": lambda: sandbox.playback.hold(sandbox.now, is_halted=True, speed=None),
+        "notice": lambda: sandbox.output.notices.append(frames.branches_of(sandbox)),
+        "seek": lambda: worker.go(sandbox, sandbox.now - 1),
+    }
+    for name, change in changes.items():
+        change()
+        assert until_dormant(worker, sandbox)[0]["kind"] in ("frame", "projection"), name
+        judged_at = sandbox.task.evaluated_at
+
+        assert not worker.tick(0.05) and sandbox.task.evaluated_at == judged_at, name
+        assert frames.frame_of(sandbox, judged_at) is None, name
+
+
+def test_sandbox_stays_awake_for_a_postponed_verdict(monkeypatch):
+    worker, sandbox = opened()
+    worker.watch_task(sandbox, TASK)
+    paused(worker, sandbox)
+    monkeypatch.setattr(frames, "STILL_PERIOD", float("inf"))
+    act(worker, sandbox, POWER_CUT)
+    for _ in range(3):
+        worker.tick(0.05)
+    monkeypatch.setattr(frames, "STILL_PERIOD", 0)
+
+    assert until_dormant(worker, sandbox)[-1]["judged"]["passed"]
+
+
+def test_scene_of_a_hidden_tab_is_computed_when_the_tab_is_shown():
+    worker, sandbox = opened()
+    views, connection = Views(worker), Connection(None, None, level=HIDDEN)
+    views.open(sandbox, connection, ShowScene("cluster", ""), computes=False)
+    paused(worker, sandbox)
+    assert not views.due()
+
+    connection.level = MAP
+
+    assert len(views.due()) == 1
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and_then(monkeypatch):
+    monkeypatch.setattr(saving, "USED_PERIOD", float("inf"))
+    record, worker = await sandbox_of("a"), host.worker
+    _, sandbox = paused(worker, worker.open(record.id, Tape(spec_from(record.spec)), 0))
+    saver = saving.Saver(worker)
+
+    async def saved() -> int:
+        await SandboxRecord.objects.aupdate(position=0)
+        await saver.save(host.lifecycle.unload_idle)
+        return (await SandboxRecord.objects.aget()).position
+
+    assert [await saved(), await saved()] == [sandbox.now, 0]
+    sandbox.playback.run_until(sandbox.now + seconds(1))
+    until_dormant(worker, sandbox)
+    assert [await saved(), await saved()] == [sandbox.now, 0]
+    monkeypatch.setattr(saving, "USED_PERIOD", 0)
+    assert await saved() == sandbox.now
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_requests_wake_an_idle_host(monkeypatch):
+    monkeypatch.setattr(host_module, "IDLE_TICK_PERIOD", 10 * PATIENCE)
+    monkeypatch.setattr(host_module, "QUIET_AFTER", 0)
+    record = await sandbox_of("a")
+    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "pause"})
+        for request, field, value in (
+            (lambda: viewer.send({"do": "pace", "speed": 10}), "speed", 10),
+            (
+                lambda: clocks.hold(
+                    host, [record.id], paused=True, speed=None, is_live=False, read_only=False
+                ),
+                "held",
+                True,
+            ),
+        ):
+            async with asyncio.timeout(PATIENCE):
+                while not host.is_idle:
+                    await asyncio.sleep(0)
+            await request()
+            while (await viewer.receive("frame")).get(field) != value:
+                pass

@@ -1,0 +1,141 @@
+"""A command that raises an exception or never ends is undone. The learner is told; the sandbox goes on."""
+
+import asyncio
+from contextlib import suppress
+from math import inf
+
+import orjson
+import pytest
+from asgiref.sync import sync_to_async
+
+from k8sarch.cluster import ApiCall, StatusError, command_from
+from k8sarch.gateway.sandbox_clients import SandboxGateway
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.storage import store
+from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
+from tests.support import faults
+from tests.support.patience import PATIENCE
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+FIRST = "kubectl scale deployment web --replicas=4 -n shop"
+DEFECTS = [
+    "raises",
+    "raises-later",
+    "raises-in-projection",
+    pytest.param("never-ends", marks=pytest.mark.slow),
+]
+
+
+@pytest.fixture(autouse=True)
+def defective_fault(monkeypatch):
+    faults.register(monkeypatch)
+
+
+async def saved_lines(record) -> list[str]:
+    return [line for _, line in (await sync_to_async(store.load)(record.id)).tape.lines]
+
+
+@pytest.mark.parametrize("defect", DEFECTS)
+async def test_failed_command_is_undone_and_reported(defect):
+    record, line = await sandbox_of("a"), f"fault defective machine={defect}"
+    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "kubectl", "line": FIRST})
+        await viewer.receive("printed")
+        await viewer.send({"do": "inject", "fault": "defective", "machine": defect})
+        while (shown := await viewer.receive("projection", "frame", "error"))["kind"] != "projection":
+            assert b"bug" not in orjson.dumps(shown)
+
+        assert (shown["undone"], shown["paused"], shown["stopped"]) == (line, True, "")
+        assert await saved_lines(record) == [FIRST]
+        await host.act(record.id, command_from(FIRST))
+        while (frame := await viewer.receive("frame"))["at"] <= shown["at"] + 200_000:
+            assert "stopped" not in frame
+        while (kept := await sync_to_async(store.load)(record.id)).paused:
+            await viewer.receive("frame")  # the state of the clock is saved a little later than the command
+        assert kept.undone == ""
+
+
+@pytest.mark.parametrize("defect", DEFECTS)
+async def test_saved_command_that_fails_is_undone_when_the_sandbox_opens(defect):
+    record, line = await sandbox_of("a"), f"fault defective machine={defect}"
+    for at, each in ((31_000_000, FIRST), (32_000_000, line), (33_000_000, FIRST)):
+        branch = (await sync_to_async(store.load)(record.id)).branches["A"]
+        await sync_to_async(store.append)(record.id, branch, at, each)
+
+    sandbox = await host.open(record.id)
+
+    assert (sandbox.undone, sandbox.stopped, sandbox.cluster.now) == (line, "", 32_000_000)
+    assert await saved_lines(record) == [FIRST]
+
+
+async def test_failure_that_outlasts_the_undo_costs_no_more_commands():
+    record = await sandbox_of("a")
+    await host.act(record.id, command_from(FIRST))
+    with suppress(RequestError):
+        await host.act(record.id, command_from("fault defective machine=raises"))
+    await host.undo_failed_command(record.id)
+    sandbox = host.worker.sandboxes[record.id]
+
+    host.worker.run_guarded(sandbox, int, "x")
+    await host.undo_failed_command(record.id)
+
+    assert "bug" in sandbox.stopped and await saved_lines(record) == [FIRST]
+
+
+async def test_failure_in_the_past_costs_no_later_commands():
+    record = await sandbox_of("a")
+    for at in (31_000_000, 32_000_000, 33_000_000):
+        branch = (await sync_to_async(store.load)(record.id)).branches["A"]
+        await sync_to_async(store.append)(record.id, branch, at, FIRST)
+    sandbox = await host.open(record.id)
+    host.worker.go(sandbox, 32_500_000)
+    while sandbox.timeline.seek is not None:
+        host.worker.travel(sandbox, inf)
+
+    host.worker.run_guarded(sandbox, int, "x")
+    await host.undo_failed_command(record.id)
+
+    assert await saved_lines(record) == [FIRST] * 3
+    assert not host.worker.sandboxes[record.id].stopped
+
+
+async def test_failed_question_leaves_the_cluster_alone():
+    sandbox = await host.open((await sandbox_of("a")).id)
+    await host.act(sandbox.id, command_from(FIRST))
+
+    with pytest.raises(RequestError, match="not affected"):
+        host.worker.answer(sandbox, int, "x")
+
+    assert not sandbox.stopped and sandbox.failed_at is None
+
+
+async def test_api_client_is_told_and_served_again():
+    record = await sandbox_of("a")
+
+    async def create(gateway: SandboxGateway) -> None:
+        body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "x"}}
+        async with gateway.call("POST", "/api/v1/namespaces", "application/json", body):
+            pass
+
+    async with (
+        Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer,
+        asyncio.timeout(PATIENCE),
+    ):
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await host.pace(record.id, None, is_paused=True)
+        sandbox = host.worker.sandboxes[record.id]
+        sandbox.client_api = SandboxGateway(sandbox)
+        world = sandbox.cluster.world
+        world.enter(2, world, int, "x", ())  # while the request is under way
+        with pytest.raises(StatusError, match="undone") as refused:
+            await create(sandbox.client_api)
+        assert refused.value.code == 500 and await saved_lines(record) == []
+
+        fresh = host.worker.sandboxes[record.id]
+        fresh.client_api = SandboxGateway(fresh)
+        await create(fresh.client_api)
+        assert isinstance(command_from((await saved_lines(record))[0]), ApiCall)

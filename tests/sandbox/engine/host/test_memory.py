@@ -1,0 +1,104 @@
+"""Limits on the memory and disk space of sandboxes."""
+
+import os
+from uuid import UUID
+
+import pytest
+
+from k8sarch.cluster import command_from, seconds
+from k8sarch.sandbox.engine.host import lifecycle, memory
+from k8sarch.sandbox.engine.host.host import Host, host
+from k8sarch.sandbox.limits import UNUSED_KEPT
+from k8sarch.sandbox.storage import checkpoint_files
+from k8sarch.sandbox.timeline.look_ahead import LookAhead
+from k8sarch.site.limits import FULL
+from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.patience import PATIENCE
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_least_recently_used_sandboxes_are_unloaded(monkeypatch):
+    monkeypatch.setattr(lifecycle, "UNUSED_MAX", 2)
+    host, names = Host(), []
+    for owner in "abcd":
+        names.append((await sandbox_of(owner)).id)
+        await host.open(names[-1])
+    assert list(host.worker.sandboxes) == names, "a class may reload its pages"
+
+    oldest = host.worker.sandboxes[names[0]]
+    for name in names:
+        host.lifecycle.unwatched_since[name] -= UNUSED_KEPT
+    host.lifecycle.unwatched_since[names[0]] -= 1
+    await host.lifecycle.unload_idle()
+
+    assert list(host.worker.sandboxes) == names[2:]
+    assert not oldest.cluster.world.machines, "its memory is free, not only out of reach"
+    assert (await host.open(names[0])).cluster.now >= 30_000_000, "its position was saved"
+
+
+def test_oldest_checkpoint_files_are_removed_above_the_size_limit(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    names = [UUID(int=number) for number in range(4)]
+    for age, name in enumerate(names):
+        checkpoint_files.save(name, bytes(100))
+        os.utime(checkpoint_files.path_of(name), (1_000 - age, 1_000 - age))
+
+    checkpoint_files.remove_surplus(250)
+
+    assert [checkpoint_files.path_of(name).exists() for name in names] == [True, True, False, False]
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_command_that_makes_a_cluster_too_large_is_undone(monkeypatch):
+    record, line = await sandbox_of("a"), "kubectl scale deployment web --replicas=30 -n shop"
+    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        sandbox = host.worker.sandboxes[record.id]
+        monkeypatch.setattr(memory, "CLUSTER_MEMORY_MAX", memory.of_sandbox(sandbox) + 100_000)
+        await host.act(record.id, command_from(line))
+
+        assert (await viewer.receive("projection"))["undone"] == line
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_sandboxes_beyond_the_memory_of_their_network_are_closed(monkeypatch):
+    member, elsewhere, unwatched, small, large = [
+        await host.open((await sandbox_of(owner)).id, network=network)
+        for owner, network in zip("abcde", ("", "10.0.1.0", "10.0.0.0", "10.0.0.0", "10.0.0.0"), strict=True)
+    ]
+    host.worker.run_folding(large, seconds(60))
+    small.viewers = large.viewers = 1
+    sandboxes = host.worker.sandboxes.values()
+
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(small) + memory.of_sandbox(large))
+    assert memory.surplus(sandboxes) == [unwatched]
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(large))
+    await host.lifecycle.unload_surplus()
+
+    assert list(sandboxes) == [member, elsewhere, small]
+    assert (await host.open(large.id)).cluster.now == seconds(60), "its position was saved"
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_page_is_told_why_its_sandbox_was_closed(monkeypatch):
+    async with Viewer("/ws/home/") as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        monkeypatch.setattr(memory, "VISITORS_MEMORY_MAX", 0)
+
+        assert "too much memory" in (await viewer.receive("error"))["message"]
+        assert (await viewer.socket.receive_output(timeout=PATIENCE))["code"] == FULL
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_copy_that_is_given_up_is_freed_without_a_collection():
+    """A page can ask for the next turning point twenty times a second."""
+    sandbox = await host.open((await sandbox_of("a")).id)
+    ahead = LookAhead(sandbox.timeline, ())
+    ahead.run(0.0)
+    world = ahead.copy[0].world
+
+    del ahead
+
+    assert not world.machines

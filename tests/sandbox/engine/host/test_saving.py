@@ -1,0 +1,54 @@
+"""Saving while no file can grow. tests/system/test_full_disk.py does the same to a whole server."""
+
+import resource
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+from asgiref.sync import sync_to_async
+from django.db import DatabaseError
+
+from k8sarch.cluster import command_from, seconds
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.models import BranchRecord
+from k8sarch.sandbox.storage import checkpoint_files, checkpoints
+from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
+from tests.sandbox.engine.host.test_upgrades import go, saved_sandbox
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@contextmanager
+def files_up_to(size: int) -> Iterator[None]:
+    before = resource.getrlimit(resource.RLIMIT_FSIZE)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (size, before[1]))
+    try:
+        yield
+    finally:
+        resource.setrlimit(resource.RLIMIT_FSIZE, before)
+
+
+async def test_a_checkpoint_that_does_not_fit_leaves_nothing_and_a_snapshot_stays_in_memory(tmp_path):
+    sandbox = await host.open((await saved_sandbox()).id)
+    taken, file = checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape), SnapshotFile(tmp_path)
+
+    with files_up_to(1000):
+        await sync_to_async(checkpoints.write)(sandbox.id, taken)
+        kept = file.store(taken.world)
+
+    assert not list(checkpoint_files.folder().glob(f"{sandbox.id.hex}*"))
+    assert not isinstance(kept, StoredSnapshot) and kept.restore()[0].digest == sandbox.cluster.digest
+
+
+async def test_the_end_of_a_branch_is_saved_when_there_is_room_again():
+    record = await saved_sandbox()
+    sandbox = await host.open(record.id)
+    host.worker.run_folding(sandbox, seconds(70))
+    await go(record, 45)
+    await host.act(record.id, command_from("kubectl get nodes"))
+
+    with files_up_to(0), pytest.raises(DatabaseError):
+        await host.saver.save_places([sandbox])
+    await host.saver.save_places([sandbox])
+
+    assert (await BranchRecord.objects.aget(letter="A")).end == seconds(70)

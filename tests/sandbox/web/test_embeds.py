@@ -1,0 +1,63 @@
+"""Embeds: the recording around a moment, and a live cluster without cookies."""
+
+from uuid import uuid4
+
+import pytest
+from asgiref.sync import sync_to_async
+from django.test import AsyncClient
+
+from courses.shards import resolve_shard, shard_of_sandbox
+from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.storage import moments
+from k8sarch.sandbox.web import open_sockets
+from tests.sandbox.engine.actions.test_moments import NOTICED, create_moment
+from tests.sandbox.engine.host.test_host import Viewer, cookie_of
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+
+
+@pytest.mark.slow
+async def test_recording_leads_from_before_the_fault_to_the_recovery():
+    moment = await create_moment(until=NOTICED)
+    size, url = moment.size, f"/moments/{moments.token_of(moment)}/embed/recording/"
+
+    while (response := await AsyncClient().get(url)).status_code == 202:
+        pass
+
+    tables = [frame["projection"]["tables"] for frame in response.json()]
+    assert [each["machines"]["worker-2"]["power"] for each in tables[:2]] == [True, False]
+    events = [[*each["turning_points"].values()][-1]["event"] for each in tables[1:]]
+    assert events.index("node_unknown") < events.index("pod_evicted") < events.index("shop_complete")
+    packed = await AsyncClient().get(url, headers={"Accept-Encoding": "gzip, br"})
+    await moment.arefresh_from_db()
+    assert moment.size == size + len(packed.content)
+    assert not response.cookies and await SandboxRecord.objects.acount() == 1
+
+
+async def test_live_cluster_belongs_to_the_visit_and_not_to_the_session():
+    moment = await create_moment()
+    url = f"/moments/{moments.token_of(moment)}/embed/"
+    unasked = await AsyncClient().get(f"{url}live/", headers={"Sec-Fetch-Site": "cross-site"})
+    assert unasked["Location"] == url
+    socket = (await AsyncClient().get(f"{url}live/")).context["socket"]
+
+    for owner in ("a", "b"):
+        async with Viewer(socket, await cookie_of(owner)) as viewer:
+            await viewer.send({"do": "hello"})
+            projection = await viewer.receive("projection")
+            assert (projection["at"], projection["rights"]) == (moment.at, "drive")
+            assert open_sockets.count(open_sockets.visitors_name()) >= 1
+            await viewer.send({"do": "moment", "of": None})
+            assert "open this cluster in k8sarch" in (await viewer.receive("error"))["message"]
+
+    record = await SandboxRecord.objects.exclude(owner__in=["a", "b"]).aget()
+    assert resolve_shard({"path": socket}).shard == await sync_to_async(shard_of_sandbox)(record.id)
+
+
+async def test_forged_token_gets_an_explanation_in_the_frame():
+    page = await AsyncClient().get("/moments/forged/embed/")
+    async with Viewer(f"/ws/embeds/{uuid4()}/forged/") as viewer:
+        error = await viewer.receive("error")
+
+    assert page.status_code == 404 and "X-Frame-Options" not in page
+    assert "does not exist" in error["message"] and not await SandboxRecord.objects.aexists()

@@ -5,14 +5,18 @@
 import { Database, LayoutGrid, Route, Server, Signpost, Workflow } from 'lucide';
 import { t } from '../i18n.js';
 
+/** @import { IconNode } from 'lucide' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { Tree } from '../stage/tag.js' */
 /** @import { Box, Point } from './kit/boxes.js' */
 
+/** @typedef {Record<string, Record<string, any>>} SceneTables */
+
 /**
+ * @template [OwnTables={}]
  * @typedef {object} Input
  * @property {Projection} projection
- * @property {Record<string, Record<string, any>> | null} tables The rows that only this scene needs, from
+ * @property {(SceneTables & OwnTables) | null} tables The rows that only this scene needs, from
  *   k8sarch/explain/scenes/. Null until they have arrived.
  * @property {string} focus What the scene is about: a reference that may contain *, or "".
  * @property {number} now The instant in microseconds.
@@ -28,16 +32,35 @@ import { t } from '../i18n.js';
  * @property {string | null} [selected] A reference.
  * @property {string | null} [highlighted] A pattern of references, for the word under the pointer.
  * @property {string[]} [named] Patterns of what the caption names. These things are marked, and never dimmed.
- * @property {{among: string[], picked: string | null, right?: string[]} | null} [picks] For a question.
+ * @property {Picks | null} [picks]
  * @property {boolean} [isAsked] A block `point` is open, so the picture must not tell who does what.
- * @property {{machine: string, act: string, words: string, short: string, lang: string | null} | null}
- *   [invitation] The suggested first action.
+ * @property {Invitation | null} [invitation]
  * @property {string[]} [introduced] The workers and components that the overview of a tour draws.
  * @property {string[]} [blanks] The components that it leaves for the learner to name.
  * @property {boolean} [isRecording] Whether the user cannot change the focus.
  * @property {boolean} [mayAct] Whether machines have a power button.
  * @property {boolean} [showsSystem] Whether the system pods are asked for.
  * @property {boolean} [isMoving] Whether the clock runs and the user allows motion.
+ */
+
+/**
+ * The things that can be picked to answer a question.
+ *
+ * @typedef {object} Picks
+ * @property {string[]} among Patterns of references.
+ * @property {string | null} picked
+ * @property {string[]} [right] Patterns of the right answers, once they are revealed.
+ */
+
+/**
+ * The suggested first action.
+ *
+ * @typedef {object} Invitation
+ * @property {string} machine Where its button is drawn.
+ * @property {string} act Such as "inject:power_off:worker-2".
+ * @property {string} words
+ * @property {string} short Shown if `words` do not fit.
+ * @property {string | null} lang The language of the text, if it is not that of the page.
  */
 
 /**
@@ -53,7 +76,7 @@ import { t } from '../i18n.js';
 
 /** @typedef {{draw: (input: Input) => Drawing}} Scene */
 
-/** @type {Record<string, {title: string, icon: any, load: () => Promise<Scene>}>} */
+/** @type {Record<string, {title: string, icon: IconNode, load: () => Promise<Scene>}>} */
 export const SCENES = {
   cluster: { title: t('Cluster'), icon: LayoutGrid, load: () => import('./cluster/index.js') },
   objects: { title: t('Objects'), icon: Workflow, load: () => import('./objects/index.js') },

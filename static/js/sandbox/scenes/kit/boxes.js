@@ -3,6 +3,7 @@
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
 /** @typedef {number[]} Point x and y. */
 /** @typedef {'top' | 'right' | 'bottom' | 'left'} Side */
+/** @typedef {{point: Point, direction: Point}} Port Where a curve leaves a box, and in which direction. */
 
 /** @type {(box: Box) => number} */
 export const rightOf = (box) => box.x + box.width;
@@ -13,8 +14,8 @@ export const bottomOf = (box) => box.y + box.height;
 /** @type {(box: Box) => Point} */
 export const centreOf = (box) => [box.x + box.width / 2, box.y + box.height / 2];
 
-/** @type {(value: number, least: number, most: number) => number} */
-export const clamp = (value, least, most) => Math.max(least, Math.min(value, most));
+/** @type {(value: number, min: number, max: number) => number} */
+export const clamp = (value, min, max) => Math.max(min, Math.min(value, max));
 
 /** @type {(box: Box, across: number, down?: number) => Box} */
 export const inset = (box, across, down = across) => ({
@@ -67,15 +68,15 @@ export function grid(area, count, { columns = count, height, gap = 12 }) {
 }
 
 /**
- * How many columns of at least `least` px to use for `count` cells, so that the rows are about equally full.
+ * How many columns of at least `minWidth` px to use for `count` cells, so that the rows are about equally full.
  *
  * @param {number} width
  * @param {number} count
- * @param {number} least
+ * @param {number} minWidth
  */
-export function columnsFor(width, count, least, gap = 12) {
-  const most = Math.max(Math.floor((width + gap) / (least + gap)), 1);
-  return Math.max(Math.ceil(count / Math.ceil(count / most)) || 1, 1);
+export function columnsFor(width, count, minWidth, gap = 12) {
+  const maxColumns = Math.max(Math.floor((width + gap) / (minWidth + gap)), 1);
+  return Math.max(Math.ceil(count / Math.ceil(count / maxColumns)) || 1, 1);
 }
 
 /**
@@ -84,7 +85,7 @@ export function columnsFor(width, count, least, gap = 12) {
  * @param {Box} box
  * @param {Side} side
  * @param {number} [along] From 0 to 1.
- * @returns {{point: Point, direction: Point}}
+ * @returns {Port}
  */
 export function port(box, side, along = 0.5) {
   const [x, y] = [box.x + along * box.width, box.y + along * box.height];
@@ -101,12 +102,13 @@ const CURVE_POINTS = 24;
 /**
  * The points of a smooth curve between two ports.
  *
- * @param {{point: Point, direction: Point}} from
- * @param {{point: Point, direction: Point}} to
+ * @param {Port} from
+ * @param {Port} to
  * @returns {Point[]}
  */
 export function curve(from, to) {
   const distance = [0, 1].map((axis) => Math.abs(to.point[axis] - from.point[axis]));
+  /** @param {Port} port */
   const handle = ({ point, direction }) =>
     point.map((value, axis) => value + direction[axis] * Math.max(distance[axis] * 0.55, 8));
   const [a, b, c, d] = [from.point, handle(from), handle(to), to.point];

@@ -12,12 +12,17 @@ import { matchesReference } from './references.js';
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box, Point } from './boxes.js' */
 
+/** @typedef {string | string[]} Wordings A text, or alternative texts with the longest first. */
+/** @typedef {'ink' | 'soft' | 'tone' | 'wait' | 'fail' | 'ok' | 'inverse'} TextColor */
+/** @typedef {Tree | string | false | null | undefined} Part Only a tree is drawn. */
+/** @typedef {() => (Part | Part[] | Part[][])[]} Content Returns the parts of a shape. */
+
 /**
  * @typedef {object} TextStyle
  * @property {number} [size] In px, at least 12.
  * @property {boolean} [bold]
  * @property {boolean} [mono]
- * @property {'ink' | 'soft' | 'tone' | 'wait' | 'fail' | 'ok' | 'inverse'} [color]
+ * @property {TextColor} [color]
  * @property {'start' | 'middle' | 'end'} [anchor]
  * @property {number} [width] The available width in px.
  */
@@ -34,7 +39,7 @@ import { matchesReference } from './references.js';
  * @property {boolean} [dimmed] Whether it is outside the focus of the scene.
  * @property {string} [motion] How it appears; see stage/motion.js.
  * @property {number} [radius]
- * @property {Record<string, any>} [attributes]
+ * @property {Tree['attributes']} [attributes]
  */
 
 const MARGIN = 20; // px around a drawing
@@ -45,18 +50,20 @@ const MONO_WIDTH = 0.6; // em
 export const widthOf = (text, { size = 13, bold = false, mono = false } = {}) =>
   mono ? [...text].length * size * MONO_WIDTH : textWidth(text, size, bold);
 
+/** @type {(text: string, style: TextStyle) => boolean} */
+const fits = (text, style) => widthOf(text, style) <= (style.width ?? Infinity);
+
 /**
  * The first of the alternative texts that fits into `style.width`, or else the last one, truncated.
  *
- * @param {string | string[]} wordings Longest first.
+ * @param {Wordings} wordings
  * @param {TextStyle} style
  */
 export function fitted(wordings, style) {
-  const all = [wordings].flat();
-  const fits = (text) => widthOf(text, style) <= (style.width ?? Infinity);
-  let text = all.find(fits) ?? all[all.length - 1];
-  if (fits(text)) return text;
-  while (text && !fits(`${text}…`)) text = text.slice(0, -1);
+  const alternatives = [wordings].flat();
+  let text = alternatives.find((wording) => fits(wording, style)) ?? alternatives[alternatives.length - 1];
+  if (fits(text, style)) return text;
+  while (text && !fits(`${text}…`, style)) text = text.slice(0, -1);
   return text && `${text.trimEnd()}…`;
 }
 
@@ -67,22 +74,24 @@ export function fitted(wordings, style) {
  * @param {TextStyle} style
  */
 export function wrapped(text, style) {
-  const lines = [];
   // A name that is too long for a line, such as DefaultTolerationSeconds, is broken before its last part.
-  const partsOf = (word) =>
-    widthOf(word, style) <= (style.width ?? Infinity)
-      ? word
-      : word.split(/(?<=[a-z])(?=[A-Z][^A-Z]*$)|(?<=:)(?=[^:]+$)/);
-  for (const word of text.split(' ').flatMap(partsOf)) {
+  const words = text
+    .split(' ')
+    .flatMap((word) =>
+      fits(word, style) ? word : word.split(/(?<=[a-z])(?=[A-Z][^A-Z]*$)|(?<=:)(?=[^:]+$)/),
+    );
+  /** @type {string[]} */
+  const lines = [];
+  for (const word of words) {
     const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length && widthOf(longer, style) <= (style.width ?? Infinity)) lines[lines.length - 1] = longer;
+    if (lines.length && fits(longer, style)) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
 }
 
 export class Canvas {
-  /** @type {Record<string, Tree[]>} */
+  /** @type {Record<'back' | 'lines' | 'front', Tree[]>} */
   layers = { back: [], lines: [], front: [] };
   /** @type {Drawing['places']} */
   places = {};
@@ -118,7 +127,7 @@ export class Canvas {
    * @param {string} key
    * @param {Box} box
    * @param {ShapeOptions} options
-   * @param {() => any[]} content
+   * @param {Content} content
    */
   shape(key, box, options, content) {
     const { layer = 'front', reference, act, radius = 10 } = options;
@@ -129,7 +138,7 @@ export class Canvas {
     this.#origin = [box.x, box.y];
     const parts = content();
     this.#origin = [0, 0];
-    for (const each of references) this.places[each] ??= box;
+    for (const name of references) this.places[name] ??= box;
     this.occupied.push(...(layer === 'front' ? [box] : edgesOf(box)));
     const attributes = {
       key,
@@ -171,19 +180,17 @@ export class Canvas {
   /** @param {string[]} references */
   #marksOf(references) {
     const { selected, highlighted, named = [], picks, isAsked } = this.input.viewer;
-    const isAny = (patterns) =>
-      patterns.some((each) => references.some((one) => matchesReference(each, one)));
-    const pick = !picks
-      ? ''
-      : isAny(picks.right ?? [])
-        ? 'right'
-        : isAny([picks.picked])
-          ? 'picked'
-          : isAny(picks.among) && 'pickable';
+    /** @param {(string | null | undefined)[]} patterns */
+    const matchesAny = (patterns) =>
+      patterns.some((pattern) => references.some((reference) => matchesReference(pattern, reference)));
+    let pick = '';
+    if (matchesAny(picks?.right ?? [])) pick = 'right';
+    else if (matchesAny([picks?.picked])) pick = 'picked';
+    else if (matchesAny(picks?.among ?? [])) pick = 'pickable';
     return {
       selected: !isAsked && references.includes(selected ?? ''),
-      lit: isAny([highlighted]),
-      named: !isAsked && isAny(named),
+      lit: matchesAny([highlighted]),
+      named: !isAsked && matchesAny(named),
       pick,
     };
   }
@@ -193,7 +200,7 @@ export class Canvas {
    *
    * @param {number} x
    * @param {number} y
-   * @param {string | string[]} wordings See `fitted`.
+   * @param {Wordings} wordings
    * @param {TextStyle} [style]
    * @returns {Tree | null}
    */
@@ -225,7 +232,7 @@ export class Canvas {
    *
    * @param {string} key
    * @param {Point} point
-   * @param {string | string[]} wordings
+   * @param {Wordings} wordings
    * @param {TextStyle & {tone?: string}} [style]
    */
   label(key, [x, y], wordings, style = {}) {

@@ -2,7 +2,9 @@
 import { Container, Database, DoorOpen, HeartPulse, RefreshCw, Signpost, Split } from 'lucide';
 import { classes, tag } from '../../stage/tag.js';
 
-/** @type {Record<string, {name: string, icon: any}>} */
+/** @import { IconNode } from 'lucide' */
+
+/** @type {Record<string, {name: string, icon: IconNode}>} */
 export const COMPONENTS = {
   'api-server': { name: 'API server', icon: DoorOpen },
   etcd: { name: 'etcd', icon: Database },
@@ -13,12 +15,13 @@ export const COMPONENTS = {
   'kube-proxy': { name: 'kube-proxy', icon: Split },
 };
 
+/** @param {IconNode} shape */
 const pathsOf = (shape) => shape.map(([name, attributes]) => tag(name, attributes));
 
 /**
  * An icon inside a drawing, with its top left corner at x, y.
  *
- * @param {any} shape An export of "lucide".
+ * @param {IconNode} shape
  * @param {number} x
  * @param {number} y
  */
@@ -35,7 +38,7 @@ export const icon = (shape, x, y, size = 16, className = '') =>
 /**
  * An icon in HTML, beside a text or in a button with a label.
  *
- * @param {any} shape An export of "lucide".
+ * @param {IconNode} shape
  */
 export const inlineIcon = (shape, size = 16) =>
   tag(

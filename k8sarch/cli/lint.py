@@ -1,9 +1,9 @@
 """`lint`: checks the style and the types of Python and JavaScript, the import rules, the format of CSS and
-templates, and the documentation.
+templates, the documentation, and the files that are generated from the protocol.
 
     python3 manage.py lint             all checks, at the same time
     python3 manage.py lint mypy tsc    only these
-    python3 manage.py lint --fix       format the files first, and apply ruff's safe fixes
+    python3 manage.py lint --fix       generate and format the files first, and apply ruff's safe fixes
 """
 
 import argparse
@@ -21,12 +21,14 @@ IMPORT_LINTER = (
 PRETTIER = frontend.node(
     "node_modules/prettier/bin/prettier.cjs", "--log-level=warn", "{static,tests}/**/*.{css,js,ts}", "*.js"
 )
-FIXES = (
-    [*RUFF, "check", "--quiet", "--fix-only", "."],
-    [*RUFF, "format", "--quiet", "."],
-    [*PRETTIER, "--write"],
-    [*DJLINT, "--quiet", "--reformat", "templates"],
-)
+PROTOCOL = [sys.executable, "-m", "k8sarch.sandbox.protocol"]
+FIXES = {  # by the name of the check
+    "ruff": [*RUFF, "check", "--quiet", "--fix-only", "."],
+    "format": [*RUFF, "format", "--quiet", "."],
+    "protocol": PROTOCOL,
+    "prettier": [*PRETTIER, "--write"],
+    "djlint": [*DJLINT, "--quiet", "--reformat", "templates"],
+}
 
 
 def checks(docs_output: str) -> dict[str, list[str]]:
@@ -36,6 +38,7 @@ def checks(docs_output: str) -> dict[str, list[str]]:
         "format": [*RUFF, "format", "--check", "."],
         "import-linter": [sys.executable, "-c", IMPORT_LINTER],
         "mypy": MYPY,
+        "protocol": [*PROTOCOL, "--check"],
         "prettier": [*PRETTIER, "--check"],
         "tsc": frontend.npm("run", "--silent", "typecheck"),
         "djlint": [*DJLINT, "--lint", "--check", "templates"],
@@ -52,12 +55,13 @@ def run(arguments: list[str]) -> int:
     if unknown := [name for name in options.names if name not in checks("")]:
         parser.error(f"there is no check {unknown[0]!r}")
     frontend.install_packages(with_linters=True)
-    if options.fix:
-        for command in FIXES:
+    names = options.names or list(checks(""))
+    for name, command in FIXES.items():
+        if options.fix and name in names:
             subprocess.run(command, cwd=ROOT)
     with TemporaryDirectory(prefix="k8sarch-docs-") as folder:
         commands = checks(folder)
-        failed = _run_all({name: commands[name] for name in options.names or commands})
+        failed = _run_all({name: commands[name] for name in names})
     print(f"Not clean: {', '.join(failed)}" if failed else "Clean.")
     return 1 if failed else 0
 

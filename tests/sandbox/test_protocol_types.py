@@ -1,4 +1,4 @@
-"""The declared types match what a sandbox sends, and `protocol.d.ts` is current. `--rewrite` writes it."""
+"""The declared types match what a sandbox sends."""
 
 from typing import Any, get_type_hints
 
@@ -8,54 +8,15 @@ from k8sarch.cluster import ClusterSpec, command_from, seconds
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import told
 from k8sarch.sandbox.projection.why import because, caused
+from k8sarch.sandbox.protocol.requests import PAGE_REQUESTS
+from k8sarch.sandbox.protocol.rows import Tables
 from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
-from tests.sandbox.protocol_types import (
-    DECLARED,
-    PAGE_REQUESTS,
-    SERVER_MESSAGES,
-    Tables,
-    mismatches,
-    typescript,
-)
-from tests.support.servers import ROOT
+from tests.support.protocol import SERVER_MESSAGES, mismatches
 from tests.support.workers import clone_warm_cluster
-
-DECLARATIONS = ROOT / "static" / "js" / "sandbox" / "connection" / "protocol.d.ts"
-HEADER = """\
-// Generated from tests/sandbox/protocol_types.py by `pytest tests/sandbox/test_protocol_types.py --rewrite`.
-// docs/reference/protocol.md describes the messages. Instants and durations are microseconds.
-"""
 
 
 def as_sent(value: Any) -> Any:
     return orjson.loads(orjson.dumps(value))
-
-
-def members(declared: Any) -> list[str]:
-    return [
-        f"{key}{'' if key in declared.__required_keys__ else '?'}: {typescript(value)}"
-        for key, value in get_type_hints(declared).items()
-    ]
-
-
-def declarations() -> str:
-    """Return the text of `protocol.d.ts`, formatted as Prettier does."""
-    blocks = [
-        f"export interface {each.__name__} {{\n" + "".join(f"  {line};\n" for line in members(each)) + "}\n"
-        for each in DECLARED
-    ]
-    messages = [f"\n  | {each.__name__}" for each in SERVER_MESSAGES.values()]
-    requests = [f"\n  | {{ {'; '.join(members(each))} }}" for each in PAGE_REQUESTS.values()]
-    blocks.append(f"export type ServerMessage ={''.join(messages)};\n")
-    blocks.append(f"// prettier-ignore\nexport type Request ={''.join(requests)};\n")
-    return "\n".join([HEADER, *blocks])
-
-
-def test_declarations_are_up_to_date(request):
-    if request.config.getoption("--rewrite"):
-        DECLARATIONS.write_text(declarations(), encoding="utf-8")
-
-    assert DECLARATIONS.read_text(encoding="utf-8") == declarations()
 
 
 def test_server_messages_have_the_documented_keys():

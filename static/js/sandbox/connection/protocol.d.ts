@@ -1,13 +1,13 @@
-// Generated from tests/sandbox/protocol_types.py by `pytest tests/sandbox/test_protocol_types.py --rewrite`.
+// Generated from k8sarch/sandbox/protocol/ by `python3 manage.py lint --fix protocol`.
 // docs/reference/protocol.md describes the messages. Instants and durations are microseconds.
 
 export interface MachineRow {
-  role: 'control-plane' | 'worker' | 'outside';
+  role: "control-plane" | "worker" | "outside";
   zone: string;
   power: boolean;
   cable: boolean;
   slow: boolean;
-  impairments?: string[];
+  impairments?: Array<string>;
   since: number;
   change: number;
 }
@@ -22,13 +22,13 @@ export interface ComponentRow {
   word: string;
   change: number;
   left_out?: boolean;
-  why?: '' | 'stopped' | 'starting' | 'failed' | 'gone' | 'invalid' | 'image' | 'exited' | 'unhealthy';
+  why?: "" | "stopped" | "starting" | "failed" | "gone" | "invalid" | "image" | "exited" | "unhealthy";
   error?: string;
 }
 
 export interface NodeRow {
-  ready: 'True' | 'False' | 'Unknown';
-  taints: string[];
+  ready: "True" | "False" | "Unknown";
+  taints: Array<string>;
   unschedulable: boolean;
   revision: number;
   since: number;
@@ -73,13 +73,13 @@ export interface WorkloadRow {
 
 export interface ServiceRow {
   cluster_ip: string;
-  ready: string[];
-  not_ready: string[];
+  ready: Array<string>;
+  not_ready: Array<string>;
   change: number;
 }
 
 export interface ProxyRow {
-  rules: Record<string, string[]>;
+  rules: Record<string, Array<string>>;
   change: number;
 }
 
@@ -118,11 +118,11 @@ export interface EventRow {
   text: string;
   kind: string;
   subject: string;
-  type: 'Normal' | 'Warning';
+  type: "Normal" | "Warning";
 }
 
 export interface BandRow {
-  segments: [number, number | null, string, string][];
+  segments: Array<[number, number | null, string, string]>;
 }
 
 export interface TallyRow {
@@ -172,7 +172,7 @@ export interface TurningPointRow {
   wait?: string;
   scene?: string;
   focus?: string;
-  names?: string[];
+  names?: Array<string>;
   pod?: string;
 }
 
@@ -199,12 +199,12 @@ export interface Fault {
   name: string;
   label: string;
   preview: string;
-  needs: string[];
+  needs: Array<string>;
   hidden: boolean;
 }
 
 export interface PartState {
-  state: 'todo' | 'working' | 'done' | 'missed';
+  state: "todo" | "working" | "done" | "missed";
   message: string;
   at: number | null;
   restart: boolean;
@@ -212,7 +212,7 @@ export interface PartState {
 
 export interface Verdict {
   passed: boolean;
-  parts: PartState[];
+  parts: Array<PartState>;
   measured: Record<string, any>;
   begun: number | null;
   undecided: number;
@@ -226,13 +226,13 @@ export interface Resumed {
 }
 
 export interface Patch {
-  rows: [string, string, Record<string, any> | null][];
+  rows: Array<[string, string, Record<string, any> | null]>;
   at: number;
   number: number;
 }
 
 export interface BranchPatch {
-  rows: [string, string, Record<string, any> | null][];
+  rows: Array<[string, string, Record<string, any> | null]>;
   at: number;
   number: number;
   branch: string;
@@ -266,8 +266,8 @@ export interface ChainLink {
   glyph: string;
   fact: string;
   decided: Record<string, number> | null;
-  beside: ChangeSummary[];
-  evidence: Record<string, any>[];
+  beside: Array<ChangeSummary>;
+  evidence: Array<Record<string, any>>;
 }
 
 export interface ManifestField {
@@ -307,20 +307,20 @@ export interface ProjectionMessage {
   read_only?: boolean;
   undone?: string;
   stopped?: string;
-  kind: 'projection';
+  kind: "projection";
   tables: Tables;
   at: number;
   number: number;
   spec: Record<string, any>;
-  faults: Fault[];
-  reading: string[];
+  faults: Array<Fault>;
+  reading: Array<string>;
   digest: string;
   differs: Difference | null;
   verdict: Verdict | null;
   end: number;
   branch: string;
   jumped?: boolean;
-  rights?: 'drive' | 'travel' | 'watch';
+  rights?: "drive" | "travel" | "watch";
   sandbox?: string;
   server?: string;
   resumed?: Resumed | null;
@@ -329,7 +329,7 @@ export interface ProjectionMessage {
 }
 
 export interface FrameMessage {
-  rows: [string, string, Record<string, any> | null][];
+  rows: Array<[string, string, Record<string, any> | null]>;
   at: number;
   number: number;
   speed?: number;
@@ -342,9 +342,9 @@ export interface FrameMessage {
   read_only?: boolean;
   undone?: string;
   stopped?: string;
-  kind: 'frame';
+  kind: "frame";
   after: number;
-  messages?: [string, string, string, number, number, string, string][];
+  messages?: Array<[string, string, string, number, number, string, string]>;
   verdict?: Verdict;
   beside?: BranchPatch;
   sent: number;
@@ -352,13 +352,13 @@ export interface FrameMessage {
 }
 
 export interface BranchesMessage {
-  kind: 'branches';
+  kind: "branches";
   current: string;
-  branches: Branch[];
+  branches: Array<Branch>;
 }
 
 export interface BesideMessage {
-  kind: 'beside';
+  kind: "beside";
   branch: string | null;
   tables?: Tables;
   at?: number;
@@ -366,12 +366,12 @@ export interface BesideMessage {
 }
 
 export interface SeekMessage {
-  kind: 'seek';
+  kind: "seek";
   at: number;
 }
 
 export interface PrintedMessage {
-  kind: 'printed';
+  kind: "printed";
   id: string;
   line: string;
   text: string;
@@ -382,49 +382,49 @@ export interface PrintedMessage {
 }
 
 export interface BecauseMessage {
-  kind: 'because';
+  kind: "because";
   of: string;
   title: string;
   message: string;
-  tables: Record<string, any>[];
-  waits: Record<string, any>[];
-  absent: any[];
-  links: ChainLink[];
+  tables: Array<Record<string, any>>;
+  waits: Array<Record<string, any>>;
+  absent: Array<any>;
+  links: Array<ChainLink>;
   missing: string | null;
   kept_from: number | null;
   command: number;
 }
 
 export interface CausedMessage {
-  kind: 'caused';
+  kind: "caused";
   of: string;
   title: string;
   message: string;
   total: number;
-  counts: [string, number][];
+  counts: Array<[string, number]>;
   tree: Record<string, any> | null;
   missing: string | null;
 }
 
 export interface SceneMessage {
-  kind: 'scene';
+  kind: "scene";
   name: string;
   focus: string;
-  rows: [string, string, Record<string, any> | null][];
+  rows: Array<[string, string, Record<string, any> | null]>;
   whole: boolean;
-  tables?: string[] | null;
+  tables?: Array<string> | null;
 }
 
 export interface ComponentViewMessage {
-  kind: 'component_view';
-  level: 'map' | 'messages' | 'bytes';
+  kind: "component_view";
+  level: "map" | "messages" | "bytes";
   of: string;
   at: number;
   view: Record<string, any>;
 }
 
 export interface ReadMessage {
-  kind: 'read';
+  kind: "read";
   what: string;
   of: string;
   before: number;
@@ -433,15 +433,15 @@ export interface ReadMessage {
 }
 
 export interface CompletionsMessage {
-  kind: 'completions';
+  kind: "completions";
   line: string;
-  words: string[];
+  words: Array<string>;
 }
 
 export interface FieldsMessage {
-  kind: 'fields';
+  kind: "fields";
   place: string;
-  fields: ManifestField[];
+  fields: Array<ManifestField>;
   is_value: boolean;
   about: ManifestField | null;
 }
@@ -452,12 +452,12 @@ export interface ManifestProblem {
 }
 
 export interface ProblemsMessage {
-  kind: 'problems';
-  problems: ManifestProblem[];
+  kind: "problems";
+  problems: Array<ManifestProblem>;
 }
 
 export interface MomentMessage {
-  kind: 'moment';
+  kind: "moment";
   url: string;
   embed: string;
   tape: string;
@@ -465,23 +465,23 @@ export interface MomentMessage {
 }
 
 export interface QueueMessage {
-  kind: 'queue';
+  kind: "queue";
   place: number;
 }
 
 export interface StoppedMessage {
-  kind: 'stopped';
+  kind: "stopped";
   message: string;
 }
 
 export interface ErrorMessage {
-  kind: 'error';
+  kind: "error";
   message: string;
   id?: string;
 }
 
 export interface BeatMessage {
-  kind: 'beat';
+  kind: "beat";
 }
 
 export type ServerMessage =
@@ -505,41 +505,40 @@ export type ServerMessage =
   | ErrorMessage
   | BeatMessage;
 
-// prettier-ignore
 export type Request =
-  | { do: 'hello'; since: number | null; stream?: string | null; printed?: number | null }
-  | { do: 'seen'; number: number }
-  | { do: 'attend'; level: 'closer' | 'map' | 'hidden' }
-  | { do: 'inject'; fault: string; machine?: string; process?: string; controller?: string }
-  | { do: 'heal'; fault: string; machine?: string; process?: string; controller?: string }
-  | { do: 'kubectl'; id: string; line: string }
-  | { do: 'apply'; id: string; manifest: string }
-  | { do: 'interrupt'; line: string }
-  | { do: 'say'; line: string }
-  | { do: 'move'; line: string }
-  | { do: 'add_worker'; zone: string }
-  | { do: 'remove_worker'; machine: string }
-  | { do: 'start_over' }
-  | { do: 'play' }
-  | { do: 'pause' }
-  | { do: 'pace'; speed: number }
-  | { do: 'go'; at: number }
-  | { do: 'undo'; at: number }
-  | { do: 'live' }
-  | { do: 'step'; what: 'cause' | 'event'; back: boolean }
-  | { do: 'run_until'; what: string; at?: number; of?: string }
-  | { do: 'approach'; seconds: number; slower: boolean }
-  | { do: 'branch'; branch: string }
-  | { do: 'compare'; with: string | null }
-  | { do: 'drop_branch'; branch: string }
-  | { do: 'why'; of: string; unasked?: boolean }
-  | { do: 'caused'; of: string }
-  | { do: 'scene'; name: string; focus: string; system?: boolean }
-  | { do: 'component_view'; level: 'map' | 'messages' | 'bytes'; of: string; between?: string[]; kinds?: string[] }
-  | { do: 'read'; what: string; of: string; before?: number }
-  | { do: 'complete'; line: string }
-  | { do: 'fields'; text: string }
-  | { do: 'check'; text: string }
-  | { do: 'moment'; of: string | null; scene?: string; system?: boolean; focus?: string; picture?: string | null }
-  | { do: 'predict'; number?: number; choice?: string; shape?: string }
-  | { do: 'looked'; of: string };
+  | { do: "hello"; since: number | null; stream?: string | null; printed?: number | null }
+  | { do: "seen"; number: number }
+  | { do: "attend"; level: "closer" | "map" | "hidden" }
+  | { do: "inject"; fault: string; machine?: string; process?: string; controller?: string }
+  | { do: "heal"; fault: string; machine?: string; process?: string; controller?: string }
+  | { do: "kubectl"; id: string; line: string }
+  | { do: "apply"; id: string; manifest: string }
+  | { do: "interrupt"; line: string }
+  | { do: "say"; line: string }
+  | { do: "move"; line: string }
+  | { do: "add_worker"; zone: string }
+  | { do: "remove_worker"; machine: string }
+  | { do: "start_over" }
+  | { do: "play" }
+  | { do: "pause" }
+  | { do: "pace"; speed: number }
+  | { do: "go"; at: number }
+  | { do: "undo"; at: number }
+  | { do: "live" }
+  | { do: "step"; what: "cause" | "event"; back: boolean }
+  | { do: "run_until"; what: string; at?: number; of?: string }
+  | { do: "approach"; seconds: number; slower: boolean }
+  | { do: "branch"; branch: string }
+  | { do: "compare"; with: string | null }
+  | { do: "drop_branch"; branch: string }
+  | { do: "why"; of: string; unasked?: boolean }
+  | { do: "caused"; of: string }
+  | { do: "scene"; name: string; focus: string; system?: boolean }
+  | { do: "component_view"; level: "map" | "messages" | "bytes"; of: string; between?: Array<string>; kinds?: Array<string> }
+  | { do: "read"; what: string; of: string; before?: number }
+  | { do: "complete"; line: string }
+  | { do: "fields"; text: string }
+  | { do: "check"; text: string }
+  | { do: "moment"; of: string | null; scene?: string; system?: boolean; focus?: string; picture?: string | null }
+  | { do: "predict"; number?: number; choice?: string; shape?: string }
+  | { do: "looked"; of: string };

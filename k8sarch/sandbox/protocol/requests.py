@@ -1,0 +1,55 @@
+"""The keys of each request of a page, by the value of `do`."""
+
+from typing import Any, Literal, NotRequired, TypedDict
+
+_FAULT = {"fault": str} | dict.fromkeys(("machine", "process", "controller"), NotRequired[str])
+_REQUEST_KEYS: dict[str, dict[str, Any]] = {
+    "hello": {"since": int | None, "stream": NotRequired[str | None], "printed": NotRequired[int | None]},
+    "seen": {"number": int},
+    "attend": {"level": Literal["closer", "map", "hidden"]},
+    "inject": _FAULT,
+    "heal": _FAULT,
+    "kubectl": {"id": str, "line": str},
+    "apply": {"id": str, "manifest": str},
+    "interrupt": {"line": str},
+    "say": {"line": str},
+    "move": {"line": str},
+    "add_worker": {"zone": str},
+    "remove_worker": {"machine": str},
+    "start_over": {},
+    "play": {},
+    "pause": {},
+    "pace": {"speed": float},
+    "go": {"at": int},
+    "undo": {"at": int},
+    "live": {},
+    "step": {"what": Literal["cause", "event"], "back": bool},
+    "run_until": {"what": str, "at": NotRequired[int], "of": NotRequired[str]},
+    "approach": {"seconds": int, "slower": bool},
+    "branch": {"branch": str},
+    "compare": {"with": str | None},
+    "drop_branch": {"branch": str},
+    "why": {"of": str, "unasked": NotRequired[bool]},
+    "caused": {"of": str},
+    "scene": {"name": str, "focus": str, "system": NotRequired[bool]},
+    "component_view": {
+        "level": Literal["map", "messages", "bytes"],
+        "of": str,
+        "between": NotRequired[list[str]],
+        "kinds": NotRequired[list[str]],
+    },
+    "read": {"what": str, "of": str, "before": NotRequired[int]},
+    "complete": {"line": str},
+    "fields": {"text": str},
+    "check": {"text": str},
+    "moment": {
+        "of": str | None,
+        "scene": NotRequired[str],
+        "system": NotRequired[bool],
+        "focus": NotRequired[str],
+        "picture": NotRequired[str | None],
+    },
+    "predict": {"number": NotRequired[float], "choice": NotRequired[str], "shape": NotRequired[str]},
+    "looked": {"of": str},
+}
+PAGE_REQUESTS = {do: TypedDict(do, {"do": Literal[do], **keys}) for do, keys in _REQUEST_KEYS.items()}  # type: ignore

@@ -7,7 +7,7 @@ import pytest
 from courses import catalogue
 from k8sarch.cluster import Cluster, ClusterSpec, CommandError, SpecError, command_from, seconds, spec_from
 from k8sarch.explain import ClusterView
-from k8sarch.explain.scenes.role import role_tables
+from k8sarch.explain.scenes.role import build_role_tables
 from tests.support.sampling import sampled
 
 pytestmark = pytest.mark.slow
@@ -96,7 +96,7 @@ def test_component_decides_nothing_while_the_learner_thinks(name):
     cluster.run(cluster.now + seconds(20))
     before = cluster.checkpoint()
 
-    assert role_tables(cluster)["role"]["now"]["turn"] and cluster.checkpoint() == before
+    assert build_role_tables(cluster)["role"]["now"]["turn"] and cluster.checkpoint() == before
     assert next_move(cluster) == expected
 
 

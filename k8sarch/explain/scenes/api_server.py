@@ -1,17 +1,13 @@
 """The rows of the opened API server, a part of the Cluster scene.
 
-- `requests`, by instant, verb and resource: the SHORT fields of `Entry` (cluster/apiserver/audit.py).
-- `request`, with the key "shown": all fields of the request that is drawn, and its `key`.
-- `access`, with the key "shown": the current binding and role of the last user that RBAC checked.
-- `levels`, by name: the priority levels of the first server that is overloaded, or of any with the focus
-  "api-server/load". `user` has the most requests there.
-
 The focus "api-server/pods" chooses the last request for pods, and "api-server/KEY" that of a row.
+"api-server/load" shows the priority levels even if no server is overloaded.
 """
 
 import re
 from collections import Counter
 from contextlib import suppress
+from typing import TypedDict
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.apiserver.audit import Entry
@@ -20,76 +16,156 @@ from k8sarch.cluster.apiserver.flow_control.levels import UNLIMITED
 from k8sarch.cluster.apiserver.rbac import subject_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.cost import TooExpensive, budget, unmetered
-from k8sarch.explain.scenes.rows import Row, Tables
 from k8sarch.explain.view import ClusterView
 
 FOCUS = "api-server"
-SHORT = ("at", "client", "user", "verb", "resource", "name", "code", "reason", "stage")
-LONG = (*SHORT, "server", "agent", "namespace", "credential", "impersonates", "message", "revision")
 GRANT = re.compile(r'allowed by (\w+) "([^"/]*)[^"]*" of (\w+) "([^"]*)"')
 SEARCH_COST_MAX = 5_000
 WORDS_MAX = 120  # characters of a rule
 
 
-def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
+class RecentRequestRow(TypedDict):
+    """A request in the list. The fields are those of `Entry` (cluster/apiserver/audit.py)."""
+
+    at: int
+    client: str
+    user: str
+    verb: str
+    resource: str
+    name: str
+    code: int
+    reason: str
+    stage: str
+
+
+class ShownRequestRow(RecentRequestRow):
+    """The request whose stages are drawn."""
+
+    key: str  # of its row in the list
+    server: str
+    agent: str
+    namespace: str
+    credential: str
+    impersonates: bool
+    message: str
+    revision: str
+    groups: list[str]
+    built_in: bool  # whether it was allowed without a role
+    changes: list[tuple[str, str]]
+    webhooks: list[str]
+
+
+class AccessRow(TypedDict):
+    """The current binding and role of the last user that RBAC checked."""
+
+    user: str
+    needs: str  # verb and resource
+    namespace: str
+    binding: tuple[str, str] | None  # kind and name
+    role: tuple[str, str] | None
+    rule: str
+    allows: bool
+
+
+class PriorityLevelRow(TypedDict):
+    place: int  # its position among the levels
+    server: str
+    seats: int | None  # None without a limit
+    used: int
+    waiting: int
+    rejected: int
+    rejects: bool  # whether it has rejected a request in the present overload
+    user: str  # who has the most requests in it
+
+
+class ApiServerTables(TypedDict, total=False):
+    requests: dict[str, RecentRequestRow]  # by instant, verb and resource
+    request: dict[str, ShownRequestRow]  # one row, "shown"
+    access: dict[str, AccessRow]  # one row, "shown"
+    levels: dict[str, PriorityLevelRow]  # by name
+
+
+def build_tables(cluster: Cluster, focus: str, *, hides: bool) -> ApiServerTables:
     # A controller's refused request could reveal the cause of an incident.
-    kept: list[Entry] = [each for each in cluster.world.traces.api if each.command or not hides]
+    recent: list[Entry] = [entry for entry in cluster.world.traces.api if entry.command or not hides]
     # What went well before the learner arrived is not news.
-    kept = [each for each in kept if each.at >= cluster.spec.arrival or each.stage]
-    entries = {f"{each.at}-{each.verb}-{each.resource.replace('/', '-')}": each for each in kept}
+    recent = [entry for entry in recent if entry.at >= cluster.spec.arrival or entry.stage]
+    entries = {f"{entry.at}-{entry.verb}-{entry.resource.replace('/', '-')}": entry for entry in recent}
     wanted = focus.partition("/")[2]
     keys = (
-        [key for key, each in entries.items() if wanted in (key, each.resource)]
-        or [key for key, each in entries.items() if each.command or each.stage]
+        [key for key, entry in entries.items() if wanted in (key, entry.resource)]
+        or [key for key, entry in entries.items() if entry.command or entry.stage]
         or list(entries)
     )
-    levels = {} if hides else priority_levels(cluster, wanted == "load")
+    levels = {} if hides else build_level_rows(cluster, any_server=wanted == "load")
     if not keys:
         return {"requests": {}, "request": {}, "access": {}, "levels": levels}
-    shown = entries[keys[-1]]
-    row = fields_of(shown, LONG) | {
-        "key": keys[-1],
-        "groups": list(shown.groups),
-        "built_in": shown.grant == "built in",
-        "changes": [list(each) for each in shown.changes],
-        "webhooks": list(shown.webhooks),
-    }
-    asker: Entry | None = shown
+    shown = checked = entries[keys[-1]]
     if shown.resource.endswith(("roles", "rolebindings")) and is_administrator(shown):
-        others = (each for each in reversed(kept) if is_up_to_roles(each) and not is_administrator(each))
-        asker = next(others, shown)
+        # Show what this change of the roles means for the last ordinary user.
+        others = (
+            entry for entry in reversed(recent) if is_decided_by_roles(entry) and not is_administrator(entry)
+        )
+        checked = next(others, shown)
     return {
-        "requests": {key: fields_of(each, SHORT) for key, each in entries.items()},
-        "request": {"shown": row},
+        "requests": {key: build_recent_row(entry) for key, entry in entries.items()},
+        "request": {"shown": build_shown_row(keys[-1], shown)},
         "levels": levels,
-        "access": {"shown": access(cluster, asker)} if asker and is_up_to_roles(asker) else {},
+        "access": {"shown": build_access_row(cluster, checked)} if is_decided_by_roles(checked) else {},
     }
 
 
-def fields_of(entry: Entry, names: tuple[str, ...]) -> Row:
-    """The longest name of a resource does not fit into the picture, so it has its short name."""
-    resource = entry.resource.replace("certificatesigningrequests", "csr")
-    return {name: getattr(entry, name) for name in names} | {"resource": resource}
+def build_recent_row(entry: Entry) -> RecentRequestRow:
+    return {
+        "at": entry.at,
+        "client": entry.client,
+        "user": entry.user,
+        "verb": entry.verb,
+        # The longest name of a resource does not fit into the picture.
+        "resource": entry.resource.replace("certificatesigningrequests", "csr"),
+        "name": entry.name,
+        "code": entry.code,
+        "reason": entry.reason,
+        "stage": entry.stage,
+    }
 
 
-def priority_levels(cluster: Cluster, is_wanted: bool) -> dict[str, Row]:
-    servers = [
-        each for each in ClusterView(cluster).processes("api-server") if is_wanted or each.overload.began
-    ]
-    if not servers:
+def build_shown_row(key: str, entry: Entry) -> ShownRequestRow:
+    return {
+        **build_recent_row(entry),
+        "key": key,
+        "server": entry.server,
+        "agent": entry.agent,
+        "namespace": entry.namespace,
+        "credential": entry.credential,
+        "impersonates": entry.impersonates,
+        "message": entry.message,
+        "revision": entry.revision,
+        "groups": list(entry.groups),
+        "built_in": entry.grant == "built in",
+        "changes": list(entry.changes),
+        "webhooks": list(entry.webhooks),
+    }
+
+
+def build_level_rows(cluster: Cluster, *, any_server: bool) -> dict[str, PriorityLevelRow]:
+    """Return the priority levels of the first overloaded server or, with `any_server`, of the first one."""
+    servers = ClusterView(cluster).processes("api-server")
+    server = next((server for server in servers if any_server or server.overload.began), None)
+    if server is None:
         return {}
-    server, rows = servers[0], {}
+    rows: dict[str, PriorityLevelRow] = {}
     for place, (name, level) in enumerate(server.flow_control.levels.items()):
-        tickets = [each for each in server.flow_control.tickets.values() if each.level is level]
-        users = Counter(each.user.name[:WORDS_MAX] for each in tickets)
+        tickets = [ticket for ticket in server.flow_control.tickets.values() if ticket.level is level]
+        users = Counter(ticket.user.name[:WORDS_MAX] for ticket in tickets)
         rows[name] = {
             "place": place,
             "server": server.machine.name,
             "seats": None if level.is_exempt or level.nominal >= UNLIMITED else level.nominal,
             "used": level.used,
-            "waiting": sum(each.queue is not None for each in tickets),
+            "waiting": sum(ticket.queue is not None for ticket in tickets),
             "rejected": level.rejected(),
-            "rejects": any(each == name for each, _ in server.overload.rejections),
+            "rejects": any(level_name == name for level_name, _ in server.overload.rejections),
             "user": users.most_common(1)[0][0] if users else "",
         }
     return rows
@@ -99,37 +175,51 @@ def is_administrator(entry: Entry) -> bool:
     return entry.stage != "authorization" and not {ADMINS, MASTERS}.isdisjoint(entry.groups)
 
 
-def is_up_to_roles(entry: Entry) -> bool:
+def is_decided_by_roles(entry: Entry) -> bool:
     return entry.rule is not None or entry.stage == "authorization"
 
 
-def access(cluster: Cluster, entry: Entry) -> Row:
+def build_access_row(cluster: Cluster, entry: Entry) -> AccessRow:
     """Return the binding and role that allowed a request or, if it was refused, those that exist now."""
-    row: Row = {"user": entry.user, "needs": f"{entry.verb} {entry.resource}", "namespace": entry.namespace}
-    row |= {"binding": None, "role": None, "rule": "", "allows": False}
-    if entry.rule is not None and (found := GRANT.search(entry.grant)):
-        names = list(found.groups())
-        return row | {"binding": names[:2], "role": names[2:], "rule": in_words(entry.rule), "allows": True}
+    row: AccessRow = {
+        "user": entry.user,
+        "needs": f"{entry.verb} {entry.resource}",
+        "namespace": entry.namespace,
+        "binding": None,
+        "role": None,
+        "rule": "",
+        "allows": False,
+    }
+    if entry.rule is not None and (grant := GRANT.search(entry.grant)):
+        row["binding"] = (grant[1], grant[2])
+        row["role"] = (grant[3], grant[4])
+        row["rule"] = format_rule(entry.rule)
+        row["allows"] = True
+        return row
     view, user = ClusterView(cluster), User(entry.user, entry.groups)
-    roles = {("Role", each["metadata"]["name"]): each for each in view.objects("roles", entry.namespace)}
+    roles = {("Role", role["metadata"]["name"]): role for role in view.objects("roles", entry.namespace)}
     with unmetered(), suppress(TooExpensive), budget(SEARCH_COST_MAX):
-        bindings = [each for each in view.objects("rolebindings", entry.namespace) if subject_of(each, user)]
-        if any(each["roleRef"]["kind"] != "Role" for each in bindings):
+        bindings = {
+            (binding["roleRef"]["kind"], binding["roleRef"]["name"]): binding
+            for binding in view.objects("rolebindings", entry.namespace)
+            if subject_of(binding, user)
+        }
+        if any(kind != "Role" for kind, _ in bindings):
             roles |= {
-                ("ClusterRole", each["metadata"]["name"]): each for each in view.objects("clusterroles")
+                ("ClusterRole", role["metadata"]["name"]): role for role in view.objects("clusterroles")
             }
-        bound = {(each["roleRef"]["kind"], each["roleRef"]["name"]): each for each in bindings}
-        for role in bound or roles:
-            rules = roles.get(role, {}).get("rules") or []
+        for role_key in bindings or roles:
+            rules = roles.get(role_key, {}).get("rules") or []
             rule = next(filter(entry.asked.is_in, rules), None)
-            if role in bound or rule:
-                row["binding"] = ["RoleBinding", bound[role]["metadata"]["name"]] if bound else None
-                row["role"], row["allows"] = list(role) if role in roles else None, rule is not None
-                row["rule"] = in_words(rule or rules[0]) if rules else ""
+            if role_key in bindings or rule:
+                row["binding"] = ("RoleBinding", bindings[role_key]["metadata"]["name"]) if bindings else None
+                row["role"] = role_key if role_key in roles else None
+                row["rule"] = format_rule(rule or rules[0]) if rules else ""
+                row["allows"] = rule is not None
             if rule:
                 break
     return row
 
 
-def in_words(rule: Document) -> str:
+def format_rule(rule: Document) -> str:
     return f"{', '.join(rule.get('verbs') or ())}: {', '.join(rule.get('resources') or ())}"[:WORDS_MAX]

@@ -1,23 +1,14 @@
-"""The rows of the Cluster scene.
-
-- `steps`: what each part has done because of the learner's last command. The key is "kubectl", "etcd",
-  "controller-manager", "scheduler" or "kubelet". A row has `number` (who acted first), `address`, `request`
-  (a few words for its arrow), `result` (a few for its tile), and `change`.
-- `tolerations`: by node with a NoExecute taint, the shortest time for which a pod tolerates it (`seconds`).
-- `leases`: by program, the machine that the Lease names as the leader (`holder`).
-- `versions`: by address, the `version` of each running component, in a cluster that began with an older one.
-"""
+"""The rows of the Cluster scene: what the last command caused, and what the picture says about it."""
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import Any
+from typing import Any, TypedDict
 
 from k8sarch.cluster.api.schema import RELEASE
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.explain.knowledge import is_known
 from k8sarch.explain.scenes import api_server, caches
-from k8sarch.explain.scenes.rows import Row, Tables
 from k8sarch.explain.view import ClusterView
 
 CHANGES_MAX = 1_500  # older commands have no steps
@@ -36,24 +27,58 @@ FAULTS = ("fault ", "heal ")
 Step = tuple[str, str, str, str]  # key, address, request, result
 
 
-def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    """Return the `steps`, `tolerations`, `leases` and `versions` tables."""
+class StepRow(TypedDict):
+    """What one part of the cluster has done because of the learner's last command."""
+
+    number: int  # 1 for the part that acted first
+    address: str
+    request: str  # a few words for its arrow
+    result: str  # a few words for its tile
+    change: int
+
+
+class TolerationRow(TypedDict):
+    seconds: int  # the shortest time for which a pod tolerates the node's taint
+
+
+class LeaseRow(TypedDict):
+    holder: str  # the machine that the Lease names as the leader
+
+
+class VersionRow(TypedDict):
+    version: str
+
+
+class ClusterTables(TypedDict, total=False):
+    steps: dict[str, StepRow]  # by "kubectl", "etcd", "controller-manager", "scheduler" or "kubelet"
+    tolerations: dict[str, TolerationRow]  # by node with a NoExecute taint
+    leases: dict[str, LeaseRow]  # by program
+    versions: dict[str, VersionRow]  # by address; only in a cluster that began with an older version
+
+
+def build_tables(
+    cluster: Cluster, focus: str, *, hides: bool
+) -> ClusterTables | api_server.ApiServerTables | caches.CacheTables:
     if focus.partition("/")[0] == api_server.FOCUS:
-        return api_server.tables(cluster, focus, hides=hides)
+        return api_server.build_tables(cluster, focus, hides=hides)
     if focus == caches.FOCUS:
-        return caches.tables(cluster, hides=hides)
+        return caches.build_tables(cluster, hides=hides)
     view = ClusterView(cluster)
     effects = _effects_of_last_command(cluster, hides)
+    return ClusterTables(
+        steps=_steps([change for change in effects if not view.scope.omits(change.fact)]),
+        tolerations=_tolerations(view),
+        leases=_leases(view),
+        versions={} if hides or cluster.spec.version == RELEASE else _versions(cluster),
+    )
+
+
+def _leases(view: ClusterView) -> dict[str, LeaseRow]:
     holders = {program: view.holder(lease) for program, lease in LEASES.items()}
-    return {
-        "steps": _steps([each for each in effects if not view.scope.omits(each.fact)]),
-        "tolerations": _tolerations(view),
-        "leases": {program: {"holder": each.partition("/")[0]} for program, each in holders.items() if each},
-        "versions": {} if hides or cluster.spec.version == RELEASE else _versions(cluster),
-    }
+    return {program: {"holder": holder.partition("/")[0]} for program, holder in holders.items() if holder}
 
 
-def _versions(cluster: Cluster) -> dict[str, Row]:
+def _versions(cluster: Cluster) -> dict[str, VersionRow]:
     return {
         f"{name}/{program}": {"version": invocation.version[:NAME_MAX]}
         for name, machine in cluster.world.machines.items()
@@ -62,7 +87,7 @@ def _versions(cluster: Cluster) -> dict[str, Row]:
     }
 
 
-def _tolerations(view: ClusterView) -> dict[str, Row]:
+def _tolerations(view: ClusterView) -> dict[str, TolerationRow]:
     """These are known as soon as the taint is stored, before the controller starts its timers."""
     taints = {
         node["metadata"]["name"]: taint
@@ -70,16 +95,16 @@ def _tolerations(view: ClusterView) -> dict[str, Row]:
         for taint in node["spec"].get("taints", ())[:TAINTS_MAX]
         if taint["effect"] == "NoExecute"
     }
-    found: dict[str, Row] = {}
+    shortest: dict[str, int] = {}
     for pod in view.shown("pods") if taints else ():
         node = pod["spec"].get("nodeName", "")
         if node not in taints or "deletionTimestamp" in pod["metadata"]:
             continue
         for toleration in pod["spec"].get("tolerations", ())[:TAINTS_MAX]:
             if toleration.get("key") == taints[node]["key"] and "tolerationSeconds" in toleration:
-                own = toleration["tolerationSeconds"]
-                found[node] = {"seconds": min(own, found.get(node, {}).get("seconds", own))}
-    return found
+                seconds = toleration["tolerationSeconds"]
+                shortest[node] = min(seconds, shortest.get(node, seconds))
+    return {node: {"seconds": seconds} for node, seconds in shortest.items()}
 
 
 def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
@@ -112,9 +137,9 @@ def _client_of(fact: Any) -> str:
     return fact.request[0] if fact.request else ""
 
 
-def _steps(effects: list[Change]) -> dict[str, Row]:
+def _steps(effects: list[Change]) -> dict[str, StepRow]:
     """Return the latest step of each part. Scheduler and kubelet are followed for the first pod only."""
-    steps: dict[str, Row] = {}
+    steps: dict[str, StepRow] = {}
     followed = ""
     for change in effects:
         fact = change.fact

@@ -1,27 +1,32 @@
-"""The rows of the etcd scene.
+"""The rows of the etcd scene: the members, their logs, and the stored keys."""
 
-- `members`, by machine: {answers, role, term, leader, size, in_use}, which `etcdctl endpoint status` prints
-  too. Without `hides`, also {vote, votes, reaches, timeout, due} and {log, commit, behind}.
-- `status`, "etcd": {leader, connected, quota, alarm, revision, elected, gap}.
-- `entries`, by "index/term": see etcd_log.py. `revisions` and `snapshots`: see etcd_store.py.
-
-Sizes are in bytes, instants and durations in microseconds.
-"""
-
-from typing import Any
+from typing import NotRequired, TypedDict
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd import raft
 from k8sarch.cluster.etcd.facts import ElectionStarted, LeaderElected, LeaderLost, machine_of
 from k8sarch.cluster.etcd.member import EtcdMember
+from k8sarch.cluster.etcd.messages import Entry
 from k8sarch.cluster.etcd.quiescence import ELECTION
 from k8sarch.cluster.etcd.raft_log import RaftLog
 from k8sarch.cluster.kernel.component import RUNNING
 from k8sarch.cluster.kernel.facts import CableCut, LinkSlowed, MachineWentDown, ProcessFrozen, ProcessStopped
 from k8sarch.cluster.kernel.journal import Journal
-from k8sarch.explain.scenes.etcd_log import entry_row, is_replaced, log_on_disk, shown_indexes
-from k8sarch.explain.scenes.etcd_store import REVISIONS_SHOWN, revision_rows, snapshot_rows
-from k8sarch.explain.scenes.rows import Row, Tables
+from k8sarch.explain.scenes.etcd_log import (
+    LogEntryRow,
+    LogWriteRow,
+    build_entry_row,
+    choose_indexes,
+    is_replaced,
+    read_log_from_disk,
+)
+from k8sarch.explain.scenes.etcd_store import (
+    REVISIONS_SHOWN,
+    RevisionRow,
+    SnapshotRow,
+    build_revision_rows,
+    build_snapshot_rows,
+)
 
 OUTAGES = (CableCut, LinkSlowed, MachineWentDown, ProcessFrozen, ProcessStopped)
 CHAIN_MAX = 12  # changes to check between an election and its cause
@@ -31,40 +36,80 @@ IN_FLIGHT_MAX = 8  # entries that a connected follower may lack without being be
 Members = dict[str, EtcdMember]  # by machine
 
 
-def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
+class MemberRow(TypedDict, total=False):
+    answers: bool
+    # If it answers, what `etcdctl endpoint status` prints:
+    role: str
+    term: int
+    leader: str  # the machine of the member that it follows
+    size: int  # of its database file, in bytes
+    in_use: int
+    # If it runs, and the cluster hides nothing:
+    vote: str  # the machine that it has voted for
+    votes: list[str]  # the machines that have voted for it
+    reaches: list[str]
+    timeout: int  # of its election timer
+    due: int | None  # when that timer expires; None while heartbeats keep resetting it
+    # If the cluster hides nothing:
+    log: list[str]  # the keys of the shown entries that it has
+    replaced: list[str]  # those of them that the leader will overwrite
+    commit: int  # the last of the shown indexes that is committed
+    behind: bool
+
+
+class EtcdStatusRow(TypedDict):
+    leader: str  # the machine of the leader that reaches a majority, or ""
+    connected: list[str]  # the largest group of members that one of them reaches
+    alarm: NotRequired[bool]
+    quota: NotRequired[int]  # in bytes
+    revision: NotRequired[int | None]  # the last one that is not routine
+    elected: NotRequired[int]  # when the leader was elected
+    gap: NotRequired[int]  # from the failure of the previous leader to that election
+
+
+class EtcdTables(TypedDict, total=False):
+    members: dict[str, MemberRow]  # by machine
+    status: dict[str, EtcdStatusRow]  # one row, "etcd"
+    entries: dict[str, LogEntryRow | LogWriteRow]  # by "index/term"
+    revisions: dict[str, RevisionRow]  # by number; only for a single member
+    snapshots: dict[str, SnapshotRow]  # one row, "newest"
+
+
+def build_tables(cluster: Cluster, focus: str, *, hides: bool) -> EtcdTables:
     world = cluster.world
     names = [name for name, machine in world.machines.items() if "etcd" in machine.programs]
     members = {name: member for name in names if (member := world.process_as(f"{name}/etcd", EtcdMember))}
     if hides:
         members = {name: member for name, member in members.items() if answers_etcdctl(member)}
-    reached = {name: reached_by(member, members) for name, member in members.items()}
-    leader = working_leader(members, reached)
-    rows = {name: public_row(members.get(name)) for name in names}
-    status: Row = {
+    reached = {name: find_reachable_members(member, members) for name, member in members.items()}
+    leader = find_working_leader(members, reached)
+    rows = {name: describe_endpoint_status(members.get(name)) for name in names}
+    status: EtcdStatusRow = {
         "leader": leader,
         "connected": max(reached.values(), key=len, default=[]),
     }
-    found: Tables = {"members": rows, "status": {"etcd": status}}
+    tables: EtcdTables = {"members": rows, "status": {"etcd": status}}
     if members:
         newest = max(members.values(), key=lambda member: member.applied)
         status["alarm"] = bool(newest.store.alarms)
-        revisions = revision_rows(cluster, newest.store, REVISIONS_SHOWN if len(names) == 1 else 1)
-        status |= {"quota": newest.quota, "revision": max(map(int, revisions), default=None)}
-        found["snapshots"] = snapshot_rows(cluster, newest.store)
+        revisions = build_revision_rows(cluster, newest.store, REVISIONS_SHOWN if len(names) == 1 else 1)
+        status["quota"] = newest.quota
+        status["revision"] = max(map(int, revisions), default=None)
+        tables["snapshots"] = build_snapshot_rows(cluster, newest.store)
         if len(names) == 1 and not hides:
-            found["revisions"] = revisions
+            tables["revisions"] = revisions
     if hides:
-        return found
+        return tables
     if leader:
-        status |= election_of(world.journal, members[leader])
+        add_election(status, world.journal, members[leader])
     for name, member in members.items():
-        rows[name] |= election_row(member, members, reached[name])
+        rows[name] |= describe_election_state(member, members, reached[name])
     logs = {
-        name: members[name].state.log if name in members else log_on_disk(world.machines[name])
+        name: members[name].state.log if name in members else read_log_from_disk(world.machines[name])
         for name in names
     }
-    found["entries"] = add_logs(rows, logs, reached.get(leader, []))
-    return found
+    tables["entries"] = add_logs(rows, logs, reached.get(leader, []))
+    return tables
 
 
 def answers_etcdctl(member: EtcdMember) -> bool:
@@ -72,7 +117,7 @@ def answers_etcdctl(member: EtcdMember) -> bool:
     return member.alive == RUNNING and not machine.has_expired and machine.name not in member.world.links.cuts
 
 
-def reached_by(member: EtcdMember, members: Members) -> list[str]:
+def find_reachable_members(member: EtcdMember, members: Members) -> list[str]:
     """Return the members with which `member` can exchange messages now, including itself."""
     return [
         name
@@ -83,7 +128,7 @@ def reached_by(member: EtcdMember, members: Members) -> list[str]:
     ]
 
 
-def working_leader(members: Members, reached: dict[str, list[str]]) -> str:
+def find_working_leader(members: Members, reached: dict[str, list[str]]) -> str:
     """Return the leader that reaches a majority, or "". An isolated member may still act as leader."""
     leaders = [
         (member.state.term, name)
@@ -93,7 +138,7 @@ def working_leader(members: Members, reached: dict[str, list[str]]) -> str:
     return max(leaders)[1] if leaders else ""
 
 
-def public_row(member: EtcdMember | None) -> Row:
+def describe_endpoint_status(member: EtcdMember | None) -> MemberRow:
     if member is None:
         return {"answers": False}
     state, store = member.state, member.store
@@ -107,9 +152,7 @@ def public_row(member: EtcdMember | None) -> Row:
     }
 
 
-def election_row(member: EtcdMember, members: Members, reached: list[str]) -> Row:
-    """`votes`: who has voted for this candidate. `due`: when its election timer expires, or None while
-    heartbeats keep resetting it."""
+def describe_election_state(member: EtcdMember, members: Members, reached: list[str]) -> MemberRow:
     state = member.state
     followed = machine_of(state.leader)
     hears_leader = (
@@ -126,30 +169,32 @@ def election_row(member: EtcdMember, members: Members, reached: list[str]) -> Ro
     }
 
 
-def election_of(journal: Journal, leader: EtcdMember) -> Row:
-    """Return when the leader was `elected`, and the `gap` since the previous one failed, if that is known."""
+def add_election(status: EtcdStatusRow, journal: Journal, leader: EtcdMember) -> None:
+    """Add `elected` and `gap` to the status, as far as the journal still knows them."""
     elected = journal.find(leader.followed)
     if elected is None:
-        return {}
-    waiting = list(elected.because)
+        return
+    status["elected"] = elected.at
+    causes = list(elected.because)
     for _ in range(CHAIN_MAX):
-        change = journal.find(waiting.pop(0)) if waiting else None
+        change = journal.find(causes.pop(0)) if causes else None
         if change is None:
             continue
         if isinstance(change.fact, OUTAGES):
-            return {"elected": elected.at, "gap": elected.at - change.at}
+            status["gap"] = elected.at - change.at
+            return
         if isinstance(change.fact, LeaderElected | ElectionStarted | LeaderLost):
-            waiting += change.because
-    return {"elected": elected.at}
+            causes += change.because
 
 
-def add_logs(rows: dict[str, Row], logs: dict[str, RaftLog], replicated_to: list[str]) -> dict[str, Row]:
-    """Add to each member the keys of the shown entries in its `log`, those that will be `replaced`, the last
-    of the shown indexes that is committed, and whether it is `behind`. Returns the entries."""
+def add_logs(
+    rows: dict[str, MemberRow], logs: dict[str, RaftLog], replicated_to: list[str]
+) -> dict[str, LogEntryRow | LogWriteRow]:
+    """Add the state of its log to the row of each member. Return the rows of the shown entries."""
     newest = max(logs.values(), key=lambda log: (log.last_term, log.last_index, log.commit))
-    indexes = shown_indexes(newest, list(logs.values()), is_stuck=not replicated_to)
+    indexes = choose_indexes(newest, list(logs.values()), is_stuck=not replicated_to)
     commit = max(log.commit for log in logs.values())
-    entries: dict[str, Any] = {}
+    entries: dict[str, Entry] = {}
     for name, log in logs.items():
         # Compacted entries are in the member's snapshot, and are the same on all members.
         held = [
@@ -166,4 +211,4 @@ def add_logs(rows: dict[str, Row], logs: dict[str, RaftLog], replicated_to: list
             "commit": max((index for index in indexes if index <= commit), default=0),
             "behind": newest.commit - log.last_index > (IN_FLIGHT_MAX if name in replicated_to else 0),
         }
-    return {key: entry_row(entry) for key, entry in entries.items()}
+    return {key: build_entry_row(entry) for key, entry in entries.items()}

@@ -6,6 +6,7 @@ view within seconds.
 
 from collections.abc import Iterator
 from itertools import islice
+from typing import TypedDict
 
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver.storage import FOLDERS, ROOT, place_of, writer_of
@@ -22,33 +23,51 @@ from k8sarch.cluster.etcd.messages import (
 )
 from k8sarch.cluster.etcd.raft_log import RaftLog
 from k8sarch.cluster.kernel.machine import Machine
-from k8sarch.explain.scenes.rows import Row
 
 ENTRIES_SHOWN = 10
 ROUTINE = (FOLDERS["leases"], FOLDERS["events"], FOLDERS["endpoints"])
 
 
-def log_on_disk(machine: Machine) -> RaftLog:
+class EtcdObject(TypedDict):
+    """The object that is stored under a key of etcd."""
+
+    kind: str
+    name: str
+    key: str  # such as "shop/web"
+
+
+class LogEntryRow(TypedDict):
+    index: int
+    term: int
+    change: int  # that caused it, or 0
+    verb: str  # that of a write, or "empty" (a leader's first entry), "compact", "raise", "disarm", "member"
+
+
+class LogWriteRow(LogEntryRow, EtcdObject):
+    """An entry that writes an object."""
+
+
+def read_log_from_disk(machine: Machine) -> RaftLog:
     """Return the log that a stopped member will load when it starts."""
     file = machine.disk.files.get(LOG_FILE)
     return log_in(file.synced if file else [])
 
 
-def shown_indexes(newest: RaftLog, logs: list[RaftLog], *, is_stuck: bool) -> list[int]:
+def choose_indexes(newest: RaftLog, logs: list[RaftLog], *, is_stuck: bool) -> list[int]:
     """Return the last indexes that are worth showing. A routine entry counts if the `newest` log has another
     one in its place, or if it cannot be committed because the cluster `is_stuck`."""
     notable = (entry.index for entry in reversed(newest.entries) if not is_routine(entry))
-    found = set(islice(notable, ENTRIES_SHOWN))
+    indexes = set(islice(notable, ENTRIES_SHOWN))
     for log in logs:
-        found.update(
+        indexes.update(
             entry.index
-            for entry in islice(uncommitted(log), 2)
+            for entry in islice(uncommitted_entries(log), 2)
             if (is_stuck and entry.index > newest.commit) or is_replaced(entry, newest)
         )
-    return sorted(found)[-ENTRIES_SHOWN:]
+    return sorted(indexes)[-ENTRIES_SHOWN:]
 
 
-def uncommitted(log: RaftLog) -> Iterator[Entry]:
+def uncommitted_entries(log: RaftLog) -> Iterator[Entry]:
     return map(log.entry, range(max(log.commit, log.offset) + 1, log.last_index + 1))
 
 
@@ -72,14 +91,13 @@ def main_operation(request: Txn) -> Put | Delete | Get:
     return (request.success or request.failure)[0]
 
 
-def object_of(key: str) -> Row:
-    """Return {kind, name, key} for a key of etcd. The `key` of the result is "shop/web"."""
+def identify_object(key: str) -> EtcdObject:
     plural, name = place_of(key) or ("key", key.removeprefix(ROOT))
     kind = BY_PLURAL[plural].kind if plural in BY_PLURAL else plural.partition(".")[0]
     return {"kind": kind, "name": name.rpartition("/")[2] or key, "key": name}
 
 
-def verb_of(key: str, value: object, *, is_new: bool) -> str:
+def classify_write(key: str, value: object, *, is_new: bool) -> str:
     """Return what a write does to an object: create, bind, update, terminate or delete.
     The verb for other values is put."""
     if not isinstance(value, dict):
@@ -92,20 +110,21 @@ def verb_of(key: str, value: object, *, is_new: bool) -> str:
     return "bind" if is_scheduler and value["spec"].get("nodeName") else "update"
 
 
-def entry_row(entry: Entry) -> Row:
-    """Return {index, term, change, verb}, and for a write of an object the fields of `object_of`. Other verbs
-    are empty (the first entry of a leader), compact, raise, disarm and member."""
-    row: Row = {"index": entry.index, "term": entry.term, "change": entry.because[0] if entry.because else 0}
+def build_entry_row(entry: Entry) -> LogEntryRow | LogWriteRow:
+    change = entry.because[0] if entry.because else 0
+    row: LogEntryRow = {"index": entry.index, "term": entry.term, "change": change, "verb": "empty"}
     if entry.command is None:
-        return row | {"verb": "empty"}
+        return row
     request = entry.command.request
     if isinstance(request, Compact):
-        return row | {"verb": "compact"}
+        return {**row, "verb": "compact"}
     if isinstance(request, Alarm):
-        return row | {"verb": request.action}
+        return {**row, "verb": request.action}
     if isinstance(request, MemberChange):
-        return row | {"verb": "member"}
+        return {**row, "verb": "member"}
     operation = main_operation(request)
-    is_new = any(each.key == operation.key and each.value == 0 for each in request.compares)
+    is_new = any(compare.key == operation.key and compare.value == 0 for compare in request.compares)
     value = operation.value if isinstance(operation, Put) else None
-    return row | {"verb": verb_of(operation.key, value, is_new=is_new)} | object_of(operation.key)
+    row["verb"] = classify_write(operation.key, value, is_new=is_new)
+    write: LogWriteRow = {**row, **identify_object(operation.key)}
+    return write

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from itertools import islice
+from typing import TypedDict
 
 from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
 from k8sarch.cluster.cluster import Cluster
@@ -9,70 +10,92 @@ from k8sarch.cluster.etcd.data_directory import copies, is_snapshot
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.cluster.kernel.component import FROZEN
 from k8sarch.cluster.scheduler.scheduler import Scheduler
-from k8sarch.explain.scenes.etcd_log import ROUTINE, object_of, verb_of
-from k8sarch.explain.scenes.rows import Row
+from k8sarch.explain.scenes.etcd_log import ROUTINE, EtcdObject, classify_write, identify_object
 from k8sarch.explain.view import ClusterView
 
 REVISIONS_SHOWN = 12
 DERIVED = (*ROUTINE, FOLDERS["endpointslices"])  # created and deleted automatically
 # The kinds to use as an example of a set of objects, in order of preference.
-TELLING = tuple(FOLDERS[each] for each in ("namespaces", "deployments", "statefulsets", "daemonsets", "jobs"))
+EXAMPLE_FOLDERS = tuple(
+    FOLDERS[resource] for resource in ("namespaces", "deployments", "statefulsets", "daemonsets", "jobs")
+)
 
 
-def revision_rows(cluster: Cluster, store: Store, count: int) -> dict[str, Row]:
-    """Return the last `count` revisions that are not routine: {revision, verb, path, change, unread} and the
-    fields of `object_of`. `unread`: a frozen scheduler watches this object, and has not seen the change."""
-    frozen: list[Scheduler] = [
-        each for each in ClusterView(cluster).processes("scheduler") if each.alive == FROZEN
-    ]
-    informers = {name: informer for each in frozen for name, informer in each.informers.items()}
+class RevisionRow(EtcdObject):
+    revision: int
+    verb: str
+    path: str  # the key in etcd
+    change: int  # that caused it, or 0
+    unread: bool  # a frozen scheduler watches this object, and has not seen the change
+
+
+class ObjectSummary(EtcdObject):
+    """A set of objects: their number, and one example."""
+
+    count: int
+
+
+class SnapshotRow(TypedDict):
+    """A file of `etcdctl snapshot save`."""
+
+    name: str
+    objects: int
+    deleted: ObjectSummary | None  # what etcd has lost since
+    created: ObjectSummary | None  # what it has gained
+
+
+def build_revision_rows(cluster: Cluster, store: Store, count: int) -> dict[str, RevisionRow]:
+    """Return the last `count` revisions that are not routine."""
+    schedulers: list[Scheduler] = ClusterView(cluster).processes("scheduler")
+    frozen = [scheduler for scheduler in schedulers if scheduler.alive == FROZEN]
+    informers = {name: informer for scheduler in frozen for name, informer in scheduler.informers.items()}
     notable = (
         (revision, event)
         for revision in reversed(store.history)
         for event in revision.events[:1]
         if not event.key_value.key.startswith(ROUTINE)
     )
-    rows = {}
+    rows: dict[str, RevisionRow] = {}
     for revision, event in islice(notable, count):
         key = event.key_value.key
         informer = informers.get((place_of(key) or ("",))[0])
         rows[str(revision.number)] = {
             "revision": revision.number,
-            "verb": verb_of(key, event.key_value.value, is_new=event.previous is None),
+            "verb": classify_write(key, event.key_value.value, is_new=event.previous is None),
             "path": key,
             "change": revision.because[0] if revision.because else 0,
             "unread": informer is not None and int(informer.version or 0) < revision.number,
-            **object_of(key),
+            **identify_object(key),
         }
     return rows
 
 
-def snapshot_rows(cluster: Cluster, store: Store) -> dict[str, Row]:
-    """Return the newest file of `etcdctl snapshot save`: {name, objects, deleted, created}. The
-    last two say which objects etcd has lost and gained since."""
-    snapshots = [each for each in copies(cluster.world) if is_snapshot(each[1])]
+def build_snapshot_rows(cluster: Cluster, store: Store) -> dict[str, SnapshotRow]:
+    """Compare the newest snapshot with the store, if one was saved."""
+    snapshots = [copy for copy in copies(cluster.world) if is_snapshot(copy[1])]
     if not snapshots:
         return {}
     _, label, machine = max(snapshots)
     snapshot, name = machine.disk.files[label].synced
     saved = snapshot.content[1].keys()
-    row = {
+    row: SnapshotRow = {
         "name": name[:60],
-        "objects": len(objects_among(saved)),
-        "deleted": summary(saved - store.live.keys()),
-        "created": summary(store.live.keys() - saved),
+        "objects": len(select_object_keys(saved)),
+        "deleted": summarize_objects(saved - store.live.keys()),
+        "created": summarize_objects(store.live.keys() - saved),
     }
     return {"newest": row}
 
 
-def objects_among(keys: Iterable[str]) -> list[str]:
+def select_object_keys(keys: Iterable[str]) -> list[str]:
     return [key for key in keys if not key.startswith(DERIVED) and place_of(key)]
 
 
-def summary(keys: Iterable[str]) -> Row | None:
-    """Return the number of objects as `count`, with the fields of `object_of` for one example."""
-    found = objects_among(keys)
-    if not found:
+def summarize_objects(keys: Iterable[str]) -> ObjectSummary | None:
+    object_keys = select_object_keys(keys)
+    if not object_keys:
         return None
-    first = min(found, key=lambda key: ([not key.startswith(folder) for folder in TELLING], key))
-    return {"count": len(found), **object_of(first)}
+    example = min(
+        object_keys, key=lambda key: ([not key.startswith(folder) for folder in EXAMPLE_FOLDERS], key)
+    )
+    return {"count": len(object_keys), **identify_object(example)}

@@ -1,13 +1,12 @@
 """The rows of the Network scene: one request, and the rules, EndpointSlice and DNS servers on its path.
 
-`path` has one row, "shown", with the fields of `Trace` (cluster/cni/traces.py) and those that `tables` adds.
-Its `origin` is "typed" (a person's curl), "visitor" (a failed request), or "example": the path that a
-request would take now. Successful visitor requests are omitted, or the rows would change constantly.
+Successful requests of visitors are omitted, or the rows would change constantly.
 The focus is a Service, or the machine whose rules are shown.
 """
 
 from contextlib import suppress
 from fnmatch import fnmatchcase
+from typing import Literal, TypedDict
 
 from k8sarch.cluster.api.document import Document, get, key_of
 from k8sarch.cluster.cluster import Cluster
@@ -23,7 +22,6 @@ from k8sarch.cluster.outside.users import Users
 from k8sarch.cluster.proxy.rules import endpoints_of, has_rules, services_of
 from k8sarch.cluster.runtime.containers import NAMES_KEPT, Containers
 from k8sarch.explain.scenes import routes
-from k8sarch.explain.scenes.rows import Row, Tables
 from k8sarch.explain.view import ClusterView
 
 ENDPOINTS_SHOWN = 4
@@ -34,29 +32,92 @@ FAILURE_SHOWN = seconds(1)  # after its cause has gone
 POLICY_COST_MAX = 10_000
 NO_CLIENT = Trace()
 
+# A person's curl, a visitor's failed request, or the path that a request would take now.
+Origin = Literal["typed", "visitor", "example"]
 
-def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    if focus == routes.FOCUS and not hides and (found := routes.tables(cluster)):
-        return found
+
+class UnreachedService(TypedDict):
+    """The Service that a client named in a DNS lookup that got no answer."""
+
+    service: str
+    pods: list[str]  # the first ready ones
+    ready_count: int
+    unready_count: int
+
+
+class PathRow(TypedDict):
+    """One request, and the state of what it passes."""
+
+    origin: Origin
+    # As in `Trace` (cluster/cni/traces.py):
+    at: int
+    fault: Fault
+    status: int
+    seen_as: str
+    client: str
+    name: str
+    ingress: str
+    route: str
+    tried: list[str]
+    node: str
+    service: str
+    ip: str
+    target_port: int
+    # The Service:
+    balancer: str | None  # the address of its load balancer; "" while that is pending
+    is_local: bool  # its externalTrafficPolicy is Local
+    cluster_ip: str
+    port: int
+    node_port: int
+    # Its rule on the node:
+    rule: list[
+        tuple[str, str, str, bool]
+    ]  # of a few endpoints: address, pod, node, whether the slice lists it
+    rule_size: int
+    is_stale: bool  # it differs from the slice
+    is_assumed: bool  # the cluster hides it, so it is taken from the slice
+    # Its EndpointSlice:
+    slice: str
+    ready: list[tuple[str, bool]]  # of a few endpoints: address, whether the rule has it
+    ready_count: int
+    unready_count: int
+    # The rest of the picture:
+    has_dns_pods: bool
+    policies: list[str]  # the keys of the first NetworkPolicies that deny the request
+    is_egress: bool  # they deny it at the sender
+    unreached: UnreachedService | None
+    services: list[str]  # the keys of the first Services, to choose from
+
+
+class NetworkTables(TypedDict, total=False):
+    path: dict[str, PathRow]  # one row, "shown"
+    routes: dict[str, routes.RoutesRow]  # by node; replaces `path` if it is the focus
+
+
+def build_tables(cluster: Cluster, focus: str, *, hides: bool) -> NetworkTables:
+    if focus == routes.FOCUS and not hides and (route_rows := routes.build_route_rows(cluster)):
+        return {"routes": route_rows}
     with unmetered():
-        network = Network(cluster, hides)
-        origin, trace = network.subject(focus)
-        return {"path": {"shown": network.row(origin, trace)} if trace.node else {}}
+        network = Network(cluster, hides=hides)
+        origin, trace = network.choose_request(focus)
+        return {"path": {"shown": network.build_row(origin, trace)} if trace.node else {}}
 
 
 class Network:
     """Reads Services, slices and the kernels of the nodes. With `hides`, the rules are taken to be what the
     slices say, and no policy is named."""
 
-    def __init__(self, cluster: Cluster, hides: bool) -> None:
+    def __init__(self, cluster: Cluster, *, hides: bool) -> None:
         self.world, self.hides = cluster.world, hides
         view = ClusterView(cluster)
         self.scope = view.scope
-        self.services = {key_of(each): each for each in view.objects("services") if has_rules(each)}
+        self.services = {
+            key_of(service): service for service in view.objects("services") if has_rules(service)
+        }
         self.slices: dict[str, list[Document]] = {}
-        for each in view.objects("endpointslices"):
-            for service in services_of(each):
-                self.slices.setdefault(service, []).append(each)
+        for endpoint_slice in view.objects("endpointslices"):
+            for service in services_of(endpoint_slice):
+                self.slices.setdefault(service, []).append(endpoint_slice)
         self.nodes = [name for name, machine in self.world.machines.items() if machine.role == "worker"]
         used = {
             pod["spec"].get("nodeName")
@@ -70,52 +131,54 @@ class Network:
     def kernel(self, node: str) -> Dataplane | None:
         return None if self.hides else self.world.process_as(f"{node}/dataplane", Dataplane)
 
-    def wanted(self, service: str) -> tuple[Endpoint, ...]:
+    def listed_endpoints(self, service: str) -> tuple[Endpoint, ...]:
         return endpoints_of(self.slices.get(service, ()))
 
-    def rule(self, node: str, service: str) -> tuple[Endpoint, ...]:
+    def rule_endpoints(self, node: str, service: str) -> tuple[Endpoint, ...]:
         if self.hides:
-            return self.wanted(service)
+            return self.listed_endpoints(service)
         kernel = self.kernel(node)
         return kernel.rules[service].endpoints if kernel and service in kernel.rules else ()
 
-    def subject(self, focus: str) -> tuple[str, Trace]:
+    def choose_request(self, focus: str) -> tuple[Origin, Trace]:
         """Choose the request: a person's, then a failed one, then an example."""
         table, _, name = focus.partition("/")
         services = [key for key in self.services if table == "services" and fnmatchcase(key, name)]
         node = name if table == "machines" and name in self.nodes else ""
 
-        def fits(trace: Trace) -> bool:
+        def is_in_focus(trace: Trace) -> bool:
             return (not services or trace.service in services) and node in ("", trace.node)
 
         now, typed = self.world.now, self.world.traces.typed
         failed = [
-            each
-            for each in self.world.traces.failed
-            if each.node in self.nodes and fits(each) and self.is_current(each)
+            trace
+            for trace in self.world.traces.failed
+            if trace.node in self.nodes and is_in_focus(trace) and self.is_current(trace)
         ]
-        if typed and typed.node in self.nodes and fits(typed):
+        if typed and typed.node in self.nodes and is_in_focus(typed):
             is_outdated = bool(failed) and failed[-1].at > typed.at + TYPED_SHOWN
             is_last = self.world.traces.command == 0 or self.last_command_at() <= typed.at
             if not is_outdated and is_last and now - typed.at < TYPED_KEPT:
                 return "typed", typed
         if failed:
             # Always choose the same one of several failures, so that the picture does not flicker.
-            alike = [each for each in failed if each.fault == failed[-1].fault]
-            return "visitor", min(reversed(alike), key=lambda each: (each.node, each.ip))
-        if not services and not node and (call := self.call_by_name()):
+            alike = [trace for trace in failed if trace.fault == failed[-1].fault]
+            return "visitor", min(reversed(alike), key=lambda trace: (trace.node, trace.ip))
+        if not services and not node and (call := self.trace_call_by_name()):
             return "example", call
-        own = [key for key in self.services if not key.startswith("kube-system/")]
-        own.sort(key=lambda key: (not self.node_port(key), -len(self.wanted(key))))  # the entrance of an app
+        candidates = [key for key in self.services if not key.startswith("kube-system/")]
+        candidates.sort(
+            key=lambda key: (not self.node_port(key), -len(self.listed_endpoints(key)))
+        )  # the entrance of an app
         visited = [self.visited] if self.visited in self.services else []
-        service = next(iter(services or visited or own), "")
-        return "example", self.example(service, node) if service and self.nodes else Trace()
+        service = next(iter(services or visited or candidates), "")
+        return "example", self.trace_example(service, node) if service and self.nodes else Trace()
 
-    def call_by_name(self) -> Trace | None:
+    def trace_call_by_name(self) -> Trace | None:
         """If the DNS servers are shown, return the path from a visited pod to the Service that it calls."""
         if self.hides or DNS_SERVICE not in self.services or self.scope.omits_object(DNS_SERVICE):
             return None
-        for ip, pod in self.wanted(self.visited)[:1]:
+        for ip, pod in self.listed_endpoints(self.visited)[:1]:
             containers = self.world.process_as(f"{host_of(ip)}/containers", Containers)
             sandbox = containers.sandbox_of(ip, pod) if containers else None
             process = sandbox.server() if sandbox else None
@@ -128,11 +191,11 @@ class Network:
                         return lookup
                 else:
                     client = client._replace(tried=(f"{name}.{namespace}.svc.{DOMAIN}",))
-                return self.example(f"{namespace}/{name}", client.node, client)
+                return self.trace_example(f"{namespace}/{name}", client.node, client)
         return None
 
     def is_dns_silent(self, lookup: Trace) -> bool:
-        is_empty = DNS_SERVICE in self.services and not self.rule(lookup.node, DNS_SERVICE)
+        is_empty = DNS_SERVICE in self.services and not self.rule_endpoints(lookup.node, DNS_SERVICE)
         return is_empty or self.is_denied(lookup)
 
     def last_command_at(self) -> int:
@@ -146,36 +209,39 @@ class Network:
             return age < 3 * FAILURE_SHOWN
         if trace.fault == "no_dns":
             return age < FAILURE_SHOWN or self.is_dns_silent(trace)
-        is_in_rule = not trace.ip or any(each.ip == trace.ip for each in self.rule(trace.node, trace.service))
+        is_in_rule = not trace.ip or any(
+            endpoint.ip == trace.ip for endpoint in self.rule_endpoints(trace.node, trace.service)
+        )
         if trace.fault == "no_endpoint":
-            return not self.rule(trace.node, trace.service)
+            return not self.rule_endpoints(trace.node, trace.service)
         return (
             age == 0
-            or (is_in_rule and self.fault_of(trace) == trace.fault)
+            or (is_in_rule and self.predict_fault(trace) == trace.fault)
             or (is_in_rule and age < FAILURE_SHOWN)
         )
 
-    def example(self, service: str, node: str, client: Trace = NO_CLIENT) -> Trace:
+    def trace_example(self, service: str, node: str, client: Trace = NO_CLIENT) -> Trace:
         """Return a path to a Service. It prefers outdated rules, and an endpoint that does not answer."""
-        wanted = self.wanted(service)
+        listed = self.listed_endpoints(service)
         running = [name for name in self.nodes if self.hides or self.kernel(name)] or self.nodes
-        outdated = [name for name in running if self.rule(name, service) != wanted]
-        remote = [name for name in running if any(host_of(each.ip) != name for each in wanted)]
+        outdated = [name for name in running if self.rule_endpoints(name, service) != listed]
+        remote = [name for name in running if any(host_of(endpoint.ip) != name for endpoint in listed)]
         if not client.client and self.is_local(service):
-            remote = [name for name in running if any(host_of(each.ip) == name for each in wanted)]
+            remote = [name for name in running if any(host_of(endpoint.ip) == name for endpoint in listed)]
         node = node or (outdated or remote or running)[0]
         paths = [
-            client._replace(node=node, service=service, ip=each.ip) for each in self.rule(node, service)[:20]
+            client._replace(node=node, service=service, ip=endpoint.ip)
+            for endpoint in self.rule_endpoints(node, service)[:20]
         ]
         if not client.client and self.is_local(service):
-            paths = [each for each in paths if host_of(each.ip) == node]
-        paths = [each._replace(fault=self.fault_of(each)) for each in paths]
+            paths = [path for path in paths if host_of(path.ip) == node]
+        paths = [path._replace(fault=self.predict_fault(path)) for path in paths]
         empty = client._replace(
             fault="no_endpoint" if self.hides or self.kernel(node) else "no_entry", node=node, service=service
         )
-        return max(paths, key=lambda each: (bool(each.fault), host_of(each.ip) != node), default=empty)
+        return max(paths, key=lambda path: (bool(path.fault), host_of(path.ip) != node), default=empty)
 
-    def fault_of(self, trace: Trace) -> Fault:
+    def predict_fault(self, trace: Trace) -> Fault:
         """Return where a connection to the address of a trace would fail now."""
         kernel = self.kernel(trace.node)
         if kernel is None or not trace.ip:
@@ -190,7 +256,7 @@ class Network:
         sandbox = containers.sandbox_at(trace.ip, self.target_port(trace)) if containers else None
         return "no_pod" if sandbox is None else "" if sandbox.server() else "refused"
 
-    def policies(self, trace: Trace) -> tuple[str, list[str]]:
+    def find_denying_policies(self, trace: Trace) -> tuple[str, list[str]]:
         """Return the direction in which NetworkPolicies deny a request, and the keys of these policies."""
         kernel, source = self.kernel(trace.node), trace.source or node_address(trace.node)
         if kernel and kernel.policies:
@@ -201,24 +267,26 @@ class Network:
         return "", []
 
     def is_denied(self, trace: Trace) -> bool:
-        direction, _ = self.policies(trace)
+        direction, _ = self.find_denying_policies(trace)
         return bool(direction)
 
     def unready_count(self, service: str) -> int:
-        listed = sum(len(each.get("endpoints") or ()) for each in self.slices.get(service, ()))
-        return max(listed - len(self.wanted(service)), 0)
+        listed = sum(
+            len(endpoint_slice.get("endpoints") or ()) for endpoint_slice in self.slices.get(service, ())
+        )
+        return max(listed - len(self.listed_endpoints(service)), 0)
 
-    def unreached(self, trace: Trace) -> Row | None:
+    def describe_unreached(self, trace: Trace) -> UnreachedService | None:
         """If a DNS lookup got no answer, return the Service that it named, with its ready pods."""
         host = trace.name.removesuffix(".").removesuffix(f".{DOMAIN}").removesuffix(".svc")
         name, _, namespace = host.partition(".")
         service = f"{namespace or trace.client.partition('/')[0]}/{name}"
         if trace.fault != "no_dns" or service not in self.services:
             return None
-        ready = self.wanted(service)
+        ready = self.listed_endpoints(service)
         return {
             "service": service,
-            "pods": [each.pod for each in ready[:ENDPOINTS_SHOWN]],
+            "pods": [endpoint.pod for endpoint in ready[:ENDPOINTS_SHOWN]],
             "ready_count": len(ready),
             "unready_count": self.unready_count(service),
         }
@@ -226,13 +294,15 @@ class Network:
     def is_local(self, service: str) -> bool:
         return bool(get(self.services.get(service, {}), "spec.externalTrafficPolicy") == "Local")
 
-    def balancer(self, origin: str, trace: Trace) -> str | None:
+    def balancer_address(self, origin: Origin, trace: Trace) -> str | None:
         """Return the address of the load balancer on a path, "" while it is pending, or None without one."""
         service = self.services.get(trace.service, {})
         is_example = origin == "example" and not trace.client and trace.service != self.visited
         if not is_example or get(service, "spec.type") != "LoadBalancer":
             return trace.balancer or None
-        return next((each.get("ip") or "" for each in get(service, "status.loadBalancer.ingress", ())), "")
+        return next(
+            (ingress.get("ip") or "" for ingress in get(service, "status.loadBalancer.ingress", ())), ""
+        )
 
     def first_port(self, service: str) -> Document:
         return next(iter(self.services.get(service, {}).get("spec", {}).get("ports") or ()), {})
@@ -241,27 +311,37 @@ class Network:
         return self.first_port(service).get("nodePort", 0)
 
     def target_port(self, trace: Trace) -> int:
-        ports = (port for each in self.slices.get(trace.service, ()) for port in each.get("ports") or ())
-        return trace.port or next((each.get("port") or 0 for each in ports), 0)
+        ports = (
+            port
+            for endpoint_slice in self.slices.get(trace.service, ())
+            for port in endpoint_slice.get("ports") or ()
+        )
+        return trace.port or next((port.get("port") or 0 for port in ports), 0)
 
-    def row(self, origin: str, trace: Trace) -> Row:
+    def build_row(self, origin: Origin, trace: Trace) -> PathRow:
         service, fault = trace.service, trace.fault
-        if fault == "no_dns" and DNS_SERVICE in self.services and not self.rule(trace.node, DNS_SERVICE):
+        if (
+            fault == "no_dns"
+            and DNS_SERVICE in self.services
+            and not self.rule_endpoints(trace.node, DNS_SERVICE)
+        ):
             service = DNS_SERVICE  # its empty rule is the cause
-        wanted, rule = self.wanted(service), self.rule(trace.node, service)
+        listed, rule = self.listed_endpoints(service), self.rule_endpoints(trace.node, service)
         if self.hides and fault in ("policy", "no_route", "no_pod"):
             fault = "no_answer"  # the client cannot tell them apart
-        then = tuple(dict.fromkeys((*trace.endpoints, *(() if origin == "typed" else rule))))
-        shown = sorted(sorted(then, key=lambda each: each.ip != trace.ip)[:ENDPOINTS_SHOWN])
+        endpoints = tuple(dict.fromkeys((*trace.endpoints, *(() if origin == "typed" else rule))))
+        shown = sorted(sorted(endpoints, key=lambda endpoint: endpoint.ip != trace.ip)[:ENDPOINTS_SHOWN])
         name = trace.name or (service.partition("/")[2] if trace.client and origin == "visitor" else "")
         slices = self.slices.get(service, ())
-        direction, policies = self.policies(trace) if trace.fault in ("policy", "no_dns") else ("", [])
+        direction, policies = (
+            self.find_denying_policies(trace) if trace.fault in ("policy", "no_dns") else ("", [])
+        )
         return {
             "origin": origin,
             "at": trace.at,
             "fault": fault,
             "status": trace.status,
-            "balancer": self.balancer(origin, trace),
+            "balancer": self.balancer_address(origin, trace),
             "is_local": self.is_local(service),
             "seen_as": trace.seen_as,
             "client": trace.client,
@@ -271,7 +351,7 @@ class Network:
             "tried": list(trace.tried[:ENDPOINTS_SHOWN]),
             # Ready DNS pods that the scope leaves out must not look as if they were missing.
             "has_dns_pods": DNS_SERVICE in self.services
-            and not (self.scope.omits_object(DNS_SERVICE) and self.wanted(DNS_SERVICE)),
+            and not (self.scope.omits_object(DNS_SERVICE) and self.listed_endpoints(DNS_SERVICE)),
             "node": trace.node,
             "service": service,
             "cluster_ip": self.services.get(service, {}).get("spec", {}).get("clusterIP", ""),
@@ -279,17 +359,19 @@ class Network:
             "node_port": self.node_port(service),
             "ip": trace.ip,
             "target_port": self.target_port(trace),
-            "rule": [[*each, host_of(each.ip), each in wanted] for each in shown],
-            "rule_size": len(then),
-            "is_stale": self.kernel(trace.node) is not None and rule != wanted,
+            "rule": [
+                (endpoint.ip, endpoint.pod, host_of(endpoint.ip), endpoint in listed) for endpoint in shown
+            ],
+            "rule_size": len(endpoints),
+            "is_stale": self.kernel(trace.node) is not None and rule != listed,
             "is_assumed": self.hides,
             "slice": slices[0]["metadata"]["name"] if slices else "",
-            "ready": [[each.ip, each in rule] for each in wanted[:ENDPOINTS_SHOWN]],
-            "ready_count": len(wanted),
+            "ready": [(endpoint.ip, endpoint in rule) for endpoint in listed[:ENDPOINTS_SHOWN]],
+            "ready_count": len(listed),
             "unready_count": self.unready_count(service),
             "policies": policies[:2],
             "is_egress": direction == "Egress",
-            "unreached": self.unreached(trace),
+            "unreached": self.describe_unreached(trace),
             "services": [key for key in self.services if key != DNS_SERVICE][:SERVICES_SHOWN],
         }
 

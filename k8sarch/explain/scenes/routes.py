@@ -1,22 +1,29 @@
-"""The rows of the Network scene with the focus "routes": two workers, and the routes between their pods.
+"""The rows of the Network scene with the focus "routes": two workers, and the routes between their pods."""
 
-`routes` has a row for each: its `address` and pod `range`, whether it `has_route` to the other one, and
-whether it `has_agent` of the network plugin.
-"""
+from typing import TypedDict
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.cni.address_plan import node_address, pod_range
-from k8sarch.explain.scenes.rows import Tables
 
 FOCUS = "routes"
 
 
-def tables(cluster: Cluster) -> Tables:
-    """Prefer a pair between which a route is missing. Returns nothing if there is only one worker."""
-    world, missing = cluster.world, cluster.world.links.missing_routes
+class RoutesRow(TypedDict):
+    """One of the two workers."""
+
+    address: str
+    range: str  # of its pods' addresses
+    has_route: bool  # to the other worker
+    has_agent: bool  # whether the network plugin runs on it
+
+
+def build_route_rows(cluster: Cluster) -> dict[str, RoutesRow]:
+    """Return two workers by name, or none. A pair between which a route is missing is preferred."""
+    world = cluster.world
+    missing = world.links.missing_routes
     workers = [name for name, machine in world.machines.items() if machine.role == "worker"]
-    pair = next((list(each) for each in missing if all(name in workers for name in each)), workers[:2])
-    rows = {
+    pair = next((list(ends) for ends in missing if all(name in workers for name in ends)), workers[:2])
+    rows: dict[str, RoutesRow] = {
         node: {
             "address": node_address(node),
             "range": pod_range(node),
@@ -25,4 +32,4 @@ def tables(cluster: Cluster) -> Tables:
         }
         for node, other in zip(pair, reversed(pair), strict=True)
     }
-    return {"routes": rows} if len(rows) == 2 else {}
+    return rows if len(rows) == 2 else {}

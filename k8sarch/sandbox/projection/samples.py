@@ -8,7 +8,7 @@ import orjson
 from k8sarch.cluster import Cluster
 from k8sarch.explain import SavedObjects
 from k8sarch.explain.scenes import LISTING_SCENES, SCENES, Tables
-from k8sarch.explain.scenes.role import role_tables
+from k8sarch.explain.scenes.role import build_role_tables
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.system import system_tables
 from k8sarch.sandbox.projection.timers import Timers
@@ -40,13 +40,13 @@ def scene_tables(cluster: Cluster, projection: Projection, request: ShowScene, h
     """Return the rows of a scene as they are sent to a page. They share nothing with the running cluster.
     `hides`: only what the cluster can know."""
     options = {"system": request.system} if request.name in LISTING_SCENES else {}
-    tables = SCENES[request.name](cluster, request.focus, hides=hides, **options)
+    tables = dict(SCENES[request.name](cluster, request.focus, hides=hides, **options))
     shown = projection.seen(hides)
     scope, subject = shown.scope, tables["subject"]["node"] if request.name == "node" else None
     is_needed = subject and (scope.omits_node(subject["machine"]) or scope.omits_object(subject["pod"]))
     if request.system or is_needed or scope.system_pods == "all":
         tables |= system_tables(cluster, shown)
     if not hides:
-        tables |= role_tables(cluster)
+        tables |= build_role_tables(cluster)
     copied: Tables = orjson.loads(encoded(tables))
     return copied

@@ -7,7 +7,7 @@ from k8sarch.sandbox.web.trial import Trial
 
 def rows_after(*lines, hides=False, **spec):
     trial = Trial(spec, None, lines, {})
-    return etcd.tables(trial.sandbox.cluster, "", hides=hides)
+    return etcd.build_tables(trial.sandbox.cluster, "", hides=hides)
 
 
 def test_rows_do_not_change_at_rest():

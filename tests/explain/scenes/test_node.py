@@ -18,7 +18,7 @@ def after(number, *lines):
 
 
 def rows(trial, focus="", hides=False):
-    return node.tables(trial.sandbox.cluster, focus, hides=hides)
+    return node.build_tables(trial.sandbox.cluster, focus, hides=hides)
 
 
 def test_memory_rises_to_the_limit_before_each_kill():

@@ -11,7 +11,7 @@ from tests.support.workers import SMALL
 
 
 def rows(trial, focus="", *, hides=False):
-    return objects.tables(trial.sandbox.cluster, focus, hides=hides)
+    return objects.build_tables(trial.sandbox.cluster, focus, hides=hides)
 
 
 def at_stop(number, words):

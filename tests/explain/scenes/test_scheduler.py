@@ -27,7 +27,7 @@ def trial():
 
 
 def rows_of(trial, focus="", hides=False):
-    return scheduler.tables(trial.sandbox.cluster, focus, hides=hides)
+    return scheduler.build_tables(trial.sandbox.cluster, focus, hides=hides)
 
 
 def test_a_pod_that_does_not_fit_has_a_refusal_for_each_node(trial):

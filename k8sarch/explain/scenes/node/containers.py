@@ -1,17 +1,6 @@
-"""The containers of the pod in the Node scene.
+"""The containers of the pod in the Node scene."""
 
-A row has {image, role, place, state, ready, restarts, reason, code}. `state`: waiting, pulling, running,
-stopping or exited. Unless the cluster hides them, it also has:
-
-- `message`: why it waits.
-- `memory` and `cpu`: {request, limit}; 0 for none.
-- `runs`: its last instances, {attempt, start, end, code, cause}. `cause`: memory, probe, grace or "".
-- `pulls`: the instants of the last failed pulls; `failed_pulls`: the number of all that are still known.
-- `retry`: when its back-off ends, or None.
-- `probe_failure`: the message of the last probe that failed, unless all pass again.
-- `probes`: {kind, period, threshold, changes}. `changes`: [attempt, instant, passed] of each result that
-  differs from the one before. The results in between are the same, one in each period.
-"""
+from typing import TypedDict
 
 from k8sarch.cluster.api.document import get
 from k8sarch.cluster.api.quantity import thousandths
@@ -25,7 +14,6 @@ from k8sarch.cluster.kubelet.probes import probes_of
 from k8sarch.cluster.runtime.containers import OOM_KILLED
 from k8sarch.cluster.runtime.image import MEBIBYTE
 from k8sarch.explain.scenes.node.subject import Subject
-from k8sarch.explain.scenes.rows import Row
 
 CONTAINERS_SHOWN = 12
 ATTEMPTS_SHOWN = 8
@@ -33,20 +21,75 @@ TEXT_MAX = 200
 CAUSES = {"the kernel killed it": "memory", "probe failed": "probe", "within its grace period": "grace"}
 
 
-def containers_in(subject: Subject) -> list[ContainerWorker]:
+class ReportedContainerRow(TypedDict):
+    """What the status of its pod can say about a container."""
+
+    image: str
+    role: str  # "init", "sidecar", "main" or "ephemeral"
+    place: int  # its position in the pod
+    state: str  # "waiting", "pulling", "running", "stopping" or "exited"
+    ready: bool
+    restarts: int
+    reason: str
+    code: int | None  # its exit code
+
+
+class ResourceBounds(TypedDict):
+    request: int  # 0 for none
+    limit: int
+
+
+class ContainerRun(TypedDict):
+    """One instance of a container."""
+
+    attempt: int
+    start: int | None  # None if that was before the changes that were read
+    end: int | None
+    code: int | None
+    cause: str  # why it was killed: "memory", "probe", "grace" or ""
+
+
+class ProbeHistory(TypedDict):
+    kind: str
+    period: int
+    threshold: int  # of failures
+    # Attempt, instant and success of each result that differs from the one before. The results in between
+    # are the same, one in each period.
+    changes: list[tuple[int, int, bool]]
+
+
+class ContainerDetails(TypedDict):
+    """What only the machine knows about a container."""
+
+    message: str  # why it waits
+    memory: ResourceBounds  # in MiB
+    cpu: ResourceBounds  # in millicores
+    runs: list[ContainerRun]  # the last ones
+    pulls: list[int]  # the instants of the last failed pulls
+    find_failed_pulls: int  # the number of all that are still known
+    retry: int | None  # when its back-off ends
+    probe_failure: str  # the message of the last probe that failed, unless all pass again
+    probes: list[ProbeHistory]
+
+
+class ContainerRow(ReportedContainerRow, ContainerDetails):
+    """The actual state of a container."""
+
+
+def list_containers(subject: Subject) -> list[ContainerWorker]:
     """Return the containers from the kubelet's state, or in their initial state."""
-    found = subject.worker.containers if subject.worker else containers_of(subject.pod["spec"])
-    return list(found.values())[:CONTAINERS_SHOWN]
+    containers = subject.worker.containers if subject.worker else containers_of(subject.pod["spec"])
+    return list(containers.values())[:CONTAINERS_SHOWN]
 
 
-def reported_row(subject: Subject, container: ContainerWorker) -> Row:
-    """Return a container as the status of its pod describes it."""
+def build_reported_row(subject: Subject, container: ContainerWorker, place: int) -> ReportedContainerRow:
     statuses = statuses_in(subject.pod.get("status") or {})
-    status = next((each for each in statuses if each["name"] == container.name), {})
+    status = next((status for status in statuses if status["name"] == container.name), {})
     state = status.get("state") or {}
     return {
         "image": container.spec.get("image", "")[:TEXT_MAX],
         "role": container.role,
+        "place": place,
         "state": RUNNING if "running" in state else EXITED if "terminated" in state else WAITING,
         "ready": bool(status.get("ready")),
         "restarts": status.get("restartCount", 0),
@@ -55,22 +98,27 @@ def reported_row(subject: Subject, container: ContainerWorker) -> Row:
     }
 
 
-def container_row(subject: Subject, container: ContainerWorker) -> Row:
-    """Return the actual state of a container."""
-    row, process = reported_row(subject, container), subject.process(container.name)
-    runs, pulls = runs_of(subject, container), failed_pulls(subject, container)
+def build_container_row(subject: Subject, container: ContainerWorker, place: int) -> ContainerRow:
+    row = build_reported_row(subject, container, place)
+    process = subject.process(container.name)
+    runs, pulls = list_runs(subject, container), find_failed_pulls(subject, container)
     if process is not None and process.state == RUNNING:
         is_stopping = process.is_stopping or container.stage == STOPPING
-        row.update(state=STOPPING if is_stopping else RUNNING, reason="", code=None, restarts=process.attempt)
+        row |= {
+            "state": STOPPING if is_stopping else RUNNING,
+            "reason": "",
+            "code": None,
+            "restarts": process.attempt,
+        }
     elif container.stage == PULLING:
-        row.update(state=PULLING, reason="")
+        row |= {"state": PULLING, "reason": ""}
     elif container.stage == WAITING and container.reason:
-        row.update(state=WAITING, reason=container.reason)
+        row |= {"state": WAITING, "reason": container.reason}
     elif runs:
         reason = OOM_KILLED if runs[-1]["cause"] == "memory" else ""
-        row.update(state=EXITED, reason=reason, code=runs[-1]["code"])
+        row |= {"state": EXITED, "reason": reason, "code": runs[-1]["code"]}
     elif row["state"] != EXITED:
-        row.update(state=WAITING, reason="")
+        row |= {"state": WAITING, "reason": ""}
     if subject.worker:
         row["ready"] = container.is_ready or row["state"] == RUNNING and not probes_of(container.spec)
     is_passing = row["ready"] and all(probe.last is not False for probe in container.probes.values())
@@ -79,10 +127,10 @@ def container_row(subject: Subject, container: ContainerWorker) -> Row:
     return {
         **row,
         "message": message[-TEXT_MAX:].rpartition('": ')[2],
-        "memory": amounts(container, "memory", 1_000 * MEBIBYTE),
-        "cpu": amounts(container, "cpu", 1),
+        "memory": read_bounds(container, "memory", 1_000 * MEBIBYTE),
+        "cpu": read_bounds(container, "cpu", 1),
         "runs": runs[-ATTEMPTS_SHOWN:],
-        "pulls": [each.at for each in pulls[-ATTEMPTS_SHOWN:]],
+        "pulls": [pull.at for pull in pulls[-ATTEMPTS_SHOWN:]],
         "failed_pulls": len(pulls),
         "retry": subject.kubelet.due(timer) if subject.kubelet else None,
         "probe_failure": "" if is_passing else container.probe_failure[:TEXT_MAX],
@@ -91,25 +139,24 @@ def container_row(subject: Subject, container: ContainerWorker) -> Row:
                 "kind": kind,
                 "period": probe.period,
                 "threshold": probe.failure_threshold,
-                "changes": [list(each[1:]) for each in container.probe_changes if each[0] == kind],
+                "changes": [result[1:] for result in container.probe_changes if result[0] == kind],
             }
             for kind, probe in probes_of(container.spec).items()
         ],
     }
 
 
-def amounts(container: ContainerWorker, resource: str, unit: int) -> Row:
+def read_bounds(container: ContainerWorker, resource: str, unit: int) -> ResourceBounds:
     """Return the request and the limit of a resource. `unit` is in thousandths of its quantity."""
-    return {
-        name: thousandths(get(container.spec, ("resources", f"{name}s", resource), "0")) // unit
-        for name in ("request", "limit")
-    }
+    request = get(container.spec, ("resources", "requests", resource), "0")
+    limit = get(container.spec, ("resources", "limits", resource), "0")
+    return {"request": thousandths(request) // unit, "limit": thousandths(limit) // unit}
 
 
-def runs_of(subject: Subject, container: ContainerWorker) -> list[Row]:
+def list_runs(subject: Subject, container: ContainerWorker) -> list[ContainerRun]:
     """Return the instances of a container, oldest first. One that ended with its machine is left out, because
     nothing recorded its end."""
-    runs: dict[int, Row] = {}
+    runs: dict[int, ContainerRun] = {}
     attempt = None
     for change in sorted([*subject.changes("ContainerStarted"), *subject.changes("ContainerStopped")]):
         fact = change.fact
@@ -117,33 +164,37 @@ def runs_of(subject: Subject, container: ContainerWorker) -> list[Row]:
             continue
         if hasattr(fact, "attempt"):
             attempt = fact.attempt
-            runs[attempt] = run_row(attempt, change.at)
+            runs[attempt] = build_run(attempt, change.at)
             continue
         if attempt is None:  # it started before the changes that were read
             attempt = -1
-            runs[attempt] = run_row(0, None)
+            runs[attempt] = build_run(0, start=None)
         cause = next((name for words, name in CAUSES.items() if words in fact.why), "")
-        runs[attempt].update(end=change.at, code=fact.exit_code, cause=cause)
-    found = [run for run in runs.values() if run["end"] is not None]
+        runs[attempt] |= {"end": change.at, "code": fact.exit_code, "cause": cause}
+    ended = [run for run in runs.values() if run["end"] is not None]
     process = subject.process(container.name)
     if process is not None and process.state == RUNNING:
-        return [*found, run_row(process.attempt, process.started_at)]
+        return [*ended, build_run(process.attempt, process.started_at)]
     if process is not None:
-        cause = "memory" if process.reason == OOM_KILLED else found[-1]["cause"] if found else ""
-        last = run_row(process.attempt, process.started_at, process.finished_at, process.exit_code, cause)
-        return [*found[:-1], last]
-    return found
+        cause = "memory" if process.reason == OOM_KILLED else ended[-1]["cause"] if ended else ""
+        last = build_run(process.attempt, process.started_at, process.finished_at, process.exit_code, cause)
+        return [*ended[:-1], last]
+    return ended
 
 
-def run_row(
+def build_run(
     attempt: int, start: int | None, end: int | None = None, code: int | None = None, cause: str = ""
-) -> Row:
+) -> ContainerRun:
     return {"attempt": attempt, "start": start, "end": end, "code": code, "cause": cause}
 
 
-def failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change]:
+def find_failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change]:
     """Return the failed pulls of the image of a container on its machine, since its pod was created."""
     created = instant_of(subject.pod["metadata"].get("creationTimestamp")) or 0
     wanted = subject.machine, container.spec.get("image")
     changes = subject.history["ImagePullFailed"]
-    return [each for each in changes if (each.fact.node, each.fact.image) == wanted and each.at >= created]
+    return [
+        change
+        for change in changes
+        if (change.fact.node, change.fact.image) == wanted and change.at >= created
+    ]

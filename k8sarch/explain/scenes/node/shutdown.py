@@ -1,46 +1,65 @@
-"""The steps of a pod's termination.
+"""The steps of a pod's termination."""
 
-The row has these instants, each None until it is reached: `marked` (the deletion is stored), `begun` (the
-kubelet acts on it), `signalled` (SIGTERM), `exited`, and `unrouted` (the last worker dropped its address).
-It also has `grace`, `hook` (whether there is a preStop hook), `routed` (how many workers still have its
-address in their rules), `failed` (the instants of the last requests to it that failed), `failures` (their
-number), `request` (the number of the last one) and `evicted`.
-"""
+from typing import TypedDict
 
 from k8sarch.cluster.api.document import get
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kubelet.pod_actions import ContainerWorker
+from k8sarch.explain.scenes.node.containers import ContainerRow
 from k8sarch.explain.scenes.node.subject import Subject
-from k8sarch.explain.scenes.rows import Row
 from k8sarch.explain.view import ClusterView
 
 FAILURES_SHOWN = 20
 
 
-def shutdown_of(subject: Subject, container: ContainerWorker, row: Row) -> dict[str, Row]:
-    """Return the row of a pod that is being deleted or was evicted. `row`: that of the container."""
+class PodRouting(TypedDict):
+    routed: int  # how many workers still have the pod's address in their rules
+    unrouted: int | None  # when the last one dropped it
+
+
+class ShutdownRow(PodRouting):
+    """The instant of each step is None until it is reached."""
+
+    marked: int  # the deletion is stored
+    begun: int | None  # the kubelet acts on it
+    signalled: int | None  # SIGTERM
+    exited: int | None
+    grace: int  # the grace period
+    hook: bool  # whether there is a preStop hook
+    evicted: bool
+    failed: list[int]  # the instants of the last requests to the pod that failed
+    failures: int  # the number of all that failed
+    request: int | None  # the number of the last one
+
+
+def build_shutdown_rows(
+    subject: Subject, container: ContainerWorker, container_row: ContainerRow
+) -> dict[str, ShutdownRow]:
+    """Return the row of a pod that is being deleted or was evicted."""
     metadata, killed = subject.pod["metadata"], subject.changes("PodKilled")
     stored = subject.changes("ObjectStored")
-    marks = [each.at for each in stored if "deletionTimestamp" in each.fact.document["metadata"]]
+    marks = [change.at for change in stored if "deletionTimestamp" in change.fact.document["metadata"]]
     if not marks and not killed:
         return {}
     begun = killed[0].at if killed else None
     marked = marks[0] if marks else killed[0].at
     grace = killed[0].fact.grace if killed else seconds(metadata.get("deletionGracePeriodSeconds") or 0)
     hook = get(container.spec, "lifecycle.preStop") or {}
-    exited = row["runs"][-1]["end"] if row["runs"] else None
+    exited = container_row["runs"][-1]["end"] if container_row["runs"] else None
     process, signalled = subject.process(container.name), None
     if process is not None:
         signalled = process.signalled_at if process.is_stopping else None
     elif begun is not None and exited is not None and exited >= begun and "exec" not in hook:
         signalled = min(begun + min(seconds(get(hook, "sleep.seconds") or 0), grace), exited)
     failed = [
-        each
-        for each in subject.history["RequestFailed"]
-        if each.fact.at_pod == subject.key and each.at >= marked
+        change
+        for change in subject.history["RequestFailed"]
+        if change.fact.at_pod == subject.key and change.at >= marked
     ]
-    addresses = [get(pod, "status.podIP") for pod in (subject.pod, *(each.fact.document for each in stored))]
-    found = {
+    addresses = [
+        get(pod, "status.podIP") for pod in (subject.pod, *(change.fact.document for change in stored))
+    ]
+    shutdown: ShutdownRow = {
         "marked": marked,
         "begun": begun,
         "signalled": signalled,
@@ -48,15 +67,15 @@ def shutdown_of(subject: Subject, container: ContainerWorker, row: Row) -> dict[
         "grace": grace,
         "hook": bool(hook),
         "evicted": not marks,
-        "failed": [each.at for each in failed[-FAILURES_SHOWN:]],
+        "failed": [change.at for change in failed[-FAILURES_SHOWN:]],
         "failures": len(failed),
         "request": failed[-1].fact.request if failed else None,
-        **routing_of(subject, next(filter(None, addresses), ""), marked),
+        **describe_routing(subject, next(filter(None, addresses), ""), marked),
     }
-    return {"pod": found}
+    return {"pod": shutdown}
 
 
-def routing_of(subject: Subject, ip: str, since: int) -> Row:
+def describe_routing(subject: Subject, ip: str, since: int) -> PodRouting:
     """Return how many workers still send requests to an address, or else when the last one stopped."""
     view, metadata = ClusterView(subject.cluster), subject.pod["metadata"]
     labels = (metadata.get("labels") or {}).items()
@@ -66,8 +85,13 @@ def routing_of(subject: Subject, ip: str, since: int) -> Row:
         if (selector := service["spec"].get("selector")) and selector.items() <= labels
     ]
     routed = sum(
-        any(each.ip == ip for name in services if name in plane.rules for each in plane.rules[name].endpoints)
-        for plane in view.processes("dataplane")
+        any(
+            endpoint.ip == ip
+            for name in services
+            if name in dataplane.rules
+            for endpoint in dataplane.rules[name].endpoints
+        )
+        for dataplane in view.processes("dataplane")
     )
     dropped: dict[str, int] = {}
     for change in subject.history["RulesSynced"]:

@@ -10,10 +10,10 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers.facts import PlanMade
 from k8sarch.cluster.etcd.messages import KeyValue
 from k8sarch.cluster.etcd.mvcc import Store
-from k8sarch.explain.scenes.rows import Row
 from k8sarch.explain.scope import Scope
 
 from .documents import ITEMS_MAX, Stored, reference_of, short
+from .rows import ObjectRow, PlanRow
 
 DECISIONS_READ = 400  # newest first
 PLANS_MAX = 40
@@ -24,11 +24,13 @@ POD_NAME = re.compile(r'pods "([^"]+)-[^"-]*"')  # captures the name of the Repl
 COUNTED_IN = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
 
 
-def add_recent(objects: dict[str, Row], cluster: Cluster, scope: Scope, *, hides: bool) -> dict[str, Row]:
-    """Add `was` to what was scaled, and `evictions` ({pod, at, count} of the refused ones) to budgets.
+def add_recent(
+    objects: dict[str, ObjectRow], cluster: Cluster, scope: Scope, *, hides: bool
+) -> dict[str, PlanRow]:
+    """Add `was` to what was scaled, and `evictions` to budgets.
     Returns the last plan of each controller for each key."""
     journal = cluster.world.journal
-    plans: dict[str, Row] = {}
+    plans: dict[str, PlanRow] = {}
     for number in islice(reversed(journal.decisions), DECISIONS_READ):
         change = journal.kept[number]
         fact = change.fact
@@ -36,12 +38,12 @@ def add_recent(objects: dict[str, Row], cluster: Cluster, scope: Scope, *, hides
             if scaled := SCALED.search(fact.what):
                 row = objects.get(reference_of(fact.resource, f"{fact.namespace}/{fact.name}"))
                 if row is not None and change.at >= (row["created"] or 0):
-                    row.setdefault("was", [int(scaled[1]), change.at])
+                    row.setdefault("was", (int(scaled[1]), change.at))
         elif hides or scope.omits(fact):
             continue
         elif isinstance(fact, PlanMade) and fact.steps and len(plans) < PLANS_MAX:
-            steps = [list(step[:3]) for step in fact.steps[:ITEMS_MAX]]
-            plan = {"controller": fact.controller, "key": fact.key, "at": change.at, "steps": steps}
+            steps = [step[:3] for step in fact.steps[:ITEMS_MAX]]
+            plan: PlanRow = {"controller": fact.controller, "key": fact.key, "at": change.at, "steps": steps}
             plans.setdefault(f"{fact.controller} {fact.key}", plan)
         elif isinstance(fact, RequestRefused) and fact.resource == "pods" and change.at == cluster.now:
             # The controller does not know yet, so the condition of its ReplicaSet is still to be written.
@@ -56,7 +58,7 @@ def add_recent(objects: dict[str, Row], cluster: Cluster, scope: Scope, *, hides
     return plans
 
 
-def budget_of(objects: dict[str, Row], refusal: RequestRefused) -> str:
+def budget_of(objects: dict[str, ObjectRow], refusal: RequestRefused) -> str:
     """Return the reference of the budget for the workload of a pod. The refusal does not name it."""
     for reference, row in objects.items():
         if row["kind"] == "PodDisruptionBudget" and row["namespace"] == refusal.namespace:
@@ -66,7 +68,7 @@ def budget_of(objects: dict[str, Row], refusal: RequestRefused) -> str:
     return ""
 
 
-def add_refusals(objects: dict[str, Row], stored: Stored, store: Store) -> None:
+def add_refusals(objects: dict[str, ObjectRow], stored: Stored, store: Store) -> None:
     """Add `refusal` to the workloads whose pods the API server does not accept."""
     for resource in ("replicasets", "replicationcontrollers"):
         for key, document in stored[resource].items():

@@ -1,21 +1,22 @@
-"""The fields of a row that depend on its kind. Each function gets `spec`, `status` and the whole object."""
+"""The fields of a row that depend on its kind. Each reader gets `spec`, `status` and the whole object."""
 
 from collections.abc import Callable
 from itertools import islice
 
 from k8sarch.cluster.api.conditions import condition_status, find_condition
 from k8sarch.cluster.api.document import Document, get
+from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.api.selectors import format_selector, from_label_selector, from_map
 from k8sarch.cluster.api.times import instant_of
 from k8sarch.cluster.controllers.annotations import annotated_number
-from k8sarch.explain.scenes.rows import Row
 
 from .documents import ITEMS_MAX, short
+from .rows import AutoscalerUsage, KindFields
 
 WEBHOOKS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
 
 
-def workload(spec: Document, status: Document, document: Document) -> Row:
+def read_workload(spec: Document, status: Document, document: Document) -> KindFields:
     containers = ((spec.get("template") or {}).get("spec") or {}).get("containers") or [{}]
     return {
         "wants": spec.get("replicas", 1),
@@ -23,44 +24,44 @@ def workload(spec: Document, status: Document, document: Document) -> Row:
     }
 
 
-def deployment(spec: Document, status: Document, document: Document) -> Row:
+def read_deployment(spec: Document, status: Document, document: Document) -> KindFields:
     limits = (spec.get("strategy") or {}).get("rollingUpdate")
-    return workload(spec, status, document) | {
-        "limits": [short(limits.get(name), 8) for name in ("maxSurge", "maxUnavailable")] if limits else None,
+    return read_workload(spec, status, document) | {
+        "limits": (short(limits.get("maxSurge"), 8), short(limits.get("maxUnavailable"), 8))
+        if limits
+        else None,
         "paused": bool(spec.get("paused")),
         "stuck": condition_status(document, "Progressing") == "False",
     }
 
 
-def replica_set(spec: Document, status: Document, document: Document) -> Row:
+def read_replica_set(spec: Document, status: Document, document: Document) -> KindFields:
     revision = annotated_number(document, "deployment.kubernetes.io/revision", 0)
-    return workload(spec, status, document) | {"revision": revision}
+    return read_workload(spec, status, document) | {"revision": revision}
 
 
-def stateful_set(spec: Document, status: Document, document: Document) -> Row:
-    """`first`: the lowest ordinal. `claims`: the names of its claim templates."""
+def read_stateful_set(spec: Document, status: Document, document: Document) -> KindFields:
     templates = (spec.get("volumeClaimTemplates") or ())[:ITEMS_MAX]
-    return workload(spec, status, document) | {
+    return read_workload(spec, status, document) | {
         "first": (spec.get("ordinals") or {}).get("start", 0),
-        "claims": [short((each.get("metadata") or {}).get("name", "")) for each in templates],
+        "claims": [short((template.get("metadata") or {}).get("name", "")) for template in templates],
     }
 
 
-def daemon_set(spec: Document, status: Document, document: Document) -> Row:
-    return workload(spec, status, document) | {"wants": status.get("desiredNumberScheduled", 0)}
+def read_daemon_set(spec: Document, status: Document, document: Document) -> KindFields:
+    return read_workload(spec, status, document) | {"wants": status.get("desiredNumberScheduled", 0)}
 
 
-def job(spec: Document, status: Document, document: Document) -> Row:
-    """`outcome`: "Complete", "Failed" or "", with the `reason` of that condition."""
+def read_job(spec: Document, status: Document, document: Document) -> KindFields:
     end: Document = next(
         (
-            each
-            for each in status.get("conditions") or ()
-            if each.get("type") in ("Complete", "Failed") and each.get("status") == "True"
+            condition
+            for condition in status.get("conditions") or ()
+            if condition.get("type") in ("Complete", "Failed") and condition.get("status") == "True"
         ),
         {},
     )
-    return workload(spec, status, document) | {
+    return read_workload(spec, status, document) | {
         "wants": spec.get("completions", 1),
         "succeeded": status.get("succeeded", 0),
         "failed": status.get("failed", 0),
@@ -71,7 +72,7 @@ def job(spec: Document, status: Document, document: Document) -> Row:
     }
 
 
-def cron_job(spec: Document, status: Document, document: Document) -> Row:
+def read_cron_job(spec: Document, status: Document, document: Document) -> KindFields:
     return {
         "schedule": short(spec.get("schedule", "")),
         "paused": bool(spec.get("suspend")),
@@ -79,30 +80,29 @@ def cron_job(spec: Document, status: Document, document: Document) -> Row:
     }
 
 
-def service(spec: Document, status: Document, document: Document) -> Row:
+def read_service(spec: Document, status: Document, document: Document) -> KindFields:
     return {
         "selector": short(format_selector(from_map(spec["selector"]))) if spec.get("selector") else "",
         "headless": spec.get("clusterIP") == "None",
     }
 
 
-def claim(spec: Document, status: Document, document: Document) -> Row:
+def read_claim(spec: Document, status: Document, document: Document) -> KindFields:
     size = ((spec.get("resources") or {}).get("requests") or {}).get("storage", "")
     return {"phase": short(status.get("phase", "Pending")), "size": short(size)}
 
 
-def namespace(spec: Document, status: Document, document: Document) -> Row:
+def read_namespace(spec: Document, status: Document, document: Document) -> KindFields:
     return {}
 
 
-def quota(spec: Document, status: Document, document: Document) -> Row:
-    """`amounts`: [resource, used, hard]. `used` is "" until the controller has counted."""
+def read_quota(spec: Document, status: Document, document: Document) -> KindFields:
     used = status.get("used") or {}
     limits = islice((spec.get("hard") or {}).items(), ITEMS_MAX)
-    return {"amounts": [[short(name), short(used.get(name, "")), short(hard)] for name, hard in limits]}
+    return {"amounts": [(short(name), short(used.get(name, "")), short(hard)) for name, hard in limits]}
 
 
-def budget(spec: Document, status: Document, document: Document) -> Row:
+def read_budget(spec: Document, status: Document, document: Document) -> KindFields:
     name = "minAvailable" if "minAvailable" in spec else "maxUnavailable"
     return {
         "rule": f"{name}: {short(spec[name])}" if name in spec else "",
@@ -112,34 +112,39 @@ def budget(spec: Document, status: Document, document: Document) -> Row:
     }
 
 
-def autoscaler(spec: Document, status: Document, document: Document) -> Row:
-    """`usage`: the first metric, if its target is a utilization and it has been measured."""
-    wanted: Document = next(iter(spec.get("metrics") or ()), {})
-    measured: Document = next(iter(status.get("currentMetrics") or ()), {})
-    usage = {
-        "name": get(wanted, "resource.name"),
-        "target": get(wanted, "resource.target.averageUtilization"),
-        "percent": get(measured, "resource.current.averageUtilization"),
-        "amount": get(measured, "resource.current.averageValue"),
-    }
+def read_autoscaler(spec: Document, status: Document, document: Document) -> KindFields:
     return {
-        "range": [spec.get("minReplicas", 1), spec.get("maxReplicas")],
-        "usage": None if None in usage.values() else {key: short(each, 16) for key, each in usage.items()},
+        "range": (spec.get("minReplicas", 1), spec.get("maxReplicas")),
+        "usage": read_usage(spec, status),
         "waits": (find_condition(document, "AbleToScale") or {}).get("reason") == "ScaleDownStabilized",
     }
 
 
-def config_map(spec: Document, status: Document, document: Document) -> Row:
+def read_usage(spec: Document, status: Document) -> AutoscalerUsage | None:
+    wanted: Document = next(iter(spec.get("metrics") or ()), {})
+    measured: Document = next(iter(status.get("currentMetrics") or ()), {})
+    values = (
+        get(wanted, "resource.name"),
+        get(wanted, "resource.target.averageUtilization"),
+        get(measured, "resource.current.averageUtilization"),
+        get(measured, "resource.current.averageValue"),
+    )
+    if None in values:
+        return None
+    name, target, percent, amount = (short(value, 16) for value in values)
+    return {"name": name, "target": target, "percent": percent, "amount": amount}
+
+
+def read_config_map(spec: Document, status: Document, document: Document) -> KindFields:
     entries = islice((document.get("data") or {}).items(), ITEMS_MAX)
-    return {"entries": [[short(name), short(value, 24)] for name, value in entries]}
+    return {"entries": [(short(name), short(value, 24)) for name, value in entries]}
 
 
-def secret(spec: Document, status: Document, document: Document) -> Row:
-    return {"entries": [[short(name), "•••"] for name in islice(document.get("data") or {}, ITEMS_MAX)]}
+def read_secret(spec: Document, status: Document, document: Document) -> KindFields:
+    return {"entries": [(short(name), "•••") for name in islice(document.get("data") or {}, ITEMS_MAX)]}
 
 
-def webhook(spec: Document, status: Document, document: Document) -> Row:
-    """Describes the first webhook of a configuration."""
+def read_webhook(spec: Document, status: Document, document: Document) -> KindFields:
     first = (document.get("webhooks") or [{}])[0]
     rule = (first.get("rules") or [{}])[0]
     target = (first.get("clientConfig") or {}).get("service")
@@ -155,30 +160,38 @@ def webhook(spec: Document, status: Document, document: Document) -> Row:
     }
 
 
-def custom(document: Document) -> Row:
-    """`entries`: the first plain fields of the spec, which can have any form."""
+def read_custom_object(document: Document) -> KindFields:
+    """Return the first plain fields of the spec, which can have any form."""
     spec = document.get("spec")
     fields = islice(spec.items(), ITEMS_MAX) if isinstance(spec, dict) else ()
     return {
-        "entries": [[short(name), short(value)] for name, value in fields if isinstance(value, str | int)]
+        "entries": [(short(name), short(value)) for name, value in fields if isinstance(value, str | int)]
     }
 
 
-FIELDS: dict[str, Callable[[Document, Document, Document], Row]] = {
-    "deployments": deployment,
-    "replicasets": replica_set,
-    "replicationcontrollers": workload,
-    "statefulsets": stateful_set,
-    "daemonsets": daemon_set,
-    "jobs": job,
-    "cronjobs": cron_job,
-    "services": service,
-    "persistentvolumeclaims": claim,
-    "namespaces": namespace,
-    "resourcequotas": quota,
-    "poddisruptionbudgets": budget,
-    "horizontalpodautoscalers": autoscaler,
-    "configmaps": config_map,
-    "secrets": secret,
-    **dict.fromkeys(WEBHOOKS, webhook),
+READERS: dict[str, Callable[[Document, Document, Document], KindFields]] = {
+    "deployments": read_deployment,
+    "replicasets": read_replica_set,
+    "replicationcontrollers": read_workload,
+    "statefulsets": read_stateful_set,
+    "daemonsets": read_daemon_set,
+    "jobs": read_job,
+    "cronjobs": read_cron_job,
+    "services": read_service,
+    "persistentvolumeclaims": read_claim,
+    "namespaces": read_namespace,
+    "resourcequotas": read_quota,
+    "poddisruptionbudgets": read_budget,
+    "horizontalpodautoscalers": read_autoscaler,
+    "configmaps": read_config_map,
+    "secrets": read_secret,
+    **dict.fromkeys(WEBHOOKS, read_webhook),
 }
+
+
+def read_kind_fields(resource: str, document: Document, *, hides: bool) -> KindFields:
+    if resource not in BY_PLURAL:
+        return read_custom_object(document)
+    if resource not in READERS or (hides and resource == "configmaps"):
+        return {}  # a wrong setting can be the cause of an incident
+    return READERS[resource](document.get("spec") or {}, document.get("status") or {}, document)

@@ -6,15 +6,15 @@ from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.api.selectors import document_selects, has_labels
 from k8sarch.cluster.kubelet.sources import CONFIG_MAPS, SECRETS, sources_in
-from k8sarch.explain.scenes.rows import Row
 
 from .documents import ITEMS_MAX, PLURALS, Stored, owner_of, reference_of, short
+from .rows import DiskState, ObjectRow
 
 CLAIMS = "persistentvolumeclaims"
 WORKLOADS = ("deployments", "replicasets", "replicationcontrollers", "statefulsets", "daemonsets", "jobs")
 
 
-def used_by(pod: Document) -> list[str]:
+def list_uses(pod: Document) -> list[str]:
     """Return the references of the claims, ConfigMaps and Secrets that a pod names."""
     claims = [
         (CLAIMS, volume["persistentVolumeClaim"].get("claimName", ""))
@@ -22,7 +22,9 @@ def used_by(pod: Document) -> list[str]:
         if volume.get("persistentVolumeClaim")
     ]
     sources = [
-        (each.resource, each.name) for each in sources_in(pod) if each.resource in (CONFIG_MAPS, SECRETS)
+        (source.resource, source.name)
+        for source in sources_in(pod)
+        if source.resource in (CONFIG_MAPS, SECRETS)
     ]
     return [
         reference_of(resource, f"{pod['metadata']['namespace']}/{short(name, 253)}")
@@ -30,18 +32,18 @@ def used_by(pod: Document) -> list[str]:
     ]
 
 
-def target_of(pod: Document) -> str:
+def find_target_node(pod: Document) -> str:
     """Return the node that a pod of a DaemonSet was created for, or ""."""
     affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
     required = affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}
     for term in (required.get("nodeSelectorTerms") or ())[:1]:
-        for each in term.get("matchFields") or ():
-            if each.get("operator") == "In" and each.get("values"):
-                return short(each["values"][0])
+        for requirement in term.get("matchFields") or ():
+            if requirement.get("operator") == "In" and requirement.get("values"):
+                return short(requirement["values"][0])
     return ""
 
 
-def add_targets(objects: dict[str, Row], stored: Stored) -> None:
+def add_targets(objects: dict[str, ObjectRow], stored: Stored) -> None:
     """Give each Service, budget and autoscaler its `targets`: the workloads and bare pods that it selects."""
     labelled: dict[str, list[tuple[str, Document]]] = {}  # namespace → (reference, the labels of its pods)
     for resource in (*WORKLOADS, "pods"):
@@ -72,7 +74,7 @@ def add_targets(objects: dict[str, Row], stored: Stored) -> None:
         ]
 
 
-def add_custom_owners(objects: dict[str, Row], stored: Stored) -> None:
+def add_custom_owners(objects: dict[str, ObjectRow], stored: Stored) -> None:
     """Give each custom object the workloads that it owns as its `targets`."""
     custom = {
         document["metadata"]["uid"]: objects[reference_of(resource, key)]
@@ -87,22 +89,19 @@ def add_custom_owners(objects: dict[str, Row], stored: Stored) -> None:
                     row["targets"] = [*row.get("targets", ()), reference_of(resource, key)][:ITEMS_MAX]
 
 
-def add_disks(objects: dict[str, Row], stored: Stored) -> None:
-    """Give each bound claim its `disk`: {volume, node, state}.
-
-    `state` is "local" for storage that is part of a node, or else "attaching", "attached", "detaching" or
-    "detached". It is "" for a volume that needs no attachment and belongs to no node.
-    """
+def add_disks(objects: dict[str, ObjectRow], stored: Stored) -> None:
+    """Give each bound claim its `disk`."""
     attachments = {
-        (each["spec"].get("source") or {}).get("persistentVolumeName"): each
-        for each in stored["volumeattachments"].values()
+        (attachment["spec"].get("source") or {}).get("persistentVolumeName"): attachment
+        for attachment in stored["volumeattachments"].values()
     }
     for key, claim in stored[CLAIMS].items():
         name = claim["spec"].get("volumeName", "")
         volume = stored["persistentvolumes"].get(name)
         if volume is None:
             continue
-        node, state = node_of(volume), "detached" if "csi" in volume["spec"] else ""
+        node = find_volume_node(volume)
+        state: DiskState = "detached" if "csi" in volume["spec"] else ""
         if node:
             state = "local"
         elif attachment := attachments.get(name):
@@ -113,12 +112,14 @@ def add_disks(objects: dict[str, Row], stored: Stored) -> None:
         objects[reference_of(CLAIMS, key)]["disk"] = {"volume": name, "node": short(node), "state": state}
 
 
-def node_of(volume: Document) -> str:
+def find_volume_node(volume: Document) -> str:
     """Return the only node that can reach a volume, or ""."""
     required = (volume["spec"].get("nodeAffinity") or {}).get("required") or {}
     for term in required.get("nodeSelectorTerms") or ():
-        for each in term.get("matchExpressions") or ():
-            is_host = each.get("key") == "kubernetes.io/hostname" and each.get("operator") == "In"
-            if is_host and len(each.get("values") or ()) == 1:
-                return each["values"][0]
+        for requirement in term.get("matchExpressions") or ():
+            is_host = (
+                requirement.get("key") == "kubernetes.io/hostname" and requirement.get("operator") == "In"
+            )
+            if is_host and len(requirement.get("values") or ()) == 1:
+                return requirement["values"][0]
     return ""

@@ -7,30 +7,28 @@ from itertools import islice
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.runtime.containers import Containers, Process, Sandbox
-from k8sarch.explain.scenes.rows import Row
 
 from .documents import ITEMS_MAX, Stored, short
+from .rows import PodSetting
 
 READS_SHOWN = 2
 COMPARED_MAX = 16  # settings of one pod
-Setting = tuple[
-    str, str, str | None, str, str, str
-]  # how, name, value, and resource, name and key of its source
+# How it is delivered, its name and its value, and the resource, name and key of its source.
+Setting = tuple[str, str, str | None, str, str, str]
 
 
-def reads_of(cluster: Cluster, pod: Document, stored: Stored) -> list[Row]:
-    """Return {how, name, value, old} for some settings of a pod's first container, outdated ones first.
-    `how` is "variable" or "file". The value of a Secret is left out."""
+def compare_settings(cluster: Cluster, pod: Document, stored: Stored) -> list[PodSetting]:
+    """Return some settings of a pod's first container, outdated ones first."""
     containers = cluster.world.process_as(f"{pod['spec'].get('nodeName')}/containers", Containers)
     sandbox = containers.sandboxes.get(pod["metadata"]["uid"]) if containers else None
     container = pod["spec"]["containers"][0]
     process = sandbox.processes.get(container["name"]) if sandbox else None
     if sandbox is None or process is None or process.state != "running":
         return []
-    rows = []
+    rows: list[PodSetting] = []
     seen = set()  # a key that is a variable is not shown again as a file
-    for found in (variables(container, process), files(pod, container, process, sandbox)):
-        for how, name, value, resource, source, key in islice(found, COMPARED_MAX):
+    for settings in (list_variables(container, process), list_files(pod, container, process, sandbox)):
+        for how, name, value, resource, source, key in islice(settings, COMPARED_MAX):
             document = stored[resource].get(f"{pod['metadata']['namespace']}/{source}") or {}
             wanted = (document.get("data") or {}).get(key)
             if value is None or wanted is None or (resource, source, key) in seen:
@@ -43,12 +41,12 @@ def reads_of(cluster: Cluster, pod: Document, stored: Stored) -> list[Row]:
     return rows if len(rows) <= READS_SHOWN else sorted(rows, key=lambda row: not row["old"])[:READS_SHOWN]
 
 
-def variables(container: Document, process: Process) -> Iterator[Setting]:
+def list_variables(container: Document, process: Process) -> Iterator[Setting]:
     values = dict(process.config.env)
-    for each in container.get("env") or ():
+    for variable in container.get("env") or ():
         for field, resource in (("configMapKeyRef", "configmaps"), ("secretKeyRef", "secrets")):
-            if source := (each.get("valueFrom") or {}).get(field):
-                name = each["name"]
+            if source := (variable.get("valueFrom") or {}).get(field):
+                name = variable["name"]
                 yield (
                     "variable",
                     name,
@@ -59,17 +57,17 @@ def variables(container: Document, process: Process) -> Iterator[Setting]:
                 )
 
 
-def files(pod: Document, container: Document, process: Process, sandbox: Sandbox) -> Iterator[Setting]:
+def list_files(pod: Document, container: Document, process: Process, sandbox: Sandbox) -> Iterator[Setting]:
     """Yield the files of volumes that are mounted whole and under the names of their keys."""
-    volumes = {each["name"]: each for each in pod["spec"].get("volumes") or ()}
-    mounts = {each.path: each for each in process.config.mounts}
-    for each in (container.get("volumeMounts") or ())[:COMPARED_MAX]:
-        mount = mounts.get(each["mountPath"])
+    volumes = {volume["name"]: volume for volume in pod["spec"].get("volumes") or ()}
+    mounts = {mount.path: mount for mount in process.config.mounts}
+    for volume_mount in (container.get("volumeMounts") or ())[:COMPARED_MAX]:
+        mount = mounts.get(volume_mount["mountPath"])
         for field, resource, named_by in (
             ("configMap", "configmaps", "name"),
             ("secret", "secrets", "secretName"),
         ):
-            source = volumes.get(each["name"], {}).get(field)
+            source = volumes.get(volume_mount["name"], {}).get(field)
             if mount is None or mount.sub_path or not source or source.get("items"):
                 continue
             volume = sandbox.volumes.get(mount.volume)

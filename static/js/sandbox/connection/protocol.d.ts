@@ -484,6 +484,622 @@ export interface BeatMessage {
   kind: "beat";
 }
 
+export interface RecentRequestRow {
+  at: number;
+  client: string;
+  user: string;
+  verb: string;
+  resource: string;
+  name: string;
+  code: number;
+  reason: string;
+  stage: string;
+}
+
+export interface ShownRequestRow {
+  at: number;
+  client: string;
+  user: string;
+  verb: string;
+  resource: string;
+  name: string;
+  code: number;
+  reason: string;
+  stage: string;
+  key: string;
+  server: string;
+  agent: string;
+  namespace: string;
+  credential: string;
+  impersonates: boolean;
+  message: string;
+  revision: string;
+  groups: Array<string>;
+  built_in: boolean;
+  changes: Array<[string, string]>;
+  webhooks: Array<string>;
+}
+
+export interface AccessRow {
+  user: string;
+  needs: string;
+  namespace: string;
+  binding: [string, string] | null;
+  role: [string, string] | null;
+  rule: string;
+  allows: boolean;
+}
+
+export interface PriorityLevelRow {
+  place: number;
+  server: string;
+  seats: number | null;
+  used: number;
+  waiting: number;
+  rejected: number;
+  rejects: boolean;
+  user: string;
+}
+
+export interface ApiServerTables {
+  requests?: Record<string, RecentRequestRow>;
+  request?: Record<string, ShownRequestRow>;
+  access?: Record<string, AccessRow>;
+  levels?: Record<string, PriorityLevelRow>;
+}
+
+export interface StoredPodsRow {
+  pods: Array<[string, string]>;
+  count: number;
+}
+
+export interface CacheRow {
+  pods: Array<[string, string, "" | "outdated" | "deleted" | "missing"]>;
+  count: number;
+  is_connected: boolean;
+}
+
+export interface RunningPodsRow {
+  containers: Array<[string, boolean]>;
+}
+
+export interface CacheTables {
+  stored?: Record<string, StoredPodsRow>;
+  caches?: Record<string, CacheRow>;
+  running?: Record<string, RunningPodsRow>;
+}
+
+export interface StepRow {
+  number: number;
+  address: string;
+  request: string;
+  result: string;
+  change: number;
+}
+
+export interface TolerationRow {
+  seconds: number;
+}
+
+export interface LeaseRow {
+  holder: string;
+}
+
+export interface VersionRow {
+  version: string;
+}
+
+export interface ClusterTables {
+  steps?: Record<string, StepRow>;
+  tolerations?: Record<string, TolerationRow>;
+  leases?: Record<string, LeaseRow>;
+  versions?: Record<string, VersionRow>;
+}
+
+export interface LogEntryRow {
+  index: number;
+  term: number;
+  change: number;
+  verb: string;
+}
+
+export interface LogWriteRow {
+  index: number;
+  term: number;
+  change: number;
+  verb: string;
+  kind: string;
+  name: string;
+  key: string;
+}
+
+export interface RevisionRow {
+  kind: string;
+  name: string;
+  key: string;
+  revision: number;
+  verb: string;
+  path: string;
+  change: number;
+  unread: boolean;
+}
+
+export interface SnapshotRow {
+  name: string;
+  objects: number;
+  deleted: ObjectSummary | null;
+  created: ObjectSummary | null;
+}
+
+export interface ObjectSummary {
+  kind: string;
+  name: string;
+  key: string;
+  count: number;
+}
+
+export interface MemberRow {
+  answers?: boolean;
+  role?: string;
+  term?: number;
+  leader?: string;
+  size?: number;
+  in_use?: number;
+  vote?: string;
+  votes?: Array<string>;
+  reaches?: Array<string>;
+  timeout?: number;
+  due?: number | null;
+  log?: Array<string>;
+  replaced?: Array<string>;
+  commit?: number;
+  behind?: boolean;
+}
+
+export interface EtcdStatusRow {
+  leader: string;
+  connected: Array<string>;
+  alarm?: boolean;
+  quota?: number;
+  revision?: number | null;
+  elected?: number;
+  gap?: number;
+}
+
+export interface EtcdTables {
+  members?: Record<string, MemberRow>;
+  status?: Record<string, EtcdStatusRow>;
+  entries?: Record<string, LogEntryRow | LogWriteRow>;
+  revisions?: Record<string, RevisionRow>;
+  snapshots?: Record<string, SnapshotRow>;
+}
+
+export interface EtcdObject {
+  kind: string;
+  name: string;
+  key: string;
+}
+
+export interface UnreachedService {
+  service: string;
+  pods: Array<string>;
+  ready_count: number;
+  unready_count: number;
+}
+
+export interface PathRow {
+  origin: "typed" | "visitor" | "example";
+  at: number;
+  fault: "" | "no_dns" | "no_name" | "no_entry" | "no_rule" | "no_endpoint" | "policy" | "no_route" | "no_pod" | "refused" | "no_answer";
+  status: number;
+  seen_as: string;
+  client: string;
+  name: string;
+  ingress: string;
+  route: string;
+  tried: Array<string>;
+  node: string;
+  service: string;
+  ip: string;
+  target_port: number;
+  balancer: string | null;
+  is_local: boolean;
+  cluster_ip: string;
+  port: number;
+  node_port: number;
+  rule: Array<[string, string, string, boolean]>;
+  rule_size: number;
+  is_stale: boolean;
+  is_assumed: boolean;
+  slice: string;
+  ready: Array<[string, boolean]>;
+  ready_count: number;
+  unready_count: number;
+  has_dns_pods: boolean;
+  policies: Array<string>;
+  is_egress: boolean;
+  unreached: UnreachedService | null;
+  services: Array<string>;
+}
+
+export interface NetworkTables {
+  path?: Record<string, PathRow>;
+  routes?: Record<string, RoutesRow>;
+}
+
+export interface RoutesRow {
+  address: string;
+  range: string;
+  has_route: boolean;
+  has_agent: boolean;
+}
+
+export interface ContainerRow {
+  image: string;
+  role: string;
+  place: number;
+  state: string;
+  ready: boolean;
+  restarts: number;
+  reason: string;
+  code: number | null;
+  message: string;
+  memory: ResourceBounds;
+  cpu: ResourceBounds;
+  runs: Array<ContainerRun>;
+  pulls: Array<number>;
+  find_failed_pulls: number;
+  retry: number | null;
+  probe_failure: string;
+  probes: Array<ProbeHistory>;
+}
+
+export interface ResourceBounds {
+  request: number;
+  limit: number;
+}
+
+export interface ContainerRun {
+  attempt: number;
+  start: number | null;
+  end: number | null;
+  code: number | null;
+  cause: string;
+}
+
+export interface ProbeHistory {
+  kind: string;
+  period: number;
+  threshold: number;
+  changes: Array<[number, number, boolean]>;
+}
+
+export interface ReportedContainerRow {
+  image: string;
+  role: string;
+  place: number;
+  state: string;
+  ready: boolean;
+  restarts: number;
+  reason: string;
+  code: number | null;
+}
+
+export interface SettingRow {
+  place: number;
+  via: "variable" | "file" | "subPath";
+  name: string;
+  kind: string;
+  source: string;
+  key: string;
+  has: string | null;
+  stored: string | null;
+  stale: boolean;
+  due: number | null;
+}
+
+export interface ShutdownRow {
+  routed: number;
+  unrouted: number | null;
+  marked: number;
+  begun: number | null;
+  signalled: number | null;
+  exited: number | null;
+  grace: number;
+  hook: boolean;
+  evicted: boolean;
+  failed: Array<number>;
+  failures: number;
+  request: number | null;
+}
+
+export interface NodeSubjectRow {
+  machine: string;
+  pod: string;
+  silence: number;
+  container?: string;
+  topic?: "status" | "shutdown" | "pull" | "start" | "memory" | "probes" | "settings" | "restarts" | "cpu";
+}
+
+export interface PodVolume {
+  name: string;
+  type: string;
+}
+
+export interface OpenedPodRow {
+  status: string;
+  ready: number;
+  total: number;
+  restarts: number;
+  ip: string;
+  gone: boolean;
+  accepted: boolean;
+  mounted: boolean;
+  sandbox: boolean;
+  volumes: Array<PodVolume>;
+}
+
+export interface MachineMemoryRow {
+  total: number;
+  system: number;
+  pod: number;
+  others: number;
+}
+
+export interface ContainerUsageRow {
+  memory: number;
+  cpu: number;
+  throttled: number;
+  needs: number;
+}
+
+export interface UsageTable {
+  machine?: MachineMemoryRow;
+  container?: ContainerUsageRow;
+}
+
+export interface MemorySampleRow {
+  at: number;
+  memory: number;
+}
+
+export interface NodeTables {
+  subject?: Record<string, NodeSubjectRow>;
+  usage?: UsageTable;
+  pod?: Record<string, OpenedPodRow>;
+  containers?: Record<string, ContainerRow | ReportedContainerRow>;
+  samples?: Record<string, MemorySampleRow>;
+  settings?: Record<string, SettingRow>;
+  shutdown?: Record<string, ShutdownRow>;
+}
+
+export interface ContainerDetails {
+  message: string;
+  memory: ResourceBounds;
+  cpu: ResourceBounds;
+  runs: Array<ContainerRun>;
+  pulls: Array<number>;
+  find_failed_pulls: number;
+  retry: number | null;
+  probe_failure: string;
+  probes: Array<ProbeHistory>;
+}
+
+export interface PodRouting {
+  routed: number;
+  unrouted: number | null;
+}
+
+export interface ObjectRow {
+  wants?: number;
+  image?: string;
+  paused?: boolean;
+  limits?: [string, string] | null;
+  stuck?: boolean;
+  revision?: number;
+  first?: number;
+  claims?: Array<string>;
+  succeeded?: number;
+  failed?: number;
+  limit?: number | null;
+  outcome?: string;
+  reason?: string;
+  schedule?: string;
+  last?: number | null;
+  selector?: string;
+  headless?: boolean;
+  phase?: string;
+  size?: string;
+  amounts?: Array<[string, string, string]>;
+  rule?: string;
+  healthy?: number;
+  allowed?: number;
+  range?: [number, number | null];
+  usage?: AutoscalerUsage | null;
+  waits?: boolean;
+  entries?: Array<[string, string]>;
+  webhook?: string;
+  checks?: string;
+  service?: string;
+  policy?: string;
+  kind: string;
+  namespace: string;
+  name: string;
+  owner: string;
+  created: number | null;
+  deleting: number | null;
+  finalizers: Array<string>;
+  targets?: Array<string>;
+  disk?: ClaimDisk;
+  was?: [number, number];
+  refusal?: string;
+  evictions?: RefusedEvictions;
+}
+
+export interface AutoscalerUsage {
+  name: string;
+  target: string;
+  percent: string;
+  amount: string;
+}
+
+export interface ClaimDisk {
+  volume: string;
+  node: string;
+  state: "" | "local" | "attaching" | "attached" | "detaching" | "detached";
+}
+
+export interface RefusedEvictions {
+  pod: string;
+  at: number;
+  count: number;
+}
+
+export interface ObjectsTables {
+  objects?: Record<string, ObjectRow>;
+  pods?: Record<string, StoredPodRow>;
+  controllers?: Record<string, PlanRow>;
+}
+
+export interface StoredPodRow {
+  owner: string;
+  status: string;
+  finished: number | null;
+  finalizers: Array<string>;
+  uses: Array<string>;
+  target: string;
+  reads?: Array<PodSetting>;
+}
+
+export interface PodSetting {
+  how: string;
+  name: string;
+  value: string;
+  old: boolean;
+}
+
+export interface PlanRow {
+  controller: string;
+  key: string;
+  at: number;
+  steps: Array<[number, string, string]>;
+}
+
+export interface KindFields {
+  wants?: number;
+  image?: string;
+  paused?: boolean;
+  limits?: [string, string] | null;
+  stuck?: boolean;
+  revision?: number;
+  first?: number;
+  claims?: Array<string>;
+  succeeded?: number;
+  failed?: number;
+  limit?: number | null;
+  outcome?: string;
+  reason?: string;
+  schedule?: string;
+  last?: number | null;
+  selector?: string;
+  headless?: boolean;
+  phase?: string;
+  size?: string;
+  amounts?: Array<[string, string, string]>;
+  rule?: string;
+  healthy?: number;
+  allowed?: number;
+  range?: [number, number | null];
+  usage?: AutoscalerUsage | null;
+  waits?: boolean;
+  entries?: Array<[string, string]>;
+  webhook?: string;
+  checks?: string;
+  service?: string;
+  policy?: string;
+}
+
+export interface RoleOption {
+  move: string;
+  label: string;
+  target: string;
+}
+
+export interface RoleItem {
+  title: string;
+  lines: Array<string>;
+  of: string;
+  options: Array<RoleOption>;
+}
+
+export interface RoleTurn {
+  ask: string;
+  options: Array<RoleOption>;
+  items: Array<RoleItem>;
+  subject: string;
+}
+
+export interface RoleRow {
+  title: string;
+  program: string;
+  machine: string;
+  state: string;
+  round: number;
+  rounds: number;
+  can_start: boolean;
+  turn: RoleTurn | null;
+}
+
+export interface MoveRow {
+  round: number;
+  moved_at: number;
+  did: string;
+  expected: string;
+  grade: string;
+  request: string;
+  reason: string;
+  effect: string;
+}
+
+export interface RoleTables {
+  role?: Record<string, RoleRow>;
+  moves?: Record<string, MoveRow>;
+}
+
+export interface ResourcesRow {
+  cpu: number;
+  memory: number;
+}
+
+export interface CapacityRow {
+  cpu: number;
+  memory: number;
+  taints: Array<string>;
+  labels: Array<string>;
+}
+
+export interface NodeScore {
+  total: number;
+  parts: Array<[string, number]>;
+}
+
+export interface DecisionRow {
+  at: number | null;
+  node: string;
+  unschedulable: boolean;
+  nominated: string;
+  rules?: Array<string>;
+  tolerates?: Array<string>;
+  refusals?: Record<string, [string, string]>;
+  scores?: Record<string, NodeScore>;
+}
+
+export interface SchedulerTables {
+  nodes?: Record<string, CapacityRow>;
+  requests?: Record<string, ResourcesRow>;
+  decisions?: Record<string, DecisionRow>;
+}
+
 export type ServerMessage =
   | ProjectionMessage
   | FrameMessage

@@ -363,9 +363,8 @@
       for (const request of requests) socket.send(JSON.stringify(request));
       await catchUp();
       press = {};
-      const detail = {};
-      document.querySelector('[data-stage]').dispatchEvent(new CustomEvent('sandbox:where', { detail }));
-      return { at: detail.projection.at, points: Object.values(detail.projection.tables.turning_points) };
+      const { projection } = document.querySelector('[data-stage]').stage;
+      return { at: projection.at, points: Object.values(projection.tables.turning_points) };
     },
   };
 })();

@@ -23,9 +23,8 @@ CAUSES = (
 )
 # The number of the change of the latest command that the page knows, or 0.
 LAST_COMMAND = """() => {
-  const detail = {};
-  document.querySelector('[data-stage]').dispatchEvent(new CustomEvent('sandbox:where', { detail }));
-  const rows = Object.entries(detail.projection.tables.turning_points);
+  const { projection } = document.querySelector('[data-stage]').stage;
+  const rows = Object.entries(projection.tables.turning_points);
   return Math.max(0, ...rows.filter(([, row]) => row.event === 'command').map(([number]) => number));
 }"""
 CLICKS = 4  # when the picture changes its size under the pointer, a click is lost, and a person clicks again
@@ -173,15 +172,11 @@ class Stage:
 
     def send(self, **action: object) -> None:
         """Send an action to the server, as a part of the page does."""
-        self.root.evaluate(
-            "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:send', { detail }))", action
-        )
+        self.root.evaluate("(root, action) => root.stage.send(action)", action)
 
     def act(self, action: str) -> None:
         """Do what a button with that data-act does."""
-        self.root.evaluate(
-            "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:act', { detail }))", action
-        )
+        self.root.evaluate("(root, action) => root.stage.act(action)", action)
 
     def stand_at(self, at: float) -> None:
         """Run to that instant as fast as the server can, and stop there. Prefer this to pausing a running

@@ -28,10 +28,7 @@ class Depths(Stage):
 
     def open_view(self, reference: str) -> None:
         """Open the messages of a component, as a click on one of its arrows does."""
-        self.root.evaluate(
-            "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:act', {detail}))",
-            f"depth:messages:{reference}",
-        )
+        self.act(f"depth:messages:{reference}")
         expect(self.depth).to_be_visible()
 
     def open_api_server(self) -> Locator:

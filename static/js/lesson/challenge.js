@@ -1,19 +1,20 @@
 /** A design challenge: its buttons for machines, and showing the result when a test has ended. */
+import { closestToTarget } from '../sandbox/dom.js';
+import { stage } from '../sandbox/main.js';
 
 let wasRunning = false;
 
-document.addEventListener('click', ({ target }) => {
-  const zone = /** @type {Element} */ (target).closest('[data-add-worker]')?.getAttribute('data-add-worker');
-  if (!zone) return;
-  const detail = { do: 'add_worker', zone };
-  document.querySelector('[data-stage]')?.dispatchEvent(new CustomEvent('sandbox:send', { detail }));
+document.addEventListener('click', (event) => {
+  const zone = closestToTarget(event, '[data-add-worker]')?.dataset.addWorker;
+  if (zone) stage?.send({ do: 'add_worker', zone });
 });
 
-document.addEventListener('lesson:painted', () => {
+/** Show the outcome if a test has ended since the last call. */
+export function paintChallenge() {
   const isRunning = Boolean(document.querySelector('[data-challenge-running]'));
   if (wasRunning && !isRunning) requestAnimationFrame(showOutcome);
   wasRunning = isRunning;
-});
+}
 
 function showOutcome() {
   const outcome = document.querySelector('[data-challenge-outcome]');

@@ -2,54 +2,62 @@
  * Reports when the learner looks at what a hint asks for: a selected thing, or a part of the page under the
  * pointer or with the focus.
  */
+import { closestToTarget } from '../sandbox/dom.js';
 import { matchesReference } from '../sandbox/scenes/kit/references.js';
 
-const REST = 800; // milliseconds the pointer must rest on a part
+/** @import { Stage } from '../sandbox/api.js' */
+
+const HOVER_DELAY = 800; // milliseconds for which the pointer must rest on a part
 
 /**
- * @param {HTMLElement} root The stage.
- * @param {() => string} wanted Returns what the hint asks for, or an empty string.
- * @param {(of: string) => void} onViewed
+ * @param {Stage} stage
+ * @param {() => string} getHintTarget Returns what the hint asks for, or an empty string.
+ * @param {(reference: string) => void} onViewed
  */
-export function watchHintTarget(root, wanted, onViewed) {
-  const report = (of) => {
-    const asked = wanted();
-    const isAsked = asked !== '' && (asked === of || matchesReference(asked, of));
-    if (isAsked) onViewed(of);
-    return isAsked;
+export function watchHintTarget(stage, getHintTarget, onViewed) {
+  const { root } = stage;
+  /** @param {string} reference */
+  const reportIfTarget = (reference) => {
+    const pattern = getHintTarget();
+    const isTarget = pattern !== '' && (pattern === reference || matchesReference(pattern, reference));
+    if (isTarget) onViewed(reference);
+    return isTarget;
   };
-  root.addEventListener('sandbox:see', (event) => report(/** @type {CustomEvent} */ (event).detail.of));
+  stage.on('select', ({ reference }) => reportIfTarget(reference));
   root.addEventListener('click', (event) => {
-    const act = /** @type {Element} */ (event.target).closest('[data-act]')?.getAttribute('data-act') ?? '';
-    if (act.startsWith('tab:')) report(`part:${act.slice(4)}`);
+    const action = closestToTarget(event, '[data-act]')?.dataset.act;
+    if (action?.startsWith('tab:')) reportIfTarget(action.replace('tab:', 'part:'));
   });
-  // A hint can name an alias of a shape, which sandbox:see does not report.
+  // A hint can name an alias of a shape, which the event `select` does not report.
   for (const type of ['focusin', 'pointerdown'])
-    root.addEventListener(type, ({ target }) => [partOf(target), ...referencesOf(target)].some(report));
-  let resting = 0;
+    root.addEventListener(type, (event) =>
+      [findPartReference(event), ...findShapeReferences(event)].some(reportIfTarget),
+    );
+  let hoverTimer = 0;
   root.addEventListener('pointerover', (event) => {
-    const part = partOf(event.target);
-    clearTimeout(resting);
-    if (part && part === wanted()) resting = window.setTimeout(() => report(part), REST);
+    const part = findPartReference(event);
+    clearTimeout(hoverTimer);
+    if (part && part === getHintTarget())
+      hoverTimer = window.setTimeout(() => reportIfTarget(part), HOVER_DELAY);
   });
 }
 
 /**
- * Return the reference and the aliases of the shape that contains an element.
+ * Return the reference and the aliases of the shape that contains the target of an event.
  *
- * @param {EventTarget | null} target
+ * @param {Event} event
  */
-function referencesOf(target) {
-  const shape = /** @type {Element} */ (target).closest?.('[data-see]');
+function findShapeReferences(event) {
+  const shape = closestToTarget(event, '[data-see]');
   return ['data-see', 'data-aliases'].flatMap((name) => shape?.getAttribute(name)?.split(' ') ?? []);
 }
 
 /**
- * "part:timers" for any element inside that part.
+ * Return "part:timers" for an event inside that part, or an empty string.
  *
- * @param {EventTarget | null} target
+ * @param {Event} event
  */
-const partOf = (target) => {
-  const name = /** @type {Element} */ (target).closest?.('[data-part]')?.getAttribute('data-part');
+function findPartReference(event) {
+  const name = closestToTarget(event, '[data-part]')?.dataset.part;
   return name ? `part:${name}` : '';
-};
+}

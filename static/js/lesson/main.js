@@ -3,6 +3,8 @@
  * step. The server renders the steps; their forms also work without this file. While the learner works in
  * the cluster, the story shows the open step. Otherwise nothing scrolls or folds by itself.
  */
+import { closestToTarget } from '../sandbox/dom.js';
+import { stage } from '../sandbox/main.js';
 import { timelinePrediction, paintScale, pick, picksOf } from './prediction.js';
 import { watchHintTarget } from './hint_target.js';
 import { listenForCommands, markCommands } from './commands.js';
@@ -10,16 +12,15 @@ import { restoreCards } from './cards.js';
 import { setUpPhoneView } from './phone_view.js';
 import { restoreAnswers, unsentAnswers } from './unsent_answers.js';
 import { listHappened } from './happened.js';
-import { isPointing, setUpPoints } from './point.js';
+import { isPointing, paintOpenQuestion, setUpPoints } from './point.js';
 import { paintResult } from './result.js';
-import './challenge.js';
+import { paintChallenge } from './challenge.js';
 import { setUpSliders } from './slider.js';
 import { newsOf, paintParts } from './parts.js';
 import { keepAnswer, offerChange } from './change_of_mind.js';
 import { t } from '../sandbox/i18n.js';
 
-/** @import { FrameMessage, Verdict } from '../sandbox/connection/protocol.js' */
-/** @import { Playback } from '../sandbox/state/playback.js' */
+/** @import { Verdict } from '../sandbox/connection/protocol.js' */
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 /** @import { SavedPrediction } from './prediction.js' */
 
@@ -32,7 +33,7 @@ const LATE_MAX = 10; // refreshes while a busy server has not saved yet that the
 /** How far the task is. It is painted again after each refresh of the strip. */
 let verdict = /** @type {Verdict | null} */ (null);
 let isRefreshScheduled = false;
-let late = 0; // such refreshes since the last report
+let lateRefreshes = 0; // such refreshes since the last report
 /**
  * State of the steps before they were replaced: the first visible one, what was open, the focus, and the form
  * that was sent.
@@ -40,10 +41,10 @@ let late = 0; // such refreshes since the last report
 let before = { visible: { id: '', from: 0 }, open: /** @type {string[]} */ ([]), held: false, sent: '' };
 let now = 0; // cluster time in microseconds
 let wasOver = false; // no turning point followed, as of the last frame
-let drawn = '';
+let shownPrediction = '';
 let points = /** @type {TurningPoint[]} */ ([]);
 /** Answers that were selected but not sent when the strip was refreshed. */
-let chosen = /** @type {[string, string][]} */ ([]);
+let unsentChoices = /** @type {[string, string][]} */ ([]);
 let isTerminalOpened = false;
 let hintTimer = 0;
 let openPart = -1; // the index of the part that was open at the last painting
@@ -56,24 +57,15 @@ const liveRegion = document.createElement('p');
 const isSmall = matchMedia('(max-width: 1023px)');
 let phoneView = /** @type {ReturnType<typeof setUpPhoneView>} */ (undefined);
 
-const strip = () => /** @type {HTMLElement | null} */ (document.getElementById('strip'));
+const strip = () => document.getElementById('strip');
 const predictionStep = () => document.getElementById('step-1');
-const story = () => /** @type {HTMLElement | null} */ (document.getElementById('story'));
+const story = () => document.getElementById('story');
 const step = () => Number(strip()?.dataset.step);
-const root = /** @type {HTMLElement | null} */ (document.querySelector('[data-stage]'));
-const dispatch = (name, detail) => root?.dispatchEvent(new CustomEvent(name, { detail }));
 
-/** The state of the stage; see "sandbox:where". It is empty until the stage has started. */
-function stageState() {
-  const state = /** @type {{playback?: Playback, point?: TurningPoint | null, clockStart?: number}} */ ({});
-  dispatch('sandbox:where', state);
-  return state;
-}
-
-document.addEventListener('sandbox:verdict', (event) => {
+stage?.on('verdict', (newVerdict) => {
   const earlier = verdict;
-  late = 0;
-  verdict = /** @type {Verdict} */ (/** @type {CustomEvent} */ (event).detail);
+  lateRefreshes = 0;
+  verdict = newVerdict;
   announceProgress(earlier, verdict);
   paintTask();
   paintChange();
@@ -83,17 +75,16 @@ document.addEventListener('sandbox:verdict', (event) => {
   const isAsked = verdict.explained && !strip()?.querySelector('.chain-form');
   if ((verdict.passed && !passed) || isScored || isAsked) refresh();
 });
-document.addEventListener('sandbox:projection', (event) => {
-  ({ at: now, over: wasOver = false } = /** @type {CustomEvent} */ (event).detail);
+stage?.on('projection', ({ at, over = false }) => {
+  now = at;
+  wasOver = over;
   paint();
 });
-document.addEventListener('sandbox:turning-points', (event) => {
-  points = /** @type {CustomEvent} */ (event).detail;
+stage?.on('turningPoints', (newPoints) => {
+  points = newPoints;
   paintRun();
 });
-document.addEventListener('sandbox:frame', (event) => {
-  /** @type {FrameMessage} */
-  const frame = /** @type {CustomEvent} */ (event).detail;
+stage?.on('frame', (frame) => {
   now = frame.at;
   paintHappened();
   paintChange();
@@ -110,21 +101,20 @@ for (const name of ['input', 'click', 'pointerup'])
     paintScale(target);
   });
 document.addEventListener('change', (event) => {
-  if (/** @type {Element} */ (event.target).closest('#step-1 [data-picks]'))
-    dispatch('sandbox:picks', picksOf(predictionStep()));
+  if (closestToTarget(event, '#step-1 [data-picks]')) stage?.showPicks(picksOf(predictionStep()));
 });
-document.addEventListener('sandbox:move', () => isSmall.matches && phoneView?.showCluster());
-document.addEventListener('sandbox:see', (event) => {
-  if (!pick(predictionStep(), /** @type {CustomEvent} */ (event).detail.of)) return;
-  event.preventDefault(); // it was a pick, not a question
-  dispatch('sandbox:picks', picksOf(predictionStep()));
+stage?.on('move', () => isSmall.matches && phoneView?.showCluster());
+stage?.on('select', ({ reference, cancel }) => {
+  if (!pick(predictionStep(), reference)) return;
+  cancel(); // it was a pick, not a question
+  stage?.showPicks(picksOf(predictionStep()));
 });
 for (const name of ['pointerdown', 'keydown', 'wheel'])
   document.addEventListener(
     name,
-    ({ target }) => {
-      isReading = Boolean(/** @type {Element} */ (target).closest('#story'));
-      hasContinued = Boolean(/** @type {Element} */ (target).closest('[data-act="next"]'));
+    (event) => {
+      isReading = Boolean(closestToTarget(event, '#story'));
+      hasContinued = Boolean(closestToTarget(event, '[data-act="next"]'));
     },
     { capture: true, passive: true },
   );
@@ -136,44 +126,36 @@ for (const name of ['pointerdown', 'pointerup', 'pointercancel', 'contextmenu'])
 listenForCommands(
   (command) => {
     if (isSmall.matches) phoneView?.showCluster();
-    dispatch('sandbox:type', command);
+    stage?.typeCommand(command);
   },
   (text) => (liveRegion.textContent = text),
 );
 document.addEventListener('click', (event) => {
-  const link = /** @type {Element} */ (event.target).closest('.story a[href^="#"]:not([data-shape])');
+  const link = closestToTarget(event, '.story a[href^="#"]:not([data-shape])');
   const step = link && document.getElementById(link.getAttribute('href')?.slice(1) ?? '');
   if (step) {
     event.preventDefault();
     goTo(step);
   }
-  const at = /** @type {Element} */ (event.target).closest('[data-go]')?.getAttribute('data-go');
-  if (at) dispatch('sandbox:send', { do: 'go', at: Number(at) });
-  const scene = /** @type {Element} */ (event.target)
-    .closest('[data-show-cause]')
-    ?.getAttribute('data-show-cause');
-  if (scene) dispatch('sandbox:act', `cause:${scene}`);
-  const file = /** @type {Element} */ (event.target)
-    .closest('[data-edit]')
-    ?.closest('.file')
-    ?.querySelector('pre');
-  if (file) dispatch('sandbox:edit', file.textContent);
-  const keep = /** @type {HTMLElement | null} */ (
-    /** @type {Element} */ (event.target).closest('[data-keep]')
-  );
-  if (keep) keepAnswer(/** @type {HTMLElement} */ (keep.closest('[data-change]')));
-  const cause = /** @type {Element} */ (event.target).closest('[data-cause]')?.getAttribute('data-cause');
-  if (cause) dispatch('sandbox:send', { do: 'say', line: cause });
-  const undone = /** @type {Element} */ (event.target).closest('[data-undo]')?.getAttribute('data-undo');
-  if (undone) dispatch('sandbox:send', { do: 'undo', at: Number(undone) });
+  const at = closestToTarget(event, '[data-go]')?.getAttribute('data-go');
+  if (at) stage?.send({ do: 'go', at: Number(at) });
+  const scene = closestToTarget(event, '[data-show-cause]')?.dataset.showCause;
+  if (scene) stage?.act(`cause:${scene}`);
+  const file = closestToTarget(event, '[data-edit]')?.closest('.file')?.querySelector('pre');
+  if (file) stage?.openEditor(file.textContent);
+  const keptForm = closestToTarget(event, '[data-keep]')?.closest('[data-change]');
+  if (keptForm instanceof HTMLElement) keepAnswer(keptForm);
+  const cause = closestToTarget(event, '[data-cause]')?.getAttribute('data-cause');
+  if (cause) stage?.send({ do: 'say', line: cause });
+  const undone = closestToTarget(event, '[data-undo]')?.getAttribute('data-undo');
+  if (undone) stage?.send({ do: 'undo', at: Number(undone) });
 });
-document.body.addEventListener('htmx:beforeSwap', (event) => {
-  const { detail } = /** @type {any} */ (event),
-    { elt, verb } = detail.requestConfig;
+document.body.addEventListener('htmx:beforeSwap', ({ detail }) => {
+  const { elt, verb } = detail.requestConfig;
   if (detail.target !== strip()) return;
-  const others = pendingRequests().filter((each) => each !== elt);
+  const others = pendingRequests().filter((element) => element !== elt);
   if (others.length) refresh(); // it is unknown which of the two responses is newer
-  if (others.some((each) => each !== document.body)) {
+  if (others.some((element) => element !== document.body)) {
     detail.shouldSwap = false; // a form with a pending response must stay: htmx finds the target from it
     return;
   }
@@ -182,25 +164,26 @@ document.body.addEventListener('htmx:beforeSwap', (event) => {
     return refresh();
   }
   if (verb !== 'get' && elt.matches('[data-change]')) keepAnswer(elt);
-  chosen = verb === 'get' || elt.matches('[data-finish]') ? unsentAnswers(strip()) : [];
+  unsentChoices = verb === 'get' || elt.matches('[data-finish]') ? unsentAnswers(strip()) : [];
   before = {
     visible: firstVisible(),
-    open: [...(strip()?.querySelectorAll('details[id][open]') ?? [])].map((each) => each.id),
+    open: [...(strip()?.querySelectorAll('details[id][open]') ?? [])].map((element) => element.id),
     held: strip()?.contains(document.activeElement) ?? false,
-    sent: verb === 'get' || elt.matches('[data-change], [data-finish]') ? '' : elt.getAttribute('action'),
+    sent:
+      verb === 'get' || elt.matches('[data-change], [data-finish]') ? '' : (elt.getAttribute('action') ?? ''),
   };
 });
 document.body.addEventListener('htmx:afterSettle', ({ target }) => {
   if (target !== strip()) return;
   restoreCards();
-  restoreAnswers(strip(), chosen);
-  chosen = [];
+  restoreAnswers(strip(), unsentChoices);
+  unsentChoices = [];
   for (const id of before.open) document.getElementById(id)?.setAttribute('open', '');
   paint();
   keepInPlace();
   if (before.sent) showAnswer();
   else if (step() === 4 && isClockWaiting()) showNextStep();
-  if (verdict?.passed && !strip()?.dataset.passed && (late += 1) <= LATE_MAX) refresh();
+  if (verdict?.passed && !strip()?.dataset.passed && (lateRefreshes += 1) <= LATE_MAX) refresh();
   // If the old steps had the focus and the learner has not moved on, the current one gets it.
   if (before.held && document.activeElement === document.body)
     focusOn(answerShown() ?? strip()?.querySelector('.step.is-current') ?? strip());
@@ -218,12 +201,13 @@ document.body.addEventListener('htmx:sendError', (event) => {
     showError(t('The server could not be reached. Your answer is still here; send it again.'));
 });
 addEventListener('resize', paintRun);
-if (root) {
+if (stage) {
+  const { root } = stage;
   watchHintTarget(
-    root,
+    stage,
     () => strip()?.dataset.look ?? '',
     (of) => {
-      dispatch('sandbox:send', { do: 'looked', of });
+      stage?.send({ do: 'looked', of });
       delete strip()?.dataset.look; // report it once
       refresh();
     },
@@ -231,8 +215,8 @@ if (root) {
   const main = document.querySelector('main');
   root.dataset.invitation = main?.dataset.invitation ?? '';
   root.dataset.invitationMessage = main?.dataset.invitationMessage ?? '';
-  phoneView = setUpPhoneView(root, goToTask, goToResult);
-  setUpPoints({
+  phoneView = setUpPhoneView(stage, goToTask, goToResult);
+  setUpPoints(stage, {
     showCluster: () => isSmall.matches && phoneView?.showCluster(),
     showStory: () => phoneView?.showStory(),
   });
@@ -249,8 +233,7 @@ function refresh() {
   setTimeout(() => {
     isRefreshScheduled = false;
     if (pendingRequests().length) return refresh();
-    // @ts-ignore htmx is a classic script
-    window.htmx
+    htmx
       .ajax('GET', address, { target: '#strip', swap: 'outerHTML' })
       .catch(() => setTimeout(refresh, RETRY_AFTER));
   }, REFRESH_AFTER);
@@ -259,9 +242,9 @@ function refresh() {
 /**
  * Whether an htmx request sends an answer of the learner.
  *
- * @param {Event} event
+ * @param {HtmxRequestEvent} event
  */
-const isForm = (event) => /** @type {CustomEvent} */ (event).detail.requestConfig.verb !== 'get';
+const isForm = (event) => event.detail.requestConfig.verb !== 'get';
 
 /** Elements with a pending request for the strip: its forms, and <body> for a refresh. */
 const pendingRequests = () => [...document.querySelectorAll('body.htmx-request, #strip .htmx-request')];
@@ -270,19 +253,19 @@ const pendingRequests = () => [...document.querySelectorAll('body.htmx-request, 
 function firstVisible() {
   const top = story()?.getBoundingClientRect().top ?? 0;
   const first = [...(strip()?.querySelectorAll('.step') ?? [])].find(
-    (each) => each.getBoundingClientRect().bottom > top + 1,
+    (step) => step.getBoundingClientRect().bottom > top + 1,
   );
   return { id: first?.id ?? '', from: first ? first.getBoundingClientRect().top - top : 0 };
 }
 
 /** What the learner reads stays where it is, although the steps above it may have another height now. */
 function keepInPlace() {
-  const place = story(),
+  const scroller = story(),
     first = document.getElementById(before.visible.id);
-  if (place && first)
-    place.scrollBy(
+  if (scroller && first)
+    scroller.scrollBy(
       0,
-      first.getBoundingClientRect().top - place.getBoundingClientRect().top - before.visible.from,
+      first.getBoundingClientRect().top - scroller.getBoundingClientRect().top - before.visible.from,
     );
 }
 
@@ -312,9 +295,12 @@ const currentPart = () => strip()?.querySelector('.step.is-current [data-parts] 
  * @param {Element | null} step
  */
 function goTo(step, { takesFocus = true } = {}) {
-  const place = story();
-  if (!place || !step) return;
-  place.scrollBy(0, step.getBoundingClientRect().top - place.getBoundingClientRect().top - spaceAbove());
+  const scroller = story();
+  if (!scroller || !step) return;
+  scroller.scrollBy(
+    0,
+    step.getBoundingClientRect().top - scroller.getBoundingClientRect().top - spaceAbove(),
+  );
   before.visible = firstVisible(); // or a pending swap of the strip would scroll back
   if (takesFocus) focusOn(step);
 }
@@ -325,18 +311,17 @@ function goTo(step, { takesFocus = true } = {}) {
  * @param {Element | null | undefined} element
  */
 function reveal(element) {
-  const place = story();
-  if (!place || !element) return;
-  const [room, box] = [place.getBoundingClientRect(), element.getBoundingClientRect()];
+  const scroller = story();
+  if (!scroller || !element) return;
+  const [room, box] = [scroller.getBoundingClientRect(), element.getBoundingClientRect()];
   const above = box.top - room.top - spaceAbove(),
     under = Math.min(box.bottom - room.bottom + BARS, above);
-  if (under > 0 || above < 0) place.scrollBy(0, under > 0 ? under : above);
+  if (under > 0 || above < 0) scroller.scrollBy(0, under > 0 ? under : above);
 }
 
 /** Whether the clock is paused without a sentence to read. */
 function isClockWaiting() {
-  const { playback, point } = stageState();
-  return Boolean(playback?.playhead.paused && !point);
+  return Boolean(stage?.isPaused && !stage.turningPoint);
 }
 
 /**
@@ -377,7 +362,7 @@ function answerShown() {
       `form[action="${before.sent}"] :is(.holds, .misread, .error, [data-answer])`,
     ) ?? []),
   ];
-  return answers.findLast((each) => each.checkVisibility()) ?? null;
+  return answers.findLast((answer) => answer.checkVisibility()) ?? null;
 }
 
 /** After the learner answers, show the result. A task gets the full height, as the terminal may open. */
@@ -391,26 +376,24 @@ function paint() {
   markCommands(story() ?? document.body);
   for (const scale of document.querySelectorAll('[data-scale] input'))
     paintScale(/** @type {HTMLInputElement} */ (scale));
-  if (root) root.dataset.step = strip()?.dataset.step ?? '';
+  if (stage) stage.root.dataset.step = strip()?.dataset.step ?? '';
   paintTask();
   paintHappened();
   paintRun();
   paintChange();
   setUpSliders();
   openTerminal();
-  drawn = '';
+  shownPrediction = '';
   paintPrediction();
   const saved = savedPrediction();
   const right = verdict?.measured?.shape ? [verdict.measured.shape.value] : [];
   if (!isPointing())
-    dispatch(
-      'sandbox:picks',
-      saved?.shape ? { among: [], picked: saved.shape, right } : picksOf(predictionStep()),
-    );
+    stage?.showPicks(saved?.shape ? { among: [], picked: saved.shape, right } : picksOf(predictionStep()));
   clearTimeout(hintTimer);
   const wait = Number(strip()?.dataset.hintWait ?? 0);
   if (wait) hintTimer = window.setTimeout(refresh, wait * 1000);
-  document.dispatchEvent(new CustomEvent('lesson:painted'));
+  paintChallenge();
+  if (stage) paintOpenQuestion(stage);
 }
 
 const savedPrediction = () =>
@@ -419,14 +402,15 @@ const savedPrediction = () =>
 /** The dashed line on the timeline. */
 function paintPrediction() {
   const prediction = timelinePrediction(savedPrediction(), verdict?.begun ?? null);
-  const fresh = JSON.stringify(prediction);
-  if (fresh === drawn) return;
-  drawn = fresh;
-  dispatch('sandbox:prediction', prediction);
+  const serialized = JSON.stringify(prediction);
+  if (serialized === shownPrediction) return;
+  shownPrediction = serialized;
+  stage?.showPrediction(prediction);
 }
 
 function paintRun() {
-  if (root) paintResult(root, strip()?.querySelector('[data-result]') ?? null, isSmall.matches);
+  if (stage)
+    paintResult(stage, strip()?.querySelector('[data-result]') ?? null, { isInStory: isSmall.matches });
 }
 
 /** Open the terminal once, when the learner gets to the step that needs it, or comes back to it. */
@@ -435,7 +419,7 @@ function openTerminal() {
   if (isTerminalOpened || !from || step() < from || strip()?.dataset.passed) return;
   isTerminalOpened = true;
   if (isSmall.matches) return;
-  dispatch('sandbox:act', 'terminal:unfocused'); // the learner may be using the stage
+  stage?.act('terminal:unfocused'); // the learner may be using the stage
 }
 
 /** The list of turning points in the step "Act". */
@@ -443,7 +427,7 @@ function paintHappened() {
   const list = strip()?.querySelector('[data-happened]'),
     box = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-happened-box]') ?? null);
   if (!list || !box) return;
-  box.hidden = !listHappened(list, points, now, stageState().clockStart ?? 0);
+  box.hidden = !listHappened(list, points, now, stage?.clockStart ?? 0);
 }
 
 function paintTask() {
@@ -468,8 +452,7 @@ function announceProgress(earlier, verdict) {
   const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null),
     news = list ? newsOf(list, earlier, verdict) : '';
   if (news) liveRegion.textContent = news;
-  if (news && !stageState().playback?.isHeld && verdict.parts.at(-1)?.state === 'missed')
-    dispatch('sandbox:send', { do: 'pause' });
+  if (news && !stage?.isHeld && verdict.parts.at(-1)?.state === 'missed') stage?.send({ do: 'pause' });
 }
 
 function paintChange() {

@@ -5,16 +5,19 @@
 import { matchesReference } from '../sandbox/scenes/kit/references.js';
 import { t } from '../sandbox/i18n.js';
 
-const AFTER_POINT = 300; // milliseconds; a new turning point scrolls the stage first
+/** @import { Stage } from '../sandbox/api.js' */
+
+const SCROLL_DELAY = 300; // milliseconds; a new turning point scrolls the stage first
 
 /**
- * @param {HTMLElement} root The stage.
+ * @param {Stage} stage
  * @param {() => void} goToTask Scrolls the story to what is to be done.
  * @param {() => void} goToResult Or to the result.
  * @returns {{followTask: () => void, showCluster: () => void, showStory: () => void} | undefined} Call
  *   `followTask` whenever the task has been painted.
  */
-export function setUpPhoneView(root, goToTask, goToResult) {
+export function setUpPhoneView(stage, goToTask, goToResult) {
+  const { root } = stage;
   const section = root.closest('.lesson-stage'),
     button = section?.querySelector('[data-whole]'),
     task = section?.querySelector('[data-task-now]'),
@@ -22,15 +25,16 @@ export function setUpPhoneView(root, goToTask, goToResult) {
   if (!(button instanceof HTMLButtonElement) || !section || !task || !scroller) return;
   const isPhone = matchMedia('(max-width: 719px)');
 
-  const place = () => {
-    const shape = shapeInText(root);
+  const centreShape = () => {
+    const shape = findShapeToShow(root);
     const isNamedInView = !shape?.matches('[data-invitation]') && root.querySelector('.things .named');
     if (!shape || isNamedInView || !isPhone.matches || section.classList.contains('is-whole')) return;
     const box = shape.getBoundingClientRect(),
-      room = scroller.getBoundingClientRect();
-    scroller.scrollTop += box.top + box.height / 2 - (room.top + room.bottom) / 2;
+      viewport = scroller.getBoundingClientRect();
+    scroller.scrollTop += box.top + box.height / 2 - (viewport.top + viewport.bottom) / 2;
   };
-  const show = (isWhole) => {
+  /** @param {boolean} isWhole */
+  const setWholeView = (isWhole) => {
     section.classList.toggle('is-whole', isWhole);
     button.setAttribute('aria-pressed', String(isWhole));
     button.textContent = isWhole ? t('Back to the task') : t('Whole cluster');
@@ -39,55 +43,59 @@ export function setUpPhoneView(root, goToTask, goToResult) {
       // It is placed as a new one, now that it can be seen.
       root.querySelector('[data-part="turning"]')?.removeAttribute('data-point');
     }
-    requestAnimationFrame(() => requestAnimationFrame(place));
+    requestAnimationFrame(() => requestAnimationFrame(centreShape));
   };
   let stepBefore = ''; // when the picture covered the story
   button.addEventListener('click', () => {
     const isWhole = !section.classList.contains('is-whole');
-    show(isWhole);
-    if (isWhole) stepBefore = stepNow();
-    else if (stepNow() === stepBefore) goToTask();
+    setWholeView(isWhole);
+    if (isWhole) stepBefore = getCurrentStep();
+    else if (getCurrentStep() === stepBefore) goToTask();
     else goToResult();
   });
-  root.addEventListener('sandbox:depth', (event) => {
+  stage.on('depth', ({ level }) => {
     // The view of a component does not fit into the strip.
-    const isOpen = /** @type {CustomEvent} */ (event).detail.level !== 'map';
+    const isOpen = level !== 'map';
     if (isOpen && button.checkVisibility() && !section.classList.contains('is-whole')) button.click();
   });
   const showCluster = () => {
     if (section.classList.contains('is-whole')) return;
-    stepBefore = stepNow();
-    show(true);
+    stepBefore = getCurrentStep();
+    setWholeView(true);
   };
   section.querySelector('[data-to-kubectl]')?.addEventListener('click', () => {
     showCluster();
-    root.dispatchEvent(new CustomEvent('sandbox:act', { detail: 'terminal' }));
+    stage.act('terminal');
   });
-  root.addEventListener('sandbox:projection', () => setTimeout(place, 200), { once: true });
-  new ResizeObserver(place).observe(scroller);
+  stage.on('projection', () => setTimeout(centreShape, 200), { once: true });
+  new ResizeObserver(centreShape).observe(scroller);
 
-  let shown = '';
+  let shownText = '';
   const followTask = () => {
-    const words = [...(partDue()?.querySelectorAll('[data-say], .part-how') ?? [])],
-      fresh = words.map((each) => each.textContent).join(' ');
-    if (fresh === shown) return;
-    shown = fresh;
-    task.replaceChildren(...words.map(copyOf));
-    if (fresh) setTimeout(() => shapeOfTask(root) && place(), AFTER_POINT);
+    const words = [...(findOpenPart()?.querySelectorAll('[data-say], .part-how') ?? [])],
+      text = words.map((word) => word.textContent).join(' ');
+    if (text === shownText) return;
+    shownText = text;
+    task.replaceChildren(...words.map(copyIntoSpan));
+    if (text) setTimeout(() => findTaskShape(root) && centreShape(), SCROLL_DELAY);
   };
-  return { followTask, showCluster, showStory: () => section.classList.contains('is-whole') && show(false) };
+  return {
+    followTask,
+    showCluster,
+    showStory: () => section.classList.contains('is-whole') && setWholeView(false),
+  };
 }
 
-const stepNow = () => document.getElementById('strip')?.dataset.step ?? '';
+const getCurrentStep = () => document.getElementById('strip')?.dataset.step ?? '';
 
 /** The part of the task that the learner works on now. */
-const partDue = () =>
+const findOpenPart = () =>
   document.querySelector(
     '#step-2.is-current [data-parts] > :is([data-state="todo"], [data-state="working"], [data-state="missed"])',
   );
 
 /** @param {Element} text */
-function copyOf(text) {
+function copyIntoSpan(text) {
   const copy = document.createElement('span');
   copy.append(...text.cloneNode(true).childNodes);
   return copy;
@@ -98,12 +106,12 @@ function copyOf(text) {
  *
  * @param {HTMLElement} root
  */
-function shapeOfTask(root) {
+function findTaskShape(root) {
   const invitation = root.querySelector('.things [data-invitation]');
   if (invitation) return invitation;
-  const words = partDue()?.textContent?.split(/[^\w-]+/) ?? [];
-  return [...root.querySelectorAll('[data-see^="machines/"]')].find((each) =>
-    words.includes(each.getAttribute('data-see')?.slice(9) ?? ''),
+  const words = findOpenPart()?.textContent?.split(/[^\w-]+/) ?? [];
+  return [...root.querySelectorAll('[data-see^="machines/"]')].find((machine) =>
+    words.includes(machine.getAttribute('data-see')?.slice(9) ?? ''),
   );
 }
 
@@ -113,16 +121,18 @@ function shapeOfTask(root) {
  *
  * @param {HTMLElement} root
  */
-function shapeInText(root) {
-  const ofTask = shapeOfTask(root);
-  if (ofTask) return ofTask;
+function findShapeToShow(root) {
+  const taskShape = findTaskShape(root);
+  if (taskShape) return taskShape;
   const picks = document.querySelector('[data-picks]')?.getAttribute('data-picks')?.trim().split(/\s+/) ?? [];
   const words = [...document.querySelectorAll('.story [data-shape]')].map(
     (word) => word.getAttribute('data-shape') ?? '',
   );
   const things = [...root.querySelectorAll(':is([data-see^="machines/"], [data-see^="components/"])')];
   for (const pattern of [...picks, ...words]) {
-    const thing = things.find((each) => matchesReference(pattern, each.getAttribute('data-see') ?? ''));
+    const thing = things.find((candidate) =>
+      matchesReference(pattern, candidate.getAttribute('data-see') ?? ''),
+    );
     if (thing) return thing;
   }
   return root.querySelector('[data-see^="machines/worker-"]');

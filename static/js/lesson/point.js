@@ -2,60 +2,68 @@
  * The block `point`. Its button takes the picture to the moment of the question. From then on, a click on a
  * candidate is an answer.
  */
+import { closestToTarget, focusElement } from '../sandbox/dom.js';
 import { pick, picksOf } from './prediction.js';
 
-const root = document.querySelector('[data-stage]');
-const dispatch = (name, detail) => root?.dispatchEvent(new CustomEvent(name, { detail }));
-let opened = ''; // the name of the question
+/** @import { Stage } from '../sandbox/api.js' */
 
-const openForm = () =>
-  /** @type {HTMLFormElement | null} */ (document.querySelector(`[data-question="${opened}"]`));
+let openQuestion = ''; // its name
 
-/** @param {{showCluster: () => void, showStory: () => void}} phone Switches between picture and text. */
-export function setUpPoints(phone) {
-  document.addEventListener('lesson:painted', paint);
+/** @returns {HTMLFormElement | null} */
+const findOpenForm = () => document.querySelector(`form[data-question="${openQuestion}"]`);
+
+/** Whether a question owns the marks in the picture. */
+export const isPointing = () => Boolean(openQuestion);
+
+/**
+ * @param {Stage} stage
+ * @param {{showCluster: () => void, showStory: () => void}} phone Switches between picture and text.
+ */
+export function setUpPoints(stage, phone) {
   document.addEventListener('click', (event) => {
-    const form = /** @type {Element} */ (event.target).closest('[data-open-question]')?.closest('form');
+    const form = closestToTarget(event, '[data-open-question]')?.closest('form');
     if (!form) return;
-    opened = form.dataset.question ?? '';
-    dispatch('sandbox:picks', null); // so that the scene of the question is shown again
-    dispatch('sandbox:send', { do: 'pause' });
-    dispatch('sandbox:send', { do: 'go', at: Number(form.dataset.moment) });
+    openQuestion = form.dataset.question ?? '';
+    stage.showPicks(null); // so that the scene of the question is shown again
+    stage.send({ do: 'pause' });
+    stage.send({ do: 'go', at: Number(form.dataset.moment) });
     // The terminal leaves too little room for the picture.
-    if (root?.querySelector('[data-act="details"][aria-expanded="true"]')) dispatch('sandbox:act', 'details');
-    paint();
+    if (stage.root.querySelector('[data-act="details"][aria-expanded="true"]')) stage.act('details');
+    paintOpenQuestion(stage);
     phone.showCluster();
-    if (!event.detail)
-      /** @type {SVGElement | null} */ (document.querySelector('.stage [data-see][tabindex="0"]'))?.focus();
+    const isFromKeyboard = event.detail === 0;
+    if (isFromKeyboard) focusElement(stage.root.querySelector('.stage [data-see][tabindex="0"]'));
   });
-  document.addEventListener('sandbox:see', (event) => {
-    const form = openForm();
+  stage.on('select', ({ reference, cancel }) => {
+    const form = findOpenForm();
     if (!form || !picksOf(form)) return;
-    const { of } = /** @type {CustomEvent} */ (event).detail;
-    if (of.startsWith('machines/')) event.preventDefault(); // a near miss must not open the fault menu
-    if (!pick(form, of.replace(/^nodes\//, 'machines/'))) return;
-    event.preventDefault();
+    if (reference.startsWith('machines/')) cancel(); // a near miss must not open the fault menu
+    if (!pick(form, reference.replace(/^nodes\//, 'machines/'))) return;
+    cancel();
     phone.showStory();
     form.querySelector('button')?.focus({ preventScroll: true }); // the response moves it to the verdict
     form.requestSubmit();
   });
 }
 
-function paint() {
-  const form = openForm();
+/**
+ * Mark the candidates of the open question in the picture. Once it is answered, mark the answer and close it.
+ *
+ * @param {Stage} stage
+ */
+export function paintOpenQuestion(stage) {
+  const form = findOpenForm();
   if (!form) return;
-  const { inScene, inFocus, picked } = form.dataset,
-    among = picksOf(form)?.among ?? [];
-  form.classList.toggle('is-open', among.length > 0);
-  root?.classList.toggle('is-pointing', among.length > 0);
-  dispatch('sandbox:picks', {
-    among,
+  const { inScene = 'cluster', inFocus = '', picked = '' } = form.dataset;
+  const candidates = picksOf(form)?.among ?? [];
+  const isAnswered = candidates.length === 0;
+  form.classList.toggle('is-open', !isAnswered);
+  stage.root.classList.toggle('is-pointing', !isAnswered);
+  stage.showPicks({
+    among: candidates,
     picked,
-    right: among.length ? [] : [picked],
+    right: isAnswered ? [picked] : [],
     scene: [inScene, inFocus],
   });
-  if (!among.length) opened = '';
+  if (isAnswered) openQuestion = '';
 }
-
-/** Whether a question owns the marks in the picture. */
-export const isPointing = () => Boolean(opened);

@@ -2,38 +2,41 @@
  * Shows the result of the run: on the stage in place of counter and timeline, or in the story where the stage
  * is only a strip.
  */
+import { requireElement } from '../sandbox/dom.js';
 import { resultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
 
-const LONG = 34; // characters of a headline that needs smaller letters
+/** @import { Stage } from '../sandbox/api.js' */
+
+const LONG_HEADLINE = 34; // characters of a headline that needs smaller letters
 
 /**
  * Draw the result into the story or onto the stage, and hide it there while the stage shows the past.
  *
- * @param {HTMLElement} root The stage.
- * @param {HTMLElement | null} place For the line in the story; it carries the result as JSON.
- * @param {boolean} isInStory
+ * @param {Stage} stage
+ * @param {HTMLElement | null} storyBox For the line in the story; it carries the result as JSON.
+ * @param {{isInStory: boolean}} options
  */
-export function paintResult(root, place, isInStory) {
-  const [headline, line] = ['result', 'result-line'].map(
-    (name) => /** @type {HTMLElement} */ (root.querySelector(`[data-part="${name}"]`)),
-  );
-  const shown = /** @type {any} */ ({});
-  root.dispatchEvent(new CustomEvent('sandbox:where', { detail: shown }));
-  const target = isInStory ? place : line;
+export function paintResult({ root, isPast, projection }, storyBox, { isInStory }) {
+  const headline = requireElement('[data-part="result"]', root);
+  const line = requireElement('[data-part="result-line"]', root);
+  const target = isInStory ? storyBox : line;
   const width = isInStory
-    ? (place?.clientWidth ?? 0)
-    : line.clientWidth || root.querySelector('.timeline').clientWidth;
-  const drawn =
-    place && !shown.past && width > 0
-      ? resultLine(shown.projection, JSON.parse(place.dataset.result ?? ''), width)
+    ? (storyBox?.clientWidth ?? 0)
+    : line.clientWidth || requireElement('.timeline', root).clientWidth;
+  const tree =
+    storyBox && !isPast && width > 0
+      ? resultLine(projection, JSON.parse(storyBox.dataset.result ?? ''), width)
       : null;
-  if (target && drawn) render(target, [drawn]);
-  const isOnStage = !isInStory && drawn !== null;
+  if (target && tree) render(target, [tree]);
+  const isOnStage = !isInStory && tree !== null;
   root.classList.toggle('has-result', isOnStage);
   headline.hidden = line.hidden = !isOnStage;
-  const source = place?.closest('.score')?.querySelector('.headline');
-  if (!isOnStage || !source) return;
-  headline.replaceChildren(source.cloneNode(true));
-  headline.classList.toggle('is-long', (source.textContent ?? '').trim().replace(/\s+/g, ' ').length > LONG);
+  const storyHeadline = storyBox?.closest('.score')?.querySelector('.headline');
+  if (!isOnStage || !storyHeadline) return;
+  headline.replaceChildren(storyHeadline.cloneNode(true));
+  headline.classList.toggle(
+    'is-long',
+    (storyHeadline.textContent ?? '').trim().replace(/\s+/g, ' ').length > LONG_HEADLINE,
+  );
 }

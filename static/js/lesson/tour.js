@@ -38,7 +38,7 @@ function show(index, plays = false) {
     output && `${output}\n`,
   ]);
   for (const terminal of [stage.part('terminal'), ...(lines.length ? all('.tour-terminal', page) : [])])
-    render(terminal, lines, true);
+    render(terminal, lines, { isVerbatim: true });
   Object.assign(stage.viewer, {
     named: words(page.dataset.names),
     highlighted: null,

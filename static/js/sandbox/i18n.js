@@ -4,20 +4,22 @@
  */
 
 /** @type {(sentence: string) => string} */
-const gettext = /** @type {any} */ (globalThis).django?.gettext ?? ((sentence) => sentence);
+const gettext = globalThis.django?.gettext ?? ((sentence) => sentence);
 
 /**
  * Translate a sentence and replace {name} by its value. Pass a literal, because `makemessages` finds no
  * others.
  *
  * @param {string} sentence
- * @param {Record<string, any>} [values]
+ * @param {object} [values]
  * @returns {string}
  */
 export const t = (sentence, values) => {
   const translated = gettext(sentence);
   return values
-    ? translated.replace(/\{(\w+)\}/g, (whole, name) => (name in values ? String(values[name]) : whole))
+    ? translated.replace(/\{(\w+)\}/g, (placeholder, name) =>
+        name in values ? String(Reflect.get(values, name)) : placeholder,
+      )
     : translated;
 };
 

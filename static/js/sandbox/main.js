@@ -1,29 +1,14 @@
 /**
- * Connects the modules: socket → projection → scene → page, and gestures → socket.
- *
- * The root element dispatches these events, which bubble:
- * - "sandbox:projection", "sandbox:frame", "sandbox:verdict": the detail is the server's message.
- * - "sandbox:turning-points": all recorded turning points, whenever there is a new one.
- * - "sandbox:move": the learner has made a move in the place of a component.
- * - "sandbox:see": a thing is about to be selected. The event can be cancelled.
- *
- * It accepts these events:
- * - "sandbox:send" sends its detail to the server.
- * - "sandbox:act" does what a button with that data-act does.
- * - "sandbox:edit" opens its detail, a manifest, in the editor.
- * - "sandbox:where" fills its detail with `sandbox` (the ID), `of` (the selection), `projection`, `past`,
- *   `playback`, `point` (the turning point at which the clock is paused) and `clockStart`.
- * - "sandbox:type" runs its detail, a command, in the terminal.
- * - "sandbox:prediction" and "sandbox:picks" set `Timeline.prediction` and `Selection.picks`.
+ * Starts the stage of the page, and connects its modules: socket → projection → scene → page, and gestures →
+ * socket. Other scripts of the page import `stage` from here.
  */
 import { requestCauses, toggleConsequences } from './actions/causes.js';
 import { followDeepLink, parseDeepLink } from './actions/deep_link.js';
-import { ensureTabStop, listen, restoreFocus } from './actions/gestures.js';
-import { act } from './actions/index.js';
-import { followLesson } from './state/lesson_scene.js';
+import { ensureTabStop, restoreFocus } from './actions/focus.js';
+import { listenForGestures } from './actions/gestures.js';
 import { listenForScrubbing } from './actions/scrub.js';
 import { select } from './actions/selection.js';
-import { openEditor, typeCommand } from './actions/terminal.js';
+import { Stage } from './api.js';
 import { drawComparison } from './compare/comparison.js';
 import { drawDepth, followHistory, receiveView } from './components/depth.js';
 import { sendDetailLevel } from './connection/detail_level.js';
@@ -34,38 +19,59 @@ import { drawPanels } from './panels/index.js';
 import { showToast } from './panels/notices.js';
 import { measureLetters } from './stage/letter_widths.js';
 import { animateMessages } from './stage/messages.js';
-import * as motion from './stage/motion.js';
+import { isQuiet } from './stage/motion.js';
 import { clearStage, drawStage } from './stage/stage.js';
 import { setClockStart, setLetterWidths } from './stage/tag.js';
 import { Page } from './state/page.js';
 import { instantAt } from './state/playhead.js';
 import { rowOf } from './state/projection.js';
-import { pointNow } from './state/turning_points.js';
 
 /** @import { Effects } from './connection/receive.js' */
 /** @import { Connect } from './connection/socket.js' */
 /** @import { Projection } from './state/projection.js' */
+/** @import { Size } from './stage/stage.js' */
 
-// Milliseconds between two drawings.
-const REDRAW_LEAST = 40,
-  REDRAW = 100,
-  REDRAW_REAL_TIME = 200,
-  REDRAW_QUIET = 1000,
-  REDRAW_LOST = 250;
-const SIZED = ['viewport', 'timers', 'timeline']; // parts whose size decides what is drawn
-const CROWD = 30; // pods
+/** Milliseconds between two drawings. */
+const REDRAW_INTERVAL = { shortest: 40, busy: 100, realTime: 200, disconnected: 250, reducedMotion: 1000 };
+const MEASURED_PARTS = ['viewport', 'timers', 'timeline']; // their size decides what is drawn
+const MANY_PODS = 30;
+
+/** @param {HTMLElement} root */
+function createStage(root) {
+  const page = new Page(root);
+  if (page.isStill) {
+    import('./connection/moment_source.js').then(({ connect }) => startStage(page, connect));
+  } else if (document.querySelector('[data-read-only]')) {
+    const notice = page.part('waiting');
+    notice.textContent = t('Clusters cannot start while the server disk is full. Reload the page later.');
+    notice.hidden = false;
+  } else {
+    startStage(page, connectSocket);
+  }
+  const stage = new Stage(page);
+  Object.assign(root, { stage }); // for the browser's console and for tests
+  return stage;
+}
 
 /**
- * @param {HTMLElement} root
+ * @param {Page} page
  * @param {Connect} connect Connects to a socket, or to a saved moment.
  */
-function startStage(root, connect) {
-  const page = new Page(root);
-  const { part, connection, playback, selection } = page;
-  let drawnAt = 0,
-    dueAt = Infinity,
-    timer = 0;
+function startStage(page, connect) {
+  openConnection(page, connect);
+  if (!page.isStill) followHistory(page);
+  listenForGestures(page);
+  listenForScrubbing(page);
+  selectInitialThing(page);
+  startDrawing(page);
+}
 
+/**
+ * @param {Page} page
+ * @param {Connect} connect
+ */
+function openConnection(page, connect) {
+  const { connection, root } = page;
   /** @type {Effects} */
   const effects = {
     animateMessages: (messages) => animateMessages(page, messages),
@@ -88,103 +94,83 @@ function startStage(root, connect) {
     },
   });
   document.addEventListener('visibilitychange', () => sendDetailLevel(page));
-  if (!page.isStill) followHistory(page);
-  listen(page);
-  listenForScrubbing(page);
-  const wanted = decodeURIComponent(location.hash).split('#see=')[1]; // a link in a drawing leads here
-  if (wanted) root.addEventListener('sandbox:projection', () => select(page, wanted), { once: true });
-  const deepLink = page.isStill ? null : parseDeepLink(location.search);
-  if (deepLink) followDeepLink(page, deepLink, (reference) => select(page, reference));
-  if (!wanted && !deepLink && page.variant === 'full')
-    root.addEventListener(
-      'sandbox:projection',
-      () => {
-        const first = page.mayAct && !selection.reference && firstQuestion(page.projection);
-        if (!first) return;
-        selection.reference = first;
-        requestCauses(page, first, { unasked: true });
-      },
-      { once: true },
-    );
-  const on = (name, handle) => root.addEventListener(name, (event) => handle(event.detail));
-  on('sandbox:where', (detail) =>
-    Object.assign(detail, {
-      sandbox: page.sandboxUrl.split('/')[2] ?? '',
-      of: selection.reference ?? '',
-      projection: page.projection,
-      past: playback.isPast,
-      playback,
-      point: pointNow(page),
-      clockStart: page.clockStart,
-    }),
-  );
-  on('sandbox:act', (action) => act(page, action));
-  on('sandbox:edit', (text) => openEditor(page, text));
-  on('sandbox:type', (command) => typeCommand(page, command));
-  on('sandbox:send', (request) => page.send(request));
-  on('sandbox:prediction', (prediction) => {
-    page.timeline.prediction = prediction;
-    page.redraw();
-  });
-  on('sandbox:picks', (picks) => {
-    selection.picks = picks;
-    followLesson(page);
-    page.redraw();
-  });
-  root.addEventListener('toggle', () => page.redraw(), true);
-  new ResizeObserver(() => page.redraw()).observe(root);
-  // Reading a size while drawing would compute the layout once more.
-  const sizes = Object.fromEntries(SIZED.map((name) => [name, sizeOf(part(name))]));
-  const resized = new ResizeObserver((entries) => {
-    for (const { target } of entries)
-      sizes[/** @type {HTMLElement} */ (target).dataset.part ?? ''] = sizeOf(target);
-    page.redraw();
-  });
-  for (const name of SIZED) resized.observe(part(name));
+}
 
-  /**
-   * Draw at the time `wall`, or earlier if a drawing is due earlier. Without a due drawing the page runs no
-   * frames.
-   */
-  function drawAt(wall) {
+/**
+ * When the first projection arrives, select what the URL names, or else an example in a full sandbox.
+ *
+ * @param {Page} page
+ */
+function selectInitialThing(page) {
+  const linkedReference = decodeURIComponent(location.hash).split('#see=')[1]; // from a link in a drawing
+  const deepLink = page.isStill ? null : parseDeepLink(location.search);
+  if (linkedReference) page.events.on('projection', () => select(page, linkedReference), { once: true });
+  if (deepLink) followDeepLink(page, deepLink, (reference) => select(page, reference));
+  if (!linkedReference && !deepLink && page.variant === 'full')
+    page.events.on('projection', () => selectExamplePod(page), { once: true });
+}
+
+/**
+ * Select a ready pod of the shop, so that the Because panel of a new sandbox is not empty.
+ *
+ * @param {Page} page
+ */
+function selectExamplePod(page) {
+  if (!page.mayAct || page.selection.reference || !isUntouched(page.projection)) return;
+  const { pods = {} } = page.projection.tables;
+  const readyKeys = Object.keys(pods).filter((key) => key.startsWith('shop/') && pods[key].ready);
+  if (!readyKeys.length) return;
+  page.selection.reference = `pods/${readyKeys.sort().at(-1)}`;
+  requestCauses(page, page.selection.reference, { unasked: true });
+}
+
+/** @param {Projection} projection */
+const isUntouched = (projection) =>
+  rowOf(projection, 'metrics', 'shop')?.act === undefined &&
+  Object.values(projection.tables.machines ?? {}).every((machine) => machine.power && machine.cable);
+
+/**
+ * Draw the page now, and whenever `page.redraw` asks for it. While no drawing is due, no frames run.
+ *
+ * @param {Page} page
+ */
+function startDrawing(page) {
+  const { connection, playback, root } = page;
+  const sizes = observeSizes(page);
+  // These are times of `performance.now()`.
+  let drawnAt = 0;
+  let dueAt = Infinity;
+  let timer = 0;
+
+  /** @param {number} wall The latest time for the next drawing. */
+  function scheduleDrawing(wall) {
     if (wall >= dueAt) return;
     dueAt = wall;
     clearTimeout(timer);
     timer = window.setTimeout(() => {
       dueAt = -Infinity; // a hidden page has its next frame only when it is visible again
-      requestAnimationFrame(draw);
+      requestAnimationFrame(onAnimationFrame);
     }, wall - performance.now());
   }
 
-  function draw(wall) {
+  /** @param {number} wall */
+  function onAnimationFrame(wall) {
     dueAt = Infinity;
     drawnAt = wall;
-    if (wall > playback.confirmUntil) playback.confirmUntil = 0;
-    const now = instantAt(playback.playhead, wall);
-    setClockStart(page.clockStart);
-    if (drawComparison(page, now)) clearStage(page);
-    else drawStage(page, now, sizes.viewport);
-    if (page.hasProjection) ensureTabStop(root);
-    root.classList.toggle('is-held', playback.isHeld);
-    root.classList.toggle('is-read-only', playback.isReadOnly);
-    drawDepth(page, now);
-    sendDetailLevel(page);
-    drawPanels(page, wall, now, sizes);
-    restoreFocus(root);
-    if (!playback.playhead.paused)
-      drawAt(
-        wall + (motion.isQuiet() ? REDRAW_QUIET : playback.playhead.speed > 1 ? REDRAW : REDRAW_REAL_TIME),
-      );
-    if (!connection.isOpen) drawAt(wall + REDRAW_LOST);
-    for (const until of [connection.caughtUp.until, page.toastUntil, playback.confirmUntil])
-      if (until) drawAt(until + 1);
+    drawPage(page, wall, sizes);
+    if (!playback.playhead.paused) scheduleDrawing(wall + intervalAtSpeed(playback.playhead.speed));
+    if (!connection.isOpen) scheduleDrawing(wall + REDRAW_INTERVAL.disconnected);
+    for (const expiry of [connection.caughtUp.until, page.toastUntil, playback.confirmUntil])
+      if (expiry) scheduleDrawing(expiry + 1);
   }
 
   page.redraw = (wall = 0) => {
-    const isCrowded = Object.keys(page.projection.tables.pods ?? {}).length > CROWD;
-    // At most 25 drawings per second, 10 with many pods.
-    drawAt(Math.max(wall, drawnAt + (isCrowded ? REDRAW : REDRAW_LEAST)));
+    const isCrowded = Object.keys(page.projection.tables.pods ?? {}).length > MANY_PODS;
+    const interval = isCrowded ? REDRAW_INTERVAL.busy : REDRAW_INTERVAL.shortest;
+    scheduleDrawing(Math.max(wall, drawnAt + interval));
   };
+  root.addEventListener('toggle', () => page.redraw(), { capture: true });
+  new ResizeObserver(() => page.redraw()).observe(root);
   setLetterWidths(measureLetters(root));
   document.fonts.load('1em Inter').then(() => {
     setLetterWidths(measureLetters(root));
@@ -193,33 +179,55 @@ function startStage(root, connect) {
   page.redraw();
 }
 
+/** @param {number} speed Of the running clock. */
+function intervalAtSpeed(speed) {
+  if (isQuiet()) return REDRAW_INTERVAL.reducedMotion;
+  return speed > 1 ? REDRAW_INTERVAL.busy : REDRAW_INTERVAL.realTime;
+}
+
 /**
- * What the Because panel of a new sandbox shows first: a ready pod. Empty if something was already done.
+ * Return the sizes of the measured parts, and keep them up to date. Reading a size while drawing would
+ * compute the layout once more.
  *
- * @param {Projection} projection
+ * @param {Page} page
  */
-function firstQuestion(projection) {
-  const { machines = {}, pods = {} } = projection.tables;
-  const acted =
-    rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
-    Object.values(machines).some((row) => !row.power || !row.cable);
-  const ready = Object.keys(pods).filter((key) => key.startsWith('shop/') && pods[key].ready);
-  return acted || !ready.length ? '' : `pods/${ready.sort().at(-1)}`;
-}
-
-/** @param {Element} element */
-const sizeOf = ({ clientWidth, clientHeight }) => ({ width: clientWidth, height: clientHeight });
-
-// The server's disk is full, so no cluster can start.
-const isReadOnly = document.querySelector('[data-read-only]') !== null;
-for (const root of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-stage]'))) {
-  if (isReadOnly && !root.dataset.still) {
-    const waiting = /** @type {HTMLElement} */ (root.querySelector('[data-part="waiting"]'));
-    waiting.textContent = t('Clusters cannot start while the server disk is full. Reload the page later.');
-    waiting.hidden = false;
-    continue;
+function observeSizes(page) {
+  /** @type {Record<string, Size>} */
+  const sizes = {};
+  for (const name of MEASURED_PARTS) {
+    const part = page.part(name);
+    const measure = () => {
+      sizes[name] = { width: part.clientWidth, height: part.clientHeight };
+      page.redraw();
+    };
+    measure();
+    new ResizeObserver(measure).observe(part);
   }
-  if (root.dataset.still)
-    import('./connection/moment_source.js').then((still) => startStage(root, still.connect));
-  else startStage(root, connectSocket);
+  return sizes;
 }
+
+/**
+ * @param {Page} page
+ * @param {number} wall
+ * @param {Record<string, Size>} sizes
+ */
+function drawPage(page, wall, sizes) {
+  const { playback, root } = page;
+  if (wall > playback.confirmUntil) playback.confirmUntil = 0;
+  const now = instantAt(playback.playhead, wall);
+  setClockStart(page.clockStart);
+  if (drawComparison(page, now)) clearStage(page);
+  else drawStage(page, now, sizes.viewport);
+  if (page.hasProjection) ensureTabStop(root);
+  root.classList.toggle('is-held', playback.isHeld);
+  root.classList.toggle('is-read-only', playback.isReadOnly);
+  drawDepth(page, now);
+  sendDetailLevel(page);
+  drawPanels(page, wall, now, sizes);
+  restoreFocus(root);
+}
+
+const stageElement = document.querySelector('[data-stage]');
+
+/** The cluster on this page, or null if it has none. */
+export const stage = stageElement instanceof HTMLElement ? createStage(stageElement) : null;

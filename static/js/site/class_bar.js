@@ -4,21 +4,22 @@
  */
 import { areLettersOn } from '../sandbox/actions/keymap.js';
 import { openSocket } from '../sandbox/connection/heartbeat.js';
+import { stage } from '../sandbox/main.js';
 import { readStored, store } from '../sandbox/state/storage.js';
 import { t } from '../sandbox/i18n.js';
 
-/** @type {any} */ (window).htmx.createWebSocket = openSocket;
+htmx.createWebSocket = openSocket;
 
 const FOLLOWED = 'k8sarch-followed'; // the last call that this browser followed
-const READ_FIRST = 1200; // milliseconds to read the message before the page changes
+const READING_TIME = 1200; // milliseconds to read the message before the page changes
 
 /** The call that the page shows: its name and target. */
-function callShown() {
+function readShownCall() {
   const element = /** @type {HTMLElement | null} */ (document.querySelector('#class-bar-pace [data-call]'));
   return element ? { name: element.dataset.call ?? '', to: element.dataset.to ?? '' } : null;
 }
 
-let known = callShown()?.name ?? '';
+let knownCall = readShownCall()?.name ?? '';
 
 /**
  * Follow a call. A new call moves every open page; one that existed when the page was loaded moves a browser
@@ -27,27 +28,27 @@ let known = callShown()?.name ?? '';
  * @param {boolean} isNew
  */
 function followCall(isNew) {
-  const call = callShown();
+  const call = readShownCall();
   if (!call || (!isNew && call.name === readStored(FOLLOWED))) return;
   store(FOLLOWED, call.name);
   if (location.pathname === call.to || document.querySelector('[data-exam]')) return;
   document.getElementById('class-bar')?.classList.add('is-going');
-  setTimeout(() => location.assign(call.to), READ_FIRST);
+  setTimeout(() => location.assign(call.to), READING_TIME);
 }
 
 // The connection. htmx reconnects by itself, except after the close code with which our server drops a page.
 
 const TRY_AGAIN = 4013;
 const REFUSED_FROM = 4400; // this browser left the class or has too many open pages
-const QUIET = 2000; // milliseconds without a connection before a message appears
-const lost = document.getElementById('class-bar-lost');
+const LOST_NOTICE_DELAY = 2000; // milliseconds without a connection before a message appears
+const lostNotice = document.getElementById('class-bar-lost');
 let lostTimer = 0; // id of the timeout that shows the message
 
 document.body.addEventListener('htmx:wsClose', (event) => {
-  const { event: closed, socketWrapper } = /** @type {CustomEvent} */ (event).detail;
+  const { event: closed, socketWrapper } = event.detail;
   if (closed.code >= REFUSED_FROM) return;
-  if (closed.code === TRY_AGAIN) setTimeout(socketWrapper.reconnect, QUIET * Math.random());
-  lostTimer ||= setTimeout(() => showLost(true), QUIET);
+  if (closed.code === TRY_AGAIN) setTimeout(socketWrapper.reconnect, LOST_NOTICE_DELAY * Math.random());
+  lostTimer ||= setTimeout(() => showLost(true), LOST_NOTICE_DELAY);
 });
 document.body.addEventListener('htmx:wsOpen', () => {
   clearTimeout(lostTimer);
@@ -57,7 +58,7 @@ document.body.addEventListener('htmx:wsOpen', () => {
 
 /** @param {boolean} isLost */
 function showLost(isLost) {
-  if (lost) lost.hidden = !isLost;
+  if (lostNotice) lostNotice.hidden = !isLost;
   fold();
 }
 
@@ -67,46 +68,51 @@ const bar = document.getElementById('class-bar');
 const opener = document.getElementById('class-bar-opener');
 const isPhone = matchMedia('(max-width: 719px)');
 // What the line has no room for, even of a part that it shows
-const FOLDED = 'details, .answer-bars';
-const WHOLE = '.asks, .class-bar-refusal, #class-bar-message, .notice'; // parts that are never shortened
+const FOLDED_CONTENT = 'details, .answer-bars';
+const UNSHORTENED_PARTS = '.asks, .class-bar-refusal, #class-bar-message, .notice'; // parts that are never shortened
 
 function fold() {
   if (!bar || !opener) return;
   const parts = [...bar.querySelectorAll('.class-bar-part:not([hidden])')];
   if (!parts.length) opener.setAttribute('aria-expanded', 'false');
   const isOpen = opener.getAttribute('aria-expanded') === 'true';
-  parts.sort((one, other) => rankOf(one) - rankOf(other));
+  parts.sort((one, other) => rankPart(one) - rankPart(other));
   for (const part of parts) part.classList.remove('is-cut');
   bar.classList.toggle('is-folded', !isOpen);
   bar.classList.toggle('is-measured', !isOpen);
   opener.hidden = !isOpen;
   opener.textContent = t('Show fewer');
   if (isOpen) return;
-  let cut = 0;
-  const hasFolded = () => parts.some((part) => !part.matches('.is-cut') && part.querySelector(FOLDED));
-  const label = () => {
-    opener.hidden = !cut && !hasFolded();
-    opener.textContent = cut ? t('{rest} more', { rest: cut }) : t('Show all');
+  let cutCount = 0;
+  const hasFolded = () =>
+    parts.some((part) => !part.matches('.is-cut') && part.querySelector(FOLDED_CONTENT));
+  const updateOpener = () => {
+    opener.hidden = !cutCount && !hasFolded();
+    opener.textContent = cutCount ? t('{rest} more', { rest: cutCount }) : t('Show all');
   };
-  for (label(); cut < parts.length - 1 && (isPhone.matches || bar.scrollWidth > bar.clientWidth); label())
-    parts[parts.length - (cut += 1)].classList.add('is-cut');
+  for (
+    updateOpener();
+    cutCount < parts.length - 1 && (isPhone.matches || bar.scrollWidth > bar.clientWidth);
+    updateOpener()
+  )
+    parts[parts.length - (cutCount += 1)].classList.add('is-cut');
   // A single part that is too long wraps if it has to be read or answered, and is shortened otherwise.
-  if (bar.scrollWidth > bar.clientWidth && !parts[0]?.matches(WHOLE)) opener.hidden = false;
+  if (bar.scrollWidth > bar.clientWidth && !parts[0]?.matches(UNSHORTENED_PARTS)) opener.hidden = false;
   bar.classList.remove('is-measured');
 }
 
 /** @param {Element} part */
-function rankOf(part) {
-  const first = [
+function rankPart(part) {
+  const selectorsByRank = [
     '.class-bar-refusal, #class-bar-lost',
     '.asks',
     '#class-bar-message, #class-bar-spotlight',
     '#class-bar-board:has(details), #class-bar-fault',
   ];
-  const rank = first.findIndex((selector) => part.matches(selector));
+  const rank = selectorsByRank.findIndex((selector) => part.matches(selector));
   // Who controls the clock matters less than the news, unless it is the reason why nothing can be done.
   const isRoutine = part.matches('#class-bar-pace:not(:has([data-held-before], a)), #class-bar-hand');
-  return rank >= 0 ? rank : first.length + Number(isRoutine);
+  return rank >= 0 ? rank : selectorsByRank.length + Number(isRoutine);
 }
 
 // A lesson has no room for the messages from joining, such as the personal code, below the bar.
@@ -124,34 +130,35 @@ addEventListener('resize', fold);
 
 // Buttons of a lesson that go to an instant would be refused while the instructor controls the clock.
 
-const [story, stage] = [document.getElementById('story'), document.querySelector('[data-stage]')];
+const story = document.getElementById('story');
 if (story && stage) {
+  const { root } = stage;
   const observer = new MutationObserver(() => {
     for (const button of story.querySelectorAll('button[data-go]'))
-      button.toggleAttribute('disabled', stage.matches('.is-held'));
+      button.toggleAttribute('disabled', root.matches('.is-held'));
   });
   observer.observe(story, { childList: true, subtree: true });
-  observer.observe(stage, { attributeFilter: ['class'] });
+  observer.observe(root, { attributeFilter: ['class'] });
 }
 
 followCall(false);
 // htmx sets the classes of a new part only when it settles.
 for (const name of ['htmx:afterSettle', 'htmx:wsAfterMessage']) document.body.addEventListener(name, fold);
 document.body.addEventListener('htmx:oobAfterSwap', () => {
-  const name = callShown()?.name ?? '';
-  if (name === known) return;
-  known = name;
+  const name = readShownCall()?.name ?? '';
+  if (name === knownCall) return;
+  knownCall = name;
   followCall(true);
 });
 
 // The socket may replace a part while a response to its form is pending. The socket's version wins: it gets
 // every answer, and htmx would look for the target starting from a form that no longer exists.
 bar?.addEventListener('htmx:beforeRequest', ({ target }) =>
-  target?.addEventListener('htmx:beforeSwap', unlessGone),
+  target?.addEventListener('htmx:beforeSwap', cancelSwapIfDetached),
 );
 
 /** @param {Event} event */
-function unlessGone(event) {
+function cancelSwapIfDetached(event) {
   if (!(/** @type {Element} */ (event.target).isConnected))
     /** @type {CustomEvent} */ (event).detail.shouldSwap = false;
 }
@@ -171,22 +178,15 @@ fold();
 
 const hand = /** @type {HTMLDetailsElement | null} */ (document.getElementById('raise-hand'));
 
-/** The sandbox on this page and the selected thing, filled in by the stage. */
-function whereOnStage() {
-  const where = { sandbox: '', of: '' };
-  document.querySelector('[data-stage]')?.dispatchEvent(new CustomEvent('sandbox:where', { detail: where }));
-  return where;
-}
-
 /**
  * Fill in what the hand is about and focus the text field at once, because the next key press may already be
  * text.
  *
  * @param {HTMLDetailsElement} form
  */
-function prepare(form) {
-  const where = whereOnStage();
-  for (const [name, value] of Object.entries(where))
+function prepareHandForm(form) {
+  const subject = { sandbox: stage?.sandboxId ?? '', of: stage?.selectedReference ?? '' };
+  for (const [name, value] of Object.entries(subject))
     form.querySelector(`[data-hand-${name}]`)?.setAttribute('value', value);
   /** @type {HTMLElement | null} */ (form.querySelector('[name="message"]'))?.focus();
 }
@@ -194,13 +194,12 @@ function prepare(form) {
 hand?.querySelector('summary')?.addEventListener('click', (event) => {
   event.preventDefault(); // the toggle event would come too late
   hand.open = !hand.open;
-  if (hand.open) prepare(hand);
+  if (hand.open) prepareHandForm(hand);
 });
-hand?.addEventListener('htmx:afterRequest', (event) => {
-  const { detail } = /** @type {CustomEvent} */ (event);
+hand?.addEventListener('htmx:afterRequest', ({ detail }) => {
   if (!detail.successful) return;
   hand.querySelector('form')?.reset();
-  close();
+  closeHandForm();
 });
 document.addEventListener('keydown', (event) => {
   if (!hand || event.defaultPrevented) return;
@@ -211,10 +210,10 @@ document.addEventListener('keydown', (event) => {
     return;
   event.preventDefault();
   hand.open = true;
-  prepare(hand);
+  prepareHandForm(hand);
 });
 
-function close() {
+function closeHandForm() {
   if (!hand) return;
   hand.open = false;
   hand.querySelector('summary')?.focus();

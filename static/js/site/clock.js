@@ -1,6 +1,7 @@
 /** Shows times in the reader's time zone. `data-local-time` selects the format. */
 
-const SHAPES = {
+/** @type {Record<string, Intl.DateTimeFormatOptions>} */
+const FORMATS = {
   seconds: { hour: '2-digit', minute: '2-digit', second: '2-digit' },
   minutes: { hour: '2-digit', minute: '2-digit' },
   day: { day: 'numeric', month: 'short', year: 'numeric' },
@@ -12,12 +13,12 @@ localise(document.body);
 
 /** @param {Element} root */
 function localise(root) {
-  for (const place of [root, ...root.querySelectorAll('[data-local-time]')]) {
-    const shape = place.getAttribute('data-local-time');
-    const instant = place.getAttribute('datetime') ?? place.getAttribute('data-instant');
-    if (!shape || !instant) continue;
-    const options = /** @type {Intl.DateTimeFormatOptions} */ (SHAPES[shape]);
-    place.textContent = new Intl.DateTimeFormat(document.documentElement.lang, {
+  for (const element of [root, ...root.querySelectorAll('[data-local-time]')]) {
+    const format = element.getAttribute('data-local-time');
+    const instant = element.getAttribute('datetime') ?? element.getAttribute('data-instant');
+    if (!format || !instant) continue;
+    const options = FORMATS[format];
+    element.textContent = new Intl.DateTimeFormat(document.documentElement.lang, {
       ...options,
       hourCycle: 'h23',
     }).format(new Date(instant));

@@ -1,60 +1,56 @@
 /** The experiment on the reference page of a component: stop the component, run a command, start it again. */
+import { requireElement } from '../sandbox/dom.js';
 import { t } from '../sandbox/i18n.js';
+import { stage } from '../sandbox/main.js';
 
-const place = /** @type {HTMLElement} */ (document.querySelector('[data-component]'));
-const stage = /** @type {HTMLElement} */ (document.querySelector('[data-stage]'));
-const [toggle, run, startOver] = /** @type {HTMLButtonElement[]} */ (
-  ['[role="switch"]', '[data-command]', '[data-start-over]'].map((part) => place.querySelector(part))
-);
-const [output, watch] = /** @type {HTMLElement[]} */ (
-  ['[data-output]', '[data-watch]'].map((part) => place.querySelector(part))
-);
-const process = place.dataset.component ?? '';
+/** @import { Request } from '../sandbox/connection/protocol.js' */
 
-/**
- * @param {string} name
- * @param {unknown} detail
- */
-const tell = (name, detail) => stage.dispatchEvent(new CustomEvent(`sandbox:${name}`, { detail }));
+const experiment = requireElement('[data-component]');
+const componentSwitch = requireElement('[role="switch"]', experiment);
+const runButton = requireElement('[data-command]', experiment);
+const startOverButton = requireElement('[data-start-over]', experiment);
+const output = requireElement('[data-output]', experiment);
+const watchNote = requireElement('[data-watch]', experiment);
+const process = experiment.dataset.component ?? '';
+
+const isStopped = () => componentSwitch.getAttribute('aria-checked') === 'true';
 
 /**
  * Send a command. The clock then runs in real time, so that the reader sees how long its effects take.
  *
- * @param {object} request
+ * @param {Request} request
  */
-function send(request) {
-  tell('send', request);
-  tell('send', { do: 'play' });
+function sendAndPlay(request) {
+  stage?.send(request);
+  stage?.send({ do: 'play' });
 }
-
-const isStopped = () => toggle.getAttribute('aria-checked') === 'true';
 
 /** The switch shows the state of the cluster, which survives a reload. */
 function showState() {
-  const shown = /** @type {{projection?: any}} */ ({});
-  tell('where', shown);
-  const isOff = Boolean(shown.projection?.tables.switches?.[process]);
-  if (isOff !== isStopped()) toggle.setAttribute('aria-checked', String(isOff));
-  if (isOff) startOver.hidden = false;
-  toggle.disabled = run.disabled = false;
+  const isOff = Boolean(stage?.projection.tables.switches?.[process]);
+  if (isOff !== isStopped()) componentSwitch.setAttribute('aria-checked', String(isOff));
+  if (isOff) startOverButton.hidden = false;
+  componentSwitch.removeAttribute('disabled');
+  runButton.removeAttribute('disabled');
 }
 
-stage.addEventListener('sandbox:projection', showState);
-stage.addEventListener('sandbox:frame', showState);
-stage.addEventListener('sandbox:printed', (event) => {
-  output.textContent = /** @type {CustomEvent} */ (event).detail.text.trim();
+stage?.on('projection', showState);
+stage?.on('frame', showState);
+stage?.on('printed', ({ text }) => {
+  output.textContent = text?.trim() ?? '';
 });
-toggle.addEventListener('click', () => {
-  send({ do: isStopped() ? 'heal' : 'inject', fault: 'switch_off', process });
+componentSwitch.addEventListener('click', () => {
+  sendAndPlay({ do: isStopped() ? 'heal' : 'inject', fault: 'switch_off', process });
 });
-run.addEventListener('click', () => {
-  send({ do: 'kubectl', id: `try-${Date.now()}`, line: run.dataset.command });
+runButton.addEventListener('click', () => {
+  sendAndPlay({ do: 'kubectl', id: `try-${Date.now()}`, line: runButton.dataset.command ?? '' });
   output.textContent = t('Waiting for an answer …');
-  output.hidden = startOver.hidden = false;
-  watch.hidden = !isStopped();
+  output.hidden = false;
+  startOverButton.hidden = false;
+  watchNote.hidden = !isStopped();
 });
-startOver.addEventListener('click', () => {
-  tell('act', 'start-over-yes');
-  output.hidden = watch.hidden = startOver.hidden = true;
-  toggle.focus();
+startOverButton.addEventListener('click', () => {
+  stage?.act('start-over-yes');
+  for (const element of [output, watchNote, startOverButton]) element.hidden = true;
+  componentSwitch.focus();
 });

@@ -3,7 +3,7 @@
 import { openSocket } from '../sandbox/connection/heartbeat.js';
 import { t } from '../sandbox/i18n.js';
 
-/** @type {any} */ (window).htmx.createWebSocket = openSocket;
+htmx.createWebSocket = openSocket;
 
 const noticeElement = () => document.querySelector('[data-connection-state]');
 
@@ -12,7 +12,7 @@ const TRY_AGAIN = 4013; // the page was silent for too long, or the user's right
 const GONE = 4404; // the class ended, or the user no longer teaches it
 
 document.body.addEventListener('htmx:wsClose', (event) => {
-  const { code, target } = /** @type {CustomEvent} */ (event).detail.event;
+  const { code, target } = event.detail.event;
   if (code === TRY_AGAIN || code === GONE) return location.reload();
   if (document.body.classList.contains('is-stale')) return; // another attempt failed
   const heard = new Date(Date.now() - performance.now() + target.heardAt);
@@ -24,6 +24,6 @@ document.body.addEventListener('htmx:wsOpen', () => showNotice(''));
 /** @param {string} text */
 function showNotice(text) {
   document.body.classList.toggle('is-stale', text !== '');
-  const place = noticeElement();
-  if (place) place.textContent = text;
+  const notice = noticeElement();
+  if (notice) notice.textContent = text;
 }

@@ -1,4 +1,5 @@
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
+import { stage } from '../sandbox/main.js';
 import { readStored, store } from '../sandbox/state/storage.js';
 import { resultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
@@ -7,26 +8,20 @@ import { t } from '../sandbox/i18n.js';
 
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 
-const GUESS = 'k8sarch-first-guess';
-const CUT = 'inject:power_off:worker-2';
+const GUESS_KEY = 'k8sarch-first-guess';
+const POWER_CUT = 'inject:power_off:worker-2';
 
-const place = /** @type {HTMLElement | null} */ (document.querySelector('[data-first-minute]'));
-const root = document.querySelector('[data-stage]');
-
-const act = (words) => root?.dispatchEvent(new CustomEvent('sandbox:act', { detail: words }));
-
-document.addEventListener('sandbox:turning-points', (event) =>
-  paint(/** @type {CustomEvent} */ (event).detail),
-);
-place?.querySelector('[data-guess]')?.addEventListener('submit', (event) => {
+const section = /** @type {HTMLElement | null} */ (document.querySelector('[data-first-minute]'));
+stage?.on('turningPoints', paint);
+section?.querySelector('[data-guess]')?.addEventListener('submit', (event) => {
   event.preventDefault();
-  store(GUESS, String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('guess') ?? ''));
-  act(CUT);
-  root?.scrollIntoView({ block: 'nearest' }); // on a phone it is above the question
+  store(GUESS_KEY, String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('guess') ?? ''));
+  stage?.act(POWER_CUT);
+  stage?.root.scrollIntoView({ block: 'nearest' }); // on a phone it is above the question
 });
-place?.querySelector('[data-once-more]')?.addEventListener('click', () => {
+section?.querySelector('[data-once-more]')?.addEventListener('click', () => {
   paint([]);
-  act('start-over-yes');
+  stage?.act('start-over-yes');
 });
 
 /**
@@ -35,16 +30,16 @@ place?.querySelector('[data-once-more]')?.addEventListener('click', () => {
  * @param {TurningPoint[]} points
  */
 function paint(points) {
-  if (!place) return;
+  if (!section) return;
   const end = points.find(({ event }) => event === 'shop_complete');
-  const isNews = end && place.dataset.beat === '3';
-  place.dataset.beat = end ? '4' : points.length ? '3' : '2';
-  place.querySelector('[data-noticed]')?.replaceChildren(...points.map(entry));
-  const answer = place.querySelector('[data-answer]');
-  if (answer) answer.textContent = end ? withWholeQuantities(answerText(end.after / 1e6)) : '';
-  const run = place.querySelector('[data-run]');
-  if (run) render(run, end ? [runLine(end, run.clientWidth)] : []);
-  if (isNews) answer?.parentElement?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the picture
+  const hasJustEnded = end && section.dataset.beat === '3';
+  section.dataset.beat = end ? '4' : points.length ? '3' : '2';
+  section.querySelector('[data-noticed]')?.replaceChildren(...points.map(createListItem));
+  const answer = section.querySelector('[data-answer]');
+  if (answer) answer.textContent = end ? withWholeQuantities(formatAnswer(end.after / 1e6)) : '';
+  const resultBox = section.querySelector('[data-run]');
+  if (resultBox) render(resultBox, end ? [drawResultLine(end, resultBox.clientWidth)] : []);
+  if (hasJustEnded) answer?.parentElement?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the picture
 }
 
 /**
@@ -53,19 +48,18 @@ function paint(points) {
  * @param {TurningPoint} end
  * @param {number} width
  */
-function runLine({ at, after }, width) {
-  const shown = { projection: null };
-  root?.dispatchEvent(new CustomEvent('sandbox:where', { detail: shown }));
-  const guess = readStored(GUESS); // empty if the visitor made none
+function drawResultLine({ at, after }, width) {
+  if (!stage) return null;
+  const guess = readStored(GUESS_KEY); // empty if the visitor made none
   return resultLine(
-    shown.projection,
+    stage.projection,
     { begun: at - after, at, until: at, after: guess ? Number(guess) : null, later: null },
     width,
   );
 }
 
 /** @param {TurningPoint} point */
-function entry({ after, message }) {
+function createListItem({ after, message }) {
   const item = document.createElement('li'),
     time = document.createElement('time');
   time.textContent = clock(after);
@@ -78,9 +72,9 @@ function entry({ after, message }) {
  *
  * @param {number} seconds
  */
-function answerText(seconds) {
+function formatAnswer(seconds) {
   const guess = /** @type {HTMLInputElement | null} */ (
-    place?.querySelector(`[name="guess"][value="${readStored(GUESS)}"]`)
+    section?.querySelector(`[name="guess"][value="${readStored(GUESS_KEY)}"]`)
   );
   const truth = `${inMinutes(seconds)}.`;
   return guess

@@ -10,43 +10,44 @@ const filters = /** @type {HTMLFormElement} */ (document.querySelector('.grades-
 /** @type {Record<string, number[]>} */
 const MOVES = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
 
-const current = () => /** @type {HTMLElement | null} */ (document.querySelector('a.grade[aria-current]'));
+const getSelectedCell = () =>
+  /** @type {HTMLElement | null} */ (document.querySelector('a.grade[aria-current]'));
 
 /** @param {Event} event */
-const cellOf = (event) => /** @type {Element} */ (event.target).closest('a.grade');
+const findTargetCell = (event) => /** @type {Element} */ (event.target).closest('a.grade');
 
 /** Scrolls to the selected cell, and to its details if they are below the table. */
 function reveal() {
-  current()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  const side = document.getElementById('made-of');
-  if (!side || !matchMedia('(max-width: 1023px)').matches) return;
-  side.focus({ preventScroll: true });
-  side.scrollIntoView({ block: 'start' });
+  getSelectedCell()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  const details = document.getElementById('made-of');
+  if (!details || !matchMedia('(max-width: 1023px)').matches) return;
+  details.focus({ preventScroll: true });
+  details.scrollIntoView({ block: 'start' });
 }
 
 table?.addEventListener('click', (event) => {
-  const cell = cellOf(event);
+  const cell = findTargetCell(event);
   if (!cell || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   const request = { source: cell, target: '#made-of', swap: 'outerHTML' };
   // It rejects when a later click replaces the request.
-  /** @type {any} */ (window).htmx.ajax('GET', cell.getAttribute('href'), request).catch(() => {});
+  htmx.ajax('GET', cell.getAttribute('href') ?? '', request).catch(() => {});
 });
 
 document.body.addEventListener('htmx:afterSwap', (event) => {
-  const cell = /** @type {HTMLElement} */ (/** @type {any} */ (event).detail.requestConfig?.elt);
+  const cell = event.detail.requestConfig?.elt;
   if (!cell?.matches('a.grade')) return;
-  current()?.removeAttribute('aria-current');
+  getSelectedCell()?.removeAttribute('aria-current');
   cell.setAttribute('aria-current', 'true');
   history.replaceState(null, '', cell.getAttribute('href') ?? '');
   reveal();
 });
 
 table?.addEventListener('keydown', (event) => {
-  const cell = cellOf(event)?.closest('td');
+  const cell = findTargetCell(event)?.closest('td');
   const row = cell?.closest('tr');
   if (!cell || !row || event.altKey || event.metaKey) return;
-  if (event.key === 'Tab' && !event.shiftKey && cell.contains(current())) {
+  if (event.key === 'Tab' && !event.shiftKey && cell.contains(getSelectedCell())) {
     event.preventDefault();
     document.getElementById('made-of')?.focus();
   } else if (event.key in MOVES) {
@@ -62,12 +63,12 @@ document.querySelector('.grades-side')?.addEventListener('click', (event) => {
   event.preventDefault();
   history.replaceState(null, '', link.getAttribute('href'));
   document.getElementById('made-of')?.setAttribute('hidden', '');
-  current()?.focus();
-  current()?.removeAttribute('aria-current');
+  getSelectedCell()?.focus();
+  getSelectedCell()?.removeAttribute('aria-current');
 });
 
 filters.addEventListener('change', (event) => {
   if (event.target instanceof HTMLSelectElement) filters.requestSubmit();
 });
 
-if (current() && !document.querySelector('.notice.error')) reveal();
+if (getSelectedCell() && !document.querySelector('.notice.error')) reveal();

@@ -64,8 +64,8 @@ STAGE_ACTS = """() => {
   const root = document.querySelector('[data-stage]');
   window.ready = Promise.resolve();
   window.place = () => root.querySelector('[data-see="machines/worker-4"]');
-  window.act = (number) => root.dispatchEvent(new CustomEvent('sandbox:send',
-    { detail: { do: number % 2 ? 'heal' : 'inject', fault: 'isolate', machine: 'worker-4' } }));
+  window.act = (number) => root.stage.send(
+    { do: number % 2 ? 'heal' : 'inject', fault: 'isolate', machine: 'worker-4' });
 }"""
 # From the event of a click to the frame in which what it changed is painted.
 MEASURE = """async (clicks) => {

@@ -1,239 +1,149 @@
 /**
- * Turns clicks, pointer movements and keys into actions.
+ * Turns clicks and pointer movements into actions. keyboard.js does the same for keys.
  *
- * Elements that do something have data-act ("inject:power_off:worker-2"). Things that can be selected have
- * data-see ("pods/shop/web-x").
+ * Three attributes give an element its meaning:
+ * - data-act names an action ("inject:power_off:worker-2"); see index.js.
+ * - data-see marks a thing that can be selected, by its reference ("pods/shop/web-x").
+ * - data-shape marks a word of the text that names such things. Its reference may contain *.
  */
-
+import { closestToTarget } from '../dom.js';
 import { matchesReference } from '../scenes/kit/references.js';
-import { sceneActionOf } from './scenes.js';
 import { chooseInTab } from './drawer.js';
 import { closeMenu } from './fault_menu.js';
+import { moveTabStop, trackFocus } from './focus.js';
 import { act } from './index.js';
-import { ACTS, areLettersOn, LETTERS } from './keymap.js';
-import { scrubWithKey } from './scrub.js';
+import { onKeyDown } from './keyboard.js';
+import { sceneActionOf } from './scenes.js';
 import { highlight, select } from './selection.js';
-import { runShortcut } from './shortcuts.js';
 
 /** @import { Page } from '../state/page.js' */
 
+const HIGHLIGHTABLE = '[data-shape], [data-see]';
+
 /** @param {Page} page */
-export function listen(page) {
+export function listenForGestures(page) {
   const { root } = page;
-  root.addEventListener('click', (event) => {
-    const origin = /** @type {Element} */ (event.target);
-    const actor = origin.closest('[data-act]'),
-      thing = origin.closest('[data-see]');
-    if (actor && root.contains(actor)) {
-      if (!(/** @type {any} */ (actor).disabled)) act(page, actor.getAttribute('data-act') ?? '', actor);
-    } else if (thing) {
-      moveTabStop(root, thing);
-      select(page, thing.getAttribute('data-see') ?? '', { origin: thing });
-    } else if (!origin.closest('.faultmenu')) closeMenu(page);
-  });
-  for (const head of document.querySelectorAll('[data-stage-head]'))
-    head.addEventListener('click', (event) => {
-      const actor = /** @type {Element} */ (event.target).closest('[data-act]');
-      if (!actor) return;
-      actor.closest('details')?.removeAttribute('open');
-      act(page, actor.getAttribute('data-act') ?? '', actor);
-    });
-  root.addEventListener('dblclick', (event) => {
-    const thing = /** @type {Element} */ (event.target).closest('[data-see]')?.getAttribute('data-see') ?? '';
-    const action = sceneActionOf(thing);
-    if (action) act(page, action, /** @type {Element} */ (event.target));
-  });
-  root.addEventListener('change', (event) => {
-    const field = /** @type {Element} */ (event.target);
-    if (field instanceof HTMLSelectElement && field.dataset.choose)
-      chooseInTab(page, field.dataset.choose, field.value);
-  });
-  root.addEventListener('input', (event) => {
-    const field = /** @type {Element} */ (event.target);
-    if (field instanceof HTMLInputElement && field.matches('[data-filter]'))
-      chooseInTab(page, 'events', field.value);
-  });
-  root.addEventListener('keydown', (event) => onKey(page, event));
-  root.addEventListener('focusin', (event) => {
-    const element = /** @type {Element} */ (event.target);
-    last = { element, part: element.closest('[data-part]') };
-    const thing = /** @type {Element} */ (event.target).closest?.('[data-see]');
-    if (thing) moveTabStop(root, thing);
-  });
-  linkWordsToShapes(page);
+  root.addEventListener('click', (event) => onStageClick(page, event));
+  root.addEventListener('dblclick', (event) => onDoubleClick(page, event));
+  root.addEventListener('change', (event) => onFieldChange(page, event));
+  root.addEventListener('input', (event) => onFieldInput(page, event));
+  root.addEventListener('keydown', (event) => onKeyDown(page, event));
+  root.addEventListener('focusin', (event) => trackFocus(root, event));
+  for (const header of document.querySelectorAll('[data-stage-head]'))
+    header.addEventListener('click', (event) => onHeaderClick(page, event));
+
+  // The words that name things are outside the stage.
+  document.addEventListener('pointerover', (event) => startHighlight(page, event));
+  document.addEventListener('focusin', (event) => startHighlight(page, event));
+  document.addEventListener('pointerout', (event) => endHighlight(page, event));
+  document.addEventListener('focusout', (event) => endHighlight(page, event));
+  document.addEventListener('click', (event) => onWordClick(page, event));
 }
 
 /**
- * Make this the only thing on the stage that Tab reaches. The arrow keys move from it.
+ * Run the action of a control, or select a thing. Any other click closes the fault menu.
  *
- * @param {HTMLElement} root
- * @param {Element} thing
- */
-function moveTabStop(root, thing) {
-  for (const other of (thing.closest('.stage') ?? root).querySelectorAll('[data-see][tabindex="0"]'))
-    if (other !== thing) other.setAttribute('tabindex', '-1');
-  thing.setAttribute('tabindex', '0');
-}
-
-/**
- * Make sure that Tab reaches one thing on the stage.
- *
- * @param {HTMLElement} root
- */
-export function ensureTabStop(root) {
-  const stage = root.querySelector('.stage') ?? root;
-  if (!stage.querySelector('[data-see][tabindex="0"]:not([data-leaving])'))
-    stage.querySelector('[data-see]:not([data-leaving])')?.setAttribute('tabindex', '0');
-}
-
-let last = /** @type {{element: Element, part: HTMLElement | null} | null} */ (null);
-
-/**
- * If the focused element was removed, focus the panel around it or the stage's tab stop.
- *
- * @param {HTMLElement} root
- */
-export function restoreFocus(root) {
-  if (!last || last.element.isConnected || document.activeElement !== document.body) return;
-  const { part } = last;
-  last = null;
-  const target = part?.closest('.stage') ? root.querySelector('.stage [data-see][tabindex="0"]') : part;
-  if (target && !target.hasAttribute('tabindex')) target.setAttribute('tabindex', '-1');
-  focusOn(target);
-}
-
-// These keys visit every shape in turn, including nested ones.
-const PAGE_KEYS = { PageDown: 1, PageUp: -1 };
-const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
-
-/**
  * @param {Page} page
- * @param {KeyboardEvent} event
+ * @param {MouseEvent} event
  */
-function onKey(page, event) {
-  const { root } = page;
-  const target = /** @type {Element} */ (event.target);
-  if (event.ctrlKey || event.metaKey) return;
-  if (target.closest('.faultmenu')) return onMenuKey(page, event);
-  if (event.key === 'Escape') return runShortcut(page, 'escape');
-  if (target.matches('input, textarea, select')) return;
-  const thing = target.closest('[data-see]'),
-    onStage = target.closest('.stage, .depth, .dock');
-  if (event.altKey) {
-    if (event.key === 'ArrowRight' || event.key === 'ArrowLeft') {
-      event.preventDefault(); // also keeps the browser from leaving the page
-      runShortcut(page, event.key === 'ArrowRight' ? 'next' : 'event-back');
-    }
-    return;
-  }
-  if (!onStage) return;
-  if (target.closest('.dock') && scrubWithKey(page, event)) return event.preventDefault();
-  const start = target.closest('[data-walk]') ?? thing;
-  if (event.key in ARROWS && (start || target.matches('.depth'))) {
-    event.preventDefault();
-    focusOn(start ? nearestThing(root, start, ARROWS[event.key]) : target.querySelector('[data-walk]'));
-  } else if (event.key in PAGE_KEYS && start) {
-    event.preventDefault();
-    const all = [...start.closest('svg, .depth').querySelectorAll('[data-see], [data-walk]')];
-    focusOn(all.at((all.indexOf(start) + PAGE_KEYS[event.key]) % all.length));
-  } else if (event.key === 'Enter' && (thing || target.matches('[role="button"][data-act]'))) {
-    event.preventDefault();
-    const reference = thing?.getAttribute('data-see') ?? '';
-    if (target.matches('[data-act]')) act(page, target.getAttribute('data-act') ?? '', target);
-    else if (sceneActionOf(reference) && !page.selection.picks?.among.includes(reference))
-      act(page, sceneActionOf(reference), target);
-    else if (thing) select(page, reference, { origin: thing });
-    else act(page, target.getAttribute('data-act') ?? '', target);
-  } else if (event.key === ' ' && !target.matches('button')) {
-    event.preventDefault();
-    runShortcut(page, 'space');
-  } else if (areLettersOn() && ACTS[event.key]) {
-    event.preventDefault();
-    act(page, ACTS[event.key], target);
-  } else if (areLettersOn() && LETTERS[event.key.toLowerCase()]) {
-    event.preventDefault();
-    runShortcut(page, LETTERS[event.key.toLowerCase()]);
-  }
-}
-
-/** @param {Page} page */
-function onMenuKey(page, event) {
-  const items = [...event.currentTarget.querySelectorAll('.faultmenu [role="menuitem"]')];
-  const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
-  if (event.key === 'Escape') {
-    event.preventDefault();
-    event.stopPropagation();
+function onStageClick(page, event) {
+  const control = closestToTarget(event, '[data-act]');
+  const thing = closestToTarget(event, '[data-see]');
+  if (control && page.root.contains(control)) {
+    if (!control.matches(':disabled')) act(page, control.dataset.act ?? '', control);
+  } else if (thing) {
+    moveTabStop(page.root, thing);
+    select(page, thing.dataset.see ?? '', { origin: thing });
+  } else if (!closestToTarget(event, '.faultmenu')) {
     closeMenu(page);
-  } else if (event.key === 'Tab') closeMenu(page);
-  else if (step || event.key === 'Home' || event.key === 'End') {
-    event.preventDefault();
-    const at = items.indexOf(/** @type {any} */ (document.activeElement));
-    const next =
-      event.key === 'Home'
-        ? 0
-        : event.key === 'End'
-          ? items.length - 1
-          : (at + (step ?? 0) + items.length) % items.length;
-    items[next]?.focus();
   }
 }
-
-/** The nearest thing in a direction. Distance to the side counts twice. */
-function nearestThing(root, from, [dx, dy]) {
-  const centre = (element) => {
-    const box = element.getBoundingClientRect();
-    return [box.left + box.width / 2, box.top + box.height / 2];
-  };
-  const [x, y] = centre(from);
-  let best = null,
-    least = Infinity;
-  const within = from.closest('.depth');
-  const container = within ?? from.closest('.halves') ?? root.querySelector('.stage') ?? root;
-  for (const other of container.querySelectorAll(within ? '[data-walk]' : '[data-see], [data-walk]')) {
-    if (other === from) continue;
-    const [ox, oy] = centre(other),
-      ahead = (ox - x) * dx + (oy - y) * dy,
-      aside = Math.abs((ox - x) * dy) + Math.abs((oy - y) * dx);
-    if (ahead <= 2 || ahead + 2 * aside >= least) continue;
-    [best, least] = [other, ahead + 2 * aside];
-  }
-  return best;
-}
-
-const focusOn = (element) => element?.focus();
 
 /**
- * Link words and shapes: pointing at one highlights the other. Words have
- * [data-shape="components/worker-2/kubelet"]; * matches anything.
+ * Run the action of a control in the page's header, and close the menu that contains it.
  *
  * @param {Page} page
+ * @param {Event} event
  */
-function linkWordsToShapes(page) {
-  const { root } = page;
-  const reference = (event) => /** @type {Element} */ (event.target).closest?.('[data-shape], [data-see]');
-  const on = (event) => {
-    const element = reference(event);
-    if (element) highlight(page, element.getAttribute('data-shape') ?? element.getAttribute('data-see'));
-  };
-  const off = (event) => {
-    if (reference(event)) highlight(page, null);
-  };
-  for (const [begins, ends] of [
-    ['pointerover', 'pointerout'],
-    ['focusin', 'focusout'],
-  ]) {
-    document.addEventListener(begins, on);
-    document.addEventListener(ends, off);
-  }
-  document.addEventListener('click', (event) => {
-    const word = /** @type {Element} */ (event.target).closest('a[data-shape]');
-    const pattern = word?.getAttribute('data-shape');
-    if (!pattern || event.ctrlKey || event.metaKey) return;
-    const things = [...root.querySelectorAll('[data-see]')].filter((each) =>
-      matchesReference(pattern, each.getAttribute('data-see') ?? ''),
-    );
-    // The name of a component that is not in the picture leads to its reference page.
-    if (things.length || word?.matches('.shape')) event.preventDefault();
-    if (things.length === 1) select(page, things[0].getAttribute('data-see') ?? '', { origin: things[0] });
-  });
+function onHeaderClick(page, event) {
+  const control = closestToTarget(event, '[data-act]');
+  if (!control) return;
+  control.closest('details')?.removeAttribute('open');
+  act(page, control.dataset.act ?? '', control);
 }
+
+/**
+ * Open the scene of a component.
+ *
+ * @param {Page} page
+ * @param {MouseEvent} event
+ */
+function onDoubleClick(page, event) {
+  const thing = closestToTarget(event, '[data-see]');
+  if (!thing) return;
+  const action = sceneActionOf(thing.dataset.see ?? '');
+  if (action) act(page, action, thing);
+}
+
+/**
+ * Show the watcher or the etcd member that was chosen in a drop-down list.
+ *
+ * @param {Page} page
+ * @param {Event} event
+ */
+function onFieldChange(page, { target: field }) {
+  if (field instanceof HTMLSelectElement && field.dataset.choose)
+    chooseInTab(page, field.dataset.choose, field.value);
+}
+
+/**
+ * Filter the list of events while the user types.
+ *
+ * @param {Page} page
+ * @param {Event} event
+ */
+function onFieldInput(page, { target: field }) {
+  if (field instanceof HTMLInputElement && field.matches('[data-filter]'))
+    chooseInTab(page, 'events', field.value);
+}
+
+/**
+ * Highlight the things that a word names, or the words that name a thing.
+ *
+ * @param {Page} page
+ * @param {Event} event
+ */
+function startHighlight(page, event) {
+  const element = closestToTarget(event, HIGHLIGHTABLE);
+  if (element) highlight(page, element.dataset.shape ?? element.dataset.see ?? null);
+}
+
+/**
+ * @param {Page} page
+ * @param {Event} event
+ */
+function endHighlight(page, event) {
+  if (closestToTarget(event, HIGHLIGHTABLE)) highlight(page, null);
+}
+
+/**
+ * Select the thing that a link in the text names, if the picture has exactly one. The name of a component
+ * that is not in the picture stays a link to its reference page.
+ *
+ * @param {Page} page
+ * @param {MouseEvent} event
+ */
+function onWordClick(page, event) {
+  const link = closestToTarget(event, 'a[data-shape]');
+  const pattern = link?.dataset.shape;
+  if (!pattern || event.ctrlKey || event.metaKey) return;
+  const things = [...page.root.querySelectorAll('[data-see]')];
+  const namedThings = things.filter((thing) => matchesReference(pattern, getReference(thing)));
+  if (namedThings.length || link.matches('.shape')) event.preventDefault();
+  if (namedThings.length !== 1) return;
+  const [thing] = namedThings;
+  select(page, getReference(thing), { origin: thing });
+}
+
+/** @param {Element} thing */
+const getReference = (thing) => thing.getAttribute('data-see') ?? '';

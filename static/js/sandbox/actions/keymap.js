@@ -3,8 +3,12 @@ import { readStored, store } from '../state/storage.js';
 
 const SETTING = 'k8sarch-letters';
 
-/** Single characters, active on the stage and the dock, and their names in shortcuts.js. */
-export const LETTERS = {
+/**
+ * Single characters, active on the stage and the dock, and their names in shortcuts.js.
+ *
+ * @type {Record<string, string>}
+ */
+export const SHORTCUTS_BY_KEY = {
   l: 'live',
   b: 'because',
   f: 'faults',
@@ -18,8 +22,12 @@ export const LETTERS = {
   '?': 'keys',
 };
 
-/** Single characters that run an action, written as in data-act. */
-export const ACTS = {
+/**
+ * Single characters that run an action, written as in data-act.
+ *
+ * @type {Record<string, string>}
+ */
+export const ACTIONS_BY_KEY = {
   B: 'because-turn',
   1: 'scene:cluster',
   2: 'scene:objects',
@@ -33,5 +41,5 @@ export const ACTS = {
 /** Whether single-character shortcuts are active. They are by default. */
 export const areLettersOn = () => readStored(SETTING) !== 'off';
 
-/** @param {boolean} on */
-export const setLetters = (on) => store(SETTING, on ? 'on' : 'off');
+/** @param {boolean} isOn */
+export const setLetters = (isOn) => store(SETTING, isOn ? 'on' : 'off');

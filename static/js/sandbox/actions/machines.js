@@ -1,75 +1,117 @@
 /** Actions that inject and heal faults, and add and remove workers. */
+import { focusElement } from '../dom.js';
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
-import { closeMenu, focus } from './fault_menu.js';
+import { findEtcdLeader } from '../state/projection.js';
+import { runCommand } from './commands.js';
+import { closeMenu } from './fault_menu.js';
 import { approach, sendAndApproach } from './playback.js';
 import { select } from './selection.js';
 import { send } from './send.js';
-import { runCommand } from './commands.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
 /** @type {Actions} */
 export const machineActions = {
-  inject: (page, fault, machine, process) => sendFault(page, 'inject', fault, machine, process),
-  heal: (page, fault, machine, process) => sendFault(page, 'heal', fault, machine, process),
-  switch(page, state, process, controller) {
-    const fault = controller
-      ? { fault: 'switch_off_controller', controller }
-      : { fault: 'switch_off', process };
-    sendAndApproach(page, () => send(page, { do: state === 'off' ? 'inject' : 'heal', ...fault }));
-    closeMenu(page);
-    page.hasActed = true;
-  },
-  /** Add a worker to the zone that has the fewest. */
-  add(page) {
-    const counts = {};
-    for (const { role, zone } of Object.values(page.projection.tables.machines ?? {}))
-      if (role === 'worker') counts[zone] = (counts[zone] ?? 0) + 1;
-    const [zone = 'a'] = Object.keys(counts).sort((one, other) => counts[one] - counts[other]);
-    send(page, { do: 'add_worker', zone });
-  },
-  'remove-worker'(page, machine) {
-    closeMenu(page);
-    send(page, { do: 'remove_worker', machine });
-  },
-  break(page) {
-    const among = Object.keys(page.projection.tables.machines ?? {}).map((name) => `machines/${name}`);
-    page.selection.picks = { among, picked: null };
-    showToast(page, t('Click a machine, and choose what happens to it. Going back in time undoes it.'));
-  },
-  idea(page, name) {
-    const leader = Object.values(page.projection.tables.components ?? {}).find(
-      ({ program, leads }) => program === 'etcd' && leads,
-    );
-    if (name === 'scale') runCommand(page, 'kubectl scale deployment web --replicas=5 -n shop');
-    else sendFault(page, 'inject', 'power_off', name === 'leader' ? (leader?.machine ?? 'cp-1') : 'worker-2');
-    approach(page);
-  },
+  inject: (page, fault, machine, process) => sendFault(page, { do: 'inject', fault, machine, process }),
+  heal: (page, fault, machine, process) => sendFault(page, { do: 'heal', fault, machine, process }),
+  switch: switchComponent,
+  add: addWorker,
+  'remove-worker': removeWorker,
+  break: offerMachinesToBreak,
+  idea: tryIdea,
 };
 
 /**
+ * Start or end a fault of a machine or of one of its processes, and select that target.
+ *
  * @param {Page} page
- * @param {'inject' | 'heal'} verb
- * @param {string} fault
- * @param {string} machine
- * @param {string} [process]
+ * @param {{do: 'inject' | 'heal', fault: string, machine: string, process?: string}} request
  */
-function sendFault(page, verb, fault, machine, process) {
-  const isSent = sendAndApproach(page, () =>
-    send(page, { do: verb, fault, machine, ...(process ? { process } : {}) }),
-  );
+function sendFault(page, request) {
+  const { machine, process } = request;
+  const isSent = sendAndApproach(page, () => send(page, request));
   closeMenu(page);
   if (!isSent) return;
   if (page.variant === 'full') {
-    // "Break something" is done.
+    // End the offer of `offerMachinesToBreak`.
     page.selection.picks = null;
     page.toastUntil = 0;
   }
   // The button of the invitation is about to disappear.
   if (document.activeElement?.closest('[data-invitation]'))
-    focus(page.root.querySelector(`[data-see="machines/${machine}"]`));
+    focusElement(page.root.querySelector(`[data-see="machines/${machine}"]`), { preventScroll: true });
   page.hasActed = true;
   select(page, process ? `components/${machine}/${process}` : `machines/${machine}`);
+}
+
+/**
+ * Switch a component off or on, on every machine.
+ *
+ * @param {Page} page
+ * @param {string} state "off" or "on".
+ * @param {string} process
+ * @param {string} [controller] Switch only this controller of the controller manager.
+ */
+function switchComponent(page, state, process, controller) {
+  const verb = state === 'off' ? 'inject' : 'heal';
+  const fault = controller
+    ? { fault: 'switch_off_controller', controller }
+    : { fault: 'switch_off', process };
+  sendAndApproach(page, () => send(page, { do: verb, ...fault }));
+  closeMenu(page);
+  page.hasActed = true;
+}
+
+/**
+ * Add a worker to the zone that has the fewest.
+ *
+ * @param {Page} page
+ */
+function addWorker(page) {
+  /** @type {Record<string, number>} */
+  const workersByZone = {};
+  for (const { role, zone } of Object.values(page.projection.tables.machines ?? {}))
+    if (role === 'worker') workersByZone[zone] = (workersByZone[zone] ?? 0) + 1;
+  const zonesBySize = Object.keys(workersByZone).sort(
+    (one, other) => workersByZone[one] - workersByZone[other],
+  );
+  send(page, { do: 'add_worker', zone: zonesBySize[0] ?? 'a' });
+}
+
+/**
+ * @param {Page} page
+ * @param {string} machine
+ */
+function removeWorker(page, machine) {
+  closeMenu(page);
+  send(page, { do: 'remove_worker', machine });
+}
+
+/**
+ * Mark all machines, and ask the user to click one. This is the button "Break something".
+ *
+ * @param {Page} page
+ */
+function offerMachinesToBreak(page) {
+  const references = Object.keys(page.projection.tables.machines ?? {}).map((name) => `machines/${name}`);
+  page.selection.picks = { among: references, picked: null };
+  showToast(page, t('Click a machine, and choose what happens to it. Going back in time undoes it.'));
+}
+
+/**
+ * Carry out a suggestion of panels/ideas.js, and run to its first turning point.
+ *
+ * @param {Page} page
+ * @param {string} idea "scale", "leader" or "power".
+ */
+function tryIdea(page, idea) {
+  if (idea === 'scale') {
+    runCommand(page, 'kubectl scale deployment web --replicas=5 -n shop');
+  } else {
+    const machine = idea === 'leader' ? (findEtcdLeader(page.projection)?.machine ?? 'cp-1') : 'worker-2';
+    sendFault(page, { do: 'inject', fault: 'power_off', machine });
+  }
+  approach(page);
 }

@@ -87,6 +87,7 @@ export const goTo = (page, at) => send(page, { do: 'go', at });
  */
 export function approach(page, { slower = false } = {}) {
   page.drawer.shrinkAgain();
+  page.redraw();
   send(page, { do: 'approach', seconds: isQuiet() && !slower ? 0 : page.playback.approachSeconds, slower });
 }
 

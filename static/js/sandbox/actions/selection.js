@@ -11,7 +11,7 @@ import { closeMenu, openMenu } from './fault_menu.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
-const RECORDS = ['yaml', 'revisions', 'watch', 'raft'];
+const RECORD_TABS = ['yaml', 'revisions', 'watch', 'raft'];
 
 /** @type {Actions} */
 export const selectionActions = {
@@ -41,12 +41,7 @@ export const selectionActions = {
  */
 export function select(page, reference, { origin, extendsTrail = false } = {}) {
   const { causes, drawer } = page;
-  const event = new CustomEvent('sandbox:see', {
-    detail: { of: reference },
-    bubbles: true,
-    cancelable: true,
-  });
-  if (origin && !page.root.dispatchEvent(event)) return; // a lesson uses it as a pick
+  if (origin && !confirmSelection(page, reference)) return;
   const comparedBranch = origin?.closest('[data-branch]')?.getAttribute('data-branch');
   if (comparedBranch) showOnly(page, comparedBranch);
   if (!/^(change|waiting|request|field|missing|leader)\b/.test(reference))
@@ -59,8 +54,21 @@ export function select(page, reference, { origin, extendsTrail = false } = {}) {
   if (isMachine) openMenu(page, reference.slice('machines/'.length), origin);
   else closeMenu(page);
   // A record follows the selection. In a lesson, a click on a machine asks only for its menu.
-  if (!RECORDS.includes(drawer.tab) && (!isMachine || page.variant === 'full' || page.isStill))
+  if (!RECORD_TABS.includes(drawer.tab) && (!isMachine || page.variant === 'full' || page.isStill))
     drawer.tab = 'because';
+}
+
+/**
+ * Tell the listeners what the user has activated. Returns false if one cancels the selection, as a lesson does
+ * that takes it as the answer to a question.
+ *
+ * @param {Page} page
+ * @param {string} reference
+ */
+function confirmSelection(page, reference) {
+  let isCancelled = false;
+  page.events.emit('select', { reference, cancel: () => (isCancelled = true) });
+  return !isCancelled;
 }
 
 /**
@@ -81,6 +89,13 @@ function selectDepth(page, level, ...words) {
   if (hasView(of) && page.causes.of !== subject) select(page, subject);
 }
 
+/** @param {string} reference */
+const findWordsNaming = (reference) =>
+  [...document.querySelectorAll('[data-shape]')].filter((word) => {
+    const pattern = word.getAttribute('data-shape');
+    return pattern === reference || matchesReference(pattern, reference);
+  });
+
 /**
  * Highlight the words that name a shape, and the shape if any word names it.
  *
@@ -90,12 +105,7 @@ function selectDepth(page, level, ...words) {
 export function highlight(page, reference) {
   const { selection } = page;
   for (const word of selection.highlightedWords) word.classList.remove('lit');
-  const isMatch = (pattern) => pattern === reference || matchesReference(pattern, reference);
-  selection.highlightedWords = reference
-    ? [...document.querySelectorAll('[data-shape]')].filter((word) =>
-        isMatch(word.getAttribute('data-shape')),
-      )
-    : [];
+  selection.highlightedWords = reference ? findWordsNaming(reference) : [];
   for (const word of selection.highlightedWords) word.classList.add('lit');
   selection.highlighted = selection.highlightedWords.length ? reference : null;
   page.redraw();

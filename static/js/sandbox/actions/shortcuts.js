@@ -1,4 +1,4 @@
-/** What the keyboard shortcuts do. gestures.js and keymap.js map keys to the names used here. */
+/** What the keyboard shortcuts do. keyboard.js and keymap.js map keys to the names used here. */
 import { areBothShown } from '../compare/comparison.js';
 import { leaveDepth } from '../components/depth.js';
 import { t } from '../i18n.js';
@@ -67,6 +67,7 @@ function closeTopmost(page) {
 function controlClock(page, name) {
   if (page.playback.isHeld) return showToast(page, t('Your instructor controls the clock.'));
   const { paused, speed } = page.playback.playhead;
+  /** @param {number} step */
   const speedAction = (step) => {
     const next = SPEEDS[SPEEDS.indexOf(speed) + step];
     return next && `speed:${next}`;

@@ -4,9 +4,6 @@
  * drawing code (index.js) is loaded when first needed.
  *
  * Each opened depth is an entry in the browser's history, so Back returns to the previous depth.
- *
- * The root element dispatches "sandbox:depth" when the depth changes (it bubbles; detail: {level, of,
- * crumbs}).
  */
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
@@ -99,7 +96,7 @@ export function followHistory(page) {
       showDepth(page, depth, trail);
   };
   addEventListener('popstate', follow);
-  page.root.addEventListener('sandbox:projection', follow, { once: true });
+  page.events.on('projection', follow, { once: true });
 }
 
 /**
@@ -125,8 +122,7 @@ function showDepth(page, wanted, trail = page.depths.trail) {
   if (wanted.level !== 'map') page.part('depth').focus({ preventScroll: true });
   else if (wasOpen) focusOpener(page);
   showCrumbs(page, crumbsOf(wanted));
-  const detail = { ...wanted, crumbs: crumbsOf(wanted) };
-  page.emit('sandbox:depth', detail);
+  page.events.emit('depth', wanted);
 }
 
 /** Show the component or message after the sandbox's name in the header. */

@@ -1,33 +1,44 @@
 /** Requests that the server answers with a message of their own kind, as promises. */
 
+/** @import { EventDetails } from '../state/events.js' */
 /** @import { Page } from '../state/page.js' */
-/** @import { Request, ServerMessage } from './protocol.js' */
+/** @import { Request } from './protocol.js' */
 
-const PATIENCE = 5000; // milliseconds; a refused request gets an error instead of its answer
+/** @typedef {'completions' | 'fields' | 'problems'} ReplyKind */
+
+const REPLY_TIMEOUT = 5000; // milliseconds; a refused request gets an error instead of its answer
 
 /** @type {Record<string, Promise<unknown>>} */
-const latest = {};
+const lastReplyByKind = {};
 
 /**
  * Send a request, after the previous one of its kind is answered. Resolves to null if no answer comes.
  *
- * @template {'completions' | 'fields' | 'problems'} Kind
+ * @template {ReplyKind} Kind
  * @param {Page} page
  * @param {Request} request
  * @param {Kind} kind Of the answer.
- * @returns {Promise<Extract<ServerMessage, {kind: Kind}> | null>}
+ * @returns {Promise<EventDetails[Kind] | null>}
  */
 export function ask(page, request, kind) {
-  const answer = (latest[kind] ?? Promise.resolve()).then(
-    () =>
-      new Promise((resolve) => {
-        if (!page.mayAct || !page.send(request)) return resolve(null);
-        const signal = AbortSignal.timeout(PATIENCE);
-        signal.addEventListener('abort', () => resolve(null));
-        const onAnswer = (/** @type {Event} */ event) => resolve(/** @type {CustomEvent} */ (event).detail);
-        page.root.addEventListener(`sandbox:${kind}`, onAnswer, { once: true, signal });
-      }),
+  const previousReply = lastReplyByKind[kind] ?? Promise.resolve();
+  const reply = previousReply.then(() =>
+    page.mayAct && page.send(request) ? waitForReply(page, kind) : null,
   );
-  latest[kind] = answer;
-  return answer;
+  lastReplyByKind[kind] = reply;
+  return reply;
+}
+
+/**
+ * @template {ReplyKind} Kind
+ * @param {Page} page
+ * @param {Kind} kind
+ * @returns {Promise<EventDetails[Kind] | null>}
+ */
+function waitForReply(page, kind) {
+  const signal = AbortSignal.timeout(REPLY_TIMEOUT);
+  return new Promise((resolve) => {
+    signal.addEventListener('abort', () => resolve(null));
+    page.events.on(kind, resolve, { once: true, signal });
+  });
 }

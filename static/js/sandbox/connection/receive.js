@@ -6,11 +6,13 @@ import { addSample } from '../state/samples.js';
 import { turningPointsOf } from '../state/turning_points.js';
 
 /** @import { Page } from '../state/page.js' */
-
+/** @import { Output } from '../state/terminal.js' */
+/** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import * as protocol from './protocol.js' */
 
 /**
- * What a message causes besides a change of state.
+ * What a message causes besides a change of state. main.js provides these, so that this module imports no code
+ * that draws.
  *
  * @typedef {object} Effects
  * @property {(messages: NonNullable<protocol.FrameMessage['messages']>) => void} animateMessages
@@ -26,15 +28,17 @@ import { turningPointsOf } from '../state/turning_points.js';
  * @typedef {protocol.ProjectionMessage & {selected?: string | null, scene?: [string, string]}} ProjectionMessage
  */
 
-const CAUGHT_UP_SHOWN = 4000; // milliseconds
+const CAUGHT_UP_NOTICE_DURATION = 4000; // milliseconds
+const SECOND = 1e6; // microseconds
 
 /**
+ * Apply one message, and schedule a drawing. docs/reference/protocol.md describes the messages.
+ *
  * @param {Page} page
  * @param {protocol.ServerMessage} message
  * @param {Effects} effects
  */
 export function receive(page, message, effects) {
-  const { causes } = page;
   page.redraw();
   switch (message.kind) {
     case 'projection':
@@ -49,13 +53,9 @@ export function receive(page, message, effects) {
       page.playback.seekTarget = message.at;
       return;
     case 'because':
-      if (message.of !== causes.of) return;
-      causes.answer = message;
-      if (causes.wantsConsequences) effects.toggleConsequences();
-      causes.wantsConsequences = false;
-      return;
+      return receiveCauses(page, message, effects);
     case 'caused':
-      if (causes.consequences?.of === message.of) causes.consequences.answer = message;
+      if (page.causes.consequences?.of === message.of) page.causes.consequences.answer = message;
       return;
     case 'scene':
       return page.scene.receive(message);
@@ -66,88 +66,118 @@ export function receive(page, message, effects) {
       else page.drawer.receiveRecord(message);
       return;
     case 'printed':
-      return receiveOutput(page, message, message.failed);
+      return receiveOutput(page, message);
     case 'completions':
     case 'fields':
     case 'problems':
-      return page.emit(`sandbox:${message.kind}`, message);
+      return page.events.emit(message.kind, message);
     case 'moment':
       return effects.showMoment(message);
     case 'queue':
-      page.connection.queuePosition = message.place;
-      if (!message.place)
-        page.send({ do: 'hello', since: page.hasProjection ? page.projection.number : null });
-      return;
+      return receiveQueuePosition(page, message);
     case 'stopped':
       page.playback.stopped = message.message;
-      page.mayAct = page.mayMove = false;
+      page.mayAct = false;
+      page.mayMove = false;
       return;
     case 'error':
-      if (message.id) return receiveOutput(page, { id: message.id, line: '', text: message.message });
-      if (!page.hasProjection) return;
-      page.hasActed = false;
-      page.playback.seekTarget = null;
-      return effects.showError(message.message);
+      return receiveError(page, message, effects);
   }
 }
 
 /**
+ * Replace the whole projection. One arrives on a new socket, after a jump in time, and after "Start over".
+ *
  * @param {Page} page
  * @param {ProjectionMessage} message
  */
 function receiveProjection(page, message) {
-  const { connection, playback, selection, terminal } = page;
   const wall = performance.now();
-  const previousAt = page.projection.at;
-  const isStartedOver = page.hasProjection && !message.jumped && message.number < page.projection.number;
+  const previous = page.projection;
+  const isFirst = !page.hasProjection;
+  const isStartedOver = !isFirst && !message.jumped && message.number < previous.number;
   page.projection = readProjection(message);
-  playback.readProjection(message, wall);
-  if (isStartedOver) {
-    page.causes.clear();
-    selection.reference = null;
-    page.hasActed = false;
-    page.samples = [];
-    terminal.abandonRunning(t('The cluster was started over before the answer arrived.'));
-  }
-  if (!page.hasProjection || isStartedOver || message.jumped)
-    page.announced = { number: latestEvents(page.projection)[0]?.number ?? 0, wall };
-  page.timers.routine = null; // they belong to another instant
-  page.timers.at = -1;
+  page.hasProjection = true;
+  page.playback.readProjection(message, wall);
+  page.connection.startStream(message.stream ?? null);
+
+  if (isStartedOver) forgetPreviousAttempt(page);
   if (message.jumped) page.samples = page.samples.filter((sample) => sample.at <= message.at);
-  if (message.scene) page.scene.set(...message.scene);
-  if (message.selected) {
-    selection.reference = page.causes.of = message.selected;
-    page.send({ do: 'why', of: message.selected });
-  }
+  // Screen readers are not told the events that led to this instant.
+  if (isFirst || isStartedOver || message.jumped)
+    page.announced = { number: latestEvents(page.projection)[0]?.number ?? 0, wall };
+  // The routine timers belong to another instant.
+  page.timers.routine = null;
+  page.timers.at = -1;
+  // A learner who went back to before their first action is invited again.
+  if (page.variant === 'lesson') page.hasActed = false;
+
+  applySandboxDetails(page, message);
+  restoreMomentView(page, message);
+  // Only the first projection on a socket states the rights.
   if (message.rights) {
     page.mayAct = !page.isWatching && message.rights === 'drive';
     page.mayMove = !page.isWatching && message.rights !== 'watch';
+    adoptNewSocket(page);
   }
-  if (message.sandbox) page.sandboxUrl = `/sandboxes/${message.sandbox}/`;
-  page.hasProjection = true;
-  // A learner who went back to before their first action is invited again.
-  if (page.variant === 'lesson') page.hasActed = false;
-  page.incidentAt = message.spec?.hidden ? Number(message.spec.warm_up) * 1e6 : null;
-  page.scene.isSystemFixed = message.spec?.system_pods === 'all' || message.spec?.start === 'machines';
-  page.faults = message.faults ?? page.faults;
-  page.branches.current = message.branch ?? page.branches.current;
-  terminal.readOnlyVerbs = message.reading ?? terminal.readOnlyVerbs;
-  terminal.lastPrint = message.print ?? terminal.lastPrint;
-  connection.queuePosition = 0;
-  connection.stream = message.stream ?? null;
-  connection.minDelay = Infinity;
-  connection.lag = 0;
-  if (message.rights) onNewSocket(page);
-  if (message.resumed) showCaughtUp(page, message.at - previousAt, message.resumed);
+  if (message.resumed) showCaughtUpNotice(page, message.at - previous.at, message.resumed);
   page.root.classList.remove('loading');
+
   // In the past, a `branches` message follows, which also has the later turning points.
-  if (!playback.isPast) showTurningPoints(page, turningPointsOf(page.projection));
-  page.emit('sandbox:projection', message);
-  if (message.verdict) page.emit('sandbox:verdict', message.verdict);
+  if (!page.playback.isPast) publishTurningPoints(page, turningPointsOf(page.projection));
+  page.events.emit('projection', message);
+  if (message.verdict) page.events.emit('verdict', message.verdict);
   followLesson(page, message.verdict);
 }
 
 /**
+ * Drop what refers to the cluster as it was before "Start over".
+ *
+ * @param {Page} page
+ */
+function forgetPreviousAttempt(page) {
+  page.causes.clear();
+  page.selection.reference = null;
+  page.hasActed = false;
+  page.samples = [];
+  page.terminal.abandonRunning(t('The cluster was started over before the answer arrived.'));
+}
+
+/**
+ * Store what a projection says about its sandbox besides the tables. A saved moment omits most of it.
+ *
+ * @param {Page} page
+ * @param {Partial<ProjectionMessage>} message
+ */
+function applySandboxDetails(page, message) {
+  const { branches, scene, terminal } = page;
+  const { spec } = message;
+  page.sandboxId = message.sandbox || page.sandboxId;
+  page.incidentAt = spec?.hidden ? Number(spec.warm_up) * SECOND : null;
+  page.faults = message.faults ?? page.faults;
+  scene.isSystemFixed = spec?.system_pods === 'all' || spec?.start === 'machines';
+  branches.current = message.branch ?? branches.current;
+  terminal.readOnlyVerbs = message.reading ?? terminal.readOnlyVerbs;
+  terminal.lastPrint = message.print ?? terminal.lastPrint;
+}
+
+/**
+ * Show the scene and the selection with which a moment was saved.
+ *
+ * @param {Page} page
+ * @param {ProjectionMessage} message
+ */
+function restoreMomentView(page, { scene, selected }) {
+  if (scene) page.scene.set(...scene);
+  if (!selected) return;
+  page.selection.reference = selected;
+  page.causes.of = selected;
+  page.send({ do: 'why', of: selected });
+}
+
+/**
+ * Apply the rows that have changed. If earlier frames are missing, request a complete projection instead.
+ *
  * @param {Page} page
  * @param {protocol.FrameMessage} frame
  * @param {Effects} effects
@@ -155,14 +185,13 @@ function receiveProjection(page, message) {
 function receiveFrame(page, frame, effects) {
   if (!page.hasProjection || frame.number < page.projection.number) return;
   if (frame.after > page.projection.number) {
-    // Frames are missing, so request a complete projection.
     page.send({ do: 'hello', since: null });
     return;
   }
   const wall = performance.now();
   if (frame.resumed) {
-    onNewSocket(page);
-    showCaughtUp(page, frame.at - page.projection.at, frame.resumed);
+    adoptNewSocket(page);
+    showCaughtUpNotice(page, frame.at - page.projection.at, frame.resumed);
   }
   page.projection = applyFrame(page.projection, frame);
   if (frame.beside) page.branches.patchCompared(frame.beside);
@@ -170,11 +199,12 @@ function receiveFrame(page, frame, effects) {
   page.connection.recordDelay(wall - frame.sent);
   page.samples = addSample(page.samples, page.projection);
   effects.animateMessages(frame.messages ?? []);
-  if (frame.verdict) page.emit('sandbox:verdict', frame.verdict);
+
+  if (frame.verdict) page.events.emit('verdict', frame.verdict);
   if (frame.rows.some(([table]) => table === 'turning_points'))
-    showTurningPoints(page, turningPointsOf(page.projection));
+    publishTurningPoints(page, turningPointsOf(page.projection));
   followLesson(page, frame.verdict);
-  page.emit('sandbox:frame', frame);
+  page.events.emit('frame', frame);
 }
 
 /**
@@ -184,36 +214,82 @@ function receiveFrame(page, frame, effects) {
 function receiveBranches(page, { current, branches }) {
   page.branches.current = current;
   page.branches.all = branches;
-  const recorded = page.branches.find(current)?.turning_points;
-  if (page.playback.isPast) showTurningPoints(page, turningPointsOf(page.projection, recorded));
+  if (!page.playback.isPast) return;
+  const recordedPoints = page.branches.find(current)?.turning_points;
+  publishTurningPoints(page, turningPointsOf(page.projection, recordedPoints));
 }
 
 /**
+ * Store a chain of causes, unless the user has asked about another thing meanwhile.
+ *
  * @param {Page} page
- * @param {ReturnType<typeof turningPointsOf>} points
+ * @param {protocol.BecauseMessage} message
+ * @param {Effects} effects
  */
-function showTurningPoints(page, points) {
-  page.firstCommandAt = points.find(({ event }) => event === 'command')?.at ?? null;
-  page.emit('sandbox:turning-points', points);
+function receiveCauses({ causes }, message, effects) {
+  if (message.of !== causes.of) return;
+  causes.answer = message;
+  if (causes.wantsConsequences) effects.toggleConsequences();
+  causes.wantsConsequences = false;
 }
 
 /**
+ * Store the output of a command. If the command has failed, the clock continues as it did before.
+ *
  * @param {Page} page
- * @param {Parameters<Page['terminal']['receive']>[0]} output
+ * @param {Output} output
  */
-function receiveOutput(page, output, hasFailed = false) {
+function receiveOutput(page, output) {
   const entry = page.terminal.receive(output);
   if (!entry) return;
-  if (hasFailed && entry.onFailure) page.send({ do: entry.onFailure });
-  page.emit('sandbox:printed', entry);
+  if (output.failed && entry.onFailure) page.send({ do: entry.onFailure });
+  page.events.emit('printed', entry);
 }
 
 /**
- * Reset what belongs to the old connection.
+ * Store the page's position in the queue of a full server. At position 0, ask for the cluster again.
+ *
+ * @param {Page} page
+ * @param {protocol.QueueMessage} message
+ */
+function receiveQueuePosition(page, { place: position }) {
+  page.connection.queuePosition = position;
+  if (!position) page.send({ do: 'hello', since: page.hasProjection ? page.projection.number : null });
+}
+
+/**
+ * Show why a request was refused: in the terminal for a command, and otherwise as a toast. Before the first
+ * projection, panels/status.js shows it.
+ *
+ * @param {Page} page
+ * @param {protocol.ErrorMessage} error
+ * @param {Effects} effects
+ */
+function receiveError(page, { id: commandId, message }, effects) {
+  if (commandId) return receiveOutput(page, { id: commandId, line: '', text: message });
+  if (!page.hasProjection) return;
+  page.hasActed = false;
+  page.playback.seekTarget = null;
+  effects.showError(message);
+}
+
+/**
+ * Pass the turning points to the listeners, and note the first command, from which a lesson counts time.
+ *
+ * @param {Page} page
+ * @param {TurningPoint[]} points
+ */
+function publishTurningPoints(page, points) {
+  page.firstCommandAt = points.find(({ event }) => event === 'command')?.at ?? null;
+  page.events.emit('turningPoints', points);
+}
+
+/**
+ * Reset what belonged to the previous socket, and tell the server again what the page shows.
  *
  * @param {Page} page
  */
-function onNewSocket(page) {
+function adoptNewSocket(page) {
   page.terminal.abandonRunning(
     t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'),
   );
@@ -224,14 +300,16 @@ function onNewSocket(page) {
 }
 
 /**
+ * Tell the user how much happened while the connection was lost.
+ *
  * @param {Page} page
- * @param {number} missed Cluster time, in microseconds.
+ * @param {number} missedTime Cluster time, in microseconds.
  * @param {protocol.Resumed} resumed
  */
-function showCaughtUp(page, missed, { changes }) {
-  const seconds = Math.round(Math.max(missed, 0) / 1e6);
+function showCaughtUpNotice(page, missedTime, { changes }) {
+  const seconds = Math.round(Math.max(missedTime, 0) / SECOND);
   page.connection.caughtUp = {
     text: t('Caught up: {seconds} s, {changes} changes.', { seconds, changes }),
-    until: performance.now() + CAUGHT_UP_SHOWN,
+    until: performance.now() + CAUGHT_UP_NOTICE_DURATION,
   };
 }

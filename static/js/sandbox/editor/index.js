@@ -222,7 +222,7 @@ export class Editor {
       button('save', close ? t('Save and close') : t('Apply')),
     ]);
     const [text, tone] = this.#statusLine();
-    render(this.#status, [tag('span', { class: classes(tone) }, text)], true);
+    render(this.#status, [tag('span', { class: classes(tone) }, text)], { isVerbatim: true });
   }
 
   /** @returns {[text: string, tone?: string]} */

@@ -29,7 +29,7 @@ export async function setUpRole(page) {
     if (!send(page, { do: 'move', line })) return;
     sent = { turn, wall: performance.now() };
     box.focus({ preventScroll: true }); // the button is about to disappear
-    page.emit('sandbox:move');
+    page.events.emit('move', line);
   };
   box.addEventListener('click', (event) => {
     const { move: line, back } = /** @type {Element} */ (event.target).closest('button')?.dataset ?? {};

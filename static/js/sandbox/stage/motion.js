@@ -6,57 +6,60 @@
  * one, and glides whenever its attribute `at` changes.
  */
 
+/** @import { Attributes } from './tag.js' */
+
 const AT_ONCE_MAX = 24; // further shapes change at once
-const quiet = matchMedia('(prefers-reduced-motion: reduce)');
-const SETTLE = 'cubic-bezier(.3,.7,.2,1)';
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+const EASING = 'cubic-bezier(.3,.7,.2,1)';
 
-export const isQuiet = () => quiet.matches;
+export const isQuiet = () => reducedMotion.matches;
 
-const running = { fade: 0, pod: 0 };
+/** The number of running animations, by motion. */
+const runningCounts = { fade: 0, pod: 0 };
 
-/** @param {string | undefined} motion */
-const mayStart = (motion) => !quiet.matches && running[motion] < AT_ONCE_MAX;
+/** @param {'fade' | 'pod'} motion */
+const mayStart = (motion) => !reducedMotion.matches && runningCounts[motion] < AT_ONCE_MAX;
 
 /** @param {number[]} point */
 const translate = ([x, y]) => `translate(${x}px,${y}px)`;
 
 /**
  * @param {Element} element
- * @param {string} motion
- * @param {any} frames
+ * @param {'fade' | 'pod'} motion
+ * @param {PropertyIndexedKeyframes} frames
  * @param {number} duration
  */
-function start(element, motion, frames, duration) {
-  const animation = element.animate(frames, { duration, easing: SETTLE });
-  running[motion] += 1;
-  const ended = () => {
-    running[motion] -= 1;
+function startAnimation(element, motion, frames, duration) {
+  const animation = element.animate(frames, { duration, easing: EASING });
+  runningCounts[motion] += 1;
+  const onEnd = () => {
+    runningCounts[motion] -= 1;
   };
-  animation.finished.then(ended, ended);
+  animation.finished.then(onEnd, onEnd);
   return animation;
 }
 
 /**
  * @param {Element} element
- * @param {{motion?: string, at?: number[], from?: number[] | null}} attributes
+ * @param {Attributes} attributes
  */
 export function animateEnter(element, { motion, at, from }) {
-  if (!mayStart(motion)) return;
-  if (motion === 'pod' && from)
-    start(
+  if ((motion !== 'fade' && motion !== 'pod') || !mayStart(motion)) return;
+  if (motion === 'pod' && from && at)
+    startAnimation(
       element,
       motion,
       { opacity: [0.3, 1], transform: [`${translate(from)} scale(.5)`, translate(at)] },
       900,
     );
-  else start(element, motion, { opacity: [0, 1] }, 250);
+  else startAnimation(element, motion, { opacity: [0, 1] }, 250);
 }
 
 /**
  * @param {Element} element
  * @param {number[]} from
  * @param {number[]} to
- * @param {string} [motion]
+ * @param {Attributes['motion']} motion
  */
 export function animateMove(element, from, to, motion) {
   if (motion !== 'pod' || !mayStart(motion)) return;
@@ -64,18 +67,18 @@ export function animateMove(element, from, to, motion) {
   // A pod that is still moving continues from its current position.
   const origin = earlier ? getComputedStyle(element).transform : translate(from);
   earlier?.cancel();
-  start(element, motion, { transform: [origin, translate(to)] }, 700);
+  startAnimation(element, motion, { transform: [origin, translate(to)] }, 700);
 }
 
 /**
  * Remove an element. A pod fades out first.
  *
- * @param {any} element
- * @param {{motion?: string}} attributes
+ * @param {Element} element
+ * @param {Attributes} attributes
  */
 export function animateLeave(element, { motion }) {
   if (motion !== 'pod' || !element.isConnected || !mayStart(motion)) return element.remove();
   element.setAttribute('data-leaving', '');
-  const fade = start(element, motion, { opacity: [1, 0] }, 400);
+  const fade = startAnimation(element, motion, { opacity: [1, 0] }, 400);
   fade.onfinish = fade.oncancel = () => element.remove();
 }

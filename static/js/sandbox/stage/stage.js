@@ -15,6 +15,8 @@ import { tag } from './tag.js';
 /** @import { Drawing, Scene, Viewer } from '../scenes/index.js' */
 /** @import { Page } from '../state/page.js' */
 
+/** @typedef {{width: number, height: number}} Size In px. */
+
 const RETRY_AFTER = 3000; // milliseconds
 
 /** @type {Record<string, Scene | null>} */
@@ -43,7 +45,7 @@ function sceneCode(page, name) {
 /**
  * @param {Page} page
  * @param {number} now
- * @param {{width: number, height: number}} size The size of the area for the picture and its caption.
+ * @param {Size} size The size of the area for the picture and its caption.
  */
 export function drawStage(page, now, { width, height }) {
   const { part, playback, selection } = page;

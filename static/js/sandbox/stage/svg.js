@@ -1,132 +1,241 @@
 /**
- * Updates the page from trees (see tag.js) by comparing keys, for SVG and HTML. Drawing the same trees again
- * changes nothing.
+ * Puts trees (see tag.js) on the page, as SVG or HTML. An element is reused for as long as its key stays, so it
+ * keeps its focus and its animations. Rendering the same trees again changes nothing.
  */
-import * as motion from './motion.js';
+import { animateEnter, animateLeave, animateMove } from './motion.js';
 import { withWholeQuantities } from './tag.js';
 
-/** @import { Tree } from './tag.js' */
+/** @import { PageElement } from '../dom.js' */
+/** @import { Attributes, Content, Tree } from './tag.js' */
 
-const VERBATIM = /^(pre|code|textarea|svg)$/; // their text is copied, or never wraps
-const SVG = 'http://www.w3.org/2000/svg';
-/**
- * The attributes last set on an element.
- *
- * @type {WeakMap<Element, Record<string, any>>}
- */
-const drawn = new WeakMap();
-/**
- * The trees inside an element.
- *
- * @type {WeakMap<Element, any[]>}
- */
-const shown = new WeakMap();
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+/** Tags whose text is copied by users, or never wraps. It gets no no-break spaces. */
+const VERBATIM_TAGS = new Set(['pre', 'code', 'textarea', 'svg']);
+/** Attributes of a tree that only this module and motion.js read. */
+const INTERNAL_ATTRIBUTES = new Set(['key', 'motion', 'from']);
+/** State that the user can change. The attribute of the same name would set only its default. */
+const LIVE_PROPERTIES = new Set(['value', 'open', 'checked']);
+
+/** @typedef {{element: PageElement, key: string, attributes: Attributes}} RenderedElement */
+
+/** @type {WeakMap<Node, RenderedElement>} */
+const renderedElements = new WeakMap();
+/** @type {WeakMap<Element, Content[]>} */
+const renderedContents = new WeakMap();
 
 /**
- * Make `trees` the children of `parent`. null and false are skipped.
+ * Make `contents` the children of `parent`.
  *
  * @param {Element} parent
- * @param {(Tree | string | null | false)[]} list
- * @param {boolean} [isVerbatim] Whether the text stays as it is.
+ * @param {Content[]} contents Must not be modified afterwards: the next call compares with them.
+ * @param {{isVerbatim?: boolean}} [options] Whether to leave the spaces in texts as they are.
  */
-export function render(parent, list, isVerbatim = parent.namespaceURI === SVG) {
-  if (isEqual(shown.get(parent), list)) return;
-  shown.set(parent, list);
-  const isButton = parent.getAttribute('role') === 'button';
-  const present = /** @type {(Tree | string)[]} */ (
-    list.filter((tree) => tree !== null && tree !== false && tree !== undefined)
-  );
-  const trees = present
-    .map((tree) => (typeof tree === 'string' && !isVerbatim ? withWholeQuantities(tree) : tree))
-    // Without a space, the texts of a button would run together for a screen reader.
-    .flatMap((tree) => (isButton && typeof tree !== 'string' && tree.children.length ? [tree, ' '] : tree));
-  if (trees.length === 1 && typeof trees[0] === 'string') {
-    if (parent.textContent !== trees[0] || parent.firstElementChild) parent.textContent = trees[0];
-    return;
+export function render(parent, contents, { isVerbatim = parent.namespaceURI === SVG_NAMESPACE } = {}) {
+  if (isDeepEqual(renderedContents.get(parent), contents)) return;
+  renderedContents.set(parent, contents);
+  const children = prepareChildren(contents, {
+    isVerbatim,
+    isButton: parent.getAttribute('role') === 'button',
+  });
+  const [firstChild] = children;
+  if (children.length === 1 && typeof firstChild === 'string') setText(parent, firstChild);
+  else updateChildren(parent, children, { isVerbatim });
+}
+
+/**
+ * Drop the empty entries, and adjust the spaces in and between the others.
+ *
+ * @param {Content[]} contents
+ * @param {{isVerbatim: boolean, isButton: boolean}} parent
+ */
+function prepareChildren(contents, { isVerbatim, isButton }) {
+  /** @type {(Tree | string)[]} */
+  const children = [];
+  for (const content of contents) {
+    if (typeof content === 'string') {
+      children.push(isVerbatim ? content : withWholeQuantities(content));
+    } else if (content) {
+      children.push(content);
+      // Without a space, the texts of a button would run together for a screen reader.
+      if (isButton && content.children.length) children.push(' ');
+    }
   }
-  const keys = keysOf(trees);
-  const wanted = new Set(keys);
-  const old = new Map();
-  for (const child of [...parent.childNodes]) {
-    const key = drawn.get(/** @type {Element} */ (child))?.$key;
-    if (key === undefined) child.remove();
-    else if (isLeaving(child)) continue;
-    else if (wanted.has(key)) old.set(key, child);
-    else motion.animateLeave(child, drawn.get(/** @type {Element} */ (child)) ?? {});
+  return children;
+}
+
+/**
+ * Replace the children by a text. An equal text is left alone, so that it stays selected.
+ *
+ * @param {Element} parent
+ * @param {string} text
+ */
+function setText(parent, text) {
+  if (parent.textContent !== text || parent.firstElementChild) parent.textContent = text;
+}
+
+/**
+ * @param {Element} parent
+ * @param {(Tree | string)[]} children
+ * @param {{isVerbatim: boolean}} options
+ */
+function updateChildren(parent, children, { isVerbatim }) {
+  const keys = computeKeys(children);
+  const survivors = removeObsoleteNodes(parent, new Set(keys));
+  let nextNode = parent.firstChild;
+  for (const [index, child] of children.entries()) {
+    while (nextNode && isLeaving(nextNode)) nextNode = nextNode.nextSibling;
+    if (typeof child === 'string') {
+      parent.insertBefore(document.createTextNode(child), nextNode);
+      continue;
+    }
+    const survivor = survivors.get(keys[index]);
+    const rendered = survivor ?? createElement(parent, child.tag, keys[index]);
+    const { element } = rendered;
+    updateAttributes(rendered, child.attributes);
+    render(element, child.children, { isVerbatim: isVerbatim || VERBATIM_TAGS.has(child.tag) });
+    // An element that is already in its place must not be moved, or it would lose the focus.
+    if (element === nextNode) nextNode = element.nextSibling;
+    else parent.insertBefore(element, nextNode);
+    if (!survivor) animateEnter(element, child.attributes);
   }
-  let cursor = parent.firstChild;
-  trees.forEach((tree, index) => {
-    while (cursor && isLeaving(cursor)) cursor = cursor.nextSibling;
-    if (typeof tree === 'string') return parent.insertBefore(document.createTextNode(tree), cursor);
-    const element = old.get(keys[index]) ?? createElement(parent, tree.tag, keys[index]);
-    const fresh = !old.has(keys[index]);
-    setAttributes(element, tree.attributes);
-    render(element, tree.children, isVerbatim || VERBATIM.test(tree.tag));
-    if (element === cursor) cursor = cursor.nextSibling;
-    // Elements that stay in place are not moved, so they keep the focus.
-    else parent.insertBefore(element, cursor);
-    if (fresh) motion.animateEnter(element, tree.attributes);
+}
+
+/**
+ * Return a key for each child: its tag with its own key, or else with its position among equal tags without
+ * one. A text has the empty key.
+ *
+ * @param {(Tree | string)[]} children
+ */
+function computeKeys(children) {
+  /** @type {Record<string, number>} */
+  const countsByTag = {};
+  return children.map((child) => {
+    if (typeof child === 'string') return '';
+    if (child.key !== undefined) return `${child.tag}:${child.key}`;
+    countsByTag[child.tag] = (countsByTag[child.tag] ?? 0) + 1;
+    return `${child.tag}:${countsByTag[child.tag]}`;
   });
 }
 
 /**
- * Whether two trees, or parts of them, are equal. Comparing plain data is much cheaper than looking at the
- * page.
+ * Remove all texts, and the elements whose keys are gone. Return the remaining elements by key.
+ *
+ * @param {Element} parent
+ * @param {Set<string>} keys
  */
-function isEqual(one, other) {
-  if (one === other) return true;
-  if (!one || !other || typeof one !== 'object' || typeof other !== 'object') return false;
-  let more = 0;
-  for (const name in one) {
-    if (!isEqual(one[name], other[name])) return false;
-    more += 1;
+function removeObsoleteNodes(parent, keys) {
+  /** @type {Map<string, RenderedElement>} */
+  const survivors = new Map();
+  for (const node of [...parent.childNodes]) {
+    const rendered = renderedElements.get(node);
+    if (!rendered) node.remove();
+    else if (isLeaving(node)) continue;
+    else if (keys.has(rendered.key)) survivors.set(rendered.key, rendered);
+    else animateLeave(rendered.element, rendered.attributes);
   }
-  for (const _ in other) more -= 1;
-  return more === 0;
+  return survivors;
 }
 
-/** A key for each tree: its tag with its own key, or with its position among equal tags. */
-function keysOf(trees) {
-  const count = {};
-  return trees.map((tree) =>
-    typeof tree === 'string'
-      ? ''
-      : `${tree.tag}:${tree.key ?? (count[tree.tag] = (count[tree.tag] ?? 0) + 1)}`,
+/**
+ * Whether a node is fading out. It removes itself afterwards.
+ *
+ * @param {Node} node
+ */
+const isLeaving = (node) => node instanceof Element && node.hasAttribute('data-leaving');
+
+/**
+ * Create an empty element in the namespace that its parent calls for.
+ *
+ * @param {Element} parent
+ * @param {string} tag
+ * @param {string} key
+ * @returns {RenderedElement}
+ */
+function createElement(parent, tag, key) {
+  const isSvg =
+    tag === 'svg' || (parent.namespaceURI === SVG_NAMESPACE && parent.localName !== 'foreignObject');
+  const element = isSvg ? document.createElementNS(SVG_NAMESPACE, tag) : document.createElement(tag);
+  const rendered = { element, key, attributes: {} };
+  renderedElements.set(element, rendered);
+  return rendered;
+}
+
+/**
+ * Apply the attributes that differ from those of the last rendering.
+ *
+ * @param {RenderedElement} rendered
+ * @param {Attributes} attributes
+ */
+function updateAttributes(rendered, attributes) {
+  const { element, attributes: previous } = rendered;
+  for (const name of Object.keys(previous)) if (!(name in attributes)) setAttribute(element, name, null);
+  for (const [name, value] of Object.entries(attributes)) {
+    if (INTERNAL_ATTRIBUTES.has(name)) continue;
+    if (name === 'at') updatePosition(element, previous, attributes);
+    else if (name === 'style') setStyles(element, attributes);
+    else if (value !== previous[name]) setAttribute(element, name, value);
+  }
+  rendered.attributes = attributes;
+}
+
+/**
+ * Translate a shape to the point in its attribute `at`.
+ *
+ * @param {Element} element
+ * @param {Attributes} previous
+ * @param {Attributes} attributes
+ */
+function updatePosition(element, previous, { at }) {
+  if (!at || isDeepEqual(previous.at, at)) return;
+  element.setAttribute('transform', `translate(${at[0]} ${at[1]})`);
+  if (previous.at) animateMove(element, previous.at, at, previous.motion);
+}
+
+/**
+ * Set styles as properties, because the content security policy forbids style attributes.
+ *
+ * @param {PageElement} element
+ * @param {Attributes} attributes
+ */
+function setStyles(element, { style }) {
+  for (const [property, value] of Object.entries(style ?? {}))
+    element.style.setProperty(property, String(value));
+}
+
+/**
+ * @param {Element} element
+ * @param {string} name
+ * @param {unknown} value True gives an empty attribute. False, null and undefined remove it.
+ */
+function setAttribute(element, name, value) {
+  if (LIVE_PROPERTIES.has(name)) {
+    if (Reflect.get(element, name) !== value) Reflect.set(element, name, value);
+  } else if (value === false || value === null || value === undefined) {
+    element.removeAttribute(name);
+  } else {
+    element.setAttribute(name, value === true ? '' : String(value));
+  }
+}
+
+/**
+ * Whether two values of plain data are equal. Comparing them is much cheaper than looking at the page.
+ *
+ * @param {unknown} one
+ * @param {unknown} other
+ * @returns {boolean}
+ */
+function isDeepEqual(one, other) {
+  if (one === other) return true;
+  if (!isObject(one) || !isObject(other)) return false;
+  const names = Object.keys(one);
+  return (
+    names.length === Object.keys(other).length &&
+    names.every((name) => name in other && isDeepEqual(one[name], other[name]))
   );
 }
 
-const isLeaving = (node) => node.nodeType === 1 && node.hasAttribute('data-leaving');
-
-function createElement(parent, name, key) {
-  const inside = name === 'svg' || (parent.namespaceURI === SVG && parent.localName !== 'foreignObject');
-  const element = inside ? document.createElementNS(SVG, name) : document.createElement(name);
-  drawn.set(element, { $key: key });
-  return element;
-}
-
-function setAttributes(element, attributes) {
-  const before = drawn.get(element) ?? {};
-  for (const name of Object.keys(before)) {
-    if (name[0] !== '$' && !(name in attributes)) set(element, name, null);
-  }
-  for (const [name, value] of Object.entries(attributes)) {
-    if (name === 'key' || name === 'motion' || name === 'from') continue;
-    if (name === 'at') {
-      const old = before.at;
-      if (old && old[0] === value[0] && old[1] === value[1]) continue;
-      element.setAttribute('transform', `translate(${value[0]} ${value[1]})`);
-      if (old) motion.animateMove(element, old, value, before.motion);
-    } else if (name === 'style' || before[name] !== value) set(element, name, value);
-  }
-  drawn.set(element, { ...attributes, $key: before.$key });
-}
-
-function set(element, name, value) {
-  if (name === 'style') {
-    // set as properties, because the content security policy forbids style attributes
-    for (const [property, words] of Object.entries(value ?? {})) element.style.setProperty(property, words);
-  } else if (name === 'value' || name === 'open' || name === 'checked') {
-    if (element[name] !== value) element[name] = value;
-  } else if (value === null || value === undefined || value === false) element.removeAttribute(name);
-  else element.setAttribute(name, value === true ? '' : value);
-}
+/**
+ * @param {unknown} value
+ * @returns {value is Record<string, unknown>}
+ */
+const isObject = (value) => typeof value === 'object' && value !== null;

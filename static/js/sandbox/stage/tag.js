@@ -2,32 +2,41 @@
 import { decimal, t } from '../i18n.js';
 
 /**
+ * Attributes of SVG or HTML, and some of our own. `key` identifies an element among its siblings, `at`
+ * translates it, and motion.js describes `motion` and `from`.
+ *
  * @typedef {{
- *   tag: string,
- *   key: string | undefined,
- *   attributes: Record<string, any>,
- *   children: (Tree | string)[],
- * }} Tree
+ *   key?: string | number,
+ *   at?: number[],
+ *   motion?: string | null | false,
+ *   from?: number[] | null,
+ *   style?: Record<string, string | number> | null,
+ *   [name: string]: unknown,
+ * }} Attributes
  */
+
+/** @typedef {{tag: string, key?: string | number, attributes: Attributes, children: (Tree | string)[]}} Tree */
+/** @typedef {Tree | string | false | null | undefined} Content False, null and undefined are left out. */
+/** @typedef {Content | number | (Content | number | (Content | number)[])[]} Children */
 
 /**
  * @param {string} name
- * @param {Record<string, any> | null} attributes
- * @param {...any} children False, null and undefined are left out.
+ * @param {Attributes | null} attributes
+ * @param {...Children} children
  * @returns {Tree}
  */
 export function tag(name, attributes, ...children) {
   const tree = {
     tag: name,
-    key: attributes?.key,
+    key: attributes?.key ?? undefined,
     attributes: attributes ?? {},
     children: children
       .flat(2)
       .filter((child) => child !== null && child !== undefined && child !== false)
       .map((child) => (typeof child === 'number' ? String(child) : child)),
   };
-  if (attributes?.role === 'button' && attributes['aria-label'])
-    tree.attributes = { ...attributes, 'aria-label': withVisibleText(attributes['aria-label'], tree) };
+  const label = attributes?.role === 'button' && attributes['aria-label'];
+  if (label) tree.attributes = { ...attributes, 'aria-label': withVisibleText(String(label), tree) };
   return tree;
 }
 
@@ -98,7 +107,12 @@ export const setLetterWidths = (widths) => {
   letterWidths = widths;
 };
 
-/** The width of a text in px, computed before it is on the page. */
+/**
+ * The width of a text in px, computed before it is on the page.
+ *
+ * @param {string} words
+ * @param {number} size
+ */
 export function textWidth(words, size, bold = false) {
   const known = letterWidths[bold ? 1 : 0];
   let ems = 0;
@@ -106,6 +120,7 @@ export function textWidth(words, size, bold = false) {
   return ems * size;
 }
 
+/** @param {string} letter */
 const guessWidth = (letter) =>
   /[ijl.,:;' |!()]/.test(letter)
     ? 0.27

@@ -26,6 +26,18 @@ export class Connection {
   lag = 0;
   lagNotice = { text: '', at: -Infinity };
 
+  /**
+   * Begin the frames that follow a complete projection.
+   *
+   * @param {string | null} stream
+   */
+  startStream(stream) {
+    this.stream = stream;
+    this.queuePosition = 0;
+    this.minDelay = Infinity;
+    this.lag = 0;
+  }
+
   /** @param {number} delay Between sending and receiving a frame. */
   recordDelay(delay) {
     this.minDelay = Math.min(this.minDelay, delay);

@@ -4,6 +4,7 @@ import { Causes } from './causes.js';
 import { Connection } from './connection.js';
 import { Depths } from './depths.js';
 import { Drawer } from './drawer.js';
+import { Events } from './events.js';
 import { Playback } from './playback.js';
 import { EMPTY } from './projection.js';
 import { Scene } from './scene.js';
@@ -26,6 +27,7 @@ export class Page {
   depths = new Depths();
   terminal = new Terminal();
   drawer = new Drawer();
+  events = new Events();
 
   /** Until the first projection arrives, `projection` holds placeholders. */
   hasProjection = false;
@@ -41,8 +43,8 @@ export class Page {
    * @type {Fault[]}
    */
   faults = [];
-  /** The URL of the full page of this sandbox. */
-  sandboxUrl = '';
+  /** Empty until the first projection arrives, and for a saved moment. */
+  sandboxId = '';
   /** The instant at which the learner was called to an incident; null in other clusters. */
   incidentAt = /** @type {number | null} */ (null);
   /** The instant of the first command of this history, or null. */
@@ -141,14 +143,9 @@ export class Page {
     return this.variant === 'lesson' ? (this.incidentAt ?? this.firstCommandAt ?? this.projection.at) : null;
   }
 
-  /**
-   * Dispatch a bubbling event on the root element. main.js lists them.
-   *
-   * @param {string} name
-   * @param {unknown} [detail]
-   */
-  emit(name, detail) {
-    this.root.dispatchEvent(new CustomEvent(name, { detail, bubbles: true }));
+  /** The URL of the full page of this sandbox, or empty. */
+  get sandboxUrl() {
+    return this.sandboxId && `/sandboxes/${this.sandboxId}/`;
   }
 }
 

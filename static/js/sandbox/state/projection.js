@@ -134,6 +134,14 @@ export const hasShop = (projection) => Boolean(rowOf(projection, 'metrics', 'sho
 export const hasNodes = (projection) => Object.keys(projection.tables.nodes ?? {}).length > 0;
 
 /**
+ * The component row of the etcd member that leads, if there is one.
+ *
+ * @param {Projection} projection
+ */
+export const findEtcdLeader = (projection) =>
+  Object.values(projection.tables.components ?? {}).find(({ program, leads }) => program === 'etcd' && leads);
+
+/**
  * The events, newest first.
  *
  * @param {Projection} projection

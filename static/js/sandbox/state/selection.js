@@ -1,4 +1,14 @@
 /**
+ * The things that a question offers as answers.
+ *
+ * @typedef {object} Picks
+ * @property {string[]} among The references of the candidates.
+ * @property {string | null} picked
+ * @property {string[]} [right] The right answers, once they may be shown.
+ * @property {[string, string]} [scene] The name and the focus of the scene to show.
+ */
+
+/**
  * What is selected, highlighted or opened on the stage. Things are named by references such as
  * "pods/shop/web-x".
  */
@@ -25,10 +35,6 @@ export class Selection {
    * @type {Element | null}
    */
   menuOrigin = null;
-  /**
-   * What the user is asked to pick from, and what is picked.
-   *
-   * @type {{among: string[], picked: string | null, right?: string[], scene?: [string, string]} | null}
-   */
+  /** @type {Picks | null} */
   picks = null;
 }

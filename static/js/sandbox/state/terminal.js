@@ -20,6 +20,8 @@ import { readStored, store } from './storage.js';
  * @property {'play' | 'pause'} [onFailure] The request that restores the clock if the command fails.
  */
 
+/** @typedef {Pick<PrintedMessage, 'id' | 'line' | 'text'> & Partial<PrintedMessage>} Output */
+
 export const PROMPT = 'workstation$';
 export const TABS_MAX = 4;
 const ENTRIES_MAX = 60;
@@ -59,8 +61,8 @@ export class Terminal {
   /** @param {number} tab */
   closeTab(tab) {
     if (this.tabs.length === 1) return;
-    this.tabs = this.tabs.filter((each) => each !== tab);
-    this.current = this.tabs.findLast((each) => each < tab) ?? this.tabs[0];
+    this.tabs = this.tabs.filter((number) => number !== tab);
+    this.current = this.tabs.findLast((number) => number < tab) ?? this.tabs[0];
     for (const entry of this.entries) if (entry.tab === tab) entry.tab = null;
   }
 
@@ -87,13 +89,13 @@ export class Terminal {
   /**
    * Store the output of a command.
    *
-   * @param {Pick<PrintedMessage, 'id' | 'line' | 'text' | 'more' | 'directory'> & {print?: number}} output
+   * @param {Output} output
    * @returns {Entry | null} Null if it was already received before the connection was lost.
    */
   receive({ id, line, text, more = false, print, directory }) {
     if (print !== undefined && print <= (this.lastPrint ?? -1)) return null;
     this.lastPrint = print ?? this.lastPrint;
-    let entry = id ? this.find(id) : this.entries.find((each) => !each.isDone && each.line === line);
+    let entry = id ? this.find(id) : this.entries.find((running) => !running.isDone && running.line === line);
     if (!entry) {
       // It was typed on another page.
       const since = performance.now();

@@ -1,3 +1,5 @@
+/** @typedef {{at: number, message: string}} PredictionMark A predicted instant and its label. */
+
 /** What the timeline shows. Instants are microseconds. */
 export class Timeline {
   /** Whether it shows the whole past, instead of the time since the last command. */
@@ -23,7 +25,7 @@ export class Timeline {
   /**
    * The marks of the learner's prediction. A lesson sets them.
    *
-   * @type {{at: number, message: string}[]}
+   * @type {PredictionMark[]}
    */
   prediction = [];
 }

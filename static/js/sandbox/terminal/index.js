@@ -23,9 +23,7 @@ export class Terminals {
   constructor(page) {
     this.#page = page;
     // Pasted commands continue even while the page is hidden and not drawn.
-    page.root.addEventListener('sandbox:printed', () =>
-      this.#panes.forEach(({ session }) => session.update()),
-    );
+    page.events.on('printed', () => this.#panes.forEach(({ session }) => session.update()));
   }
 
   /** @param {boolean} isOpen Whether the panel shows a terminal. */
@@ -50,6 +48,7 @@ export class Terminals {
   run(text) {
     const { terminal, root } = this.#page;
     const isPredicting = root.dataset.step === '1';
+    /** @param {Session} session */
     const isTaken = ({ document, isRemote, running }) => document || isRemote || running.some(isFullScreen);
     const free = [terminal.current, ...terminal.tabs].find((tab) => !isTaken(this.#paneOf(tab).session));
     if (free) terminal.current = free;

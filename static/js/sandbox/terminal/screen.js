@@ -5,6 +5,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { WebLinksAddon } from '@xterm/addon-web-links';
 import { Terminal } from '@xterm/xterm';
+import { approach } from '../actions/playback.js';
 import { t } from '../i18n.js';
 import { withAdoptedStyles } from './adopted_styles.js';
 import { LineEditor } from './line_editor.js';
@@ -270,7 +271,7 @@ export class Screen {
     const pasted = data.match(PASTED);
     if (this.#fullScreen !== null) {
       if (data === CTRL_C || data === 'q') session.interrupt();
-      else if (data === '\r') session.page.emit('sandbox:act', 'next');
+      else if (data === '\r') approach(session.page);
     } else if (pasted) line.insert(pasted[1]);
     else if (data === '\r') this.#enter();
     else if (data === '\t') this.#complete();

@@ -3,7 +3,7 @@
  * the history, pasted commands that wait for their turn, a shell in a container or on a machine, and the
  * editor.
  */
-import { mayContinue } from '../actions/playback.js';
+import { approach, mayContinue } from '../actions/playback.js';
 import { runCommand } from '../actions/commands.js';
 import { ask } from '../connection/ask.js';
 import { t } from '../i18n.js';
@@ -122,8 +122,7 @@ export class Session {
    */
   async enter(text) {
     const commands = commandsIn(text);
-    if (!commands.length)
-      return mayContinue(this.page) ? this.page.emit('sandbox:act', 'next') : this.echo(text);
+    if (!commands.length) return mayContinue(this.page) ? approach(this.page) : this.echo(text);
     for (const each of commands) if (history.at(-1) !== each) history.push(each);
     history.splice(0, history.length - HISTORY_MAX);
     store(HISTORY, JSON.stringify(history));

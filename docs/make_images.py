@@ -188,7 +188,7 @@ def make_scene_screenshots(browser: Browser, site: Server) -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "tests.settings")
     django.setup()
     from courses import catalogue
-    from tests.browser.test_lessons_as_written import Reader, predict
+    from tests.browser.lessons import Reader, predict
 
     for name, number, scheme, words in (
         ("objects", "0.3", "light", "old pod"),

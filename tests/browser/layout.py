@@ -41,6 +41,15 @@ OVERLAPS = """() => {
   }
   return over;
 }"""
+PROJECTOR_SIZES = ((1024, 768), (1280, 720))
+OUTSIDE_PROJECTOR = """() =>
+  [...document.querySelectorAll('#projector-shown :is(h1, h2, p, li, dd, dt, svg, [data-see])')]
+  .filter((each) => {
+    const box = each.getBoundingClientRect();
+    return box.height && (box.bottom > innerHeight + 1 || box.right > innerWidth + 1);
+  })
+  .map((each) => each.outerHTML.slice(0, 80))"""
+PAGE_SIZE = "[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"
 
 
 def resize(page: Page, width: int, height: int) -> None:
@@ -70,3 +79,10 @@ def find_rtl_problems(page: Page) -> list[str]:
     """Lay the page out from right to left, and return its overflow and overlaps."""
     page.evaluate("document.documentElement.dir = 'rtl'")
     return find_overflow(page) + page.evaluate(OVERLAPS)
+
+
+def expect_to_fit(projector: Page) -> None:
+    for width, height in PROJECTOR_SIZES:
+        resize(projector, width, height)
+        assert projector.evaluate(PAGE_SIZE) == [width, height]
+        assert projector.evaluate(OUTSIDE_PROJECTOR) == []

@@ -17,8 +17,8 @@ from tests.browser.layout import (
     find_rtl_problems,
     resize,
 )
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import WITHOUT_POWER, Stage, box_of
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 MOVING = """() => document.getAnimations().filter((one) => one.playState === 'running').flatMap((one) => one.effect.getKeyframes())

@@ -5,23 +5,21 @@ needs a value in `find_names`, or an entry in `ELSEWHERE` or `UNCHECKED`; otherw
 """
 
 import re
-from collections.abc import Iterator
 
 import pytest
-from django.urls import URLPattern, URLResolver, get_resolver
 from playwright.sync_api import Page, expect
 
 from tests.browser.axe import ALL_RULES, axe_violations, run_axe
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.layout import NARROWEST, find_narrow_problems, find_overflow, find_rtl_problems, resize
 from tests.browser.people import Classroom
+from tests.browser.sandboxes import open_new
+from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
 from tests.browser.stage import LESSON, Stage
-from tests.browser.test_sandbox import open_new
 from tests.support.sampling import sampled
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
-FOREIGN = ("admin/",)  # Django's own pages
 # Pages that need a longer set-up, and the file that checks each.
 ELSEWHERE = {
     "sandboxes/<uuid:sandbox_id>/": "test_accessibility",
@@ -65,27 +63,6 @@ NO_PAGES = (
 )
 
 
-def url_patterns(resolver: URLResolver | None = None, before: str = "") -> Iterator[str]:
-    """Yield every URL pattern of the site, such as "sandboxes/<uuid:sandbox_id>/"."""
-    for pattern in (resolver or get_resolver()).url_patterns:
-        address = before + str(pattern.pattern)
-        if isinstance(pattern, URLPattern):
-            yield address
-        else:
-            yield from url_patterns(pattern, address)
-
-
-PLAIN = [address for address in url_patterns() if "<" not in address and not address.startswith(FOREIGN)]
-NAMED = [address for address in url_patterns() if "<" in address and not address.startswith(FOREIGN)]
-
-
-def is_page(page: Page, address: str) -> bool:
-    """Whether a GET returns a whole HTML page, and not a redirect, a file or an htmx fragment."""
-    seen = page.request.get(address, max_redirects=0)
-    is_html = seen.status == 200 and seen.headers["content-type"].startswith("text/html")
-    return is_html and "<!doctype html>" in seen.text()[:100].lower()
-
-
 def visit(page: Page, address: str) -> None:
     """Open the URL, and wait for its cluster if it has one."""
     page.goto(address)
@@ -94,7 +71,7 @@ def visit(page: Page, address: str) -> None:
 
 
 def test_pages_of_a_visitor_are_accessible(site: Server, page: Page):
-    paths = [path for path in PLAIN if is_page(page, f"{site.address}/{path}")]
+    paths = [path for path in PLAIN_PATTERNS if is_page(page, f"{site.address}/{path}")]
     problems = []
     for path in (*paths, LESSON[1:], "no-such-page/"):
         visit(page, f"{site.address}/{path}")
@@ -146,14 +123,14 @@ def test_pages_of_a_class_and_a_moment_are_accessible(
     names = find_names(classroom, stage)
     problems, unchecked = axe_violations(learner, "dialog[open]"), []
 
-    for pattern in (*PLAIN, *NAMED):
+    for pattern in (*PLAIN_PATTERNS, *PATTERNS_WITH_PARAMETERS):
         if pattern in ELSEWHERE or pattern in UNCHECKED or pattern.endswith(NO_PAGES):
             continue
         address = f"{site.address}/{pattern}"
         for name, value in names.items():
             address = address.replace(name, value)
         address = re.sub(r"<int:\w+>", "1", address)
-        if pattern in PLAIN and is_page(visitor, address):
+        if pattern in PLAIN_PATTERNS and is_page(visitor, address):
             continue
         is_for_teachers = pattern.startswith(("teach/", "password/")) or re.search("notes/$|handout", pattern)
         page = instructor if is_for_teachers else learner
@@ -165,7 +142,9 @@ def test_pages_of_a_class_and_a_moment_are_accessible(
             problems += find_overflow(page)
             page.goto("about:blank")  # a running cluster would go on drawing
             page.set_viewport_size(DESKTOP)
-        elif pattern in NAMED and page.request.get(address).status != 405:  # 405: it accepts only POST
+        elif (
+            pattern in PATTERNS_WITH_PARAMETERS and page.request.get(address).status != 405
+        ):  # 405: it accepts only POST
             unchecked.append(pattern)
 
     assert (problems, unchecked) == ([], [])

@@ -12,11 +12,10 @@ from tests.browser.axe import axe_violations
 from tests.browser.people import join, sign_in
 from tests.browser.stage import Stage
 from tests.support.exams import EXERCISE, window
-from tests.support.patience import PATIENCE
+from tests.support.patience import BACKGROUND_TIMEOUT_MS, PATIENCE
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
-SLOW = 4_000 * PATIENCE  # milliseconds, for work in the background
 
 
 def sql(server: Server, statement: str, *values: object) -> list[tuple]:
@@ -55,7 +54,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     teacher.get_by_label("A namespace for a team").check()
     look_at(teacher, "form")
     teacher.get_by_role("button", name="Save the exam").click()
-    expect(teacher.get_by_text("The exam is ready.")).to_be_visible(timeout=SLOW)
+    expect(teacher.get_by_text("The exam is ready.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
     link, results = teacher.locator("#exam-state code").inner_text(), teacher.url
     teacher.goto("about:blank")
 
@@ -102,7 +101,7 @@ def test_exam_survives_a_reload_a_second_device_and_a_killed_server(server, new_
     expect(teacher.get_by_text("Writing until")).to_be_visible()
     take_pictures(teacher, "class-exam-running")
     sql(server, "UPDATE courses_sitting SET ends_at = started_at")  # the time ends while she is away
-    teacher.get_by_role("button", name="Release the results").click(timeout=SLOW)
+    teacher.get_by_role("button", name="Release the results").click(timeout=BACKGROUND_TIMEOUT_MS)
     expect(teacher.get_by_text("The results are released.")).to_be_visible()
     look_at(teacher, "results")
     teacher.get_by_role("link", name="Amara").click()

@@ -6,8 +6,8 @@ from playwright.sync_api import expect
 
 from tests.browser.axe import axe_violations
 from tests.browser.conftest import PHONE
+from tests.browser.layout import expect_to_fit
 from tests.browser.stage import WITHOUT_POWER, Stage
-from tests.browser.test_projector import expect_to_fit
 
 
 def test_class_fault_reaches_projector_and_learner(classroom, site):

@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.axe import ALL_RULES, run_axe
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import WITHOUT_POWER, Stage
-from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 

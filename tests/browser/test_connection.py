@@ -8,8 +8,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.people import Classroom
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import LESSON, Stage
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 CLOCK_KEPT = 2  # seconds: the clock's position is written down once a second

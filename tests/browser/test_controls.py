@@ -19,11 +19,11 @@ from playwright.sync_api import Page, expect
 from k8sarch.cli import backup
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.controls import Crawler, View
+from tests.browser.lessons import Lesson, answer_quizzes
 from tests.browser.people import sign_in
+from tests.browser.sandboxes import open_new
+from tests.browser.site_pages import PATTERNS_WITH_PARAMETERS, PLAIN_PATTERNS, is_page
 from tests.browser.stage import LESSON, Stage, explain
-from tests.browser.test_axe import NAMED, PLAIN, is_page
-from tests.browser.test_lesson import Lesson, answer_quizzes
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -171,7 +171,7 @@ def test_pages_of_a_visitor(crawler: Crawler, site: Server):
     at_the_end = partial(cut_the_power, page, home, "shop_complete")
     crawler.explore(View("home with the answer", home, at_the_end, within=".home-text"))
     others = ["search/?q=etcd", "skip/etcd/", "handouts/etcd/"]
-    explore_pages(crawler, site, [*filter(None, PLAIN), *others])
+    explore_pages(crawler, site, [*filter(None, PLAIN_PATTERNS), *others])
 
     assert_sound(crawler, "scene etcd", "/join/", "/sign-in/", "/search/")
 
@@ -290,7 +290,11 @@ def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
     learner = crawler.page.locator("#wall [data-learner]").get_attribute("data-learner")
     crawler.explore(View("a learner in the console", f"{classroom.address}?learner={learner}", **console))
     crawler.explore(View("console", classroom.address, **console))
-    of_the_class = [each.replace(CLASS, path) for each in NAMED if each.startswith(CLASS) and each != CLASS]
+    of_the_class = [
+        each.replace(CLASS, path)
+        for each in PATTERNS_WITH_PARAMETERS
+        if each.startswith(CLASS) and each != CLASS
+    ]
     paths = [
         *(each for each in of_the_class if "<" not in each),
         f"{path}plans/two-hours/",
@@ -299,7 +303,7 @@ def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
         ),
         *re.findall(rf"{path}members/\d+/(?=\")", member),
         f"{LESSON[1:]}notes/",
-        *(each for each in PLAIN if each.startswith(("teach/", "password/", "operators/", "me/"))),
+        *(each for each in PLAIN_PATTERNS if each.startswith(("teach/", "password/", "operators/", "me/"))),
     ]
     explore_pages(crawler, site, paths, classroom.stay_signed_in)
 

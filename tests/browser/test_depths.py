@@ -7,8 +7,8 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from k8sarch.explain.components.sequence import PEERS_MAX
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import Stage
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser

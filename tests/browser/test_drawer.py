@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import Stage
-from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 

@@ -3,10 +3,10 @@
 from playwright.sync_api import expect
 
 from courses import catalogue
+from tests.browser.lessons import Lesson
 
 from .axe import axe_violations
 from .stage import Stage
-from .test_lesson import Lesson
 
 
 def test_slider_compares_runs_and_survives_a_refresh(page, site, take_pictures):

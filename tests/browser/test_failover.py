@@ -9,9 +9,9 @@ from playwright.sync_api import Page, Route, expect
 
 from courses.shards import EMBED_URL, resolve_shard
 from tests.browser.people import join, sign_in
+from tests.browser.sandboxes import open_after_power_cut, read_moment_link
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
-from tests.browser.test_class_exam import SLOW
-from tests.browser.test_moments import link_of, open_after_power_cut
+from tests.support.patience import BACKGROUND_TIMEOUT_MS
 from tests.support.servers import fill
 from tests.support.shared_site import SharedSite, SiteServer
 
@@ -102,7 +102,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     two_servers.place("class/1", owner)
     join(learner, site, "Iris")
     learner.goto(site.address + entrance)
-    learner.get_by_role("button", name="Start the exam").click(timeout=SLOW)
+    learner.get_by_role("button", name="Start the exam").click(timeout=BACKGROUND_TIMEOUT_MS)
     learner.locator(".lesson-title").click()
     name, stage = learner.locator(".exercise-goal code").inner_text(), Stage(learner).wait_until_live()
     expect(stage.type(f"kubectl create ns {name}")).to_contain_text("created")
@@ -113,15 +113,15 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
     owner.stop()
 
     expect(banner).to_contain_text("The picture shows")
-    expect(banner).not_to_contain_text("The picture shows", timeout=SLOW)
+    expect(banner).not_to_contain_text("The picture shows", timeout=BACKGROUND_TIMEOUT_MS)
     expect(stage.type(f"kubectl get ns {name}")).to_contain_text("Active")
     assert rows("select id, ends_at from courses_sitting") == sitting
     sign_in(instructor, site)
     instructor.goto(site.address + results)
     instructor.get_by_label("Stop everybody").check()
     instructor.get_by_role("button", name="Collect all work now").click()
-    expect(instructor.get_by_text("All work is checked.")).to_be_visible(timeout=SLOW)
-    expect(learner.get_by_text("Your work is handed in.")).to_be_visible(timeout=SLOW)
+    expect(instructor.get_by_text("All work is checked.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
+    expect(learner.get_by_text("Your work is handed in.")).to_be_visible(timeout=BACKGROUND_TIMEOUT_MS)
     instructor.get_by_role("link", name="Iris").click()
     expect(instructor.locator(".exam-commands li")).to_have_count(2)
     assert rows("select share from courses_sitting") == [(1,)] and not two_servers.errors()
@@ -140,7 +140,7 @@ def test_exam_continues_on_the_second_server(two_servers: SharedSite, new_page, 
 def test_live_embed_is_passed_to_its_server_and_survives_it(two_servers: SharedSite, new_page):
     (owner, router), author, visitor = two_servers.servers, new_page(), new_page()
     open_after_power_cut(author, router)
-    visitor.goto(f"{link_of(author)}embed/")
+    visitor.goto(f"{read_moment_link(author)}embed/")
     author.goto("about:blank")
     # The scripts wait until the visit belongs to the other server. Only then does its socket open.
     Stage(visitor).wait_until_live()
@@ -164,7 +164,7 @@ def test_live_embed_is_passed_to_its_server_and_survives_it(two_servers: SharedS
     owner.stop()
 
     expect(banner).to_contain_text("The picture shows")
-    expect(banner).not_to_contain_text("The picture shows", timeout=SLOW)
+    expect(banner).not_to_contain_text("The picture shows", timeout=BACKGROUND_TIMEOUT_MS)
     stage.send(do="inject", fault="power_off", machine="worker-1")
     for machine in ("worker-1", "worker-2", "worker-3"):
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)

@@ -4,9 +4,10 @@ import re
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from courses import catalogue
+from tests.browser.lessons import ELECTION, RIGHT_ANSWERS, Lesson
 from tests.browser.stage import box_of
 from tests.support.sampling import sampled
 from tests.support.servers import Server
@@ -15,12 +16,7 @@ from .conftest import PHONE, DelayedResponses
 from .rounds import play_rounds
 from .stage import CAUSES, LESSON, WITHOUT_POWER, Stage, put_in_order
 
-ELECTION = "/lessons/etcd/electing-a-leader/"
 LOOP = "/lessons/the-loop/desired-and-observed/"
-RIGHT_ANSWERS = {
-    LESSON: ["Its ReplicaSet created a new pod", "It cannot tell a dead machine"],
-    ELECTION: ["The one that stops waiting first", "Four members need a quorum of three"],
-}
 
 
 # How a new leader came about: words of each card, in order
@@ -32,61 +28,6 @@ VOTES = (
     "voted for cp",
     "of 3 votes",
 )
-
-
-def answer_quizzes(strip: Locator) -> None:
-    """Answer the questions of LESSON correctly."""
-    for answer in RIGHT_ANSWERS[LESSON]:
-        strip.get_by_text(answer).click()
-        strip.locator(".quiz[open] button[type=submit]").first.click()
-        expect(strip.locator(".quiz .holds", has_text="Right.").last).to_be_visible()
-
-
-class Lesson:
-    """The page of a lesson."""
-
-    def __init__(self, page: Page, site: Server, path: str) -> None:
-        self.page, self.path = page, path
-        page.goto(f"{site.address}{path}")
-        self.stage = Stage(page)
-
-    def wait_until_live(self) -> "Lesson":
-        """Return when the cluster is drawn."""
-        self.stage.wait_until_live()
-        return self
-
-    @property
-    def strip(self) -> Locator:
-        """The steps, whichever the server sent last."""
-        return self.page.locator("#strip")
-
-    def predict(self) -> None:
-        """Send the prediction that is chosen. A slider that nobody has moved gets the number in its middle."""
-        for slider in self.strip.locator("input[data-unset]").all():
-            slider.click()
-        self.strip.get_by_role("button", name="Predict", exact=True).click()
-
-    def wait_for_step(self, step: int) -> None:
-        """Return when the strip stands at that step."""
-        expect(self.strip).to_have_attribute("data-step", str(step))
-
-    def refresh(self) -> None:
-        """Replace the steps as the page does by itself when something happens in the cluster."""
-        self.strip.evaluate(
-            "strip => htmx.ajax('GET', strip.dataset.refresh, { target: '#strip', swap: 'outerHTML' })"
-        )
-
-    def go_on_to(self, step: int) -> None:
-        """Press Continue at each turning point until the lesson reaches that step."""
-        self.stage.go_on_until(f"document.querySelector('#strip').dataset.step === '{step}'")
-
-    def marks(self) -> set[str]:
-        """The marks that the header shows as earned."""
-        return set(self.page.locator("#marks .is-earned").all_inner_texts())
-
-    def cards(self) -> list[str]:
-        """The cards of the causal chain, in their order."""
-        return self.strip.locator(".card").all_inner_texts()
 
 
 LESSONS = catalogue.current().lessons

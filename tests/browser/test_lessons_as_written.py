@@ -10,7 +10,7 @@ from functools import partial
 from itertools import groupby
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from courses import catalogue
 from courses.catalogue import shapes
@@ -20,7 +20,7 @@ from courses.learning.consumers import questions_of
 from courses.models import MarkKind
 from k8sarch.cluster import parse_duration, spec_from, typed_in
 from k8sarch.sandbox.web.trial import Trial
-from tests.browser.stage import box_of
+from tests.browser.lessons import Reader, predict
 from tests.support.sampling import sampled
 from tests.support.servers import Server
 
@@ -28,86 +28,11 @@ from .axe import axe_violations
 from .rounds import play_rounds
 from .stage import IS_OVER
 from .stage import explain as explain_cards
-from .test_lesson import Lesson
 
 pytestmark = pytest.mark.browser
 
 WITH_INSTRUCTIONS = [each.number for each in catalogue.current().lessons if each.task and each.task.answer]
 SAMPLE = ("1.1", "8.1")  # a question in the picture, and an incident; other files play the other forms
-
-
-class Reader(Lesson):
-    """Somebody who reads a lesson and does what it says."""
-
-    def type(self, line: str) -> Locator:
-        """Type a line in the terminal; its place in the output."""
-        return self.stage.type(line)
-
-    def read(self, line: str) -> str:
-        """Type a line that only reads; the answer, which comes while the clock stands, too."""
-        answer = self.type(line)
-        expect(answer).to_have_text(re.compile(r"\n\S+ .*\n"))
-        return answer.text_content().partition("\n")[2]
-
-    def go_on_until(self, words: str) -> None:
-        """Press Continue until a turning point says this."""
-        message = self.stage.arrive()
-        while words not in message:
-            message = self.stage.go_on()
-
-    def event(self, words: str) -> Locator:
-        """The latest line of the Events tab that says this."""
-        self.stage.open_tab("events")
-        found = self.stage.root.locator(".events li", has_text=re.compile(words)).first
-        expect(found).to_be_visible()
-        return found
-
-    def close_drawer(self) -> None:
-        """Go back from a tab to the causes."""
-        self.stage.open_tab("because")
-
-    def do_to(self, machine: str, words: str) -> None:
-        """Click a machine and choose from its fault menu, by the words that a person reads there."""
-        menu = self.stage.menu(machine)
-        group, _, program = words.partition(": ")
-        place = menu.get_by_role("group", name=group) if program else menu
-        place.get_by_role("menuitem", name=re.compile(f"{program or words}")).first.click()
-
-    def web_pods(self) -> list[str]:
-        """Names of the web pods, as `kubectl get pods` lists them."""
-        return self.pods_of("web")
-
-    def pods_of(self, app: str, ready: str = "") -> list[str]:
-        """Names of the shop's pods of that app, as `kubectl get pods` lists them; only those whose column
-        READY begins with `ready`."""
-        listed = self.read("kubectl get pods -n shop")
-        return re.findall(rf"^({app}-\S+) +{ready}", listed, re.MULTILINE)
-
-    def node_of(self, app: str) -> str:
-        """The node of the first pod of that app."""
-        listed = self.read("kubectl get pods -n shop -o wide")
-        return re.search(rf"^{app}-.*?(worker-\d)", listed, re.MULTILINE)[1]
-
-    def wait_for_parts(self, count: int) -> None:
-        """Press Continue at each turning point until that many parts of the task are done."""
-        done = "document.querySelectorAll('[data-parts] > li[data-state=done]').length"
-        self.stage.go_on_until(f"{done} >= {count}")
-
-    def machine_with_crown(self, program: str) -> str:
-        """The machine on which that program leads."""
-        self.stage.act("scene:cluster:control-plane")
-        self.stage.wait_for_scene("cluster")
-        leader = self.stage.root.locator(
-            f"[data-see^='components/'][data-see$='/{program}'][aria-label*='lead' i]"
-        )
-        return str(leader.first.get_attribute("data-see")).split("/")[1]
-
-    def ask_why(self, reference: str) -> list[str]:
-        """Click a thing and read its causes, newest first."""
-        thing = self.stage.thing(reference)
-        thing.click(position={"x": box_of(thing)["width"] / 2, "y": 10})  # its shape, above its name
-        expect(self.stage.root.locator(f"[data-because='{reference}'] [data-link]").first).to_be_visible()
-        return self.stage.because.all_inner_texts()
 
 
 Follow = Callable[[Reader], None]
@@ -313,22 +238,6 @@ FOLLOWED: dict[str, Follow] = {
     "7.3": two_leaders,
     "7.2": a_silent_api_server,
 }
-
-
-def predict(reader: Reader, lesson: Written) -> None:
-    """Answer each question of the prediction with anything, and submit."""
-    form = reader.strip.locator("#step-1 form")
-    for group in form.locator("fieldset").all():
-        if group.locator("input[type=radio]").count():
-            group.locator("label").first.click()
-    for slider in form.locator("input[type=range]").all():
-        slider.press("ArrowRight")
-    for select in form.locator("select").all():
-        select.select_option(index=1)
-    form.locator("button[type=submit]").click()
-    reader.wait_for_step(2)
-    if lesson.task and lesson.task.needs_terminal:  # the page opens it by itself
-        expect(reader.stage.root.locator("[data-act='details']")).to_have_attribute("aria-expanded", "true")
 
 
 # Exchanges the cards with click events. Real clicks take much longer, and test_lesson.py has those.

@@ -7,8 +7,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from playwright.sync_api import Frame, Page, expect
 
+from tests.browser.sandboxes import open_after_power_cut, open_new, read_moment_link
 from tests.browser.stage import WITHOUT_POWER, Stage
-from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 
@@ -26,26 +26,6 @@ STATES = """root => [...root.querySelectorAll('[data-see]')].map(one =>
 def drawn(page: Page | Frame) -> list[str]:
     """The shapes on a stage that stands still."""
     return page.locator("[data-part='things']").evaluate(DRAWN)
-
-
-def open_after_power_cut(page: Page, site) -> Stage:
-    """Open a sandbox and pause it a minute after worker-2 lost its power."""
-    stage = open_new(page, site)
-    stage.inject("power_off", "worker-2")
-    stage.stand_at(stage.now + 65)
-    page.keyboard.press("Escape")
-    return stage
-
-
-def link_of(page: Page) -> str:
-    """The link to what is shown, as the pop-up gives it."""
-    page.locator(".toolbar [data-act='moment']").click()
-    box = page.get_by_role("dialog", name="Link to this moment")
-    expect(box).to_be_visible()
-    link = box.get_by_label("Link", exact=True).input_value()
-    box.get_by_role("button", name="Close").click()
-    expect(box).to_be_hidden()
-    return link
 
 
 @pytest.fixture
@@ -76,7 +56,7 @@ def other_site() -> Iterator[list]:
 def test_moment_is_shown_replayed_and_continued_in_another_browser(site, page, new_page, take_pictures):
     stage = open_after_power_cut(page, site)
     at = stage.now
-    link = link_of(page)
+    link = read_moment_link(page)
     expected = drawn(page)
     other = new_page()
     other.goto(link)
@@ -105,7 +85,7 @@ def test_moment_is_shown_replayed_and_continued_in_another_browser(site, page, n
 def test_link_is_copied_or_selected_without_a_clipboard(site, page):
     open_new(page, site, workers=1, zones=1, shop="")
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
-    link = link_of(page)
+    link = read_moment_link(page)
     assert page.evaluate("() => navigator.clipboard.readText()") == link
 
     # Plain http in a classroom: such a page has no clipboard at all, and no command copies.

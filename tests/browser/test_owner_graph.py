@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_sandbox import open_new
+from tests.browser.sandboxes import open_new
 
 pytestmark = pytest.mark.browser
 

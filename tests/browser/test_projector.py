@@ -1,27 +1,12 @@
 """The projector follows the console, and fits the screens of classrooms."""
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
 from tests.browser.axe import axe_violations
-from tests.browser.layout import resize
+from tests.browser.layout import expect_to_fit
 from tests.browser.people import Classroom
 
-SCREENS = ((1024, 768), (1280, 720))
 LONG_NAME = "Cloud infrastructure for the second year, Tuesday afternoon"
-OUTSIDE = """() => [...document.querySelectorAll('#projector-shown :is(h1, h2, p, li, dd, dt, svg, [data-see])')]
-  .filter((each) => {
-    const box = each.getBoundingClientRect();
-    return box.height && (box.bottom > innerHeight + 1 || box.right > innerWidth + 1);
-  })
-  .map((each) => each.outerHTML.slice(0, 80))"""
-PAGE_SIZE = "[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"
-
-
-def expect_to_fit(projector: Page) -> None:
-    for width, height in SCREENS:
-        resize(projector, width, height)
-        assert projector.evaluate(PAGE_SIZE) == [width, height]
-        assert projector.evaluate(OUTSIDE) == []
 
 
 def test_predictions_are_shown_and_revealed_on_all_screens(site, new_page):

@@ -5,9 +5,9 @@ from playwright.sync_api import expect
 
 from courses import catalogue
 from tests.browser.axe import axe_violations
+from tests.browser.lessons import Reader, predict
 from tests.browser.rounds import panel_of
 from tests.browser.stage import box_of
-from tests.browser.test_lessons_as_written import Reader, predict
 
 pytestmark = pytest.mark.browser
 

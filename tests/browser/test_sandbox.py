@@ -6,19 +6,11 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.people import post
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import WITHOUT_POWER, Stage
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
-
-
-def open_new(page: Page, site: Server, name: str = "Mine", **fields: object) -> Stage:
-    """Create a sandbox and wait for its picture. `fields` replace the initial values of the form."""
-    initial = {"control_planes": 3, "workers": 4, "zones": 2, "seed": 1, "shop": "on"}
-    created = post(page, f"{site.address}/sandboxes/", name=name, **{**initial, **fields})
-    page.goto(created.url)
-    return Stage(page).wait_until_live()
 
 
 @pytest.fixture

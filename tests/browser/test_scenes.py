@@ -14,7 +14,7 @@ from k8sarch import frontend
 from k8sarch.explain.scenes import SCENES
 from tests.browser.conftest import PHONE, ROOT
 from tests.browser.layout import resize
-from tests.browser.test_sandbox import open_new
+from tests.browser.sandboxes import open_new
 from tests.support.sampling import sampled
 from tests.support.scenes import lesson_stops, recorded_steps, sample
 

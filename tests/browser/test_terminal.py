@@ -5,8 +5,8 @@ import re
 from playwright.sync_api import Page, expect
 
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import box_of
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 

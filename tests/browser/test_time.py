@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import WITHOUT_POWER, Stage, box_of
-from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 

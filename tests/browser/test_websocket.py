@@ -9,8 +9,8 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import WITHOUT_POWER, Stage
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser

@@ -29,10 +29,11 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
-from tests.gateway.test_sandbox_clients import connected, request
-from tests.project.test_access import World, copy_of, filled, opened, url_patterns, whole_world
+from tests.courses.sockets import open_socket
 from tests.support.access import MESSAGES, PAGES, SOCKETS, Page
+from tests.support.access_world import World, copy_client, create_world, fill_route, url_patterns
 from tests.support.communicators import WebsocketCommunicator
+from tests.support.gateway import fetch_kubeconfig, request
 from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -144,8 +145,8 @@ def page_leaks(world: World, records: dict[Lesson, SandboxRecord]) -> Iterator[s
                 for person in ("learner", "account") if is_of_text else ("learner",):
                     with transaction.atomic():
                         # Without its own `fills`, which would solve the incident.
-                        address = filled(route, Page() if is_of_lesson else page, of_lesson)
-                        client = copy_of(world.clients[person])
+                        address = fill_route(route, Page() if is_of_lesson else page, of_lesson)
+                        client = copy_client(world.clients[person])
                         if verb == "get":
                             responses = [client.get(address + QUERY)]
                         else:
@@ -206,7 +207,9 @@ async def socket_text(socket: WebsocketCommunicator, sandbox: Sandbox) -> str:
 
 async def api_text(record: SandboxRecord, client: Client) -> str:
     """What a real kubectl is told."""
-    server = (await connected(record, f"k8sarch_session={client.cookies['k8sarch_session'].value}"))["server"]
+    server = (await fetch_kubeconfig(record, f"k8sarch_session={client.cookies['k8sarch_session'].value}"))[
+        "server"
+    ]
     responses = [await request("GET", server, path).get_response(timeout=PATIENCE) for path in API_PATHS]
     return "".join(response["body"].decode() for response in responses)
 
@@ -217,10 +220,10 @@ async def test_no_page_socket_or_export_tells_a_hidden_cause(monkeypatch):
         monkeypatch.setattr(f"k8sarch.sandbox.web.consumers.{limit}", 10_000)
     for limit in ("SEEN_WAIT_MAX", "UNSEEN_MAX"):  # this client acknowledges nothing
         monkeypatch.setattr(f"k8sarch.sandbox.engine.delivery.connection.{limit}", 10_000)
-    world = await whole_world()
+    world = await create_world()
     client, records, leaks = world.clients["learner"], {}, []
     for lesson in one_of_each_kind(hidden_lessons()):
-        socket = await opened(f"/ws/lessons/{lesson.module_slug}/{lesson.slug}/", client)
+        socket = await open_socket(f"/ws/lessons/{lesson.module_slug}/{lesson.slug}/", client)
         text = await responses_to(socket, {"do": "hello"})
         record = records[lesson] = await SandboxRecord.objects.aget(owner=world.amara, lesson=lesson.number)
         sandbox = await host.open(record.id)
@@ -229,7 +232,7 @@ async def test_no_page_socket_or_export_tells_a_hidden_cause(monkeypatch):
         of_lesson = replace(world, lesson=lesson, module=lesson.module_slug, sandbox=record)
         for route in SOCKETS:
             if SOCKETS[route]["learner"] != "closed" and any(gap in route for gap in LESSON_GAPS):
-                other = await opened(filled(f"/{route}", Page(), of_lesson), client)
+                other = await open_socket(fill_route(f"/{route}", Page(), of_lesson), client)
                 text += await responses_to(other, {"do": "hello"})
                 await other.disconnect()
         assert sandbox.hides and '"kind":"because"' in text and '"kind":"printed"' in text

@@ -15,7 +15,7 @@ from courses import catalogue
 from courses.catalogue import warming
 from courses.learning import progress
 from courses.models import ChainAttempt, Learner, LessonProgress, Prediction, Step
-from tests.project.test_access import url_patterns
+from tests.support.access_world import url_patterns
 from tests.support.markup import compact
 
 pytestmark = pytest.mark.django_db

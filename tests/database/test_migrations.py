@@ -1,10 +1,7 @@
 """A database of commit 05e1644a keeps its data, and one that this release cannot use stays unchanged."""
 
 import json
-import os
 import sqlite3
-import subprocess
-import sys
 import zlib
 from collections.abc import Iterator
 from contextlib import closing
@@ -15,9 +12,9 @@ from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
-from k8sarch import paths
 from k8sarch.cli.backup import DATABASE
 from k8sarch.database import schema
+from tests.support.servers import manage
 
 OLD_SCHEMA = Path(__file__).parent / "schema_05e1644a.sql"
 RENAMED_TABLES = {"courses_deed": "courses_learneraction", "courses_mockexam": "courses_sitting"}
@@ -68,16 +65,6 @@ def die(execute, sql, values, *rest):
 with connection.execute_wrapper(die):
     call_command("migrate")
 """
-
-
-def manage(data: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
-    environment = {
-        "K8SARCH_DATA": str(data),
-        "K8SARCH_NO_VENV": "1",
-        "DJANGO_SETTINGS_MODULE": "k8sarch.settings",
-    }
-    command = [sys.executable, paths.ROOT / "manage.py", *arguments]
-    return subprocess.run(command, env=os.environ | environment, capture_output=True, text=True)
 
 
 def list_tables(database: sqlite3.Connection) -> list[str]:

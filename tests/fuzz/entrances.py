@@ -27,7 +27,7 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.storage.tape_files import tape_of
 from tests.cluster.apiserver.upstream.cases import MANIFESTS
-from tests.gateway.test_protobuf import RECORDED, body
+from tests.support.protobuf_bodies import RECORDED, encode_body
 
 from . import corpus
 from .mutations import NUMERALS, mutated_document, mutated_text, mutated_value
@@ -210,7 +210,7 @@ def protobuf_bodies(target: Target, random: Random) -> None:
         pod.MergeFromString(item * random.choice((10, 20_000, CLIENT_BODY_BYTES_MAX // len(item) - 100)))
         damaged = bytearray(RECORDED)
         damaged[random.randrange(len(damaged))] = random.randrange(256)
-        for content in (body("v1", "Pod", pod), bytes(damaged)):
+        for content in (encode_body("v1", "Pod", pod), bytes(damaged)):
             target.inputs.append(f"protobuf {content[:200].hex()}")
             with suppress(StatusError, cost.TooExpensive), cost.budget(cost.EVENT_COST_MAX):  # as the gateway
                 target.step("reading protobuf", protobuf.decoded, content)

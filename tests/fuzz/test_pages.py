@@ -16,8 +16,8 @@ from django.http import HttpRequest
 from django.test import Client
 from django.urls import get_resolver
 
-from tests.project.test_access import PASSWORD, World, copy_of, filled, url_patterns, whole_world
 from tests.support.access import PAGES, PERSONS, YES, Page, Who
+from tests.support.access_world import PASSWORD, World, copy_client, create_world, fill_route, url_patterns
 from tests.support.sampling import sampled
 
 pytestmark = pytest.mark.slow
@@ -48,7 +48,7 @@ def person_for(who: Who, rights: str) -> str:
 
 def odd_requests(route: str, page: Page, world: World, names: list[str]) -> Iterator[tuple[str, Any]]:
     """Yield (URL, data). A form stops at an invalid field, so some requests keep the usual fields valid."""
-    address = filled(route, page, world)
+    address = fill_route(route, page, world)
     sends = {"username": "ines", "password": PASSWORD} if route == "/sign-in/" else page.sends
     for value in ODD:
         everywhere = dict.fromkeys(names, value)
@@ -57,7 +57,7 @@ def odd_requests(route: str, page: Page, world: World, names: list[str]) -> Iter
             yield address, {**everywhere, **sends}
     for gap in GAP.findall(route):
         for value in ("0", "9" * 30) if gap.startswith(("<int:", "<slug:", "<uuid:")) else ODD:
-            yield filled(route.replace(gap, quote(value)), page, world), sends
+            yield fill_route(route.replace(gap, quote(value)), page, world), sends
 
 
 def send(client: Client, verb: str, address: str, data: dict[str, Any]) -> Any:
@@ -78,7 +78,7 @@ def server_errors(world: World, rights: str) -> Iterator[str]:
             for address, data in odd_requests(routes[name], page, world, names):
                 if address in ignores_data:  # other values would get the same response
                     continue
-                client = copy_of(world.clients[person])
+                client = copy_client(world.clients[person])
                 client.raise_request_exception = False
                 with transaction.atomic():
                     response = send(client, verb, address, data)
@@ -105,7 +105,7 @@ def test_reading_the_data_of_a_request_is_noticed(rf):
 @pytest.mark.parametrize("rights", sampled(["fewest", "most"], {"fewest"}))
 async def test_odd_values_cause_no_server_error(caplog, rights):
     caplog.set_level(logging.CRITICAL, "django.request")
-    world = await whole_world()
+    world = await create_world()
 
     errors = await sync_to_async(lambda: list(server_errors(world, rights)))()
 

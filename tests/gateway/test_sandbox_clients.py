@@ -5,10 +5,8 @@ from contextlib import asynccontextmanager
 
 import orjson
 import pytest
-import yaml
 from asgiref.sync import sync_to_async
 from channels.testing import HttpCommunicator
-from django.test import Client
 from django.utils import timezone
 
 from k8sarch.asgi import application
@@ -24,34 +22,17 @@ from k8sarch.sandbox.limits import (
     COMMANDS_BURST,
     MANIFEST_LINE_MAX,
 )
-from k8sarch.sandbox.models import SandboxRecord, TapeLine
+from k8sarch.sandbox.models import TapeLine
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
-from tests.sandbox.engine.actions.test_moments import client_of
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.communicators import WebsocketCommunicator
+from tests.support.gateway import fetch_kubeconfig, request
 from tests.support.patience import PATIENCE
+from tests.support.sandboxes import Viewer, client_of, cookie_of, sandbox_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 NAMESPACES = "/api/v1/namespaces"
 NEW = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "mine"}}
-
-
-async def connected(record: SandboxRecord, cookie: str, **options) -> dict:
-    """The cluster and the user in the kubeconfig that "Connect kubectl" gives."""
-    headers = {"cookie": cookie, "host": "testserver"}
-    response = await sync_to_async(Client(headers=headers).post)(
-        f"/sandboxes/{record.id}/connect/", **options
-    )
-    content = yaml.safe_load(response.content)
-    return {**content["clusters"][0]["cluster"], **content["users"][0]["user"]}
-
-
-def request(method: str, server: str, path: str, body=None, token: str = "") -> HttpCommunicator:
-    headers = [(b"host", b"testserver"), (b"authorization", f"Bearer {token}".encode())]
-    content = orjson.dumps(body) if body is not None else b""
-    address = server.partition("testserver")[2] + path
-    return HttpCommunicator(application, method, address, content, headers)
 
 
 async def call(*request_of) -> tuple[int, dict]:
@@ -66,7 +47,7 @@ async def open_page(owner: str):
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("branches")
-        yield record, (await connected(record, cookie))["server"]
+        yield record, (await fetch_kubeconfig(record, cookie))["server"]
 
 
 async def lines() -> list[str]:
@@ -123,7 +104,7 @@ async def test_client_reads_are_shown_on_the_map():
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("branches")
-        server = (await connected(record, cookie))["server"]
+        server = (await fetch_kubeconfig(record, cookie))["server"]
         assert (await call("GET", server, NAMESPACES))[0] == 200
 
         labels = []
@@ -273,7 +254,7 @@ async def test_key_works_for_one_sandbox_and_only_while_its_page_is_open():
 async def test_https_uses_a_bearer_token_and_evicts_the_oldest_key():
     async with open_page("a") as (record, server):
         cookie = await cookie_of("a")
-        kubeconfigs = [await connected(record, cookie, secure=True) for _ in range(CLIENT_KEYS_MAX)]
+        kubeconfigs = [await fetch_kubeconfig(record, cookie, secure=True) for _ in range(CLIENT_KEYS_MAX)]
         assert all(each["server"].endswith(str(record.id)) for each in kubeconfigs)
         newest = kubeconfigs[-1]
         assert (await call("GET", newest["server"], NAMESPACES, None, newest["token"]))[0] == 200

@@ -6,40 +6,26 @@ import inspect
 import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
-from dataclasses import dataclass
 from typing import Any
 
 import pytest
 from asgiref.sync import sync_to_async
-from django.contrib.auth.models import User
 from django.db import transaction
 from django.http import HttpRequest, HttpResponseNotFound
 from django.test import Client
-from django.urls import URLPattern, URLResolver, get_resolver
+from django.urls import get_resolver
 
-from courses import catalogue
 from courses import routing as courses_routing
-from courses.catalogue.lesson import Lesson
-from courses.classroom import classes
-from courses.classroom.help import copies
-from courses.classroom.projector import spotlight
-from courses.identity.users import allow_creating_classes
-from courses.models import ClassFault, Classroom, Help, Offer, Spotlight
-from k8sarch.asgi import application
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import routing as sandbox_routing
-from k8sarch.sandbox.engine.actions import moments as engine_moments
-from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.models import Moment, SandboxRecord
-from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web import protocol
 from k8sarch.sandbox.web.consumers import SandboxConsumer
+from tests.courses.sockets import open_socket
 from tests.support import access
 from tests.support.access import (
     CLOSED,
     DRIVE,
     EVERYBODY,
-    FILLINGS,
     MESSAGES,
     PAGES,
     PERSONS,
@@ -49,15 +35,21 @@ from tests.support.access import (
     Page,
     Who,
 )
+from tests.support.access_world import (
+    MARKUP,
+    World,
+    copy_client,
+    create_world,
+    create_world_without_moment,
+    fill_route,
+    url_patterns,
+)
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 
-PASSWORD = "a long enough password"
-BACKEND = "django.contrib.auth.backends.ModelBackend"
 # Another site posts to these, so they have no CSRF token. They refuse a form that is not from an LMS.
 FROM_AN_LMS = {f"courses:lti_{name}" for name in ("login", "launch", "window", "pick")}
 WITH_A_SECRET_URL = "courses:lti_register"  # it is in a frame of the LMS, and uses no cookie
-MARKUP = "<xss>"  # in the names of the class and its learner; every page must escape it
 # One without a session, one with a session, and one with an account and a permission.
 KINDS_OF_PERSON = ("anonymous", "learner", "instructor")
 
@@ -67,100 +59,7 @@ def refusals_are_no_news(caplog):
     caplog.set_level(logging.ERROR, "django.request")
 
 
-@dataclass
-class World:
-    """Ines' class with Amara, and what else the persons of the matrix need."""
-
-    clients: dict[str, Client]
-    room: Classroom
-    other_room: Classroom
-    amara: str
-    module: str
-    lesson: Lesson
-    sandbox: SandboxRecord
-    help: Help
-    offer: Offer
-    spotlight: Spotlight
-    class_fault: ClassFault
-    moment: Moment | None = None
-    token: str = ""
-
-
-def signed_in(name: str, **fields: Any) -> tuple[User, Client]:
-    user = User.objects.create_user(name, password=PASSWORD, **fields)
-    client = Client()
-    client.force_login(user, backend=BACKEND)
-    return user, client
-
-
-def joined(client: Client, room: Classroom, nickname: str) -> str:
-    """The owner of the browser that has joined."""
-    response = client.post("/join/", {"code": room.join_code, "nickname": nickname})
-    assert response.status_code == 302, response.content
-    return client.session["owner"]
-
-
-def world_without_moment() -> World:
-    people = {name: Client() for name in PERSONS[:3]}
-    accounts = {}
-    for person, name in zip(PERSONS[3:], ("kim", "ines", "jo", "otto", "sam"), strict=True):
-        staff = {"is_staff": True, "is_superuser": True} if person == "staff" else {}
-        accounts[person], people[person] = signed_in(name, **staff)
-    for person in ("instructor", "outsider"):
-        allow_creating_classes(accounts[person])
-    room = classes.create(instructor=accounts["instructor"], name=f"Monday course {MARKUP}")
-    room.instructors.add(accounts["assistant"])
-    room.assistants.add(accounts["assistant"])
-    other_room = classes.create(instructor=accounts["outsider"], name="Tuesday course")
-    for person, client in people.items():
-        if person != "anonymous":
-            client.get("/sandboxes/")
-            client.get("/join/")
-    amara = joined(people["learner"], room, f"Amara {MARKUP}")
-    joined(people["account"], room, "Kim")
-    joined(people["stranger"], other_room, "Birk")
-    course = catalogue.current().course
-    lesson = next(lesson for lesson in course.lessons if lesson.predict and lesson.task and lesson.quizzes)
-    spec = {"control_planes": 1, "workers": 2, "zones": 1}
-    sandbox = sandboxes.get_or_create_for_lesson(amara, lesson.number, lesson.title, spec)
-    membership = room.memberships.get(learner=amara)
-    copy = copies.open_copy(
-        by=accounts["instructor"],
-        membership=membership,
-        source=sandbox.id,
-        position=sandboxes.Position(1, "A", 30_000_000),
-        sandbox=sandbox.id,
-    )
-    offer = copies.offer_fork(help=copy, sent=sandboxes.Sent(sandbox.id, "A", 30_000_000), message="")
-    asked = spotlight.ask(membership=membership)
-    affected = ClassFault.objects.create(
-        classroom=room, lesson=lesson.number, lines=[], label="x", at=40_000_000
-    )
-    return World(
-        people, room, other_room, amara, lesson.module_slug, lesson, sandbox, copy, offer, asked, affected
-    )
-
-
-async def whole_world() -> World:
-    """The same with a moment that Amara kept."""
-    world = await sync_to_async(world_without_moment)()
-    world.moment = await engine_moments.keep(host, world.sandbox.id, world.amara, None, picture="AAAA")
-    world.token = moments.token_of(world.moment)
-    return world
-
-
 # What there is
-
-
-def url_patterns(resolver: URLResolver, space: str = "", prefix: str = "/") -> Iterator[tuple[str, str]]:
-    """Yield (name, route) of every URL. A URL without a name is named by its route."""
-    for pattern in resolver.url_patterns:
-        route = prefix + str(pattern.pattern)
-        if isinstance(pattern, URLPattern):
-            yield f"{space}{pattern.name or route}", route
-        else:
-            inner = f"{pattern.namespace}:" if pattern.namespace else space
-            yield from url_patterns(pattern, inner, route)
 
 
 def routes_of_sockets() -> dict[str, type]:
@@ -217,16 +116,6 @@ def outcome(response: Any) -> str:
     return access.YES if status < 400 else known.get(status, str(status))
 
 
-def filled(route: str, page: Page, world: World) -> str:
-    """The URL with Amara's things in its gaps. Raises KeyError with the gap that nothing fills."""
-    parts = []
-    for part in route.split("<"):
-        gap, closes, rest = part.partition(">")
-        name = gap.rpartition(":")[2]
-        parts.append(str({**FILLINGS, **page.fills}[name](world)) + rest if closes else part)
-    return "".join(parts)
-
-
 @contextmanager
 def rolled_back() -> Iterator[None]:
     with transaction.atomic():
@@ -251,9 +140,9 @@ def wrong_cells(world: World, is_tried: Callable[[Who | None, str], bool]) -> It
             continue
         isolated = nullcontext if page.replays else rolled_back
         with isolated():
-            address = filled(route, page, world)
+            address = fill_route(route, page, world)
             for verb, row, person in cells:
-                client = copy_of(world.clients[person])
+                client = copy_client(world.clients[person])
                 with isolated():
                     response = client.get(address) if verb == "GET" else client.post(address, page.sends)
                 got = outcome(response)
@@ -264,14 +153,6 @@ def wrong_cells(world: World, is_tried: Callable[[Who | None, str], bool]) -> It
                     yield f"{cell}, the matrix says {row[person]!r}"
                 if "html" in response.get("Content-Type", "") and MARKUP.encode() in response.content:
                     yield f"{cell}, with a name that is not escaped"
-
-
-def copy_of(client: Client) -> Client:
-    """The same browser, so that a sign-out in one cell is not seen in the next."""
-    again = Client()
-    again.handler = client.handler  # which has loaded the middleware
-    again.cookies.update(client.cookies)
-    return again
 
 
 def is_further_visitor(row: Who | None, person: str) -> bool:
@@ -288,7 +169,7 @@ async def test_pages_match_the_matrix(monkeypatch):
     """This tries every cell, except those of the next test."""
     # Rendering the site's own error page for each refusal would take seconds.
     monkeypatch.setattr("k8sarch.urls.handler404", empty_not_found, raising=False)
-    world = await whole_world()
+    world = await create_world()
 
     wrong = wrong_cells(world, lambda row, person: not is_further_visitor(row, person))
 
@@ -298,14 +179,14 @@ async def test_pages_match_the_matrix(monkeypatch):
 @pytest.mark.exhaustive
 @pytest.mark.django_db(transaction=True)
 async def test_public_pages_answer_every_person():
-    world = await whole_world()
+    world = await create_world()
 
     assert await sync_to_async(list)(wrong_cells(world, is_further_visitor)) == []
 
 
 @pytest.mark.django_db
 def test_admin_requires_staff():
-    world = world_without_moment()
+    world = create_world_without_moment()
     inner = [
         route
         for name, route in url_patterns(get_resolver())
@@ -331,7 +212,7 @@ def plain(route: str) -> str:
 
 @pytest.mark.django_db(transaction=True)
 async def test_every_form_requires_a_csrf_token():
-    world = await whole_world()
+    world = await create_world()
 
     def accepted() -> list[str]:
         client = Client(enforce_csrf_checks=True)
@@ -342,7 +223,7 @@ async def test_every_form_requires_a_csrf_token():
                 and PAGES[name].post is not None
                 and name not in ("courses:sign_out", WITH_A_SECRET_URL)
             ):
-                address = filled(route, PAGES[name], world)
+                address = fill_route(route, PAGES[name], world)
                 for person in KINDS_OF_PERSON:
                     client.cookies = world.clients[person].cookies
                     response = client.post(address, PAGES[name].sends)
@@ -354,16 +235,6 @@ async def test_every_form_requires_a_csrf_token():
 
 
 # Sockets
-
-
-async def opened(path: str, client: Client) -> WebsocketCommunicator:
-    cookie = client.cookies.get("k8sarch_session")
-    headers = [(b"origin", b"http://testserver"), (b"host", b"testserver")]
-    headers += [(b"cookie", f"k8sarch_session={cookie.value}".encode())] if cookie else []
-    socket = WebsocketCommunicator(application, path, headers=headers)
-    connected, _code = await socket.connect(timeout=PATIENCE)
-    assert connected
-    return socket
 
 
 async def given(socket: WebsocketCommunicator) -> str:
@@ -392,14 +263,14 @@ def opens_new_cluster(row: Who, person: str) -> bool:
     "with_new_clusters", [False, pytest.param(True, marks=pytest.mark.slow)], ids=["guarded", "public"]
 )
 async def test_sockets_match_the_matrix(with_new_clusters):
-    world = await whole_world()
+    world = await create_world()
     wrong = []
     for route, row in SOCKETS.items():
-        path = await sync_to_async(filled)(f"/{route}", Page(), world)
+        path = await sync_to_async(fill_route)(f"/{route}", Page(), world)
         for person in PERSONS:
             if opens_new_cluster(row, person) != with_new_clusters:
                 continue
-            socket = await opened(path, world.clients[person])
+            socket = await open_socket(path, world.clients[person])
             got = await given(socket)
             await socket.disconnect()
             if got != row[person]:
@@ -427,9 +298,9 @@ async def refused(socket: WebsocketCommunicator) -> set[str]:
 @pytest.mark.parametrize("person", ["learner", "instructor", "assistant"])
 async def test_messages_match_the_matrix(person, monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.web.consumers.COMMANDS_BURST", 1000)
-    world = await sync_to_async(world_without_moment)()
+    world = await sync_to_async(create_world_without_moment)()
     right = SOCKETS["ws/sandboxes/<uuid:sandbox_id>/"][person]
-    socket = await opened(f"/ws/sandboxes/{world.sandbox.id}/", world.clients[person])
+    socket = await open_socket(f"/ws/sandboxes/{world.sandbox.id}/", world.clients[person])
 
     asked_too_much = await refused(socket)
     await socket.disconnect()
@@ -440,8 +311,8 @@ async def test_messages_match_the_matrix(person, monkeypatch):
 
 @pytest.mark.django_db(transaction=True)
 async def test_learner_cannot_drive_another_learners_sandbox():
-    world = await sync_to_async(world_without_moment)()
-    socket = await opened(f"/ws/sandboxes/{world.sandbox.id}/", world.clients["stranger"])
+    world = await sync_to_async(create_world_without_moment)()
+    socket = await open_socket(f"/ws/sandboxes/{world.sandbox.id}/", world.clients["stranger"])
 
     message = await socket.receive_json_from(PATIENCE)
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})

@@ -213,6 +213,17 @@ def test_no_module_has_a_generic_name():
     assert not broken, "\n".join(broken)
 
 
+def test_no_test_module_is_imported():
+    broken = [
+        place(path, node)
+        for path in python_files("tests", "docs")
+        for node in ast.walk(tree(path))
+        if isinstance(node, ast.Import | ast.ImportFrom) and re.search(r"[ .]test_", ast.unparse(node))
+    ]
+
+    assert not broken, "move what they share to tests/support/ or beside them:\n" + "\n".join(broken)
+
+
 def test_no_todo_markers():
     words = re.compile(r"\b(TO" + "DO|FIX" + "ME|XX" + r"X)\b")
     ours = [*python_files("k8sarch", "courses", "tests"), ROOT / "manage.py"]

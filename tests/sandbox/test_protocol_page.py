@@ -17,9 +17,9 @@ from k8sarch.sandbox.web.consumers import MAY
 from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
 from k8sarch.sandbox.web.protocol import encoded, request_from
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of
 from tests.sandbox.protocol_types import SERVER_MESSAGES, mismatches
 from tests.support.access import MESSAGES
+from tests.support.sandboxes import Viewer, cookie_of
 from tests.support.servers import ROOT
 
 PAGE = ROOT / "docs" / "reference" / "protocol.md"

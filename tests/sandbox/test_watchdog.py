@@ -11,38 +11,12 @@ from django.utils import timezone
 from k8sarch.cluster import ClusterSpec, cost
 from k8sarch.sandbox.models import SandboxRecord, StuckStep
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.stuck_step import BEGUN
 from k8sarch.sandbox.watchdog import Place, TooMuchWork, Watchdog
 from tests.support.faults import compute_for
+from tests.support.stuck_steps import NEVER_ENDS, die_in_a_step
 
 ID = UUID(int=7)
-IN_A_STEP = """
-import sys
-from pathlib import Path
-from uuid import UUID
-from k8sarch.sandbox.watchdog import Watchdog
-dog = Watchdog(report_after=float(sys.argv[5]))
-dog.open(Path(sys.argv[1]))
-with dog.step(UUID(sys.argv[2]), "A", int(sys.argv[3]), 50_000_000):
-    print("computing", flush=True)
-    exec(sys.argv[4])
-"""
-NEVER_ENDS = "sum(range(10**15))"  # runs in C, which does not check for signals
 WAITS = "input()"
-
-
-def die_in_a_step(folder, sandbox_id: UUID, commands: int, doing: str) -> None:
-    """A process begins a step and is killed in it; if the step never ends, after it is marked as stuck."""
-    report_after = "0.1" if doing == NEVER_ENDS else "600"
-    arguments = [str(folder), str(sandbox_id), str(commands), doing, report_after]
-    process = subprocess.Popen(
-        [sys.executable, "-c", IN_A_STEP, *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE
-    )
-    process.stdout.readline()
-    while doing == NEVER_ENDS and not BEGUN.unpack_from((folder / "running-step").read_bytes())[1]:
-        pass
-    process.kill()
-    process.communicate()
 
 
 def test_long_step_is_interrupted(tmp_path):

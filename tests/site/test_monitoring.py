@@ -7,7 +7,7 @@ from channels.testing import HttpCommunicator
 
 from k8sarch.asgi import application
 from tests.support.patience import PATIENCE
-from tests.system.test_hosting import manage
+from tests.support.servers import manage
 
 
 async def get(path: str, token: str = "") -> tuple[int, str]:

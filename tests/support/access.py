@@ -101,7 +101,7 @@ def comment_for_amara(world: Any) -> int:
     ).pk
 
 
-# URL parameter → its value in the world of tests/project/test_access.py (see `World` there).
+# URL parameter → its value in the `World` of access_world.py.
 FILLINGS: dict[str, Callable[[Any], Any]] = {
     "class_id": lambda world: world.room.pk,
     "week_id": lambda world: world.room.weeks.get_or_create(title="Pods")[0].pk,

@@ -102,3 +102,20 @@ class Server:
     def join_code(self) -> str:
         """The join code of the demo class, as printed."""
         return next(line for line in self.output if "join code" in line).split("join code ")[1]
+
+
+def manage(data: Path, *arguments: str, **environment: str) -> subprocess.CompletedProcess[str]:
+    """Run `manage.py` with the production settings and the data folder `data`."""
+    defaults = {
+        "K8SARCH_DATA": str(data),
+        "K8SARCH_NO_VENV": "1",
+        "DJANGO_SETTINGS_MODULE": "k8sarch.settings",
+    }
+    return subprocess.run(
+        [sys.executable, "manage.py", *arguments],
+        cwd=ROOT,
+        env={**os.environ, **defaults, **environment},
+        capture_output=True,
+        text=True,
+        timeout=3 * PATIENCE,
+    )

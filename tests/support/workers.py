@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape
+from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.web.trial import templates
@@ -10,6 +10,9 @@ from k8sarch.sandbox.web.trial import templates
 # Each spec needs a warm-up of its own, so use one of these unless the size of the cluster matters.
 SMALL = ClusterSpec(control_planes=1, workers=2, zones=1)
 TINY = ClusterSpec(control_planes=1, workers=1, app="none")
+ID = UUID(int=7)
+SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
+Replayed = tuple[Cluster, Projection]
 
 
 def new_worker() -> Worker:
@@ -23,3 +26,21 @@ def clone_warm_cluster(spec: ClusterSpec) -> tuple[Cluster, Projection]:
     """Return a cluster at the end of its warm-up, and its projection."""
     sandbox = new_worker().open(UUID(int=1), Tape(spec), 0)
     return sandbox.cluster, sandbox.projection
+
+
+def opened(spec=SPEC, lines=(), position=0):
+    worker = new_worker()
+    return worker, worker.open(ID, Tape(spec, tuple(lines)), position)
+
+
+def act(worker, sandbox, line):
+    return worker.give(sandbox, command_from(line))
+
+
+def replay(tape: Tape, at: int, earlier: Replayed | None = None) -> Replayed:
+    """Return the reference state: the tape played to `at`, from the end of the warm-up or from `earlier`."""
+    before, projection = earlier or clone_warm_cluster(tape.spec)
+    cluster = tape.play(at, before)
+    for change in cluster.take_changes():
+        projection.fold(change)
+    return cluster, projection

@@ -8,11 +8,7 @@ import logging
 import re
 import socket as plain
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, suppress
-from http.cookiejar import CookieJar
-from urllib.error import HTTPError
-from urllib.parse import urlencode
-from urllib.request import HTTPCookieProcessor, Request, build_opener
+from contextlib import ExitStack, suppress
 
 import orjson
 import pytest
@@ -21,7 +17,7 @@ from django.contrib.auth import get_user_model
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver
 from websockets.exceptions import ConnectionClosed, InvalidStatus
-from websockets.sync.client import ClientConnection, connect
+from websockets.sync.client import ClientConnection
 
 from courses.limits import JOIN_TRIES_MAX
 from k8sarch.sandbox.limits import COMMANDS_A_SECOND, COMMANDS_BURST, MESSAGE_BYTES_MAX
@@ -42,6 +38,7 @@ from k8sarch.site.open_files import allow_open_files
 from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import Server, answer_to
+from tests.system.visitors import Visitor
 
 LESSON = "a-worker-dies/the-long-wait"
 DEEP = 50_000
@@ -105,50 +102,6 @@ GARBAGE: list[str | bytes] = [
     '{"do": "predict", "number": "many"}',
     '{"do": "predict", "choice": {"a": 1}}',
 ]
-
-
-class Visitor:
-    """An HTTP and WebSocket client with cookies and a CSRF token."""
-
-    def __init__(self, server: Server) -> None:
-        self.server = server
-        self.jar = CookieJar()
-        self.opener = build_opener(HTTPCookieProcessor(self.jar))
-        self.token = ""
-
-    def get(self, path: str) -> str:
-        """The page, whose token the next form carries."""
-        text = self.opener.open(self.server.address + path).read().decode()
-        found = re.search(r'name="csrfmiddlewaretoken" value="(\w+)"', text)
-        self.token = found[1] if found else self.token
-        return text
-
-    def post(self, path: str, body: bytes | dict[str, object], **headers: str) -> tuple[int, str, str]:
-        """Status, text, and where it led."""
-        content = urlencode(body).encode() if isinstance(body, dict) else body
-        request = Request(
-            self.server.address + path,
-            content,
-            {"X-CSRFToken": self.token, "Origin": self.server.address, **headers},
-        )
-        try:
-            response = self.opener.open(request)
-        except HTTPError as error:
-            return error.code, error.read().decode(errors="replace"), path
-        return response.status, response.read().decode(), response.url
-
-    @contextmanager
-    def connect(self, path: str, origin: str = "") -> Iterator[ClientConnection]:
-        cookies = "; ".join(f"{cookie.name}={cookie.value}" for cookie in self.jar)
-        with connect(
-            f"ws://127.0.0.1:{self.server.port}{path}",
-            origin=origin or self.server.address,
-            max_size=None,
-            open_timeout=PATIENCE,
-            close_timeout=2,
-            additional_headers={"Cookie": cookies} if cookies else None,
-        ) as opened:
-            yield opened
 
 
 @pytest.fixture(scope="module")

@@ -37,11 +37,11 @@ from k8sarch.sharding.limits import LEASE
 from k8sarch.site.handlers import LMS_PAGES_AT_ONCE
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
-from tests.sandbox.test_watchdog import NEVER_ENDS
 from tests.support.lms import Form
 from tests.support.patience import PATIENCE
 from tests.support.servers import answer_to, fill
 from tests.support.shared_site import ROOT, Balancer, SharedSite, SiteServer
+from tests.support.stuck_steps import NEVER_ENDS
 
 pytestmark = [pytest.mark.server, pytest.mark.needs("PostgreSQL", "Redis")]
 

@@ -4,8 +4,6 @@ import os
 import re
 import shutil
 import sqlite3
-import subprocess
-import sys
 import zipfile
 from contextlib import closing
 from ipaddress import ip_network
@@ -21,7 +19,7 @@ from k8sarch.cli import restore, running, up
 from k8sarch.database import schema
 from k8sarch.site import env
 from k8sarch.site.proxies import TrustedProxies
-from tests.support.servers import ROOT, fill
+from tests.support.servers import ROOT, fill, manage
 
 pytestmark = pytest.mark.server
 
@@ -40,18 +38,6 @@ print(plain.status_code, plain["Location"], page.status_code, page["Strict-Trans
 print(liar.status_code)
 print(settings.SESSION_COOKIE_NAME, settings.CSRF_COOKIE_NAME, settings.PUBLIC_ADDRESS)
 """
-
-
-def manage(data: Path, *arguments: str, **environment: str) -> subprocess.CompletedProcess[str]:
-    inherited = {name: value for name, value in os.environ.items() if name != "DJANGO_SETTINGS_MODULE"}
-    return subprocess.run(
-        [sys.executable, "manage.py", *arguments],
-        cwd=ROOT,
-        env={**inherited, "K8SARCH_DATA": str(data), "K8SARCH_NO_VENV": "1", **environment},
-        capture_output=True,
-        text=True,
-        timeout=120,
-    )
 
 
 @pytest.mark.parametrize("environment", [{}, TLS], ids=["in a room", "behind TLS"])

@@ -1,9 +1,6 @@
 """`move_to_postgresql` copies every row of every table, or nothing."""
 
-import os
 import sqlite3
-import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import UTC, datetime
@@ -17,8 +14,7 @@ from django.conf import settings
 from django.db import connection, models, transaction
 
 from k8sarch.cli import backup
-from tests.support.patience import PATIENCE
-from tests.support.servers import ROOT
+from tests.support.servers import manage
 from tests.support.services import PostgreSQL
 
 pytestmark = [pytest.mark.needs("PostgreSQL"), pytest.mark.django_db(transaction=True)]
@@ -78,22 +74,6 @@ def postgresql(tmp_path) -> Iterator[PostgreSQL]:
     server = PostgreSQL(tmp_path / "postgresql.log").start()
     yield server
     server.remove()
-
-
-def manage(data: Path, *arguments: str, **environment: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(
-        [sys.executable, ROOT / "manage.py", *arguments],
-        env={
-            **os.environ,
-            "K8SARCH_DATA": str(data),
-            "K8SARCH_NO_VENV": "1",
-            "DJANGO_SETTINGS_MODULE": "k8sarch.settings",
-            **environment,
-        },
-        capture_output=True,
-        text=True,
-        timeout=3 * PATIENCE,
-    )
 
 
 def set_line(data: Path, line: str) -> None:

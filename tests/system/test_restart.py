@@ -18,11 +18,11 @@ from websockets.sync.client import connect
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from
 from k8sarch.cluster.kernel.rng import Rng
-from tests.sandbox.test_watchdog import NEVER_ENDS, die_in_a_step
 from tests.support.audit import Seen, not_from_tape
 from tests.support.patience import PATIENCE
 from tests.support.servers import Server
-from tests.system.test_attacks import Visitor
+from tests.support.stuck_steps import NEVER_ENDS, die_in_a_step
+from tests.system.visitors import Visitor
 
 LINES = (
     "fault power_off machine=worker-2",

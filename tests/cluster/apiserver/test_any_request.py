@@ -11,7 +11,7 @@ from k8sarch.cluster.api.document import without
 from k8sarch.cluster.api.errors import StatusError
 from k8sarch.cluster.apiserver.first_objects import first_objects
 from k8sarch.cluster.apiserver.routes import PATCH_TYPES, parse
-from tests.cluster.apiserver.test_definitions import DEFINITION, LAMPS, lamp
+from tests.cluster.apiserver.manifests import DEFINITION, LAMPS, lamp
 from tests.cluster.apiserver.worlds import Context, deployment, pod, service
 
 pytestmark = pytest.mark.slow

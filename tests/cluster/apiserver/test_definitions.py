@@ -14,50 +14,8 @@ from k8sarch.cluster.api.structural import (
 from k8sarch.cluster.apiserver.discovery import discovered
 from k8sarch.cluster.apiserver.openapi import openapi
 from k8sarch.cluster.kernel.clock import seconds
+from tests.cluster.apiserver.manifests import DEFINITION, LAMP_SCHEMA, LAMPS, lamp, lamp_version
 from tests.cluster.apiserver.worlds import Context
-
-LAMPS = "lamps.home.example.com"
-SPEC = {
-    "type": "object",
-    "required": ["colour"],
-    "properties": {
-        "colour": {"type": "string", "enum": ["red", "blue"]},
-        "bulbs": {"type": "integer", "default": 2, "minimum": 1},
-        "label": {"type": "string", "pattern": "^(a+)+$"},
-    },
-}
-
-
-def version(name, is_stored, **more):
-    status = {"type": "object", "properties": {"lit": {"type": "integer"}}}
-    schema = {"type": "object", "properties": {"spec": SPEC, "status": status}}
-    return {
-        "name": name,
-        "served": True,
-        "storage": is_stored,
-        "schema": {"openAPIV3Schema": schema},
-        "subresources": {
-            "status": {},
-            "scale": {"specReplicasPath": ".spec.bulbs", "statusReplicasPath": ".status.bulbs"},
-        },
-        "additionalPrinterColumns": [{"name": "Colour", "type": "string", "jsonPath": ".spec.colour"}],
-        **more,
-    }
-
-
-DEFINITION = {
-    "metadata": {"name": LAMPS},
-    "spec": {
-        "group": "home.example.com",
-        "scope": "Namespaced",
-        "names": {"plural": "lamps", "kind": "Lamp"},
-        "versions": [version("v1", True), version("v1beta1", False)],
-    },
-}
-
-
-def lamp(name="desk", **spec):
-    return {"metadata": {"name": name}, "spec": {"colour": "red", **spec}}
 
 
 @pytest.fixture
@@ -124,7 +82,7 @@ def test_a_wrong_status_is_refused(context):
 def test_a_column_shows_dates_as_ages():
     column = {"name": "Lit", "type": "date", "jsonPath": ".spec.lit"}
     definition = {**DEFINITION, "spec": {**DEFINITION["spec"]}}
-    definition["spec"]["versions"] = [version("v1", True, additionalPrinterColumns=[column])]
+    definition["spec"]["versions"] = [lamp_version("v1", True, additionalPrinterColumns=[column])]
     kind = custom_kind(definition)
 
     def cell(**spec):
@@ -172,7 +130,7 @@ def test_a_definition_is_discovered_and_explained(context):
 
 def test_a_default_that_looks_like_a_schema_is_published_as_it_is():
     spec = {"x-kubernetes-preserve-unknown-fields": True, "default": {"$ref": "nowhere", "a": {"type": []}}}
-    versions = [version("v1", True, schema={"openAPIV3Schema": {"properties": {"spec": spec}}})]
+    versions = [lamp_version("v1", True, schema={"openAPIV3Schema": {"properties": {"spec": spec}}})]
     kind = custom_kind({**DEFINITION, "spec": {**DEFINITION["spec"], "versions": versions}})
 
     assert b'{"$ref":"nowhere"' in openapi("/openapi/v3/apis/home.example.com/v1", (kind,))
@@ -187,19 +145,24 @@ def test_a_definition_must_be_sound(context):
 
     assert 'metadata.name: Invalid value: "b.example.com": must be spec.names.plural' in refused()
     assert "must have exactly one version marked as storage version" in refused(
-        versions=[version("v1", False)]
+        versions=[lamp_version("v1", False)]
     )
     assert 'spec.scope: Unsupported value: "Room"' in refused(scope="Room")
     assert "spec.names.kind: Invalid value" in refused(names={"plural": "lamps", "kind": "La\0mp"})
-    assert "spec.versions[0].name: Invalid value" in refused(versions=[version("v1/x", True)])
+    assert "spec.versions[0].name: Invalid value" in refused(versions=[lamp_version("v1/x", True)])
     scale = {"scale": {"specReplicasPath": ".metadata.labels"}}
-    assert "specReplicasPath: Invalid value" in refused(versions=[version("v1", True, subresources=scale)])
+    assert "specReplicasPath: Invalid value" in refused(
+        versions=[lamp_version("v1", True, subresources=scale)]
+    )
 
 
 def test_a_column_needs_a_path_that_can_be_read(context):
     def answer(path):
         column = {"name": "Size", "type": "string", "jsonPath": path}
-        spec = {**DEFINITION["spec"], "versions": [version("v1", True, additionalPrinterColumns=[column])]}
+        spec = {
+            **DEFINITION["spec"],
+            "versions": [lamp_version("v1", True, additionalPrinterColumns=[column])],
+        }
         return context.ask("update", "customresourcedefinitions", None, LAMPS, {**DEFINITION, "spec": spec})
 
     assert answer(".spec.sizes[0:2]")[0] == 200
@@ -233,14 +196,14 @@ def test_a_schema_must_be_structural(field, problem):
 
 
 def test_a_pattern_takes_no_longer_for_a_hard_text():
-    schema = {"type": "object", "properties": {"spec": SPEC}}
+    schema = {"type": "object", "properties": {"spec": LAMP_SCHEMA}}
     hard = {"spec": {"colour": "red", "label": "a" * 50_000 + "b"}}  # 2**50000 steps in a naive matcher
 
     assert len(list(problems_in(schema, hard))) == 1
 
 
 def test_defaults_reach_into_lists_and_share_what_is_complete():
-    schema = {"type": "object", "properties": {"rooms": {"type": "array", "items": SPEC}}}
+    schema = {"type": "object", "properties": {"rooms": {"type": "array", "items": LAMP_SCHEMA}}}
     document = {"rooms": [{"bulbs": 1}, {}]}
 
     assert with_defaults(schema, document) == {"rooms": [{"bulbs": 1}, {"bulbs": 2}]}
@@ -270,7 +233,7 @@ def test_a_watch_of_such_a_kind_can_be_saved():
 )
 def test_the_keywords_of_inner_schemas_have_types(context, items):
     schema = {"type": "object", "properties": {"spec": {"type": "array", "items": items}}}
-    patch = {"spec": {"versions": [version("v1", True, schema={"openAPIV3Schema": schema})]}}
+    patch = {"spec": {"versions": [lamp_version("v1", True, schema={"openAPIV3Schema": schema})]}}
 
     code, body = context.ask("patch", "customresourcedefinitions", None, LAMPS, patch, patchType="merge")
 

@@ -13,6 +13,11 @@ from k8sarch.cluster.api.errors import MESSAGE_MAX
 from k8sarch.cluster.api.patterns import Patterns
 from k8sarch.cluster.kernel.clock import seconds
 from tests.cluster.apiserver.calls import APPLY, JSON_PATCH, MERGE, STRATEGIC, Caller, path_of
+from tests.cluster.apiserver.manifests import (
+    CONTAINER,
+    create_mutating_policy,
+    create_validating_policy,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +25,6 @@ THINGS = "/apis/example.com/v1/namespaces/default/things"
 STRING, ANY = {"type": "string"}, {"x-kubernetes-preserve-unknown-fields": True}
 RULES = "x-kubernetes-validations"
 LETTERS = "".join(random.Random(1).choices("ab", k=1_000)) * 1_000
-CONTAINER = {"name": "a", "image": "nginx"}
 CASES = {}
 
 
@@ -73,23 +77,6 @@ def defined_thing(api, schema, spec):
 
 def ruled_thing(api, rule, spec):
     return defined_thing(api, {**ANY, RULES: [{"rule": rule}]}, spec)
-
-
-def policy(api, kind, bindings=1, operation="CREATE", binding=None, **spec):
-    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": [operation], "resources": ["configmaps"]}
-    api.create(kind, spec={"matchConstraints": {"resourceRules": [rule]}, **spec})
-    for number in range(bindings):
-        api.create(f"{kind}Binding", f"b{number}", spec={"policyName": "a", **(binding or {})})
-
-
-def validating(api, validations, action="Deny", **more):
-    binding = {"validationActions": [action]}
-    policy(api, "ValidatingAdmissionPolicy", binding=binding, validations=validations, **more)
-
-
-def mutating(api, *expressions):
-    mutations = [{"patchType": "JSONPatch", "jsonPatch": {"expression": each}} for each in expressions]
-    policy(api, "MutatingAdmissionPolicy", mutations=mutations, reinvocationPolicy="Never")
 
 
 SLOW = f"[{list(range(100))}].all(l, l.all(x, l.all(y, l.all(z, true))))"
@@ -218,13 +205,13 @@ def many_long_rules(api):
 
 @case(413)
 def many_expensive_policies(api):
-    validating(api, [{"expression": SLOW}], bindings=10, failurePolicy="Ignore")
+    create_validating_policy(api, [{"expression": SLOW}], bindings=10, failurePolicy="Ignore")
     return api.post("ConfigMap")
 
 
 @case(201)
 def many_long_warnings(api):
-    validating(api, [{"expression": "false", "message": "x" * 900}] * 900, "Warn")
+    create_validating_policy(api, [{"expression": "false", "message": "x" * 900}] * 900, "Warn")
     code = api.post("ConfigMap")
     assert sum(map(len, api.answer.warnings)) < 5_000
     return code
@@ -232,7 +219,7 @@ def many_long_warnings(api):
 
 @case(413)
 def many_mutations_of_a_large_object(api):
-    mutating(api, *["[]"] * 900)
+    create_mutating_policy(api, *["[]"] * 900)
     return api.post("ConfigMap", data=numbered(1_000))
 
 
@@ -240,7 +227,7 @@ def many_mutations_of_a_large_object(api):
 def expensive_policy_for_each_deleted_object(api):
     for number in range(4):
         api.create("ConfigMap", f"a{number}")
-    validating(api, [{"expression": SLOW}], operation="DELETE", failurePolicy="Ignore")
+    create_validating_policy(api, [{"expression": SLOW}], operation="DELETE", failurePolicy="Ignore")
     return api.call("DELETE", path_of("ConfigMap"))
 
 

@@ -10,7 +10,7 @@ from k8sarch.cluster.api.schema import shapes
 from k8sarch.cluster.api.yaml_documents import documents_in_yaml
 from k8sarch.cluster.kernel.clock import seconds
 from tests.cluster.apiserver.calls import JSON_PATCH, MERGE, STRATEGIC, Caller, path_of
-from tests.cluster.apiserver.test_expensive_requests import CONTAINER, mutating, validating
+from tests.cluster.apiserver.manifests import CONTAINER, create_mutating_policy, create_validating_policy
 from tests.cluster.apiserver.upstream.cases import MANIFESTS
 from tests.cluster.apiserver.worlds import Context
 
@@ -173,13 +173,14 @@ def test_a_malformed_patch_is_refused(patch, media_type):
 )
 def test_an_expression_with_a_strange_value_denies_the_request(expression):
     api = Caller()
-    validating(api, [{"expression": expression.replace("{'a': 1}", "dyn({'a': 1})")}])
+    create_validating_policy(api, [{"expression": expression.replace("{'a': 1}", "dyn({'a': 1})")}])
 
     assert api.post("ConfigMap") == 422
 
 
 def test_a_policy_cannot_store_what_json_cannot_hold():
     api = Caller()
-    mutating(api, "[JSONPatch{op: 'add', path: '/metadata/managedFields', value: [{'fieldsV1': 0.0 / 0.0}]}]")
+    patch = "[JSONPatch{op: 'add', path: '/metadata/managedFields', value: [{'fieldsV1': 0.0 / 0.0}]}]"
+    create_mutating_policy(api, patch)
 
     assert api.post("ConfigMap") == 422

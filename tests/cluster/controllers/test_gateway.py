@@ -11,7 +11,7 @@ from k8sarch.cluster import Cluster, ClusterSpec, seconds
 from k8sarch.cluster.api.gateway_definitions import ANY, GROUP, ROUTES
 from k8sarch.cluster.cni.http_routes import CONFIGURATION
 from k8sarch.explain.scenes import SCENES
-from tests.cluster.terminal.test_terminal import run
+from tests.support.terminal import run
 
 GUIDE = Path(__file__).parents[3] / "docs/how-to/gateway-api.md"
 TEA = {"name": "tea", "port": 80}

@@ -15,7 +15,7 @@ import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, seconds
 from k8sarch.cluster.terminal.script import HOME
-from tests.cluster.terminal.test_terminal import run
+from tests.support.terminal import run
 
 CASES = sorted((Path(__file__).parent / "kustomizations").glob("*.txt"))
 

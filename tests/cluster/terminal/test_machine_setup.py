@@ -6,8 +6,8 @@ from fnmatch import fnmatchcase
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, seconds
-from tests.cluster.terminal.test_machine_tools import run
 from tests.support.clusters import started_cluster
+from tests.support.terminal import run_to_end
 
 SWAP = "fallocate -l 1G /swap; mkswap /swap; swapon /swap"
 CONFIG, TOML = "/var/lib/kubelet/config.yaml", "/etc/containerd/config.toml"
@@ -26,13 +26,13 @@ def cluster() -> Cluster:
 
 def check(cluster: Cluster, line: str, pattern: str) -> None:
     """Run a line on the worker, and compare its output with a shell pattern."""
-    text = run(cluster, f"ssh worker-1 {shlex.quote(line)}").text
+    text = run_to_end(cluster, f"ssh worker-1 {shlex.quote(line)}").text
     assert fnmatchcase(text, pattern), text
 
 
 def reboot(cluster: Cluster, line: str) -> None:
     """Run a line on the worker, and wait until it has started again."""
-    run(cluster, f"ssh worker-1 {shlex.quote(line + '; reboot')}")
+    run_to_end(cluster, f"ssh worker-1 {shlex.quote(line + '; reboot')}")
     cluster.run(cluster.now + seconds(21))
 
 
@@ -87,7 +87,7 @@ def test_pods_are_unreachable_without_ip_forwarding(cluster):
 
 
 def test_loopback_resolver_of_the_machine_ends_coredns(cluster):
-    run(cluster, "ssh cp-1 'echo nameserver 127.0.0.53 > /etc/resolv.conf'")
+    run_to_end(cluster, "ssh cp-1 'echo nameserver 127.0.0.53 > /etc/resolv.conf'")
     pods = "-n kube-system -l k8s-app=kube-dns"
     line = f"echo nameserver 127.0.0.53 > /etc/resolv.conf; {KUBECTL} delete pod {pods}; sleep 15"
     check(cluster, f"{line}; {KUBECTL} logs {pods}", "*plugin/loop: Loop*")

@@ -10,13 +10,13 @@ from k8sarch.cluster import (
     Cluster,
     ClusterSpec,
     Interrupt,
-    TerminalPrinted,
     changes_nothing,
     command_from,
     command_typed,
     seconds,
 )
 from k8sarch.cluster.installation.versions import NEWEST, VERSIONS
+from tests.support.terminal import run_to_end, wait_for_output
 
 STATIC_POD = """cat <<EOF >/etc/kubernetes/manifests/web.yaml
 apiVersion: v1
@@ -33,24 +33,10 @@ def in_session(line: str, name: str = "1") -> str:
     return f"ssh worker-1 -S {name} {shlex.quote(line)}"
 
 
-def wait(cluster: Cluster) -> TerminalPrinted:
-    for _ in range(90):
-        cluster.run(cluster.now + seconds(1))
-        for change in cluster.take_changes():
-            if isinstance(change.fact, TerminalPrinted):
-                return change.fact
-    raise AssertionError("the line did not end")
-
-
-def run(cluster: Cluster, typed: str) -> TerminalPrinted:
-    cluster.execute(command_typed(typed))
-    return wait(cluster)
-
-
 @pytest.fixture(scope="module")
 def prepared() -> bytes:
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, zones=1, app="none"))
-    run(cluster, in_session(f"{STATIC_POD}\nsleep 20"))
+    run_to_end(cluster, in_session(f"{STATIC_POD}\nsleep 20"))
     return pickle.dumps(cluster)
 
 
@@ -127,17 +113,17 @@ def cluster(prepared) -> Cluster:
     ],
 )
 def test_tool(cluster, line, pattern):
-    text = run(cluster, in_session(line)).text
+    text = run_to_end(cluster, in_session(line)).text
 
     assert fnmatchcase(text, pattern), text
 
 
 def test_a_new_machine_gets_the_version_of_the_api_server(cluster):
     version = VERSIONS[-2]
-    run(cluster, f"ssh cp-1 sed -i s/{NEWEST}/{version}/ {MANIFESTS}/kube-apiserver.yaml; sleep 60")
+    run_to_end(cluster, f"ssh cp-1 sed -i s/{NEWEST}/{version}/ {MANIFESTS}/kube-apiserver.yaml; sleep 60")
     cluster.add_worker("worker-2", "a").power_on()
 
-    assert run(cluster, "ssh worker-2 kubelet --version").text == f"Kubernetes {version}"
+    assert run_to_end(cluster, "ssh worker-2 kubelet --version").text == f"Kubernetes {version}"
 
 
 def test_health_checks_fail_without_a_quorum():
@@ -147,14 +133,14 @@ def test_health_checks_fail_without_a_quorum():
         cluster.execute(command_from(f"fault power_off machine={name}"))
     line = "ssh cp-1 'sleep 10; curl localhost:2381/health; curl -k https://localhost:6443/readyz'"
 
-    assert fnmatchcase(run(cluster, line).text, "*RAFT NO LEADER*etcd failed*")
+    assert fnmatchcase(run_to_end(cluster, line).text, "*RAFT NO LEADER*etcd failed*")
 
 
 def test_each_session_keeps_its_variables_and_directory(cluster):
-    assert run(cluster, in_session("A=1; true && cd /etc")).directory == "/etc"
-    assert run(cluster, in_session("echo $A $(pwd)", "2")).text == "/root"
-    assert run(cluster, in_session("echo $A $(pwd)")).text == "1 /etc"
-    assert run(cluster, "ssh worker-1 -MS 1 pwd").text == "/root"
+    assert run_to_end(cluster, in_session("A=1; true && cd /etc")).directory == "/etc"
+    assert run_to_end(cluster, in_session("echo $A $(pwd)", "2")).text == "/root"
+    assert run_to_end(cluster, in_session("echo $A $(pwd)")).text == "1 /etc"
+    assert run_to_end(cluster, "ssh worker-1 -MS 1 pwd").text == "/root"
 
 
 def test_a_command_ends_with_its_machine(cluster):
@@ -162,24 +148,26 @@ def test_a_command_ends_with_its_machine(cluster):
     cluster.execute(command_from("fault power_off machine=worker-1"))
     cluster.execute(command_from("heal power_off machine=worker-1"))
 
-    assert wait(cluster).directory == ""
-    assert run(cluster, in_session("ls /tmp")).text == ""
+    assert wait_for_output(cluster).directory == ""
+    assert run_to_end(cluster, in_session("ls /tmp")).text == ""
 
 
 def test_a_disabled_service_does_not_start_after_a_reboot(cluster):
     line = "ssh worker-1 'systemctl disable kubelet; reboot'; sleep 30"
-    assert run(cluster, line).text.endswith("Broken pipe")
-    assert run(cluster, "ssh worker-1 systemctl is-active containerd kubelet").text == "active\ninactive"
+    assert run_to_end(cluster, line).text.endswith("Broken pipe")
+    assert (
+        run_to_end(cluster, "ssh worker-1 systemctl is-active containerd kubelet").text == "active\ninactive"
+    )
 
 
 def test_the_journal_is_followed_until_ctrl_c(cluster):
     line = in_session("journalctl -fu kubelet -n 0")
     cluster.execute(command_typed(line))
     cluster = pickle.loads(pickle.dumps(cluster))
-    run(cluster, "ssh worker-1 systemctl restart kubelet; sleep 5")
+    run_to_end(cluster, "ssh worker-1 systemctl restart kubelet; sleep 5")
     cluster.execute(Interrupt(line))
 
-    printed = wait(cluster)
+    printed = wait_for_output(cluster)
     assert (printed.text.count("systemd[1]: Started"), printed.directory) == (1, "/root")
 
 
@@ -187,8 +175,8 @@ def test_a_stopped_kube_proxy_leaves_its_rules_as_they_are(cluster):
     rules = "sleep 3; ssh worker-1 iptables-save | grep -c 'default/web ->'"
     expose = "kubectl expose pod web-worker-1 --name web --port 80 >/dev/null"
 
-    assert run(cluster, f"ssh worker-1 pkill -STOP kube-proxy; {expose}; {rules}").text == "0"
-    assert run(cluster, f"ssh worker-1 pkill -CONT kube-proxy; {rules}").text == "1"
+    assert run_to_end(cluster, f"ssh worker-1 pkill -STOP kube-proxy; {expose}; {rules}").text == "0"
+    assert run_to_end(cluster, f"ssh worker-1 pkill -CONT kube-proxy; {rules}").text == "1"
 
 
 @pytest.mark.parametrize(
@@ -221,4 +209,4 @@ def test_kubectl_over_ssh_reads_if_its_verb_does(line, reads):
 
 
 def test_a_backslash_continues_a_kubectl_command(cluster):
-    assert run(cluster, "kubectl get node cp-1 \\\n  -o name").text == "node/cp-1"
+    assert run_to_end(cluster, "kubectl get node cp-1 \\\n  -o name").text == "node/cp-1"

@@ -20,6 +20,7 @@ from k8sarch.cluster.kernel.clock import ms
 from k8sarch.cluster.terminal import script
 from k8sarch.cluster.terminal.host import PROGRAMS
 from tests.support.clusters import started_cluster
+from tests.support.terminal import run
 
 SMALL = ClusterSpec(control_planes=1, workers=1, zones=1, seed=5, app="none")
 MANIFEST = """kubectl apply -f - <<'EOF'
@@ -34,15 +35,6 @@ EOF"""
 @pytest.fixture
 def cluster() -> Cluster:
     return started_cluster(SMALL, seconds(20))
-
-
-def run(cluster: Cluster, typed: str, wait: int = 3) -> tuple[str, int]:
-    """What a line prints, and its exit code."""
-    cluster.take_changes()
-    cluster.execute(command_typed(typed))
-    cluster.run(cluster.now + seconds(wait))
-    (fact,) = [each.fact for each in cluster.take_changes() if type(each.fact).__name__ == "TerminalPrinted"]
-    return fact.text, fact.exit_code
 
 
 @pytest.mark.parametrize(

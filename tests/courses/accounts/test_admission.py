@@ -9,8 +9,7 @@ from django.utils import timezone
 from courses.classroom import classes
 from courses.learning import progress
 from courses.models import Classroom
-from tests.courses.accounts.test_join import try_code
-from tests.courses.identity.test_personal_codes import code_on, nicknames, restore, url
+from tests.courses.members import member_url, nicknames, people_url, read_personal_code, restore, try_code
 
 pytestmark = pytest.mark.django_db
 
@@ -22,17 +21,13 @@ def lock(monkeypatch):
     return lambda: [try_code(Client(), "ABCD-EFGH") for _try in range(3)]
 
 
-def people(room, verb: str = "") -> str:
-    return f"/teach/classes/{room.pk}/people/{verb}"
-
-
 def test_the_lock_is_lifted_for_one_class_and_a_while(room, other_room, signed_in, join, lock):
-    ours, theirs = (code_on(join(each, "Birk"), "/join/") for each in (room, other_room))
+    ours, theirs = (read_personal_code(join(each, "Birk"), "/join/") for each in (room, other_room))
     lock()
     assert try_code(Client(), room.join_code).status_code == 429
-    assert "Your network is locked now" in signed_in.get(people(room)).content.decode()
+    assert "Your network is locked now" in signed_in.get(people_url(room)).content.decode()
 
-    signed_in.post(people(room, "unlock/"))
+    signed_in.post(people_url(room, "unlock/"))
     lock()  # the script goes on
 
     assert try_code(Client(), room.join_code).status_code == restore(Client(), ours).status_code == 302
@@ -47,15 +42,15 @@ def test_a_learner_is_admitted_to_a_closed_and_locked_class(room, signed_in, loc
     classes.set_open(classroom=room, is_open=False)
     lock()
 
-    signed_in.post(people(room, "import/"), {"text": "Amara", "save": ""})
+    signed_in.post(people_url(room, "import/"), {"text": "Amara", "save": ""})
     amara = Client()
-    amara.post(signed_in.post(url(room, "Learner 1", "link/"), follow=True).context["url"])
+    amara.post(signed_in.post(member_url(room, "Learner 1", "link/"), follow=True).context["url"])
 
     assert nicknames(amara) == ["Learner 1"]
 
 
 def selected(signed_in, room, select: object) -> list:
-    members = signed_in.get(people(room), {"select": select}).context["members"]
+    members = signed_in.get(people_url(room), {"select": select}).context["members"]
     return [member for member in members if member.is_selected]
 
 
@@ -68,8 +63,12 @@ def test_made_up_members_are_removed_at_once(room, other_room, signed_in, join, 
     join(other_room, "Birk")
 
     later, idle = selected(signed_in, room, members["Amara"].pk), selected(signed_in, room, "idle")
-    foreign = signed_in.post(people(room, "remove-members/"), {"members": [other_room.memberships.get().pk]})
-    signed_in.post(people(room, "remove-members/"), {"members": [each.pk for each in idle], "closes": "on"})
+    foreign = signed_in.post(
+        people_url(room, "remove-members/"), {"members": [other_room.memberships.get().pk]}
+    )
+    signed_in.post(
+        people_url(room, "remove-members/"), {"members": [each.pk for each in idle], "closes": "on"}
+    )
 
     assert [each.nickname for each in later] == ["Amara", "bot 2"]
     assert foreign.status_code == 400 and other_room.memberships.exists()

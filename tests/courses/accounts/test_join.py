@@ -12,14 +12,9 @@ from courses.classroom import classes, pace
 from courses.errors import Refused
 from courses.limits import JOIN_TRIES_MAX, JOIN_WINDOW_SECONDS, LEARNERS_MAX
 from courses.models import Learner, Membership
+from tests.courses.members import try_code
 
 pytestmark = pytest.mark.django_db
-
-
-def try_code(client: Client, code: str, **more) -> object:
-    if not client.cookies:
-        client.get("/join/", **more)
-    return client.post("/join/", {"code": code, "nickname": "Amara"}, **more)
 
 
 def visible_text(response) -> list[str]:

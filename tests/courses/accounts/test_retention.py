@@ -1,6 +1,6 @@
 """`remove_old` lists and deletes data that is older than the settings allow."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from io import StringIO
 from uuid import UUID
 
@@ -48,13 +48,13 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sharding.models import Process, SandboxLock, Shard
+from tests.courses.members import LONG_AGO
 
 pytestmark = pytest.mark.django_db
 
 OF_NOBODY = {ContentType, Permission, Group, Process, Shard, SandboxLock}  # the last three end with a process
 OF_NOBODY |= {EmailAddress, EmailConfirmation, SocialApp, SocialToken}  # tables of allauth that stay empty
 OF_NOBODY |= set(apps.get_app_config("lti_tool").get_models())  # platforms and keys; the others stay empty
-LONG_AGO = datetime(2001, 1, 1, tzinfo=UTC)
 VALUES = {
     models.CharField: "x",
     models.TextField: "x",

@@ -13,10 +13,18 @@ from courses.learning import reports
 from courses.limits import LEARNERS_MAX
 from courses.models import ClassExam, Learner, Membership, OneTimeLink, Prediction
 from courses.term.dates import effective
-from tests.courses.accounts.test_admission import people
-from tests.courses.accounts.test_retention import LONG_AGO
 from tests.courses.conftest import PASSWORD
-from tests.courses.identity.test_personal_codes import PREDICT, code_on, merge, nicknames, owner, restore, url
+from tests.courses.members import (
+    LONG_AGO,
+    PREDICT,
+    member_url,
+    merge,
+    nicknames,
+    owner,
+    people_url,
+    read_personal_code,
+    restore,
+)
 
 pytestmark = pytest.mark.django_db
 ROSTER = "Amara Okafor, amara@school.example, 1001, A\nBirk Hansen, birk@school.example, 1002, B"
@@ -25,14 +33,14 @@ NEW_ACCOUNT = {"username": "nora", "password1": PASSWORD, "password2": PASSWORD}
 
 @pytest.fixture
 def save(room, signed_in):
-    return lambda text: signed_in.post(people(room, "import/"), {"text": text, "save": ""})
+    return lambda text: signed_in.post(people_url(room, "import/"), {"text": text, "save": ""})
 
 
 @pytest.fixture
 def links(room, signed_in, save) -> list[str]:
     """The personal links of Amara and Birk."""
     save(ROSTER)
-    return re.findall(r'http[^"]+', signed_in.post(people(room, "links/")).text)
+    return re.findall(r'http[^"]+', signed_in.post(people_url(room, "links/")).text)
 
 
 def account(name: str, email: str = "", client: Client | None = None) -> Client:
@@ -51,7 +59,7 @@ def accepted(link: str, **form: str) -> Client:
 def test_second_import_is_previewed_and_removes_nobody(room, signed_in, save):
     save(ROSTER)
 
-    page = signed_in.post(people(room, "import/"), {"text": "Amara Berg, 1001\nYaw, 1003"})
+    page = signed_in.post(people_url(room, "import/"), {"text": "Amara Berg, 1001\nYaw, 1003"})
     assert "1 new, 1 changed, 0 unchanged" in page.text and Learner.objects.count() == 2
     save(page.context["text"])
 
@@ -81,11 +89,11 @@ def test_link_survives_a_scanner_and_works_once(room, signed_in, links):
     assert Client().get(links[0]).status_code == Client().head(links[0]).status_code == 200
     assert Client(enforce_csrf_checks=True).post(links[0]).status_code == 403
     assert "You already teach this class" in signed_in.post(links[0]).text
-    assert links[0] in signed_in.post(people(room, "links/")).text, "a second download has the same links"
+    assert links[0] in signed_in.post(people_url(room, "links/")).text, "a second download has the same links"
 
     assert nicknames(accepted(links[0])) == ["Learner 1"]
     assert Client().post(links[0]).status_code == 404
-    absent = signed_in.get(people(room), {"show": "absent"}).context["members"]
+    absent = signed_in.get(people_url(room), {"show": "absent"}).context["members"]
     assert [each.name for each in absent] == ["Birk Hansen"]
     assert [row.nickname for row in reports.class_rows(room)] == ["Amara Okafor"]
     assert "Amara" not in signed_in.get(f"/teach/classes/{room.pk}/projector/").text
@@ -101,7 +109,7 @@ def test_forged_and_expired_links_change_no_session(room, join, links):
 
 
 def test_correcting_an_address_ends_the_link(room, signed_in, links):
-    edit = url(room, "Learner 1", "edit/")
+    edit = member_url(room, "Learner 1", "edit/")
 
     assert "Birk Hansen has this" in signed_in.post(edit, {"student_number": "1002"}).text
     signed_in.post(edit, {"email": "okafor@school.example"})
@@ -112,14 +120,14 @@ def test_correcting_an_address_ends_the_link(room, signed_in, links):
 @pytest.mark.parametrize("gain", ["account", "class"])
 def test_kept_link_opens_nothing_that_the_learner_gains_later(room, other_room, signed_in, join, gain):
     client = join(room, "Yaw")
-    link = signed_in.post(url(room, "Yaw", "link/"), follow=True).context["url"]
+    link = signed_in.post(member_url(room, "Yaw", "link/"), follow=True).context["url"]
     if gain == "account":
         account("yaw", client=client)
     else:
         client.post("/join/", {"code": other_room.join_code, "nickname": "Yaw"})
 
     assert Client().post(link).status_code == 404
-    assert link not in signed_in.post(url(room, "Yaw", "link/"), follow=True).text
+    assert link not in signed_in.post(member_url(room, "Yaw", "link/"), follow=True).text
 
 
 @pytest.mark.parametrize("is_mine", [True, False])
@@ -137,7 +145,10 @@ def test_shared_computer_does_not_merge_two_people(room, links):
     client = accepted(links[0])
 
     assert "another learner" in client.post(links[1], {"is_mine": "on"}).text
-    assert "another learner" in restore(client, code_on(accepted(links[1]), "/join/"), is_mine="on").text
+    assert (
+        "another learner"
+        in restore(client, read_personal_code(accepted(links[1]), "/join/"), is_mine="on").text
+    )
     account("yaw", client=client)
 
     assert room.memberships.filter(learner__user=None).count() == 2
@@ -201,7 +212,7 @@ def test_visit_is_recorded(room, join):
 
 def test_class_requires_sign_in(room, signed_in, join, links):
     early, form = join(room, "Early"), {"code": room.join_code, "nickname": "Yaw"}
-    signed_in.post(people(room, "sign-in/"), {"is_required": "on"})
+    signed_in.post(people_url(room, "sign-in/"), {"is_required": "on"})
 
     assert Client().post("/join/", form).url.startswith("/sign-in/")
     assert Client().post(links[0]).status_code == 400
@@ -216,7 +227,7 @@ def test_class_requires_sign_in(room, signed_in, join, links):
 
 
 def invite(signed_in, room, kind: str) -> str:
-    page = signed_in.post(people(room, "add/"), {"note": "ta@school.example", "kind": kind}, follow=True)
+    page = signed_in.post(people_url(room, "add/"), {"note": "ta@school.example", "kind": kind}, follow=True)
     return page.context["invitations"][-1][1]
 
 
@@ -227,10 +238,12 @@ def test_invitation_gives_its_role_and_nothing_else(room, signed_in, kind, statu
 
     client = accepted(link, **NEW_ACCOUNT)
 
-    assert client.get(people(room, "import/")).status_code == status
-    assert other not in client.get(people(room)).text
+    assert client.get(people_url(room, "import/")).status_code == status
+    assert other not in client.get(people_url(room)).text
     assert (
-        client.get("/teach/classes/new/").status_code == client.post(people(room, "add/")).status_code == 403
+        client.get("/teach/classes/new/").status_code
+        == client.post(people_url(room, "add/")).status_code
+        == 403
     )
     assert User.objects.get(username="nora").email == ""
     assert account("late").post(link).status_code == 404
@@ -238,7 +251,7 @@ def test_invitation_gives_its_role_and_nothing_else(room, signed_in, kind, statu
 
 def test_links_end_when_withdrawn_or_when_their_maker_leaves(room, instructor, signed_in, links):
     withdrawn = invite(signed_in, room, "instructor")
-    signed_in.post(people(room, "withdraw/"), {"link": room.links.get(membership=None).pk})
+    signed_in.post(people_url(room, "withdraw/"), {"link": room.links.get(membership=None).pk})
     assert Client().get(withdrawn).status_code == 404
     account("kim").post(invite(signed_in, room, "assistant"))
 

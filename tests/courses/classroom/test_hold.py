@@ -14,9 +14,8 @@ from courses.learning import progress
 from courses.models import Classroom, Hand, Offer, Pace, QuizAnswer, Step
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
+from tests.courses.classroom.class_state import Clock
 from tests.courses.sockets import open_lesson, receive_kind
-
-from .test_pace import Clock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -29,7 +29,7 @@ from courses.learning import activity, progress
 from courses.models import Classroom, Membership
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sharding import broadcast
-from tests.courses.classroom.faults.test_class_faults import POWER_CUT, SECOND, has_arrived, is_over, until
+from tests.courses.classroom.class_state import POWER_CUT, SECOND, has_arrived, is_over, until
 
 pytestmark = pytest.mark.django_db(transaction=True)
 AMARA, BIRK = "a" * 32, "b" * 32

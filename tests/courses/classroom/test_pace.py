@@ -1,6 +1,5 @@
 """The pace of a class: free, gathered or locked, and pausing all clusters."""
 
-import asyncio
 import time
 from uuid import UUID
 
@@ -15,6 +14,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
+from tests.courses.classroom.class_state import Clock
 from tests.courses.sockets import open_lesson, open_socket, receive_kind
 from tests.support.patience import PATIENCE
 
@@ -31,22 +31,6 @@ def record_of(nickname: str) -> SandboxRecord:
 def at(room: Classroom, lesson) -> Classroom:
     pace.choose_lesson(classroom=room, lesson=lesson)
     return room
-
-
-class Clock:
-    """What the page of a socket knows of its clock: a frame says only what has changed."""
-
-    def __init__(self, socket, projection: dict) -> None:
-        self.socket, self.state = socket, projection
-
-    async def comes_to(self, **wanted) -> None:
-        """Read frames until the clock is as `wanted`."""
-        try:
-            async with asyncio.timeout(PATIENCE):
-                while (known := {key: self.state.get(key) for key in wanted}) != wanted:
-                    self.state = {**self.state, **await receive_kind(self.socket, "frame")}
-        except TimeoutError:
-            raise AssertionError(f"the clock did not come to {wanted}, it stays at {known}") from None
 
 
 async def test_a_locked_class_has_its_instructors_clock(room, join, choice_lesson):

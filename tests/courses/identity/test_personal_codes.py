@@ -1,7 +1,5 @@
 """Personal codes, and how an instructor renames, merges and removes learners."""
 
-import re
-
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
@@ -14,30 +12,20 @@ from courses.models import Hand, Learner, Mark, Membership, MergedLearner, Predi
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.conftest import PASSWORD
+from tests.courses.members import (
+    PERSONAL_CODE,
+    PREDICT,
+    member,
+    member_url,
+    merge,
+    nicknames,
+    owner,
+    read_personal_code,
+    restore,
+)
 
 pytestmark = pytest.mark.django_db
-CODE = re.compile(r"\b[A-Z2-9]{4}-[A-Z2-9]{4}-[A-Z2-9]{4}\b")
 SPEC = {"control_planes": 1, "workers": 2}
-PREDICT = "/lessons/first/one-choice/predict/"
-
-
-def restore(client: Client, code: str, **more: str):
-    return client.post("/join/personal-code/", {"code": code, **more})
-
-
-def code_on(client: Client, url: str) -> str:
-    found = CODE.search(client.get(url).content.decode())
-    assert found, f"no personal code on {url}"
-    return found[0]
-
-
-def owner(client: Client) -> str:
-    return client.session["owner"]
-
-
-def nicknames(client: Client) -> list[str]:
-    """The nicknames under which this browser is in classes."""
-    return [member.nickname for member in client.get("/join/").context.get("memberships", ())]
 
 
 # The personal code
@@ -46,16 +34,16 @@ def nicknames(client: Client) -> list[str]:
 def test_the_code_is_shown_when_joining_and_again_on_two_pages(room, join):
     client = join(room, "Amara")
 
-    first_code = code_on(client, "/lessons/")
+    first_code = read_personal_code(client, "/lessons/")
 
-    assert first_code == code_on(client, "/join/") == code_on(client, "/me/")
+    assert first_code == read_personal_code(client, "/join/") == read_personal_code(client, "/me/")
     assert first_code == personal_codes.code_of(owner(client))
 
 
 def test_code_restores_learner_after_lost_cookie(room, join, choice_lesson):
     before = join(room, "Amara")
     before.post(PREDICT, {"choice": "The pods move."})
-    code = code_on(before, "/join/")
+    code = read_personal_code(before, "/join/")
 
     after = Client()
     assert restore(after, code.lower().replace("-", " ")).status_code == 302
@@ -66,7 +54,7 @@ def test_code_restores_learner_after_lost_cookie(room, join, choice_lesson):
 
 
 def test_codes_are_not_stored_and_wrong_ones_are_limited(room, join):
-    code = code_on(join(room, "Amara"), "/join/")
+    code = read_personal_code(join(room, "Amara"), "/join/")
     assert not [row for model in (Learner, Membership) for row in model.objects.values() if code in str(row)]
     wrong = code[:-1] + ("A" if code[-1] != "A" else "B")
     client = Client()
@@ -81,11 +69,11 @@ def test_codes_are_not_stored_and_wrong_ones_are_limited(room, join):
 
 def test_a_learner_replaces_a_code_that_leaked(room, join):
     client = join(room, "Amara")
-    old = code_on(client, "/join/")
+    old = read_personal_code(client, "/join/")
 
     response = client.post("/join/personal-code/new/", follow=True)
 
-    new = code_on(client, "/join/")
+    new = read_personal_code(client, "/join/")
     assert new != old and f"Your new personal code is {new}" in response.content.decode()
     assert restore(Client(), old).status_code == 400
     phone = Client()
@@ -97,7 +85,7 @@ def test_a_learner_replaces_a_code_that_leaked(room, join):
 def test_replacing_a_code_ends_the_access_of_all_other_browsers(room, join, keeper):
     browsers = {"first": join(room, "Amara"), "phone": Client(), "thief": Client()}
     for name in ("phone", "thief"):
-        restore(browsers[name], code_on(browsers["first"], "/join/"))
+        restore(browsers[name], read_personal_code(browsers["first"], "/join/"))
 
     browsers[keeper].post("/join/personal-code/new/")
 
@@ -107,16 +95,19 @@ def test_replacing_a_code_ends_the_access_of_all_other_browsers(room, join, keep
 def test_replacing_a_code_ends_the_signed_cookie_of_a_visitor():
     first, phone = Client(), Client()
     first.post(PREDICT, {"choice": "The pods move."})
-    restore(phone, code_on(first, "/me/"))
+    restore(phone, read_personal_code(first, "/me/"))
 
     phone.post("/join/personal-code/new/")
 
-    assert [bool(CODE.search(each.get("/me/").content.decode())) for each in (first, phone)] == [False, True]
+    assert [bool(PERSONAL_CODE.search(each.get("/me/").content.decode())) for each in (first, phone)] == [
+        False,
+        True,
+    ]
 
 
 def test_the_first_sign_in_ends_the_access_of_browsers_without_the_password(room, join):
     amara, thief = join(room, "Amara"), Client()
-    restore(thief, code_on(amara, "/join/"))
+    restore(thief, read_personal_code(amara, "/join/"))
     User.objects.create_user("amara", password=PASSWORD)
 
     amara.post("/sign-in/", {"username": "amara", "password": PASSWORD})
@@ -139,7 +130,7 @@ def test_malformed_code_is_refused(room, join, typed):
 
 
 def test_browser_progress_is_merged_only_on_request(room, join, choice_lesson):
-    code = code_on(join(room, "Amara"), "/join/")
+    code = read_personal_code(join(room, "Amara"), "/join/")
     birk, yaw = join(room, "Birk"), join(room, "Amara 2")
     for client in (birk, yaw):
         client.post(PREDICT, {"choice": "The pods move."})
@@ -155,15 +146,15 @@ def test_browser_progress_is_merged_only_on_request(room, join, choice_lesson):
 
 def test_an_account_has_no_code_and_no_code_opens_it(room, join):
     client = join(room, "Amara")
-    code = code_on(client, "/join/")
+    code = read_personal_code(client, "/join/")
     Learner.objects.update(user=User.objects.create_user("amara"))
 
-    assert not CODE.search(client.get("/join/").content.decode())
+    assert not PERSONAL_CODE.search(client.get("/join/").content.decode())
     assert restore(Client(), code).status_code == 400
 
 
 def test_code_merges_learner_into_signed_in_account(room, join):
-    code = code_on(join(room, "Amara"), "/join/")
+    code = read_personal_code(join(room, "Amara"), "/join/")
     user = User.objects.create_user("amara")
     client = Client()
     client.force_login(user, backend="django.contrib.auth.backends.ModelBackend")
@@ -179,7 +170,7 @@ def test_code_merges_learner_into_signed_in_account(room, join):
 
 def test_learner_can_leave_shared_browser_and_return(room, join):
     client = join(room, "Amara")
-    code = code_on(client, "/join/")
+    code = read_personal_code(client, "/join/")
 
     client.post("/sign-out/")
     assert nicknames(client) == []
@@ -191,20 +182,12 @@ def test_learner_can_leave_shared_browser_and_return(room, join):
 # The instructor
 
 
-def member(room, nickname: str) -> Membership:
-    return room.memberships.get(nickname=nickname)
-
-
-def url(room, nickname: str, verb: str = "") -> str:
-    return f"/teach/classes/{room.pk}/members/{member(room, nickname).pk}/{verb}"
-
-
 def test_instructor_renames_learner_unless_nickname_is_taken(room, signed_in, join):
     join(room, "Amara")
     join(room, "Birk")
 
-    taken = signed_in.post(url(room, "Birk", "rename/"), {"nickname": "AMARA"})
-    signed_in.post(url(room, "Birk", "rename/"), {"nickname": "Birgit"})
+    taken = signed_in.post(member_url(room, "Birk", "rename/"), {"nickname": "AMARA"})
+    signed_in.post(member_url(room, "Birk", "rename/"), {"nickname": "Birgit"})
 
     assert taken.status_code == 400 and "already called AMARA" in taken.content.decode()
     assert {each.nickname for each in room.memberships.all()} == {"Amara", "Birgit"}
@@ -214,8 +197,8 @@ def test_a_removed_learner_keeps_marks_and_may_come_in_again(room, signed_in, jo
     client = join(room, "Amara")
     client.post(PREDICT, {"choice": "The pods move."})
 
-    assert signed_in.post(url(room, "Amara", "remove/")).status_code == 400, "it was not confirmed"
-    signed_in.post(url(room, "Amara", "remove/"), {"is_sure": "on"})
+    assert signed_in.post(member_url(room, "Amara", "remove/")).status_code == 400, "it was not confirmed"
+    signed_in.post(member_url(room, "Amara", "remove/"), {"is_sure": "on"})
 
     assert not room.memberships.exists() and Mark.objects.exists()
     again = client.post("/join/", {"code": room.join_code, "nickname": "Amara"})
@@ -224,35 +207,37 @@ def test_a_removed_learner_keeps_marks_and_may_come_in_again(room, signed_in, jo
 
 def test_an_instructor_replaces_a_code_without_seeing_the_new_one(room, other_room, signed_in, join):
     client, stranger = join(room, "Amara"), join(other_room, "Birk")
-    old, other = code_on(client, "/join/"), code_on(stranger, "/join/")
+    old, other = read_personal_code(client, "/join/"), read_personal_code(stranger, "/join/")
 
-    response = signed_in.post(url(room, "Amara", "code/"), follow=True)
+    response = signed_in.post(member_url(room, "Amara", "code/"), follow=True)
 
-    assert "no longer works" in response.content.decode() and not CODE.search(response.content.decode())
+    assert "no longer works" in response.content.decode() and not PERSONAL_CODE.search(
+        response.content.decode()
+    )
     assert restore(Client(), old).status_code == 400
-    assert restore(Client(), code_on(client, "/join/")).status_code == 302
-    assert signed_in.post(url(other_room, "Birk", "code/")).status_code == 404
-    assert code_on(stranger, "/join/") == other
+    assert restore(Client(), read_personal_code(client, "/join/")).status_code == 302
+    assert signed_in.post(member_url(other_room, "Birk", "code/")).status_code == 404
+    assert read_personal_code(stranger, "/join/") == other
 
 
 def test_an_instructor_ends_the_access_of_browsers_that_entered_the_code(room, signed_in, join):
     before, after, thief = join(room, "Amara"), join(room, "Amara 2"), Client()
-    restore(thief, code_on(after, "/join/"))
+    restore(thief, read_personal_code(after, "/join/"))
     merge(signed_in, room, "Amara 2", "Amara")
     assert nicknames(thief) == ["Amara"]
 
-    signed_in.post(url(room, "Amara", "code/"))
+    signed_in.post(member_url(room, "Amara", "code/"))
 
     assert [nicknames(each) for each in (before, after, thief)] == [["Amara"], ["Amara"], []]
 
 
 def test_an_instructor_lets_in_a_learner_whom_a_thief_has_locked_out(room, signed_in, join):
     learner, thief = join(room, "Amara"), Client()
-    restore(thief, code_on(learner, "/join/"))
+    restore(thief, read_personal_code(learner, "/join/"))
     thief.post("/join/personal-code/new/")
     assert nicknames(learner) == []
 
-    learner.post(signed_in.post(url(room, "Amara", "link/"), follow=True).context["url"])
+    learner.post(signed_in.post(member_url(room, "Amara", "link/"), follow=True).context["url"])
 
     assert [nicknames(each) for each in (learner, thief)] == [["Amara"], []]
 
@@ -261,16 +246,16 @@ def test_an_instructor_never_gets_a_link_that_opens_another_class(room, other_ro
     learner = join(room, "Amara")
     learner.post("/join/", {"code": other_room.join_code, "nickname": "Amara"})
 
-    page = signed_in.post(url(room, "Amara", "link/"), follow=True).content.decode()
+    page = signed_in.post(member_url(room, "Amara", "link/"), follow=True).content.decode()
 
     assert "a class that you do not teach" in page and not room.links.exists()
 
 
 def test_replaced_codes_stay_invalid_after_merge(room, signed_in, join):
     first, second = join(room, "One"), join(room, "Two")
-    leaked = code_on(first, "/join/")
+    leaked = read_personal_code(first, "/join/")
     first.post("/join/personal-code/new/")
-    of_first, of_second = code_on(first, "/join/"), code_on(second, "/join/")
+    of_first, of_second = read_personal_code(first, "/join/"), read_personal_code(second, "/join/")
     merge(signed_in, room, "One", "Two")
 
     assert restore(Client(), leaked).status_code == 400
@@ -280,10 +265,6 @@ def test_replaced_codes_stay_invalid_after_merge(room, signed_in, join):
 
     assert [restore(Client(), code).status_code for code in (leaked, of_first, of_second)] == [400] * 3
     assert (nicknames(first), nicknames(second)) == ([], ["Two"])
-
-
-def merge(signed_in, room, gone: str, kept: str):
-    return signed_in.post(url(room, gone, "merge/"), {"into": member(room, kept).pk, "is_sure": "on"})
 
 
 def test_merging_keeps_every_mark_answer_and_prediction_and_both_browsers(
@@ -299,7 +280,7 @@ def test_merging_keeps_every_mark_answer_and_prediction_and_both_browsers(
     progress.pass_task(owner=owner(after), lesson=choice_lesson, task=choice_lesson.task.name)
     sandbox = sandboxes.get_or_create_for_lesson(owner(after), choice_lesson.number, "x", SPEC)
     Hand.objects.create(membership=member(room, "Amara 2"), sandbox=sandbox.id, attempt=1, branch="A", at=5)
-    old_code, new_code = code_on(before, "/join/"), code_on(after, "/join/")
+    old_code, new_code = read_personal_code(before, "/join/"), read_personal_code(after, "/join/")
 
     assert merge(signed_in, room, "Amara 2", "Amara").status_code == 302
 

@@ -14,11 +14,10 @@ from courses import catalogue
 from courses.catalogue.plans import PlanStep
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.htmx_sockets import open_htmx_sockets
+from tests.courses.rehearsal.browsers import sign_in
 from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
-
-from .test_rehearsal import signed_in
 
 CLASS = "/teach/classes/1/"
 CLASSES = {"one": ["stuck"], "three": ["careful", "hasty", "stuck"]}
@@ -121,7 +120,7 @@ class Instructor:
 async def test_two_hour_plan_gives_everybody_all_marks(server, temperaments):
     learners = len(temperaments)
     plan = catalogue.read(catalogue.CONTENT).course.plan("two-hours")
-    instructor = Instructor(await signed_in(server), learners)
+    instructor = Instructor(await sign_in(server), learners)
     (console,) = await open_htmx_sockets(instructor.browser, await instructor.browser.get(CLASS))
     await instructor.read(f"{learners} learner")
 

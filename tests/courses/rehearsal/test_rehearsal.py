@@ -9,10 +9,10 @@ import pytest
 from django.utils.html import strip_tags
 
 from courses import catalogue
-from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Person
 from courses.rehearsal.rehearsals import NAMES
 from courses.rehearsal.temperaments import TEMPERAMENTS, finish
+from tests.courses.rehearsal.browsers import sign_in
 from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
@@ -25,14 +25,6 @@ def server(tmp_path_factory):
     served = Server(tmp_path_factory.mktemp("rehearsal")).start()
     yield served
     served.stop()
-
-
-async def signed_in(server):
-    browser = Browser(server.address)
-    name, password = server.login()
-    await browser.get("/sign-in/")
-    await browser.post("/sign-in/", {"username": name, "password": password})
-    return browser
 
 
 async def console_shows(browser, *texts):
@@ -83,7 +75,7 @@ async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuc
 
 
 async def test_console_starts_stops_and_removes_simulated_learners(server):
-    browser = await signed_in(server)
+    browser = await sign_in(server)
     await browser.get("/teach/classes/1/")
     await browser.post("/teach/classes/1/rehearsal/", {"careful": "1", "hasty": "1", "stuck": "0"})
     running = await console_shows(
@@ -102,7 +94,7 @@ async def test_console_starts_stops_and_removes_simulated_learners(server):
 
 
 async def test_too_many_simulated_learners_are_refused(server):
-    browser = await signed_in(server)
+    browser = await sign_in(server)
     await browser.get("/teach/classes/1/")
 
     page = await browser.post("/teach/classes/1/rehearsal/", {"careful": "60", "hasty": "41", "stuck": "0"})

@@ -15,7 +15,7 @@ from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.requests import Go, RequestError
 from k8sarch.sandbox.timeline import look_ahead
-from tests.sandbox.engine.actions.test_copies import SECOND, sandbox_after
+from tests.support.sandboxes import SECOND, sandbox_after
 from tests.support.workers import SMALL, new_worker
 
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"

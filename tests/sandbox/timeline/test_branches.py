@@ -20,7 +20,7 @@ from k8sarch.sandbox.timeline import branches
 from k8sarch.sandbox.timeline.branches import LETTERS, Snapshots
 from k8sarch.sandbox.timeline.playing import play_through
 from k8sarch.sandbox.web.protocol import request_from
-from tests.support.workers import SMALL, TINY, clone_warm_cluster, new_worker
+from tests.support.workers import SMALL, TINY, clone_warm_cluster, new_worker, replay
 
 ID = UUID(int=7)
 LARGE = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
@@ -88,18 +88,6 @@ class Driver:
             self.worker.tick(0.0)
         assert not self.sandbox.stopped, self.sandbox.stopped
         return self.sandbox
-
-
-Replayed = tuple[Cluster, Projection]
-
-
-def replay(tape: Tape, at: int, earlier: Replayed | None = None) -> Replayed:
-    """Return the reference state: the tape played to `at`, from the end of the warm-up or from `earlier`."""
-    before, projection = earlier or clone_warm_cluster(tape.spec)
-    cluster = tape.play(at, before)
-    for change in cluster.take_changes():
-        projection.fold(change)
-    return cluster, projection
 
 
 @pytest.fixture(scope="module")

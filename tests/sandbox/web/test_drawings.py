@@ -18,7 +18,7 @@ from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, style_of
 from k8sarch.sandbox.projection.projection import Projection
-from tests.sandbox.web.test_pages import FORM
+from tests.support.sandboxes import SANDBOX_FORM
 from tests.support.workers import clone_warm_cluster
 
 SVG = "{http://www.w3.org/2000/svg}"
@@ -130,7 +130,9 @@ def test_apps_have_distinct_shapes(shop):
 @pytest.fixture
 def opened():
     client = Client()
-    client.post("/sandboxes/", FORM | {"control_planes": "1", "workers": "2", "zones": "1", "seed": "1"})
+    client.post(
+        "/sandboxes/", SANDBOX_FORM | {"control_planes": "1", "workers": "2", "zones": "1", "seed": "1"}
+    )
     return client, SandboxRecord.objects.get()
 
 

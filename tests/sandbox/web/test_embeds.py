@@ -10,8 +10,7 @@ from courses.shards import resolve_shard, shard_of_sandbox
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web import open_sockets
-from tests.sandbox.engine.actions.test_moments import NOTICED, create_moment
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of
+from tests.support.sandboxes import NOTICED, Viewer, cookie_of, create_moment
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 

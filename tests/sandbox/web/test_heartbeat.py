@@ -7,9 +7,9 @@ import pytest
 from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
 from k8sarch.site.limits import TRY_AGAIN
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 

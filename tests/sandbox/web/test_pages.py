@@ -11,9 +11,9 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.web.forms import NewSandboxForm
 from k8sarch.sandbox.web.rights import DRIVE, right_to
+from tests.support.sandboxes import SANDBOX_FORM
 
 pytestmark = pytest.mark.django_db(transaction=True)
-FORM = {"name": "Mine", "control_planes": "3", "workers": "4", "zones": "2", "shop": "on", "seed": "5"}
 
 
 @pytest.mark.parametrize(
@@ -21,7 +21,7 @@ FORM = {"name": "Mine", "control_planes": "3", "workers": "4", "zones": "2", "sh
     [("machines", {"start": "machines", "app": "none"}), ("v1.36.2", {"version": "v1.36.2", "app": "shop"})],
 )
 def test_form_offers_bare_machines_and_older_versions(choice, expected):
-    form = NewSandboxForm(FORM | {"version": choice})
+    form = NewSandboxForm(SANDBOX_FORM | {"version": choice})
 
     assert form.is_valid()
     assert expected.items() <= form.spec().plain().items()
@@ -29,7 +29,7 @@ def test_form_offers_bare_machines_and_older_versions(choice, expected):
 
 def test_form_creates_a_sandbox_with_the_given_spec():
     client = Client()
-    response = client.post("/sandboxes/", FORM)
+    response = client.post("/sandboxes/", SANDBOX_FORM)
     record = SandboxRecord.objects.get()
 
     assert response.url == f"/sandboxes/{record.id}/"
@@ -58,7 +58,7 @@ def test_form_creates_a_sandbox_with_the_given_spec():
     ],
 )
 def test_invalid_form_shows_an_error(field, value):
-    response = Client().post("/sandboxes/", {**FORM, field: value})
+    response = Client().post("/sandboxes/", {**SANDBOX_FORM, field: value})
 
     assert response.status_code == 400 and b'class="error"' in response.content
     assert not SandboxRecord.objects.exists()
@@ -66,16 +66,16 @@ def test_invalid_form_shows_an_error(field, value):
 
 def test_sandboxes_are_limited_per_person():
     client = Client()
-    codes = [client.post("/sandboxes/", FORM).status_code for _ in range(SANDBOXES_A_PERSON + 1)]
+    codes = [client.post("/sandboxes/", SANDBOX_FORM).status_code for _ in range(SANDBOXES_A_PERSON + 1)]
 
     assert codes == [302] * SANDBOXES_A_PERSON + [400]
     assert SandboxRecord.objects.count() == SANDBOXES_A_PERSON
-    assert Client().post("/sandboxes/", FORM).status_code == 302
+    assert Client().post("/sandboxes/", SANDBOX_FORM).status_code == 302
 
 
 def test_sandbox_of_another_owner_returns_404():
     owner, other = Client(), Client()
-    url = owner.post("/sandboxes/", FORM).url
+    url = owner.post("/sandboxes/", SANDBOX_FORM).url
     other.get("/sandboxes/")
     record = SandboxRecord.objects.get()
 
@@ -91,7 +91,7 @@ def test_sandbox_of_another_owner_returns_404():
 
 @pytest.mark.parametrize("method", ["get", "put", "patch", "delete", "head", "options"])
 def test_delete_requires_post(method):
-    url = Client().post("/sandboxes/", FORM).url
+    url = Client().post("/sandboxes/", SANDBOX_FORM).url
 
     assert getattr(Client(), method)(f"{url}delete/").status_code == 405
 
@@ -104,7 +104,7 @@ def test_missing_sandbox_returns_404():
 
 def test_start_over_keeps_the_spec_and_clears_the_tape():
     client = Client()
-    url = client.post("/sandboxes/", FORM).url
+    url = client.post("/sandboxes/", SANDBOX_FORM).url
     record = SandboxRecord.objects.get()
     store.append(
         record.id, store.load(record.id).branches["A"], 31_000_000, "fault power_off machine=worker-2"

@@ -24,7 +24,7 @@ from k8sarch.sandbox.engine.jobs import replays
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
-from tests.sandbox.engine.actions.test_moments import client_of, post_and_wait
+from tests.support.sandboxes import client_of, post_and_wait
 from tests.support.workers import SMALL, TINY
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]

@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.sandbox.limits import COMMANDS_BURST, LINE_LETTERS_MAX, MESSAGE_BYTES_MAX
 from k8sarch.sandbox.web import consumers
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 LINES = {

@@ -1,6 +1,5 @@
 """Class faults: their rows, clusters and curves, and what the projector may show."""
 
-import asyncio
 import re
 from functools import partial
 from uuid import uuid4
@@ -32,13 +31,17 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.site.limits import TRY_AGAIN
-from tests.courses.classroom.predictions.test_boards import measured
+from tests.courses.classroom.class_state import (
+    POWER_CUT,
+    SECOND,
+    has_arrived,
+    is_over,
+    save_measurements,
+    until,
+)
 from tests.courses.sockets import close_code, count_notices, open_lesson, open_socket, receive_kind
-from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
-SECOND = 1_000_000
-POWER_CUT = {"fault": "power_off", "where": "worker-2"}
 
 
 @pytest.fixture
@@ -60,29 +63,6 @@ async def post_to_class(client: Client, room, *, to: str = "faults/", **sends) -
         f"/teach/classes/{room.pk}/{to}", {"is_confirmed": "on", **sends}, headers={"hx-request": "true"}
     )
     return response.content.decode()
-
-
-async def until(holds) -> None:
-    """Wait until the faults are as they should be."""
-    try:
-        async with asyncio.timeout(PATIENCE):
-            while not await sync_to_async(holds)():
-                await asyncio.sleep(0.02)
-    except TimeoutError:
-        rows = [row async for row in FaultOutcome.objects.values_list("state", "message")]
-        raise AssertionError(f"after {PATIENCE} s the clusters of the class are {rows}") from None
-
-
-def is_over() -> bool:
-    return (
-        FaultOutcome.objects.exists() and not FaultOutcome.objects.filter(state=FaultOutcome.WAITING).exists()
-    )
-
-
-def has_arrived(room, event: int) -> bool:
-    """Whether all clusters of the class have gone to that event."""
-    class_faults.update_curves(class_id=room.pk)
-    return min(row.arrived for row in FaultOutcome.objects.all()) >= event
 
 
 async def next_event(client: Client, room) -> ClassFault:
@@ -132,7 +112,7 @@ async def test_class_fault_hides_board_from_class_bar(class_of_one, signed_in, n
     line = await sync_to_async(class_bar_of)(owner)
     given = {"number": 350, "shape": "machines/cp-1"}
     await sync_to_async(progress.commit_prediction)(owner=owner, lesson=number_lesson, **given)
-    await sync_to_async(measured)(owner, number_lesson, **given)
+    await sync_to_async(save_measurements)(owner, number_lesson, **given)
     await sync_to_async(boards.reveal)(classroom=room, lesson=number_lesson)
     revealed = await sync_to_async(class_bar_of)(owner)
 

@@ -13,6 +13,7 @@ from courses.classroom.projector import content
 from courses.errors import Refused
 from courses.learning import progress
 from courses.models import Board, Classroom, Membership
+from tests.courses.classroom.class_state import save_measurements
 
 pytestmark = pytest.mark.django_db
 
@@ -24,16 +25,6 @@ def add_predictions(room, lesson, answers: list[dict]) -> list[str]:
         classes.join(owner=owner, code=room.join_code, nickname=f"learner {owner[-3:]}")
         progress.commit_prediction(owner=owner, lesson=lesson, **answer)
     return owners
-
-
-def measured(owner: str, lesson, **values: object) -> None:
-    """Save a measured result for this learner's prediction."""
-    result = {"begun": 0, "at": 1, "message": "so it was"}
-    progress.score_prediction(
-        owner=owner,
-        lesson=lesson,
-        measured={kind: {"value": value, **result} for kind, value in values.items()},
-    )
 
 
 def shown(room, lesson) -> boards.BoardView:
@@ -89,7 +80,7 @@ def test_distribution_has_statistics_before_reveal(room, number_lesson):
 
 def test_the_projector_shows_no_votes_before_the_instructor_does(room, signed_in, choice_lesson):
     owners = add_predictions(room, choice_lesson, [{"choice": "The pods move."}] * 2)
-    measured(owners[0], choice_lesson, choice=True)
+    save_measurements(owners[0], choice_lesson, choice=True)
     url = f"/teach/classes/{room.pk}/projector/"
     pages = []
     for verb in ("show", "votes", "reveal"):
@@ -125,7 +116,7 @@ def test_result_is_hidden_before_reveal(room, number_lesson):
         number_lesson,
         [{"number": 350, "shape": "machines/cp-1"}, {"number": 50, "shape": "machines/cp-1"}],
     )
-    measured(owners[0], number_lesson, number=353.4, shape="machines/cp-1")
+    save_measurements(owners[0], number_lesson, number=353.4, shape="machines/cp-1")
     boards.show(classroom=room, lesson=number_lesson)
 
     board = shown(room, number_lesson)
@@ -140,7 +131,7 @@ def test_reveal_is_refused_until_a_cluster_has_a_result(room, signed_in, choice_
 
     with pytest.raises(Refused, match="No cluster has a result"):
         boards.reveal(classroom=room, lesson=choice_lesson)
-    measured(owner, choice_lesson, choice=True)
+    save_measurements(owner, choice_lesson, choice=True)
 
     assert boards.reveal(classroom=room, lesson=choice_lesson).revealed_at
 
@@ -152,7 +143,7 @@ def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_les
         [{"number": number, "shape": "machines/cp-1"} for number in (350, 340, 50, 0)],
     )
     for owner, value in zip(owners, (353.4, 354.0, 352.0), strict=False):
-        measured(owner, number_lesson, number=value, shape="components/worker-1/kubelet")
+        save_measurements(owner, number_lesson, number=value, shape="components/worker-1/kubelet")
     boards.reveal(classroom=room, lesson=number_lesson)
 
     number, shape = shown(room, number_lesson).asked
@@ -171,7 +162,7 @@ def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_les
 def test_cached_board_uses_readers_decimal_separator(room, number_lesson, monkeypatch):
     monkeypatch.setattr(boards, "monotonic", lambda: 1.0)
     (owner,) = add_predictions(room, number_lesson, [{"number": 350, "shape": "machines/cp-1"}])
-    measured(owner, number_lesson, number=353.46, shape="machines/cp-1")
+    save_measurements(owner, number_lesson, number=353.46, shape="machines/cp-1")
     boards.reveal(classroom=room, lesson=number_lesson)
     row = boards.open_board(room.pk)
 
@@ -188,7 +179,7 @@ def test_choice_is_marked_true_if_clusters_confirm_it(room, choice_lesson):
     )
     before = shown(room, choice_lesson).asked[0]
     for owner in owners:
-        measured(owner, choice_lesson, choice=True)
+        save_measurements(owner, choice_lesson, choice=True)
     boards.reveal(classroom=room, lesson=choice_lesson)
 
     after = shown(room, choice_lesson).asked[0]
@@ -252,7 +243,7 @@ def projector_html(client: Client, room) -> str:
 
 def test_projector_shows_no_names_and_no_result_before_reveal(room, signed_in, number_lesson):
     owners = add_predictions(room, number_lesson, [{"number": 50, "shape": "machines/cp-1"}])
-    measured(owners[0], number_lesson, number=353.4, shape="machines/cp-1")
+    save_measurements(owners[0], number_lesson, number=353.4, shape="machines/cp-1")
     post_to_board(signed_in, room, "show", number_lesson)
     before = projector_html(signed_in, room)
     post_to_board(signed_in, room, "reveal", number_lesson)
@@ -273,7 +264,7 @@ def test_class_bar_shows_result_after_reveal(room, signed_in, join, choice_lesso
     client = join(room, "Amara")
     owner = Membership.objects.get().learner_id
     progress.commit_prediction(owner=owner, lesson=choice_lesson, choice="The pods move.")
-    measured(owner, choice_lesson, choice=True)
+    save_measurements(owner, choice_lesson, choice=True)
 
     post_to_board(signed_in, room, "show", choice_lesson)
     before = client.get("/lessons/").content.decode()
@@ -291,7 +282,7 @@ def test_console_offers_next_step_of_board(room, signed_in, choice_lesson):
     room.lesson = choice_lesson.number
     room.save()
     (owner,) = add_predictions(room, choice_lesson, [{"choice": "The pods move."}])
-    measured(owner, choice_lesson, choice=True)
+    save_measurements(owner, choice_lesson, choice=True)
     pages = [signed_in.get(f"/teach/classes/{room.pk}/").content.decode()]
     for verb in ("show", "votes", "reveal"):
         post_to_board(signed_in, room, verb, choice_lesson)

@@ -16,23 +16,10 @@ from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.requests import Go, Live, ToBranch
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, Snapshots
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
-from tests.support.workers import SMALL
+from tests.support.sandboxes import SECOND, Viewer, cookie_of, sandbox_after
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
-SECOND = 1_000_000
-
-
-async def sandbox_after(*commands: tuple[int, str], until: int) -> SandboxRecord:
-    """Create a learner's sandbox, give the commands (second, line) and run it to the second `until`."""
-    record = await sandbox_of("learner", SMALL)
-    sandbox = await host.open(record.id)
-    for at, line in commands:
-        host.worker.run_folding(sandbox, at * SECOND)
-        await host.act(record.id, command_from(line))
-    host.worker.run_folding(sandbox, until * SECOND)
-    return record
 
 
 async def open_copy(record: SandboxRecord, position: Position, owner: str = "user-1"):

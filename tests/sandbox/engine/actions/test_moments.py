@@ -5,7 +5,6 @@ import struct
 import zlib
 from base64 import b64encode
 from datetime import timedelta
-from typing import Any
 
 import orjson
 import pytest
@@ -26,12 +25,20 @@ from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.protocol import request_from
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, everybody, sandbox_of
-from tests.support.workers import SMALL, TINY
+from tests.support.sandboxes import (
+    CUT,
+    NOTICED,
+    Viewer,
+    client_of,
+    cookie_of,
+    create_moment,
+    everybody,
+    post_and_wait,
+    sandbox_of,
+)
+from tests.support.workers import TINY
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
-CUT = "fault power_off machine=worker-2"
-NOTICED = 90_000_000  # by this instant, the cluster has noticed the power cut
 
 
 @pytest.fixture(autouse=True)
@@ -43,23 +50,6 @@ def few_answers(monkeypatch):
 @pytest.fixture
 def all_answers(few_answers, monkeypatch):
     monkeypatch.setattr(moments, "MOMENT_ANSWERS_MAX", limits.MOMENT_ANSWERS_MAX)
-
-
-async def client_of(owner: str) -> AsyncClient:
-    """Return an HTTP client with a session of `owner`."""
-    client = AsyncClient()
-    name, _, value = (await cookie_of(owner)).partition("=")
-    client.cookies[name] = value
-    return client
-
-
-async def create_moment(*, until: int = 31_000_000) -> Moment:
-    """Save a moment of the owner "a", in a small cluster in which worker-2 lost its power at 30 s."""
-    record = await sandbox_of("a", SMALL)
-    sandbox = await host.open(record.id)
-    await host.act(record.id, command_from(CUT))
-    host.worker.run_folding(sandbox, until)
-    return await engine_moments.keep(host, record.id, "a", "nodes/worker-2")
 
 
 async def test_moment_link_is_public_and_embeddable():
@@ -224,17 +214,6 @@ async def test_moment_of_another_release_shows_a_notice():
     page = (await AsyncClient().get(f"/moments/{moments.token_of(moment)}/")).content.decode()
 
     assert "0123456789abcdef" in page and "runs another release" in page
-
-
-async def post_and_wait(client: AsyncClient, url: str, form: dict | None = None) -> Any:
-    """Post a form that starts a replay, and return the response once the replay has ended."""
-    response = await client.post(url, form)
-    while response.status_code == 200 or "playing" in getattr(response, "url", ""):
-        url = getattr(response, "url", url)
-        [play] = [each for each in replays.plays.known.values() if str(each.id) in url]
-        await replays.plays.wait(play)
-        response = await client.get(url)
-    return response
 
 
 async def test_continuing_a_moment_opens_an_independent_paused_sandbox():

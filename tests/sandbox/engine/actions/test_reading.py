@@ -6,8 +6,8 @@ from k8sarch.cluster import command_from
 from k8sarch.sandbox.limits import READS_BURST
 from k8sarch.sandbox.requests import Act, Read, RequestError
 from k8sarch.sandbox.web.protocol import request_from
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.patience import PATIENCE
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 INVALID = [
     {"do": "read", "what": "document"},

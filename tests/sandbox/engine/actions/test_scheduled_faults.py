@@ -19,8 +19,8 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline import look_ahead
-from tests.sandbox.timeline.test_branches import replay
 from tests.support.patience import PATIENCE
+from tests.support.workers import replay
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=2, seed=5)

@@ -28,7 +28,7 @@ from k8sarch.sandbox.projection.turning_points import TIME, Named
 from k8sarch.sandbox.requests import Approach, ComponentView, Go, RequestError, ShowScene, encoded
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.timeline import branches, stretch
-from tests.sandbox.engine.host.test_host import sandbox_of
+from tests.support.sandboxes import sandbox_of
 from tests.support.workers import SMALL, new_worker
 
 pytestmark = pytest.mark.slow

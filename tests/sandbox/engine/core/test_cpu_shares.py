@@ -11,8 +11,8 @@ from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import CPU_BURST, LONG_SLICE
-from tests.sandbox.engine.host.test_host import sandbox_of
 from tests.support.faults import compute_for
+from tests.support.sandboxes import sandbox_of
 
 SPEC = ClusterSpec(workers=2, zones=1)
 AN_HOUR = 3600.0

@@ -18,9 +18,9 @@ from k8sarch.sandbox.engine.host import saving
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import ShowScene
-from tests.sandbox.engine.core.test_worker import act, opened
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.patience import PATIENCE
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
+from tests.support.workers import act, opened
 
 POWER_CUT = "fault power_off machine=worker-2"
 TASK = Asked((Part("recorded", {"fact": "CommandGiven", "where": {"line": POWER_CUT}}),))

@@ -18,19 +18,7 @@ from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.storage import checkpoints
 from tests.support.faults import compute_for
-from tests.support.workers import TINY, new_worker
-
-ID = UUID(int=7)
-SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
-
-
-def opened(spec=SPEC, lines=(), position=0):
-    worker = new_worker()
-    return worker, worker.open(ID, Tape(spec, tuple(lines)), position)
-
-
-def act(worker, sandbox, line):
-    return worker.give(sandbox, command_from(line))
+from tests.support.workers import ID, SPEC, TINY, act, new_worker, opened
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ from k8sarch.sandbox.limits import COMMANDS_BURST, LIFELINES_MAX, MESSAGES_KEPT
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import store
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, everybody, sandbox_of
+from tests.support.sandboxes import Viewer, cookie_of, everybody, sandbox_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 ETCD = {"do": "component_view", "level": "messages", "of": "components/cp-2/etcd"}

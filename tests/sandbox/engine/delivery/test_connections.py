@@ -15,9 +15,9 @@ from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.consumers import is_seen
 from k8sarch.sandbox.web.protocol import request_from
 from k8sarch.site.limits import TRY_AGAIN
-from tests.sandbox.engine.host.test_host import Viewer as Page
-from tests.sandbox.engine.host.test_host import cookie_of, sandbox_of
 from tests.support.patience import PATIENCE
+from tests.support.sandboxes import Viewer as Page
+from tests.support.sandboxes import cookie_of, sandbox_of
 
 
 async def no_op(*_: object) -> None:

@@ -5,7 +5,7 @@ import pytest
 from k8sarch.cluster import seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.host.host import host
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CLOCK = {"do": "scene", "name": "clock", "focus": "pods/shop/*"}

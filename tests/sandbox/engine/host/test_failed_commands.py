@@ -13,9 +13,9 @@ from k8sarch.gateway.sandbox_clients import SandboxGateway
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import store
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support import faults
 from tests.support.patience import PATIENCE
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 FIRST = "kubectl scale deployment web --replicas=4 -n shop"

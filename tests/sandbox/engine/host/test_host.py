@@ -2,15 +2,12 @@
 
 import asyncio
 import threading
-from contextlib import suppress
 from uuid import uuid4
 
-import orjson
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.asgi import application
-from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec_from
+from k8sarch.cluster import Tape, WorldSnapshot, command_from, spec_from
 from k8sarch.sandbox.engine.actions import questions
 from k8sarch.sandbox.engine.core import worker
 from k8sarch.sandbox.engine.host import saving, slicer
@@ -24,65 +21,12 @@ from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from k8sarch.sandbox.web.consumers import GONE
-from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
+from tests.support.sandboxes import Viewer, cookie_of, everybody, sandbox_of
 from tests.support.workers import SMALL
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
-ORIGIN = [(b"origin", b"http://testserver"), (b"host", b"testserver")]
-SPEC = ClusterSpec(workers=2, zones=1)
-
-
-class Viewer:
-    """The WebSocket of one open page, without a browser."""
-
-    def __init__(self, path: str, cookie: str = "") -> None:
-        self.socket = WebsocketCommunicator(
-            application, path, headers=[*ORIGIN, (b"cookie", cookie.encode())]
-        )
-
-    async def __aenter__(self):
-        assert (await self.socket.connect(timeout=PATIENCE))[0]
-        return self
-
-    async def __aexit__(self, *_):
-        with suppress(asyncio.CancelledError):  # of an application that a time-out has ended
-            await self.socket.disconnect()
-
-    async def send(self, content) -> None:
-        await self.socket.send_to(
-            text_data=content if isinstance(content, str) else orjson.dumps(content).decode()
-        )
-
-    async def receive(self, *kinds: str) -> dict:
-        """Return the next message of one of these kinds, skipping others."""
-        others: dict[str, None] = {}
-        while True:
-            try:
-                sent = await self.socket.receive_output(timeout=PATIENCE)
-            except TimeoutError:
-                raise AssertionError(f"received no {' or '.join(kinds)}, only {list(others)}") from None
-            assert "text" in sent, f"{sent} came before any {' or '.join(kinds)}, after {list(others)}"
-            message = orjson.loads(sent["text"])
-            if message["kind"] in kinds:
-                return message
-            others[message.get("message") or message["kind"]] = None
-
-
-@sync_to_async
-def cookie_of(owner: str) -> str:
-    """Create a session for `owner` and return its Cookie header."""
-    from django.contrib.sessions.backends.db import SessionStore
-
-    session = SessionStore()
-    session["owner"] = owner
-    session.save()
-    return f"k8sarch_session={session.session_key}"
-
-
-async def sandbox_of(owner: str, spec: ClusterSpec = SPEC) -> SandboxRecord:
-    return await sync_to_async(store.create)(owner=owner, kind=SandboxRecord.OWN, name="x", spec=spec)
 
 
 async def test_command_is_saved_and_shown_in_the_projection():
@@ -184,11 +128,6 @@ async def test_watcher_can_ask_why_but_cannot_drive(monkeypatch):
     assert projection["rights"] == "watch" and because["links"]
     assert all("watching" in message for message in refusals)
     assert not await sync_to_async(TapeLine.objects.exists)()
-
-
-def everybody(*, user, owner):
-    """A class in which everybody teaches."""
-    return True
 
 
 async def test_invalid_messages_get_errors_and_keep_the_socket_open():

@@ -12,8 +12,8 @@ from k8sarch.sandbox.limits import UNUSED_KEPT
 from k8sarch.sandbox.storage import checkpoint_files
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.site.limits import FULL
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.patience import PATIENCE
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 
 @pytest.mark.django_db(transaction=True)

@@ -12,7 +12,7 @@ from k8sarch.sandbox.engine.host import admission, lifecycle
 from k8sarch.sandbox.engine.host.admission import Capacity, Queue
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.web import consumers
-from tests.sandbox.engine.host.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 HOSTILE, OTHER = "192.0.2.0/24", "198.51.100.0/24"  # networks of visitors
 socket_test = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]

@@ -13,7 +13,7 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord
 from k8sarch.sandbox.storage import checkpoint_files, checkpoints
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
-from tests.sandbox.engine.host.test_upgrades import go, saved_sandbox
+from tests.support.sandboxes import saved_sandbox, travel_to
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -44,7 +44,7 @@ async def test_the_end_of_a_branch_is_saved_when_there_is_room_again():
     record = await saved_sandbox()
     sandbox = await host.open(record.id)
     host.worker.run_folding(sandbox, seconds(70))
-    await go(record, 45)
+    await travel_to(record, 45)
     await host.act(record.id, command_from("kubectl get nodes"))
 
     with files_up_to(0), pytest.raises(DatabaseError):

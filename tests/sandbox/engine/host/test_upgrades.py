@@ -14,34 +14,14 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.frames import projection_of
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
-from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import digests
 from tests.courses.sockets import open_lesson
+from tests.support.sandboxes import CORDON, SCALE, execute_at, saved_sandbox, travel_to
 from tests.support.workers import SMALL
 from tests.tapes.record import FOLDER
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-CORDON, SCALE = "kubectl cordon worker-1", "kubectl scale deployment/web --replicas=4 -n shop"
-
-
-async def give(record: SandboxRecord, commands: dict[int, str]) -> None:
-    """Give each command at its second."""
-    for second, line in commands.items():
-        host.worker.run_folding(await host.open(record.id), seconds(second))
-        await host.act(record.id, command_from(line))
-
-
-async def go(record: SandboxRecord, second: int) -> None:
-    await host.travel(record.id, Go(seconds(second)))
-    while (await host.open(record.id)).timeline.seek is not None:
-        host.worker.tick(0.1)
-
-
-async def saved_sandbox() -> SandboxRecord:
-    record = await sync_to_async(store.create)(owner="a", kind=SandboxRecord.OWN, name="Mine", spec=SMALL)
-    await give(record, {35: "kubectl get pods", 40: CORDON, 50: SCALE})
-    return record
 
 
 async def upgrade(record: SandboxRecord, *, changes: str = "") -> None:
@@ -60,7 +40,7 @@ async def shown_difference(record: SandboxRecord) -> dict | None:
 async def test_nothing_is_said_if_the_history_is_the_same(is_past):
     record = await saved_sandbox()
     if is_past:
-        await go(record, 37)
+        await travel_to(record, 37)
     await upgrade(record)
 
     assert await shown_difference(record) is None
@@ -75,7 +55,7 @@ async def test_the_first_difference_is_told_until_the_next_command():
     assert await shown_difference(record) == expected
     await host.lifecycle.unload(record.id)
     assert await shown_difference(record) == expected
-    await give(record, {55: "kubectl get nodes"})
+    await execute_at(record, {55: "kubectl get nodes"})
     assert await shown_difference(record) is None
     await upgrade(record)  # the next release is compared with what the learner has seen since
     assert await shown_difference(record) is None
@@ -83,7 +63,7 @@ async def test_the_first_difference_is_told_until_the_next_command():
 
 async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
     record = await saved_sandbox()
-    await go(record, 45)
+    await travel_to(record, 45)
     await host.act(record.id, command_from("kubectl get nodes"))
     await upgrade(record, changes=SCALE)
 
@@ -121,7 +101,7 @@ async def test_marks_stay_when_the_new_history_no_longer_passes_the_task():
     owner = await sync_to_async(lambda: client.session["owner"])()
     spec = dict(catalogue.current().clusters[lesson.cluster])
     record = await sync_to_async(sandboxes.get_or_create_for_lesson)(owner, lesson.number, "Mine", spec)
-    await give(record, {40: "fault power_off machine=worker-2"})
+    await execute_at(record, {40: "fault power_off machine=worker-2"})
     await sync_to_async(progress.pass_task)(owner=owner, lesson=lesson, task=lesson.task.name)
     earned = sync_to_async(lambda: (reports.marks_of(owner), reports.steps_of(owner), TaskPass.objects.get()))
     before = await earned()
@@ -147,7 +127,7 @@ def test_lesson_whose_prepared_cluster_changed_gets_a_new_sandbox(number):
 
 async def test_a_sandbox_opens_if_the_branch_of_its_saved_position_was_dropped():
     record = await saved_sandbox()
-    await go(record, 45)
+    await travel_to(record, 45)
     await host.act(record.id, command_from("kubectl get nodes"))
     await sync_to_async(store.drop_branch)(record.id, "B")
 

@@ -16,9 +16,9 @@ from k8sarch.sandbox.engine.host.host import Host, host
 from k8sarch.sandbox.engine.jobs.replays import plays
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.lms import Lms
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 from tests.support.teardown import database_teardown
+from tests.support.timeouts import TIMEOUT
 
 pytest_plugins = ["tests.support.plugin"]
 
@@ -125,7 +125,7 @@ def django_db_setup(django_db_setup):
 @pytest.fixture(scope="session", autouse=True)
 def wait_for_replays():
     """A request waits for the end of its replay, so its response does not depend on the machine's speed."""
-    plays.wait = partial(plays.wait, patience=PATIENCE)
+    plays.wait = partial(plays.wait, patience=TIMEOUT)
 
 
 @pytest.fixture(autouse=True)
@@ -162,6 +162,6 @@ def lms_process(tmp_path_factory):
 @pytest.fixture
 def lms(lms_process, settings):
     """The LTI platform of Open edX, in which nobody is enrolled yet."""
-    settings.LMS_NETWORKS, settings.LMS_TIMEOUT = [ip_network("127.0.0.1")], PATIENCE
+    settings.LMS_NETWORKS, settings.LMS_TIMEOUT = [ip_network("127.0.0.1")], TIMEOUT
     yield lms_process
     lms_process.call("reset")

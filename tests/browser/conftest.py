@@ -26,8 +26,8 @@ from playwright.sync_api import (
 
 from tests.browser.people import Classroom
 from tests.support.browsers import start_chromium
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 ROOT = Path(__file__).parents[2]
 DESKTOP = {"width": 1440, "height": 900}
@@ -36,7 +36,7 @@ SCREENSHOTS = Path(__file__).parent / "screenshots"
 # A page of a test is closed before optimised JavaScript has paid for its compilation.
 NO_OPTIMISING_COMPILERS = "--js-flags=--max-opt=1"
 
-expect.set_options(timeout=1000 * PATIENCE)
+expect.set_options(timeout=1000 * TIMEOUT)
 
 
 @pytest.fixture(scope="package")
@@ -89,7 +89,7 @@ class DelayedResponses:
 
     def wait(self) -> None:
         """Wait until the server has responded to a request."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while not self.held:
             assert time.monotonic() < deadline, "no request was answered"
             self.page.evaluate("() => new Promise(requestAnimationFrame)")  # lets the handler run
@@ -145,7 +145,7 @@ def new_page(chromium: Browser) -> Iterator[Callable[..., Page]]:
         context = chromium.new_context(**{"viewport": DESKTOP, "reduced_motion": "reduce", **options})
         contexts.append(context)
         page = context.new_page()
-        page.set_default_timeout(1000 * PATIENCE)
+        page.set_default_timeout(1000 * TIMEOUT)
         errors.watch(page)
         return page
 

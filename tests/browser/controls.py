@@ -15,7 +15,7 @@ from typing import Any
 
 from playwright.sync_api import Error, Page, Request
 
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 SCRIPT = Path(__file__).with_suffix(".js")
 # Seconds that an idle page gets to show an effect. After that the press is repeated on a fresh page, which gets
@@ -38,7 +38,7 @@ class View:
 class Crawler:
     """Presses the controls of one view after another. A kind is pressed in the first view that has it."""
 
-    def __init__(self, page: Page, patience: float = PATIENCE) -> None:
+    def __init__(self, page: Page, patience: float = TIMEOUT) -> None:
         self.page, self.patience = page, 1000 * patience
         self.pressed: set[str] = set()
         self.problems: dict[str, str] = {}  # what is wrong → where it was seen first

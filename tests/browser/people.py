@@ -8,8 +8,8 @@ from urllib.parse import urljoin
 from playwright.sync_api import APIResponse, Page, expect
 
 from tests.browser.stage import LESSON, Stage
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 
 def post(page: Page, url: str, **fields: object) -> APIResponse:
@@ -64,7 +64,7 @@ class Classroom:
 
     def open_projector(self) -> Page:
         projector = self.console.context.new_page()
-        projector.set_default_timeout(1000 * PATIENCE)
+        projector.set_default_timeout(1000 * TIMEOUT)
         projector.goto(f"{self.address}projector/")
         return projector
 

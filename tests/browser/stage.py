@@ -8,7 +8,7 @@ from contextlib import suppress
 
 from playwright.sync_api import FloatRect, Locator, Page, expect
 
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
 # The causal chain of that lesson: some text of each card, in order
@@ -231,7 +231,7 @@ class Stage:
         for _ in range(CLICKS):
             self.thing(f"machines/{machine}").locator(".frame").click(position={"x": 20, "y": 10})
             with suppress(AssertionError):
-                expect(menu).to_be_visible(timeout=1000 * PATIENCE / CLICKS)
+                expect(menu).to_be_visible(timeout=1000 * TIMEOUT / CLICKS)
                 break
         expect(menu).to_be_visible()
         return menu

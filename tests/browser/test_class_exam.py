@@ -12,14 +12,14 @@ from tests.browser.axe import axe_violations
 from tests.browser.people import join, sign_in
 from tests.browser.stage import Stage
 from tests.support.exams import EXERCISE, window
-from tests.support.patience import BACKGROUND_TIMEOUT_MS, PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import BACKGROUND_TIMEOUT_MS, TIMEOUT
 
 pytestmark = pytest.mark.browser
 
 
 def sql(server: Server, statement: str, *values: object) -> list[tuple]:
-    with closing(sqlite3.connect(server.data / "k8sarch.sqlite3", timeout=PATIENCE)) as database, database:
+    with closing(sqlite3.connect(server.data / "k8sarch.sqlite3", timeout=TIMEOUT)) as database, database:
         return database.execute(statement, values).fetchall()
 
 

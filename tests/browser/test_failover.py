@@ -11,9 +11,9 @@ from courses.shards import EMBED_URL, resolve_shard
 from tests.browser.people import join, sign_in
 from tests.browser.sandboxes import open_after_power_cut, read_moment_link
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
-from tests.support.patience import BACKGROUND_TIMEOUT_MS
 from tests.support.servers import fill
 from tests.support.shared_site import SharedSite, SiteServer
+from tests.support.timeouts import BACKGROUND_TIMEOUT_MS
 
 pytestmark = pytest.mark.needs("PostgreSQL", "Redis")
 SETS_EXAM = """

@@ -12,14 +12,14 @@ from courses import catalogue
 from tests.browser.axe import axe_violations
 from tests.browser.conftest import DESKTOP, PageErrors
 from tests.browser.stage import LESSON, Stage
-from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT, Server
+from tests.support.timeouts import TIMEOUT
 
 
 @pytest.fixture
 def component(lms, tmp_path, monkeypatch):
     monkeypatch.setenv("K8SARCH_LMS_NETWORKS", "127.0.0.1")
-    monkeypatch.setenv("K8SARCH_LMS_TIMEOUT", str(int(PATIENCE)))
+    monkeypatch.setenv("K8SARCH_LMS_TIMEOUT", str(int(TIMEOUT)))
     server = Server(tmp_path).start()
     try:
         added = lms.add_component(f"http://localhost:{server.port}")
@@ -45,7 +45,7 @@ def browsers(chromium):
             for _ in range(2)
         ]
         for context in contexts:
-            context.set_default_timeout(1000 * PATIENCE)
+            context.set_default_timeout(1000 * TIMEOUT)
             context.on("page", errors.watch)
         yield [context.new_page() for context in contexts]
     assert [each for each in errors.seen if not each.startswith("asked http://localhost:")] == []

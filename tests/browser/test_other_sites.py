@@ -14,9 +14,9 @@ from k8sarch.cli.backup import DATABASE
 from tests.browser.axe import axe_violations
 from tests.browser.conftest import DESKTOP
 from tests.support.identity_provider import IdentityProvider, variables_of
-from tests.support.patience import PATIENCE
 from tests.support.registrar import Registrar
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.browser
 
@@ -28,7 +28,7 @@ def server(tmp_path_factory):
     with closing(IdentityProvider()) as provider:
         variables = {
             **variables_of("school", provider.issuer),
-            **dict.fromkeys(("K8SARCH_OIDC_TIMEOUT", "K8SARCH_LMS_TIMEOUT"), str(int(PATIENCE))),
+            **dict.fromkeys(("K8SARCH_OIDC_TIMEOUT", "K8SARCH_LMS_TIMEOUT"), str(int(TIMEOUT))),
             "K8SARCH_OIDC": "school",
             "K8SARCH_LMS_NETWORKS": "127.0.0.1",
         }
@@ -36,7 +36,7 @@ def server(tmp_path_factory):
             for name, value in variables.items():
                 patch.setenv(name, value)
             server = Server(data).start()
-        with closing(sqlite3.connect(data / DATABASE, timeout=PATIENCE)) as database, database:
+        with closing(sqlite3.connect(data / DATABASE, timeout=TIMEOUT)) as database, database:
             database.execute("UPDATE auth_user SET is_staff = 1, is_superuser = 1")
         address = f"http://localhost:{server.port}"
         provider.configure(address, n1={"preferred_username": "nora", "groups": ["teachers"]})
@@ -51,7 +51,7 @@ def school(server):
 
 def test_instructor_signs_in_and_the_next_person_is_asked_again(server, school, chromium, take_pictures):
     with chromium.new_context(viewport=DESKTOP, reduced_motion="reduce") as context:
-        context.set_default_timeout(1000 * PATIENCE)
+        context.set_default_timeout(1000 * TIMEOUT)
         context.route("https://**", lambda route: route.abort())  # the provider's page names a web font
         page = context.new_page()
         button = page.get_by_role("button", name="Sign in with Northfield University")
@@ -93,7 +93,7 @@ def test_instructor_signs_in_and_the_next_person_is_asked_again(server, school, 
 
 def test_lms_registers_in_a_frame_without_cookies(server, school, chromium, take_pictures):
     with chromium.new_context(viewport=DESKTOP, reduced_motion="reduce") as context, Registrar() as registrar:
-        context.set_default_timeout(1000 * PATIENCE)
+        context.set_default_timeout(1000 * TIMEOUT)
         page = context.new_page()
 
         def check(name):

@@ -11,8 +11,8 @@ import pytest
 from playwright.sync_api import expect
 
 from courses.catalogue import CONTENT
-from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.browser
 
@@ -46,5 +46,5 @@ def test_preview_reloads_and_keeps_the_last_valid_version(tmp_path, new_page):
         expect(error).to_be_hidden()
     finally:
         os.killpg(preview.pid, signal.SIGINT)
-        preview.wait(timeout=PATIENCE)
+        preview.wait(timeout=TIMEOUT)
         preview.stdout.close()

@@ -5,7 +5,7 @@ import time
 
 from playwright.sync_api import Locator, expect
 
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 from .axe import axe_violations
 
@@ -14,7 +14,7 @@ def wait_until_recorded(place: Locator, text: str) -> None:
     """Reload the session's replay until `place` contains `text`."""
     page = place.page
     address = f"{page.url.partition('?')[0]}?at=21600"
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + TIMEOUT
     while text not in " ".join(place.all_inner_texts()):
         assert time.monotonic() < deadline, f"{text} was not recorded"
         page.goto(address)

@@ -10,8 +10,8 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import ClientConnection, connect
 
 from k8sarch.asgi import NOT_FOUND
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 
 @pytest.fixture(scope="module")
@@ -28,7 +28,7 @@ def classroom(tmp_path_factory) -> Iterator[Server]:
 
 def status_of(server: Server, host: str, path: str = "/join/") -> int:
     """What a page asked at the second loopback address answers to a browser that typed `host`."""
-    connection = http.client.HTTPConnection("127.0.0.2", server.port, timeout=PATIENCE)
+    connection = http.client.HTTPConnection("127.0.0.2", server.port, timeout=TIMEOUT)
     connection.request("GET", path, headers={"Host": f"{host}:{server.port}"})
     answer = connection.getresponse()
     connection.close()
@@ -37,7 +37,7 @@ def status_of(server: Server, host: str, path: str = "/join/") -> int:
 
 def header_of(server: Server, path: str, name: str) -> str:
     """A header of what `path` answers."""
-    connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=PATIENCE)
+    connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=TIMEOUT)
     connection.request("GET", path, headers={"Accept-Encoding": "br"})
     answer = connection.getresponse()
     connection.close()
@@ -60,7 +60,7 @@ def test_classroom_accepts_only_the_printed_hosts(classroom):
 
 def test_classroom_accepts_only_same_origin_forms(classroom):
     def posted(origin_host: str) -> int:
-        connection = http.client.HTTPConnection("127.0.0.2", classroom.port, timeout=PATIENCE)
+        connection = http.client.HTTPConnection("127.0.0.2", classroom.port, timeout=TIMEOUT)
         here = f"school.example:{classroom.port}"
         connection.request("GET", "/join/", headers={"Host": here})
         page = connection.getresponse()
@@ -88,12 +88,12 @@ def test_classroom_accepts_only_same_origin_forms(classroom):
 
 def test_classroom_accepts_only_same_origin_websockets(classroom):
     def opened_by(page: str, host: str = "school.example") -> ClientConnection:
-        way = socket.create_connection(("127.0.0.2", classroom.port), timeout=PATIENCE)
+        way = socket.create_connection(("127.0.0.2", classroom.port), timeout=TIMEOUT)
         return connect(f"ws://{host}:{classroom.port}/ws/nothing/", sock=way, origin=page, proxy=None)
 
     own = f"http://school.example:{classroom.port}"
     with opened_by(own) as admitted, pytest.raises(ConnectionClosed) as closed:
-        admitted.recv(timeout=PATIENCE)
+        admitted.recv(timeout=TIMEOUT)
     assert closed.value.rcvd.code == NOT_FOUND
 
     other_name = f"http://other.example:{classroom.port}"

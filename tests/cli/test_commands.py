@@ -15,7 +15,7 @@ from k8sarch.cli import COMMANDS, addresses, up
 from k8sarch.cluster import release
 from k8sarch.paths import ROOT
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 
 def python(source: str, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
@@ -26,7 +26,7 @@ def python(source: str, *arguments: str, **variables: str) -> subprocess.Complet
         cwd=ROOT,
         capture_output=True,
         text=True,
-        timeout=PATIENCE,
+        timeout=TIMEOUT,
     )
 
 
@@ -54,7 +54,7 @@ def test_every_command_can_be_loaded():
 @pytest.mark.slow
 def test_runserver_refers_to_up():
     ended = subprocess.run(
-        [sys.executable, "manage.py", "runserver"], cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE
+        [sys.executable, "manage.py", "runserver"], cwd=ROOT, capture_output=True, text=True, timeout=TIMEOUT
     )
 
     assert ended.stderr.strip() == "runserver does not support WebSockets; type: python3 manage.py up"
@@ -69,7 +69,7 @@ def test_port_in_use_suggests_another():
             cwd=ROOT,
             capture_output=True,
             text=True,
-            timeout=PATIENCE,
+            timeout=TIMEOUT,
         )
 
     assert ended.returncode == 1
@@ -151,16 +151,16 @@ def opened(path: str, origin: str) -> WebsocketCommunicator:
 async def test_unknown_websocket_path_is_accepted_and_closed():
     socket_ = opened("/ws/nothing/", "http://127.0.0.1:8000")
 
-    accepted, _ = await socket_.connect(timeout=PATIENCE)
+    accepted, _ = await socket_.connect(timeout=TIMEOUT)
 
     assert accepted
-    assert await socket_.receive_output(PATIENCE) == {"type": "websocket.close", "code": NOT_FOUND}
+    assert await socket_.receive_output(TIMEOUT) == {"type": "websocket.close", "code": NOT_FOUND}
 
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("page", ["http://elsewhere.example", "http://127.0.0.1:8001", "null", ""])
 async def test_cross_origin_websocket_is_refused(page):
-    accepted, _ = await opened("/ws/nothing/", page).connect(timeout=PATIENCE)
+    accepted, _ = await opened("/ws/nothing/", page).connect(timeout=TIMEOUT)
 
     assert not accepted
 

@@ -34,7 +34,7 @@ from tests.support.access import MESSAGES, PAGES, SOCKETS, Page
 from tests.support.access_world import World, copy_client, create_world, fill_route, url_patterns
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.gateway import fetch_kubeconfig, request
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -163,7 +163,7 @@ async def responses_to(socket: WebsocketCommunicator, *messages: dict) -> str:
     for message in messages:
         await socket.send_to(text_data=orjson.dumps(message).decode().replace(*OTHER_MACHINE))
         await socket.send_to(text_data="{")  # its answer comes after all that the message brings about
-        while "not JSON" not in (text := await socket.receive_from(PATIENCE)):
+        while "not JSON" not in (text := await socket.receive_from(TIMEOUT)):
             texts.append(text)
     return "".join(texts)
 
@@ -172,7 +172,7 @@ async def run_to(socket: WebsocketCommunicator, sandbox: Sandbox, at: int) -> st
     """Let the clock run to an instant, and return all that arrives meanwhile."""
     text = await responses_to(socket, {"do": "run_until", "what": "instant", "at": at})
     while sandbox.playback.search is not None:
-        text += await socket.receive_from(PATIENCE)
+        text += await socket.receive_from(TIMEOUT)
     return text + await responses_to(socket, {"do": "hello"})
 
 
@@ -210,7 +210,7 @@ async def api_text(record: SandboxRecord, client: Client) -> str:
     server = (await fetch_kubeconfig(record, f"k8sarch_session={client.cookies['k8sarch_session'].value}"))[
         "server"
     ]
-    responses = [await request("GET", server, path).get_response(timeout=PATIENCE) for path in API_PATHS]
+    responses = [await request("GET", server, path).get_response(timeout=TIMEOUT) for path in API_PATHS]
     return "".join(response["body"].decode() for response in responses)
 
 

@@ -11,7 +11,7 @@ from courses.models import Membership
 from courses.notices import learners_group_of, member_group_of
 from k8sarch.asgi import application
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 
 async def open_socket(path: str, client: Client) -> WebsocketCommunicator:
@@ -22,7 +22,7 @@ async def open_socket(path: str, client: Client) -> WebsocketCommunicator:
     )
     headers = [(b"cookie", cookie.encode()), (b"origin", b"http://testserver"), (b"host", b"testserver")]
     socket = WebsocketCommunicator(application, path, headers=headers)
-    connected, _ = await socket.connect(timeout=PATIENCE)
+    connected, _ = await socket.connect(timeout=TIMEOUT)
     assert connected
     return socket
 
@@ -30,7 +30,7 @@ async def open_socket(path: str, client: Client) -> WebsocketCommunicator:
 async def close_code(socket: WebsocketCommunicator) -> int:
     """The close code, after any earlier messages."""
     while True:
-        message = await socket.receive_output(PATIENCE)
+        message = await socket.receive_output(TIMEOUT)
         if message["type"] == "websocket.close":
             return message["code"]
 
@@ -39,11 +39,11 @@ async def receive_kind(socket: WebsocketCommunicator, kind: str) -> dict:
     """The next message of that kind."""
     others: dict[str, None] = {}
     try:
-        async with asyncio.timeout(PATIENCE):
-            while (message := await socket.receive_json_from(PATIENCE))["kind"] != kind:
+        async with asyncio.timeout(TIMEOUT):
+            while (message := await socket.receive_json_from(TIMEOUT))["kind"] != kind:
                 others[message.get("message") or message["kind"]] = None
     except TimeoutError:
-        raise AssertionError(f"no {kind!r} came within {PATIENCE} s, only {list(others)}") from None
+        raise AssertionError(f"no {kind!r} came within {TIMEOUT} s, only {list(others)}") from None
     return message
 
 

@@ -17,8 +17,8 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import close_code, open_lesson, open_socket, receive_kind
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -34,10 +34,10 @@ async def open_lesson_page() -> tuple[Client, WebsocketCommunicator, dict]:
 
 async def test_a_wall_follows_its_class(room, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    first = await socket.receive_from(PATIENCE)
+    first = await socket.receive_from(TIMEOUT)
 
     await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
-    second = await socket.receive_from(PATIENCE)
+    second = await socket.receive_from(TIMEOUT)
 
     assert "Amara" not in first
     assert "Amara" in second
@@ -47,11 +47,11 @@ async def test_a_wall_follows_its_class(room, signed_in):
 
 async def test_projector_socket_sends_no_names(room, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/projector/", signed_in)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
 
     await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
 
-    assert "Amara" not in await socket.receive_from(PATIENCE)
+    assert "Amara" not in await socket.receive_from(TIMEOUT)
     await socket.disconnect()
 
 
@@ -60,13 +60,13 @@ async def test_only_what_changed_is_sent_again(room, signed_in, choice_lesson):
         await sync_to_async(classes.join)(owner=f"{number:032x}", code=room.join_code, nickname=nickname)
         await sync_to_async(progress.open_lesson)(owner=f"{number:032x}", lesson=choice_lesson)
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
 
     await sync_to_async(progress.commit_prediction)(
         owner=f"{1:032x}", lesson=choice_lesson, choice="The pods move."
     )
     await sync_to_async(progress.record_act)(owner=f"{1:032x}", lesson=choice_lesson)
-    news = await socket.receive_from(PATIENCE)
+    news = await socket.receive_from(TIMEOUT)
 
     assert "Birk" in news
     assert "Amara" not in news
@@ -84,7 +84,7 @@ async def test_only_instructors_get_wall(page, room, other_room, signed_in):
 
 async def test_wall_closes_when_instructor_is_removed(room, instructor, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
 
     await sync_to_async(room.instructors.remove)(instructor)
 
@@ -170,7 +170,7 @@ async def test_pass_is_saved_again_after_database_error(choice_lesson):
     await sync_to_async(refuse_rows)("courses_taskpass")
     try:
         await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT):
             while sandbox.id not in host.verdicts.waiting or not sandbox.task.last["passed"]:
                 await asyncio.sleep(0)
             while sandbox.id in host.verdicts.waiting:
@@ -284,7 +284,7 @@ async def test_console_updates_have_no_indentation(room, signed_in, join):
     await sync_to_async(join)(room, "Amara")
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
 
-    html = await socket.receive_from(PATIENCE)
+    html = await socket.receive_from(TIMEOUT)
     await socket.disconnect()
 
     assert "Amara" in html and "\n" not in html

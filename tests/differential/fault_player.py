@@ -12,7 +12,7 @@ from tests.differential.scenarios import Outcome, Scenario, Step
 from tests.differential.targets import InProcess
 
 ELECTED = {"scheduler": "/readyz", "controller-manager": "/healthz"}  # with the path that says "started"
-PATIENCE = 15  # seconds that a step waits beyond the end of `takes`
+TIMEOUT = 15  # seconds that a step waits beyond the end of `takes`
 
 
 def play_simulated(scenario: Scenario) -> Outcome:
@@ -76,7 +76,7 @@ class FaultPlayer(Player):
         return self.target.now() - self.power_action[0]
 
     def time_left(self, step: Step) -> float:
-        return step["takes"][1] + PATIENCE - self.since_fault()
+        return step["takes"][1] + TIMEOUT - self.since_fault()
 
     def read_holder(self, name: str) -> str:
         lease = self.target.call("GET", path_of("leases", "kube-system", f"kube-{name}"))[1]
@@ -173,7 +173,7 @@ class FaultPlayer(Player):
         for number, step, start, command in self.background:
             if command.ended is None:
                 command.interrupt()
-                self.poll(partial(getattr, command, "ended"), PATIENCE)
+                self.poll(partial(getattr, command, "ended"), TIMEOUT)
                 ending = ["still runs"]
             else:
                 timing = describe_time(command.ended - start, step, "ends") if "takes" in step else "ends"

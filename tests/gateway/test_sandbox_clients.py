@@ -27,8 +27,8 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.gateway import fetch_kubeconfig, request
-from tests.support.patience import PATIENCE
 from tests.support.sandboxes import Viewer, client_of, cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 NAMESPACES = "/api/v1/namespaces"
@@ -36,7 +36,7 @@ NEW = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "mine"}}
 
 
 async def call(*request_of) -> tuple[int, dict]:
-    response = await request(*request_of).get_response(timeout=PATIENCE)
+    response = await request(*request_of).get_response(timeout=TIMEOUT)
     return response["status"], orjson.loads(response["body"])
 
 
@@ -117,15 +117,15 @@ async def test_watch_gets_changes_and_ends_when_the_key_is_revoked():
     async with open_page("a") as (record, server):
         watch = request("GET", server, f"{NAMESPACES}?watch=true")
         await watch.send_input({"type": "http.request", "body": b""})
-        assert (await watch.receive_output(PATIENCE))["status"] == 200
+        assert (await watch.receive_output(TIMEOUT))["status"] == 200
         await call("POST", server, NAMESPACES, NEW)
         chunk = b""
         while b'"mine"' not in chunk:
-            chunk = (await watch.receive_output(PATIENCE))["body"]
+            chunk = (await watch.receive_output(TIMEOUT))["body"]
         assert orjson.loads(chunk)["type"] == "ADDED"
 
         await (await client_of("a")).post(f"/sandboxes/{record.id}/disconnect/")
-        while (await watch.receive_output(PATIENCE)).get("more_body"):
+        while (await watch.receive_output(TIMEOUT)).get("more_body"):
             pass
         assert (await call("GET", server, NAMESPACES))[0] == 401
 
@@ -154,7 +154,7 @@ async def test_dangerous_bodies_are_refused(body, code):
         headers = [(b"host", b"testserver"), (b"content-type", APPLY_PATCH.encode())]
         address = f"{server.partition('testserver')[2]}{NAMESPACES}/mine?fieldManager=me"
         sent = HttpCommunicator(application, "PATCH", address, body, headers)
-        assert (await sent.get_response(timeout=PATIENCE))["status"] == code
+        assert (await sent.get_response(timeout=TIMEOUT))["status"] == code
 
 
 async def test_write_over_the_limit_of_manifests_is_forbidden(monkeypatch):
@@ -198,11 +198,11 @@ async def test_key_is_revoked_when_the_sandbox_changes_owner():
     async with open_page("a") as (_record, server):
         watch = request("GET", server, f"{NAMESPACES}?watch=true")
         await watch.send_input({"type": "http.request", "body": b""})
-        assert (await watch.receive_output(PATIENCE))["status"] == 200
+        assert (await watch.receive_output(TIMEOUT))["status"] == 200
 
         await sync_to_async(hand_over)(source="a", target="b")
 
-        while (await watch.receive_output(PATIENCE)).get("more_body"):
+        while (await watch.receive_output(TIMEOUT)).get("more_body"):
             pass
         assert (await call("GET", server, NAMESPACES))[0] == 401
 
@@ -213,11 +213,11 @@ async def test_disconnect_closes_an_open_shell():
         pod = f"{NAMESPACES}/shop/pods/{pods['items'][0]['metadata']['name']}"
         address = f"{server.partition('testserver')[2]}{pod}/exec?command=sh&stdin=true&tty=true"
         shell = WebsocketCommunicator(application, address, [(b"host", b"testserver")], ["v5.channel.k8s.io"])
-        assert (await shell.connect(PATIENCE))[0]
-        assert await shell.receive_from(PATIENCE) == b"\x01# "
+        assert (await shell.connect(TIMEOUT))[0]
+        assert await shell.receive_from(TIMEOUT) == b"\x01# "
 
         await (await client_of("a")).post(f"/sandboxes/{record.id}/disconnect/")
-        assert (await shell.receive_output(PATIENCE))["type"] == "websocket.close"
+        assert (await shell.receive_output(TIMEOUT))["type"] == "websocket.close"
 
 
 async def test_past_is_read_only():

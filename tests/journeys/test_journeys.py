@@ -11,8 +11,8 @@ from courses.rehearsal.stage import Stage
 from k8sarch.cluster import seconds
 from tests.bench.classroom.learners import LESSON_NUMBER, Instructor, Seen
 from tests.bench.classroom.lesson import MACHINE, LessonLearner
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 SANDBOX = {"name": "Mine", "control_planes": "1", "workers": "3", "zones": "1", "seed": "1", "shop": "on"}
 
@@ -71,7 +71,7 @@ async def test_visitor_kills_a_node_sees_the_recovery_and_asks_why(site):
     browser = Browser(site.address)
     await browser.get("/sandboxes/")
     page = await browser.post("/sandboxes/", SANDBOX)
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         await stage.open(browser, f"/ws{page.path}")
         await stage.send({"do": "pause"})
         before = nodes_of_ready_pods(stage)

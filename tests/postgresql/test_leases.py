@@ -15,7 +15,7 @@ from k8sarch.database.transactions import CommitInDoubt, transaction_begun
 from k8sarch.sharding import leases
 from k8sarch.sharding.limits import CLASS_LOAD, CLASS_OPENS_WITHIN
 from k8sarch.sharding.models import Process, SandboxLock, Shard
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -74,7 +74,7 @@ def test_concurrent_claims_of_a_shard_get_the_same_owner():
     def claim_all(me: UUID) -> list[UUID]:
         owners = []
         for key in keys:
-            together.wait(timeout=PATIENCE)
+            together.wait(timeout=TIMEOUT)
             owners.append(leases.owner_of(key, me).id)
         return owners
 

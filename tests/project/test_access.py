@@ -45,7 +45,7 @@ from tests.support.access_world import (
     url_patterns,
 )
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 # Another site posts to these, so they have no CSRF token. They refuse a form that is not from an LMS.
 FROM_AN_LMS = {f"courses:lti_{name}" for name in ("login", "launch", "window", "pick")}
@@ -241,9 +241,9 @@ async def given(socket: WebsocketCommunicator) -> str:
     """What the socket gives to who says hello."""
     with suppress(AssertionError):  # it was closed already
         await socket.send_json_to({"do": "hello", "since": None})
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while True:
-            message = await socket.receive_output(PATIENCE)
+            message = await socket.receive_output(TIMEOUT)
             if message["type"] == "websocket.close":
                 return CLOSED if message["code"] == 4404 else str(message["code"])
             text = message["text"]
@@ -287,7 +287,7 @@ async def refused(socket: WebsocketCommunicator) -> set[str]:
         await socket.send_to(text_data="{")  # its answer comes after all that the message brings about
         message = ""
         while "not JSON" not in message:
-            response = await socket.receive_json_from(PATIENCE)
+            response = await socket.receive_json_from(TIMEOUT)
             message = response.get("message") or ""
             if response["kind"] == "error" and "You are watching" in message:
                 found.add(do)
@@ -314,9 +314,9 @@ async def test_learner_cannot_drive_another_learners_sandbox():
     world = await sync_to_async(create_world_without_moment)()
     socket = await open_socket(f"/ws/sandboxes/{world.sandbox.id}/", world.clients["stranger"])
 
-    message = await socket.receive_json_from(PATIENCE)
+    message = await socket.receive_json_from(TIMEOUT)
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
 
     assert message["kind"] == "error" and "do not have access" in message["message"]
-    assert (await socket.receive_output(PATIENCE))["code"] == 4404
+    assert (await socket.receive_output(TIMEOUT))["code"] == 4404
     assert not await sync_to_async(sandboxes.has_acted_in_lesson)(world.amara, world.lesson.number)

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.slow
 
@@ -36,7 +36,7 @@ def run_tests(folder: Path, modules: dict[str, str], *options: str, **variables:
         env={**inherited, "K8SARCH_NO_VENV": "1", **variables},
         capture_output=True,
         text=True,
-        timeout=PATIENCE,
+        timeout=TIMEOUT,
     )
 
 

@@ -12,8 +12,8 @@ from urllib.parse import urljoin, urlsplit
 import brotli
 import pytest
 
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 SCRIPTS_AND_STYLES_MAX = 60_000  # bytes; a guard: the whole page may have 140_000
 ALL_MAX = 140_000
@@ -32,7 +32,7 @@ class Browser:
 
     def fetch(self, path: str, form: str | None = None) -> tuple[int, bytes, http.client.HTTPMessage]:
         """Status, body as it came over the wire, headers."""
-        connection = http.client.HTTPConnection(urlsplit(self.address).netloc, timeout=PATIENCE)
+        connection = http.client.HTTPConnection(urlsplit(self.address).netloc, timeout=TIMEOUT)
         headers = {
             "Accept-Encoding": "br, gzip",
             "Cookie": "; ".join(f"{k}={v}" for k, v in self.cookies.items()),

@@ -7,7 +7,7 @@ import pytest
 from k8sarch.site.fair_queue import FairQueue, limit_connecting_sockets
 from k8sarch.site.limits import SOCKETS_CONNECTING
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.asyncio
 
@@ -60,7 +60,7 @@ async def test_socket_holds_its_slot_until_it_is_accepted():
 
     application = limit_connecting_sockets(application)
     sockets = [WebsocketCommunicator(application, f"/{number}") for number in range(2 * SOCKETS_CONNECTING)]
-    connected = [asyncio.create_task(socket.connect(timeout=PATIENCE)) for socket in sockets]
+    connected = [asyncio.create_task(socket.connect(timeout=TIMEOUT)) for socket in sockets]
     while len(connecting) < SOCKETS_CONNECTING:
         await asyncio.sleep(0)
     assert await sockets[-1].receive_nothing() and len(connecting) == SOCKETS_CONNECTING

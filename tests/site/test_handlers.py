@@ -18,7 +18,7 @@ from k8sarch.asgi import application
 from k8sarch.database import transactions
 from k8sarch.site.handlers import PAGES_AT_ONCE, TAPES_AT_ONCE, Pages, StaticFiles
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 
 def which_thread(request):
@@ -52,8 +52,8 @@ async def answer_of(pages, address):
     }
     browser = ApplicationCommunicator(pages, scope)
     await browser.send_input({"type": "http.request", "body": b""})
-    head = await browser.receive_output(PATIENCE)
-    body = await browser.receive_output(PATIENCE)
+    head = await browser.receive_output(TIMEOUT)
+    body = await browser.receive_output(TIMEOUT)
     await browser.wait()
     return head["status"], body["body"].decode()
 
@@ -169,7 +169,7 @@ async def status_of(method: str, path: str) -> int:
     scope = {"type": "http", "method": method, "path": path, "query_string": b"", "headers": headers}
     asked = ApplicationCommunicator(application, scope)
     await asked.send_input({"type": "http.request", "body": b""})
-    answer = await asked.receive_output(timeout=PATIENCE)
+    answer = await asked.receive_output(timeout=TIMEOUT)
     return answer["status"]
 
 
@@ -196,5 +196,5 @@ async def test_unknown_socket_path_makes_no_query():
     headers.append((b"cookie", f"{site.SESSION_COOKIE_NAME}={'a' * 32}".encode()))
     socket = WebsocketCommunicator(application, "/ws/no/such/", headers=headers)
 
-    assert (await socket.connect(timeout=PATIENCE))[0]
-    assert await socket.receive_output(timeout=PATIENCE) == {"type": "websocket.close", "code": 4404}
+    assert (await socket.connect(timeout=TIMEOUT))[0]
+    assert await socket.receive_output(timeout=TIMEOUT) == {"type": "websocket.close", "code": 4404}

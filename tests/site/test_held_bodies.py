@@ -6,7 +6,7 @@ from asgiref.testing import ApplicationCommunicator
 
 from k8sarch.site.held_bodies import limit_held_bodies
 from k8sarch.site.limits import HELD_BYTES_A_NETWORK, HELD_BYTES_MAX, SMALL_BODY_BYTES
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 
 async def test_large_bodies_are_refused_while_too_many_are_held():
@@ -22,7 +22,7 @@ async def test_large_bodies_are_refused_while_too_many_are_held():
         scope = {"type": "http", "client": (f"10.0.{network}.1", 1), "headers": []}
         requests.append(request := ApplicationCommunicator(application, scope))
         await request.send_input({"type": "http.request", "body": bytes(size)})
-        start = await request.receive_output(PATIENCE)
+        start = await request.receive_output(TIMEOUT)
         assert start.get("size", size) == size
         return start["status"]
 
@@ -35,6 +35,6 @@ async def test_large_bodies_are_refused_while_too_many_are_held():
 
     may_end.set()
     for request in requests:
-        await request.wait(PATIENCE)
+        await request.wait(TIMEOUT)
 
     assert await status_of(0, HELD_BYTES_A_NETWORK) == 200

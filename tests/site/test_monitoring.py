@@ -6,14 +6,14 @@ import pytest
 from channels.testing import HttpCommunicator
 
 from k8sarch.asgi import application
-from tests.support.patience import PATIENCE
 from tests.support.servers import manage
+from tests.support.timeouts import TIMEOUT
 
 
 async def get(path: str, token: str = "") -> tuple[int, str]:
     """No mark lets these tests use the database, and the site does not know this host."""
     headers = [(b"host", b"10.1.2.3:8000"), (b"authorization", f"Bearer {token}".encode())]
-    answer = await HttpCommunicator(application, "GET", path, headers=headers).get_response(PATIENCE)
+    answer = await HttpCommunicator(application, "GET", path, headers=headers).get_response(TIMEOUT)
     return answer["status"], answer["body"].decode()
 
 

@@ -11,8 +11,8 @@ from contextlib import ExitStack, contextmanager
 from websockets.sync.client import connect
 
 from k8sarch.site.limits import FRAMES_IN_A_ROW, UNSENT_BYTES_MAX, WAITING_BYTES_MAX
-from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
+from tests.support.timeouts import TIMEOUT
 
 MESSAGE = 1024 * 1024
 # An application that sends each WebSocket more than the server may keep.
@@ -80,7 +80,7 @@ def serving(application: str) -> Iterator[int]:
 def test_server_stops_reading_when_large_messages_wait():
     with serving(BUSY) as port, connect(f"ws://127.0.0.1:{port}/ws/home/", close_timeout=0) as client:
         client.send(bytes(WAITING_BYTES_MAX - 1))
-        assert client.ping().wait(PATIENCE)
+        assert client.ping().wait(TIMEOUT)
 
         client.send(bytes(1))
 
@@ -90,7 +90,7 @@ def test_server_stops_reading_when_large_messages_wait():
 def test_application_runs_during_a_burst_of_frames():
     text, ping, pong = b"\x81\x80" + bytes(4), b"\x89\x80" + bytes(4), b"\x8a\x00"
     pings = 4 * FRAMES_IN_A_ROW
-    with serving(ANSWERING) as port, socket.create_connection(("127.0.0.1", port), PATIENCE) as client:
+    with serving(ANSWERING) as port, socket.create_connection(("127.0.0.1", port), TIMEOUT) as client:
         client.sendall(HANDSHAKE.encode())
         answers = client.makefile("rb")
         while answers.readline().strip():

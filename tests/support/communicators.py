@@ -2,12 +2,12 @@
 
 from channels import testing
 
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 
 class WebsocketCommunicator(testing.WebsocketCommunicator):
     """Waits until the consumer has disconnected. By default, Channels cancels the consumer after one second,
     even if it is still saving."""
 
-    async def disconnect(self, code: int = 1000, timeout: float = PATIENCE) -> None:
+    async def disconnect(self, code: int = 1000, timeout: float = TIMEOUT) -> None:
         await super().disconnect(code, timeout)

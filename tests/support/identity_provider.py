@@ -9,7 +9,7 @@ from typing import Any
 import requests
 
 from k8sarch import frontend
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 
 def variables_of(provider_id: str, issuer: str, **more: str) -> dict[str, str]:
@@ -39,7 +39,7 @@ class IdentityProvider:
     def authorize(self, url: str, subject: str) -> str:
         """Fill in the provider's forms without a browser. Returns the URL that leads back to the site."""
         with requests.Session() as browser:
-            options = {"allow_redirects": False, "timeout": PATIENCE}
+            options = {"allow_redirects": False, "timeout": TIMEOUT}
             while url.startswith(self.issuer):
                 response = browser.get(url, **options)
                 if prompt := re.search(r'name="prompt" value="(\w+)"', response.text):
@@ -50,4 +50,4 @@ class IdentityProvider:
         return url
 
     def close(self) -> None:
-        self.process.communicate(timeout=PATIENCE)
+        self.process.communicate(timeout=TIMEOUT)

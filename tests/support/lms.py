@@ -17,7 +17,7 @@ from jwcrypto.jwk import JWK
 from lti_tool.models import Key, LtiDeployment, LtiRegistration
 
 from k8sarch.cli.environment import OPEN_EDX, separate_folder
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 TOOL = "http://localhost"  # another site than 127.0.0.1
 
@@ -66,10 +66,10 @@ class Lms:
 
     def stop(self) -> None:
         self.process.kill()
-        self.process.communicate(timeout=PATIENCE)
+        self.process.communicate(timeout=TIMEOUT)
 
     def call(self, control: str, **arguments: Any) -> Any:
-        response = requests.post(f"{self.address}/control/{control}", json=arguments, timeout=PATIENCE)
+        response = requests.post(f"{self.address}/control/{control}", json=arguments, timeout=TIMEOUT)
         response.raise_for_status()
         return response.json()
 
@@ -146,7 +146,7 @@ class Visitor(Client):
     def authorize(self, component: Component, claims: dict | None = None, **options: Any) -> dict[str, str]:
         """Return the form that the LMS posts to us, with `claims` changed. None removes a claim."""
         redirect = self.get(self.lms.start_url(component, self.subject, **options))
-        fields = Form(requests.get(redirect["Location"], timeout=PATIENCE).content).fields
+        fields = Form(requests.get(redirect["Location"], timeout=TIMEOUT).content).fields
         if claims:
             changed = claims_in(fields["id_token"]) | claims
             fields["id_token"] = self.lms.call(
@@ -163,7 +163,7 @@ class Visitor(Client):
         """Choose content, and bring it to the LMS."""
         picker = Form(self.launch(component, claims, picks=True).content)
         answer = Form(self.post(picker.action, {**picker.fields, "content": keys, "action": "add"}).content)
-        requests.post(answer.action, answer.fields, timeout=PATIENCE).raise_for_status()
+        requests.post(answer.action, answer.fields, timeout=TIMEOUT).raise_for_status()
         return answer
 
 

@@ -17,7 +17,7 @@ from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 from tests.support.workers import SMALL
 
 ORIGIN = [(b"origin", b"http://testserver"), (b"host", b"testserver")]
@@ -45,7 +45,7 @@ class Viewer:
         )
 
     async def __aenter__(self):
-        assert (await self.socket.connect(timeout=PATIENCE))[0]
+        assert (await self.socket.connect(timeout=TIMEOUT))[0]
         return self
 
     async def __aexit__(self, *_):
@@ -62,7 +62,7 @@ class Viewer:
         others: dict[str, None] = {}
         while True:
             try:
-                sent = await self.socket.receive_output(timeout=PATIENCE)
+                sent = await self.socket.receive_output(timeout=TIMEOUT)
             except TimeoutError:
                 raise AssertionError(f"received no {' or '.join(kinds)}, only {list(others)}") from None
             assert "text" in sent, f"{sent} came before any {' or '.join(kinds)}, after {list(others)}"

@@ -13,14 +13,14 @@ import sys
 from pathlib import Path
 
 from k8sarch.cli import backup
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 ROOT = Path(__file__).resolve().parents[2]
 
 
 def answer_to(port: int, head: str, body: bytes = b"") -> bytes:
     """What a server answers to a request that is sent as it is written and may be incomplete."""
-    with socket.create_connection(("127.0.0.1", port), timeout=PATIENCE) as connection:
+    with socket.create_connection(("127.0.0.1", port), timeout=TIMEOUT) as connection:
         connection.sendall(head.encode() + b"\r\n" + body)
         received = b""
         while part := connection.recv(65536):
@@ -84,13 +84,13 @@ class Server:
     def stop(self) -> None:
         """Shut it down gracefully."""
         self.process.terminate()
-        self.process.wait(timeout=PATIENCE)
+        self.process.wait(timeout=TIMEOUT)
         self.process.stdout.close()
 
     def kill(self) -> None:
         """Kill it, so that it saves nothing and notifies no client."""
         self.process.kill()
-        self.process.wait(timeout=PATIENCE)
+        self.process.wait(timeout=TIMEOUT)
         self.process.stdout.close()
 
     def login(self) -> tuple[str, str]:
@@ -117,5 +117,5 @@ def manage(data: Path, *arguments: str, **environment: str) -> subprocess.Comple
         env={**os.environ, **defaults, **environment},
         capture_output=True,
         text=True,
-        timeout=3 * PATIENCE,
+        timeout=3 * TIMEOUT,
     )

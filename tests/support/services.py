@@ -13,7 +13,7 @@ from typing import Self
 import psycopg
 
 from k8sarch.cli import programs
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 # PostgreSQL refuses to run as root.
 AS_USER: dict = {"user": "nobody"} if hasattr(os, "geteuid") and os.geteuid() == 0 else {}
@@ -63,7 +63,7 @@ class Service:
                 start_new_session=True,  # Ctrl-C reaches only the parent, which stops its children in order
                 **options,
             )
-        for _ in range(PATIENCE * 20):
+        for _ in range(TIMEOUT * 20):
             has_ended = self.has_ended_within(0.05)
             if ready.encode() in (output := self.log.read_bytes()[begin:]):
                 return self
@@ -83,7 +83,7 @@ class Service:
         """Send the signal, and wait for the end."""
         if self.is_running:
             self.process.send_signal(how)
-            self.process.wait(PATIENCE)
+            self.process.wait(TIMEOUT)
 
 
 class PostgreSQL(Service):

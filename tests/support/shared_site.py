@@ -23,8 +23,8 @@ from prometheus_client.parser import text_string_to_metric_families
 from k8sarch.cli import programs
 from k8sarch.cluster import load_release
 from tests.support import services
-from tests.support.patience import PATIENCE
 from tests.support.services import PostgreSQL, Service, Valkey
+from tests.support.timeouts import TIMEOUT
 
 ROOT = Path(__file__).resolve().parents[2]
 METRICS_TOKEN = "metrics"
@@ -69,7 +69,7 @@ class SiteServer(Service):
     def metric(self, name: str) -> float:
         """The sum of the samples with that name."""
         asked = Request(f"{self.address}/metrics", headers={"Authorization": f"Bearer {METRICS_TOKEN}"})
-        with urlopen(asked, timeout=PATIENCE) as answer:
+        with urlopen(asked, timeout=TIMEOUT) as answer:
             families = text_string_to_metric_families(answer.read().decode())
         return sum(sample.value for family in families for sample in family.samples if sample.name == name)
 

@@ -8,7 +8,7 @@ import pytest
 from django.db import connection
 from django.test import TransactionTestCase
 
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 # Django would delete these and fill them again after each test, which takes 75 ms.
 KEPT_TABLES = {"django_content_type", "auth_permission"}
@@ -31,7 +31,7 @@ def database_teardown() -> Iterator[None]:
         return future
 
     def tear_down(_test_case: TransactionTestCase) -> None:
-        still_running = wait(unfinished.copy(), PATIENCE).not_done
+        still_running = wait(unfinished.copy(), TIMEOUT).not_done
         empty_tables()
         assert not still_running, "A thread that this test started does not finish."
 

@@ -35,9 +35,9 @@ from k8sarch.site.limits import (
     WEB_BODY_BYTES_MAX,
 )
 from k8sarch.site.open_files import allow_open_files
-from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import Server, answer_to
+from tests.support.timeouts import TIMEOUT
 from tests.system.visitors import Visitor
 
 LESSON = "a-worker-dies/the-long-wait"
@@ -144,7 +144,7 @@ def sockets(visitor: Visitor) -> dict[str, str]:
 def until(socket: ClientConnection, kind: str) -> dict:
     """The next message of that kind."""
     while True:
-        message = orjson.loads(socket.recv(timeout=PATIENCE))
+        message = orjson.loads(socket.recv(timeout=TIMEOUT))
         if message["kind"] == kind:
             return message
 
@@ -187,7 +187,7 @@ def test_console_sockets_ignore_incoming_messages(name, visitor, sockets):
     with visitor.connect(sockets[name]) as socket:
         for frame in GARBAGE:
             socket.send(frame)
-        assert "<" in socket.recv(timeout=PATIENCE), "and goes on showing the class"
+        assert "<" in socket.recv(timeout=TIMEOUT), "and goes on showing the class"
 
 
 def test_huge_message_affects_only_its_socket(visitor, sockets):
@@ -203,7 +203,7 @@ def test_oversized_fragmented_message_closes_its_socket(server, visitor, sockets
     with visitor.connect(sockets["home"]) as socket, pytest.raises(ConnectionClosed) as closed:
         socket.send("x" * (MESSAGE_BYTES_READ_MAX // 2) for _ in range(3))  # in fragments
         while True:
-            socket.recv(timeout=PATIENCE)
+            socket.recv(timeout=TIMEOUT)
     assert closed.value.rcvd is None or closed.value.rcvd.code == 1009
 
 
@@ -220,7 +220,7 @@ def test_only_cluster_sockets_are_compressed(visitor, sockets):
 def test_compression_bomb_closes_its_socket(visitor, sockets):
     with visitor.connect(sockets["home"]) as socket, pytest.raises(ConnectionClosed) as closed:
         socket.send("x" * (MESSAGE_BYTES_READ_MAX + 1))  # some hundred bytes when compressed
-        socket.recv(timeout=PATIENCE)
+        socket.recv(timeout=TIMEOUT)
     assert closed.value.rcvd is None or closed.value.rcvd.code == 1009
 
 
@@ -316,7 +316,7 @@ def test_invalid_frames_affect_only_their_socket(server, visitor, sockets):
         b"\x8f\x80\x00\x00\x00\x00",
         b"\x81\x82\x00\x00\x00\x00\xff\xff",
     ):
-        with plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE) as raw:
+        with plain.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT) as raw:
             raw.sendall(handshake.encode())
             assert b" 101 " in raw.recv(4096)
             raw.sendall(frame)
@@ -347,7 +347,7 @@ def test_invalid_frames_affect_only_their_socket(server, visitor, sockets):
 def test_unknown_socket_path_is_closed_with_4404(path, server):
     with Visitor(server).connect(path) as socket, pytest.raises(ConnectionClosed) as closed:
         while True:
-            socket.recv(timeout=PATIENCE)
+            socket.recv(timeout=TIMEOUT)
     assert closed.value.rcvd.code == 4404
 
 
@@ -365,7 +365,7 @@ def test_stranger_cannot_open_sandbox_or_class_sockets(server, sockets):
     for name in ("sandbox", "class", "projector"):
         with stranger.connect(sockets[name]) as socket, pytest.raises(ConnectionClosed) as closed:
             while True:
-                assert orjson.loads(socket.recv(timeout=PATIENCE))["kind"] == "error"
+                assert orjson.loads(socket.recv(timeout=TIMEOUT))["kind"] == "error"
         assert closed.value.rcvd.code == 4404
 
 
@@ -374,7 +374,7 @@ def test_stranger_cannot_open_sandbox_or_class_sockets(server, sockets):
 
 def status_of(server: Server, method: str, path: str, body: bytes = b"", **headers: str) -> int:
     """The status of a request that is sent as it is written."""
-    connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=PATIENCE)
+    connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=TIMEOUT)
     connection.putrequest(method, path, skip_accept_encoding=True)
     for name, value in {"Content-Length": str(len(body)), **headers}.items():
         connection.putheader(name.replace("_", "-"), value)
@@ -433,7 +433,7 @@ def test_odd_headers_of_a_socket_are_ignored(header, server):
         "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
         f"Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n{header}\r\n\r\n"
     )
-    with plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE) as connection:
+    with plain.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT) as connection:
         connection.sendall(handshake.encode())
 
         assert connection.recv(1024).startswith(b"HTTP/1.1 101 ")
@@ -522,7 +522,7 @@ def test_unfinished_requests_do_not_block_new_connections(most, sent, server):
     with ExitStack() as opened:
         connections = []
         for _ in range(most + 1):
-            connection = plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE)
+            connection = plain.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT)
             connections.append(opened.enter_context(connection))
             connection.sendall(sent.encode())
 

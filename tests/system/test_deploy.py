@@ -14,9 +14,9 @@ from kubernetes_validate import utils as schemas
 
 from courses import catalogue
 from k8sarch.cli.programs import find_kubectl, find_postgresql
-from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
 from tests.support.services import PostgreSQL
+from tests.support.timeouts import TIMEOUT
 
 DEPLOY = ROOT / "deploy"
 BASE, DEMO = DEPLOY / "kubernetes" / "base", DEPLOY / "kubernetes" / "overlays" / "demo"
@@ -34,7 +34,7 @@ def base_settings():
 
 def rendered(folder):
     done = subprocess.run(
-        [find_kubectl(), "kustomize", folder], capture_output=True, text=True, timeout=PATIENCE
+        [find_kubectl(), "kustomize", folder], capture_output=True, text=True, timeout=TIMEOUT
     )
     assert (done.returncode, done.stderr) == (0, "")
     return list(yaml.safe_load_all(done.stdout))
@@ -62,7 +62,7 @@ def kubectl(tmp_path):
     def run(*arguments):
         options = ["--kubeconfig", kubeconfig, "--cache-dir", tmp_path / "cache", "-n", "k8sarch-demo"]
         done = subprocess.run(
-            [program, *options, *arguments], capture_output=True, text=True, timeout=2 * PATIENCE
+            [program, *options, *arguments], capture_output=True, text=True, timeout=2 * TIMEOUT
         )
         # Pod Security prints its warnings there.
         assert (done.returncode, done.stderr) == (0, "")
@@ -92,7 +92,7 @@ def test_overlay_matches_the_published_schemas(overlay, tmp_path):
 @needs_kubectl
 @pytest.mark.server
 def test_demo_runs_in_the_simulated_cluster_and_can_be_upgraded(kubectl, tmp_path):
-    timeout = f"--timeout={PATIENCE}s"
+    timeout = f"--timeout={TIMEOUT}s"
 
     def running():
         pods = json.loads(kubectl("get", "pods", "-l", "app!=k8sarch-migrate", "-o", "json"))["items"]
@@ -151,7 +151,7 @@ loop.call_soon(sum, range(10**12))
 loop.run_forever()
 """
     done = subprocess.run(
-        [sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE
+        [sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True, timeout=TIMEOUT
     )
 
     assert done.returncode == 1 and "Timeout" in done.stderr and "run_forever" in done.stderr

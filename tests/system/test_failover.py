@@ -38,10 +38,10 @@ from k8sarch.site.handlers import LMS_PAGES_AT_ONCE
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
 from tests.support.lms import Form
-from tests.support.patience import PATIENCE
 from tests.support.servers import answer_to, fill
 from tests.support.shared_site import ROOT, Balancer, SharedSite, SiteServer
 from tests.support.stuck_steps import NEVER_ENDS
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = [pytest.mark.server, pytest.mark.needs("PostgreSQL", "Redis")]
 
@@ -121,13 +121,13 @@ async def site(start_site) -> SharedSite:
 
 async def until(condition: Callable[[], object]) -> None:
     """Ask the database or a server again and again."""
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while not await (condition() if iscoroutinefunction(condition) else asyncio.to_thread(condition)):
             await asyncio.sleep(0.1)
 
 
 async def ended(server: SiteServer) -> int:
-    return await asyncio.to_thread(server.process.wait, PATIENCE)
+    return await asyncio.to_thread(server.process.wait, TIMEOUT)
 
 
 class Class:
@@ -164,7 +164,7 @@ async def taught(site: SharedSite, *, owner: SiteServer, entry: SiteServer) -> A
     """A new class that `owner` serves and that is reached through `entry`. At the end, all that its learners
     saw is checked."""
     room = Class(site, entry)
-    async with asyncio.timeout(3 * PATIENCE):
+    async with asyncio.timeout(3 * TIMEOUT):
         await room.sign_in()
         room.id, room.code = await room.instructor.new_class(f"Class {next(NUMBERS)}")
         room.shard = f"class/{room.id}"
@@ -509,7 +509,7 @@ async def test_launch_from_an_lms_works_across_servers_and_blocks_no_page(site, 
     site.python("-c", lms.registration_code(component))
     lms.enrol("ines", "instructor")
     lms.enrol("amara")
-    send = partial(requests.request, allow_redirects=False, timeout=PATIENCE)
+    send = partial(requests.request, allow_redirects=False, timeout=TIMEOUT)
 
     def log_in(subject: str) -> Callable[[SiteServer], requests.Response]:
         login = send("GET", lms.start_url(component, subject))

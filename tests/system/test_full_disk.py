@@ -16,8 +16,8 @@ import orjson
 import pytest
 from websockets.sync.client import ClientConnection, connect
 
-from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT, Server
+from tests.support.timeouts import TIMEOUT
 
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
 
@@ -34,7 +34,7 @@ class Visitor:
         """Status and page; with fields it is a form that is posted."""
         data = urlencode(fields).encode() if fields else None
         try:
-            with self.opener.open(f"{self.server.address}{path}", data, timeout=PATIENCE) as response:
+            with self.opener.open(f"{self.server.address}{path}", data, timeout=TIMEOUT) as response:
                 return response.status, response.read().decode()
         except HTTPError as refusal:
             return refusal.code, refusal.read().decode()
@@ -55,20 +55,20 @@ def set_full(server: Server, is_full: bool) -> None:
 
 def home_page(server: Server, *, is_read_only: bool) -> tuple[int, str]:
     """What a newcomer is shown, as soon as it says, or says no more, that the disk is full."""
-    ends = monotonic() + PATIENCE
+    ends = monotonic() + TIMEOUT
     while monotonic() < ends:
         status, page = Visitor(server).ask("/")
         if ("data-read-only" in page) == is_read_only:
             return status, page
     raise AssertionError(
-        f"after {PATIENCE} s the home page says {'no' if is_read_only else 'still'} word of a full disk"
+        f"after {TIMEOUT} s the home page says {'no' if is_read_only else 'still'} word of a full disk"
     )
 
 
 def reply(socket: ClientConnection, request: dict, *kinds: str, **having: object) -> dict:
     """Send a request, and return the next message of one of these kinds that has these values."""
     socket.send(orjson.dumps(request).decode())
-    ends = monotonic() + PATIENCE
+    ends = monotonic() + TIMEOUT
     while True:
         message = orjson.loads(socket.recv(timeout=ends - monotonic()))
         if message["kind"] in kinds and having.items() <= message.items():
@@ -125,7 +125,7 @@ def start_on_full_disk(server: Server) -> subprocess.CompletedProcess[str]:
         preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0)),
         capture_output=True,
         text=True,
-        timeout=PATIENCE,
+        timeout=TIMEOUT,
     )
 
 
@@ -135,7 +135,7 @@ def test_site_is_read_only_while_the_disk_is_full(server: Server):
     joining = {"csrfmiddlewaretoken": token, "code": server.join_code(), "nickname": "Amara"}
     with connect(f"ws://127.0.0.1:{server.port}/ws/home/", origin=server.address) as socket:
         socket.send('{"do": "hello", "since": null}')
-        while orjson.loads(socket.recv(timeout=PATIENCE))["kind"] != "projection":
+        while orjson.loads(socket.recv(timeout=TIMEOUT))["kind"] != "projection":
             pass
 
         set_full(server, True)

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import pytest
 
 from k8sarch.paths import ROOT
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 TESTS = """
 import pathlib, sys
@@ -47,7 +47,7 @@ def test_fixture_serves_the_official_client_and_stops_the_cluster(tmp_path):
         env=environment,
         capture_output=True,
         text=True,
-        timeout=2 * PATIENCE,
+        timeout=2 * TIMEOUT,
     )
 
     assert "1 passed" in result.stdout and "1 error" in result.stdout, result.stdout

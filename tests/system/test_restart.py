@@ -19,9 +19,9 @@ from websockets.sync.client import connect
 from k8sarch.cluster import Cluster, ClusterSpec, command_from
 from k8sarch.cluster.kernel.rng import Rng
 from tests.support.audit import Seen, not_from_tape
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 from tests.support.stuck_steps import NEVER_ENDS, die_in_a_step
+from tests.support.timeouts import TIMEOUT
 from tests.system.visitors import Visitor
 
 LINES = (
@@ -55,7 +55,7 @@ def server(shared_server) -> Server:
 
 
 def rows(server: Server, query: str, *values: object) -> list[tuple]:
-    with closing(sqlite3.connect(server.data / "k8sarch.sqlite3", timeout=PATIENCE)) as database:
+    with closing(sqlite3.connect(server.data / "k8sarch.sqlite3", timeout=TIMEOUT)) as database:
         return database.execute(query, values).fetchall()
 
 
@@ -82,7 +82,7 @@ class Page:
             origin=self.server.address,
             additional_headers={"Cookie": cookies} if cookies else None,
             max_size=None,
-            open_timeout=PATIENCE,
+            open_timeout=TIMEOUT,
             close_timeout=1,
         ) as socket:
             socket.send(orjson.dumps({"do": "hello", "since": self.number}).decode())
@@ -91,7 +91,7 @@ class Page:
     def until(self, socket, kind: str):
         """The next message of that kind; what comes before is taken in."""
         while True:
-            message = orjson.loads(socket.recv(timeout=PATIENCE))
+            message = orjson.loads(socket.recv(timeout=TIMEOUT))
             if message["kind"] == "error":
                 raise AssertionError(message["message"])
             if "number" in message and message["kind"] in ("frame", "projection"):
@@ -316,7 +316,7 @@ def test_pending_class_fault_survives_a_server_kill(server):
 
 
 def wait_for_rows(server: Server, query: str, expected: list[tuple]) -> None:
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + TIMEOUT
     while (actual := rows(server, query)) != expected:
         assert time.monotonic() < deadline, actual
         time.sleep(0.05)

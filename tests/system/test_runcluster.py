@@ -23,8 +23,8 @@ from k8sarch.cli.programs import find_kubectl
 from k8sarch.sandbox.limits import API_BODY_BYTES_MAX, API_DEPTH_MAX
 from k8sarch.site.limits import IDLE_CONNECTIONS_MAX, OPEN_FILES, UNSENT_BYTES_MAX
 from k8sarch.site.open_files import allow_open_files
-from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT, answer_to
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.server
 STARTED = datetime.now(UTC).replace(microsecond=0) - timedelta(minutes=1)
@@ -122,7 +122,7 @@ def ask(address, path, body=None, method=None, content_type="application/json"):
     data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
     request = Request(address + path, data, {"Content-Type": content_type}, method=method)
     try:
-        with urlopen(request, timeout=PATIENCE) as answer:
+        with urlopen(request, timeout=TIMEOUT) as answer:
             return answer.status, json.loads(answer.read())
     except HTTPError as error:
         with error:
@@ -327,7 +327,7 @@ def test_web_page_cannot_change_the_cluster(cluster, headers, code):
     request = Request(address + DEPLOYMENTS, body, {"Content-Type": "application/json", **headers})
 
     with pytest.raises(HTTPError) as refused:
-        urlopen(request, timeout=PATIENCE)
+        urlopen(request, timeout=TIMEOUT)
 
     with refused.value as answer:
         assert (answer.code, json.load(answer)["kind"]) == (code, "Status")
@@ -346,7 +346,7 @@ def test_real_kubectl_changes_the_cluster(tls_cluster, tmp_path):
             [program, "--kubeconfig", str(kubeconfig), "--cache-dir", str(tmp_path / "cache"), *arguments],
             capture_output=True,
             text=True,
-            timeout=PATIENCE,
+            timeout=TIMEOUT,
         )
 
     def answer(*arguments):
@@ -389,7 +389,7 @@ def ask_over_tls(tls_cluster, path, body=None, token=None):
     headers = {"Content-Type": "application/json", **({"Authorization": f"Bearer {token}"} if token else {})}
     context = ssl.create_default_context(cadata=authority)
     try:
-        answer = urlopen(Request(address + path, body, headers), timeout=PATIENCE, context=context)
+        answer = urlopen(Request(address + path, body, headers), timeout=TIMEOUT, context=context)
     except HTTPError as error:
         answer = error
     with answer:
@@ -407,7 +407,7 @@ def test_each_token_has_its_own_rights(tls_cluster):
 
 
 def test_fragment_does_not_hide_a_wrong_token(cluster):
-    with closing(HTTPConnection(cluster[0].removeprefix("http://"), timeout=PATIENCE)) as connection:
+    with closing(HTTPConnection(cluster[0].removeprefix("http://"), timeout=TIMEOUT)) as connection:
         connection.request("GET", f"{PODS}?limit=1&a=#", headers={"Authorization": "Bearer guessed"})
 
         assert connection.getresponse().status == 401

@@ -15,7 +15,7 @@ from packaging.requirements import Requirement
 from k8sarch import __version__
 from k8sarch.cli import backup, environment
 from k8sarch.paths import ROOT
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 DIST_INFO = f"k8sarch-{__version__}.dist-info"
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
@@ -25,7 +25,7 @@ LESSON = "/lessons/a-worker-dies/the-long-wait/"
 def site_packages(tmp_path_factory):
     folder = tmp_path_factory.mktemp("wheel")
     command = [sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={folder}"]
-    subprocess.run(command, cwd=ROOT, check=True, timeout=PATIENCE)
+    subprocess.run(command, cwd=ROOT, check=True, timeout=TIMEOUT)
     with zipfile.ZipFile(next(folder.glob("*.whl"))) as wheel:
         wheel.extractall(folder / "site-packages")
     return folder / "site-packages"
@@ -48,7 +48,7 @@ def start(site_packages, tmp_path):
 
 
 def fetch(url):
-    with urlopen(url, timeout=PATIENCE) as response:
+    with urlopen(url, timeout=TIMEOUT) as response:
         return response.read().decode()
 
 
@@ -83,6 +83,6 @@ def test_up_serves_a_lesson_and_keeps_its_data_in_the_home_folder(start, tmp_pat
     [("test", "only in a clone"), ("runserver", "type: k8sarch up")],
 )
 def test_messages_fit_the_installation(start, command, message):
-    _output, errors = start(command, stderr=subprocess.PIPE).communicate(timeout=PATIENCE)
+    _output, errors = start(command, stderr=subprocess.PIPE).communicate(timeout=TIMEOUT)
 
     assert message in errors

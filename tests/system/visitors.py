@@ -10,8 +10,8 @@ from urllib.request import HTTPCookieProcessor, Request, build_opener
 
 from websockets.sync.client import ClientConnection, connect
 
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 
 class Visitor:
@@ -51,7 +51,7 @@ class Visitor:
             f"ws://127.0.0.1:{self.server.port}{path}",
             origin=origin or self.server.address,
             max_size=None,
-            open_timeout=PATIENCE,
+            open_timeout=TIMEOUT,
             close_timeout=2,
             additional_headers={"Cookie": cookies} if cookies else None,
         ) as opened:

@@ -19,7 +19,7 @@ from tests.bench.classroom.server import Served
 JOINING = 10.0  # real seconds in which everybody is in
 COMING = 8.5  # of these, in which they open the join page
 CLICKING = 15.0  # real seconds of clicks in the class
-FAULT_PATIENCE = 20.0  # real seconds until the class's fault has to be seen everywhere
+FAULT_TIMEOUT = 20.0  # real seconds until the class's fault has to be seen everywhere
 AFTERWARDS = 10.0  # real seconds of clicks after it
 FAILED_MACHINE = "worker-2"
 SETTLES = 2.0  # real seconds after a crowd has come, before clicks are counted
@@ -103,7 +103,7 @@ class FaultRun:
             learner.awaited = FAILED_MACHINE
         await self.instructor.class_fault(self.number, FAILED_MACHINE)
         asked = time.monotonic() - begun
-        last = begun + FAULT_PATIENCE
+        last = begun + FAULT_TIMEOUT
         while time.monotonic() < last and any(each.affected_at is None for each in self.people):
             await asyncio.sleep(0.05)
         seen = [each.affected_at - begun for each in self.people if each.affected_at is not None]

@@ -24,7 +24,7 @@ LESSON = "/lessons/a-worker-dies/the-long-wait/"
 SOCKET = "/ws/lessons/a-worker-dies/the-long-wait/"
 CLICKED = "worker-4"
 CLICK_EACH = 5.0  # real seconds between two clicks of one learner
-CLICK_PATIENCE = 20.0  # real seconds
+CLICK_TIMEOUT = 20.0  # real seconds
 
 SCENE = re.compile(r'data-lesson-scene="([^"]+)"')
 REFUSAL = re.compile(r'class="notice error">\s*([^<]+?)\s*<')
@@ -119,7 +119,7 @@ class Learner:
         while True:
             due = time.monotonic() + CLICK_EACH * self.rng.uniform(0.8, 1.2)
             with timed(self.seen.clicks):
-                async with asyncio.timeout(CLICK_PATIENCE):
+                async with asyncio.timeout(CLICK_TIMEOUT):
                     await self.click()
             await asyncio.sleep(due - time.monotonic())
 

@@ -16,7 +16,7 @@ READING, THINKING = 20.0, 5.0
 PACE = f"{READING:g} s of reading, then {THINKING:g} s before each click"
 # As on the page: static/js/sandbox/state/playback.js, panels/index.js, lesson/main.js and lesson/slider.js
 APPROACH, WHY_AGAIN, REFRESH_AFTER, SLIDER_AGAIN = 4, 1.0, 0.4, 0.3
-PATIENCE = 120.0  # real seconds for one step
+STEP_TIMEOUT = 120.0  # real seconds for one step
 
 MACHINE = "worker-2"
 STOPS_MAX = 12  # turning points after one command
@@ -77,10 +77,10 @@ class LessonLearner(Learner):
     async def until(self, condition: Callable[[], bool], what: str) -> None:
         """Raises BenchError if the server refuses a request, or `condition()` does not become true."""
         try:
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(STEP_TIMEOUT):
                 await self.stage.until(lambda: condition() or bool(self.stage.error))
         except TimeoutError:
-            raise BenchError(f"Learner {self.number} has waited {PATIENCE:g} s for {what}.") from None
+            raise BenchError(f"Learner {self.number} has waited {STEP_TIMEOUT:g} s for {what}.") from None
         if self.stage.error:
             raise BenchError(f"Learner {self.number} got an error: {self.stage.error}")
 
@@ -153,7 +153,7 @@ class LessonLearner(Learner):
 
     async def refresh_until(self, html: str) -> None:
         """Fetch the steps until the server has saved the verdict that puts `html` into them."""
-        ends = time.monotonic() + PATIENCE
+        ends = time.monotonic() + STEP_TIMEOUT
         while html not in self.strip:
             if time.monotonic() > ends:
                 raise BenchError(f"The steps of learner {self.number} do not show {html}.")
@@ -169,7 +169,7 @@ class LessonLearner(Learner):
                 address = f"{path}?at={position}{before}"
                 with timed(self.seen.clicks):
                     page = await self.browser.get(address, htmx=True)
-                async with asyncio.timeout(PATIENCE):
+                async with asyncio.timeout(STEP_TIMEOUT):
                     while "refresh" in page.headers:
                         await asyncio.sleep(SLIDER_AGAIN)
                         page = await self.browser.get(address, htmx=True)

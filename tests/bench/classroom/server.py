@@ -12,7 +12,7 @@ from pathlib import Path
 from tests.bench.classroom.figures import BenchError
 
 ROOT = Path(__file__).resolve().parents[3]
-PATIENCE = 20  # real seconds for its end
+STOP_TIMEOUT = 20  # real seconds for its end
 CLUSTERS = 5_000  # so many that the processor is the limit
 RESTS, RESTS_FOR = 0.03, 3.0  # a server rests if it uses less than this share of a core for so many seconds
 RESTS_WITHIN = 600.0  # real seconds
@@ -76,7 +76,7 @@ async def serve(checkout: Path, folder: Path, *options: str, **environment: str)
         with suppress(ProcessLookupError):
             process.terminate()
         try:
-            await asyncio.wait_for(process.wait(), PATIENCE)
+            await asyncio.wait_for(process.wait(), STOP_TIMEOUT)
         except TimeoutError:
             process.kill()
             await process.wait()

@@ -15,8 +15,8 @@ from courses.rehearsal.stage import Stage
 from k8sarch.cluster import spec_from
 from tests.bench.classroom.learners import LESSON_NUMBER, SOCKET
 from tests.support.audit import Seen, not_from_tape
-from tests.support.patience import PATIENCE
 from tests.support.services import PostgreSQL
+from tests.support.timeouts import TIMEOUT
 
 CLICK = re.compile(r"click=(\d+)")
 TAPE = """select at, line from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
@@ -87,7 +87,7 @@ class Witness(Person):
 
     async def until_closed(self) -> str:
         """Wait until the server closes the socket, and return its code and reason."""
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT):
             await self.stage.until(lambda: bool(self.stage.closed))
         return self.stage.closed
 

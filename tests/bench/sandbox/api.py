@@ -19,7 +19,7 @@ from tests.bench.sandbox.server import ROOT, Figure
 REQUESTS = 500
 READ = "/api/v1/namespaces/default/configmaps/kube-root-ca.crt"
 TICK = os.sysconf("SC_CLK_TCK") if hasattr(os, "sysconf") else 100
-PATIENCE = 20  # real seconds for the start of a server
+START_TIMEOUT = 20  # real seconds for the start of a server
 
 BARE_VIEW = """
 from pathlib import Path
@@ -41,7 +41,7 @@ class Client:
 
     def __init__(self, process: subprocess.Popen, port: int) -> None:
         self.process = process
-        self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
+        self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=START_TIMEOUT)
 
     def ask(self, method: str, path: str, body: str | None = None) -> bytes:
         """Send a request and return the response's body."""
@@ -89,7 +89,7 @@ def bare_view(body: bytes) -> Iterator[Client]:
         (Path(folder) / "body.json").write_bytes(body)
         command = [sys.executable, "-m", "daphne", "-v", "0", "-p", str(port), "bare_view:application"]
         with subprocess.Popen(command, cwd=folder, stderr=subprocess.DEVNULL) as process:
-            last_try = time.monotonic() + PATIENCE
+            last_try = time.monotonic() + START_TIMEOUT
             while True:
                 try:
                     socket.create_connection(("127.0.0.1", port)).close()

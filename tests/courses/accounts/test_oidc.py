@@ -20,7 +20,7 @@ from courses.identity import personal_codes, users
 from courses.models import Learner
 from k8sarch.site import identity_providers
 from tests.support.identity_provider import IdentityProvider, variables_of
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SITE = "http://testserver"
@@ -50,7 +50,7 @@ def configure(provider, settings, monkeypatch):
         settings.SOCIALACCOUNT_PROVIDERS = {"openid_connect": {"APPS": apps}}
 
     monkeypatch.setattr("courses.accounts.oidc.protocol.PROVIDER_PAUSE_SECONDS", 3600)
-    settings.SOCIALACCOUNT_REQUESTS_TIMEOUT = PATIENCE
+    settings.SOCIALACCOUNT_REQUESTS_TIMEOUT = TIMEOUT
     provider.configure(SITE, n1=NORA)
     configured()
     yield configured
@@ -216,7 +216,7 @@ def test_silent_provider_is_asked_once_and_blocks_nothing_else(client, provider,
         silent.setblocking(False)
         with pytest.raises(BlockingIOError):
             silent.accept()
-    settings.SOCIALACCOUNT_REQUESTS_TIMEOUT = PATIENCE
+    settings.SOCIALACCOUNT_REQUESTS_TIMEOUT = TIMEOUT
     assert sign_in(provider, login="/accounts/oidc/company/login/").is_authenticated
 
 

@@ -23,7 +23,7 @@ from k8sarch.site.limits import TRY_AGAIN
 from tests.courses.conftest import PASSWORD
 from tests.courses.sockets import close_code, open_socket, receive_kind
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 SPEC = {"control_planes": 1, "workers": 2}
@@ -63,14 +63,14 @@ async def test_sign_out_closes_only_sockets_of_its_session(room, instructor):
         await open_socket(f"/ws/classes/{room.pk}/", here),
         await open_socket(f"/ws/classes/{room.pk}/", there),
     )
-    await one.receive_from(PATIENCE)
-    await other.receive_from(PATIENCE)
+    await one.receive_from(TIMEOUT)
+    await other.receive_from(TIMEOUT)
 
     await sync_to_async(here.post)("/sign-out/")
 
     assert await close_code(one) == TRY_AGAIN
     await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
-    assert "Amara" in await other.receive_from(PATIENCE)
+    assert "Amara" in await other.receive_from(TIMEOUT)
     assert await close_code(await open_socket(f"/ws/classes/{room.pk}/", here)) == 4404
     await other.disconnect()
 
@@ -155,7 +155,7 @@ async def test_sockets_per_person_are_limited(choice_lesson):
         assert (await projection(socket))["rights"] == "drive"
 
     late = await open_socket("/ws/home/", client)
-    message = await late.receive_json_from(PATIENCE)
+    message = await late.receive_json_from(TIMEOUT)
 
     assert str(SOCKETS_A_PERSON) in message["message"] and await close_code(late) == 4429
     await sockets.pop().disconnect()
@@ -171,7 +171,7 @@ async def test_closed_sockets_are_unregistered():
     assert open_sockets.open_under
 
     await socket.disconnect()
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while open_sockets.open_under:
             await asyncio.sleep(0)
 

@@ -8,7 +8,7 @@ from courses.classroom.faults import class_faults
 from courses.learning import progress
 from courses.models import FaultOutcome
 from tests.courses.sockets import receive_kind
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 SECOND = 1_000_000
 POWER_CUT = {"fault": "power_off", "where": "worker-2"}
@@ -17,12 +17,12 @@ POWER_CUT = {"fault": "power_off", "where": "worker-2"}
 async def until(holds) -> None:
     """Wait until the faults are as they should be."""
     try:
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT):
             while not await sync_to_async(holds)():
                 await asyncio.sleep(0.02)
     except TimeoutError:
         rows = [row async for row in FaultOutcome.objects.values_list("state", "message")]
-        raise AssertionError(f"after {PATIENCE} s the clusters of the class are {rows}") from None
+        raise AssertionError(f"after {TIMEOUT} s the clusters of the class are {rows}") from None
 
 
 def is_over() -> bool:
@@ -56,7 +56,7 @@ class Clock:
     async def comes_to(self, **wanted) -> None:
         """Read frames until the clock is as `wanted`."""
         try:
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(TIMEOUT):
                 while (known := {key: self.state.get(key) for key in wanted}) != wanted:
                     self.state = {**self.state, **await receive_kind(self.socket, "frame")}
         except TimeoutError:

@@ -16,7 +16,7 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from tests.courses.classroom.class_state import Clock
 from tests.courses.sockets import open_lesson, open_socket, receive_kind
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -334,7 +334,7 @@ async def test_one_connected_instructor_is_enough_to_hold_the_clocks(
     presence.last_seen[room.pk] = float("-inf")
 
     socket = await open_socket(f"/ws/classes/{room.pk}/{page}", signed_in)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
     await sync_to_async(pace.release_if_abandoned)(room.pk)
 
     await room.arefresh_from_db()

@@ -11,7 +11,7 @@ from courses.classroom.recording import sessions
 from courses.classroom.recording.frames import current_frame, pack
 from courses.models import ClassSession
 from tests.courses.sockets import open_socket
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -19,8 +19,8 @@ pytestmark = pytest.mark.django_db(transaction=True)
 async def test_open_console_begins_and_shows_session(room, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
 
-    async with asyncio.timeout(PATIENCE):
-        while "has been recorded since" not in await socket.receive_from(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
+        while "has been recorded since" not in await socket.receive_from(TIMEOUT):
             pass
 
     assert await ClassSession.objects.filter(classroom=room, ended_at=None).acount() == 1
@@ -33,7 +33,7 @@ async def test_learner_page_attends_but_not_as_console(room, join):
     client = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", client)
 
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
 
     assert list(recorder.classes[room.pk].sockets.values()) == [False]
     await socket.disconnect()
@@ -43,7 +43,7 @@ async def test_learner_page_attends_but_not_as_console(room, join):
 async def test_foreign_instructor_does_not_attend(other_room, signed_in):
     socket = await open_socket(f"/ws/classes/{other_room.pk}/", signed_in)
 
-    await socket.receive_output(PATIENCE)
+    await socket.receive_output(TIMEOUT)
 
     assert other_room.pk not in recorder.classes
     await socket.disconnect()

@@ -15,7 +15,7 @@ from courses.models import LessonProgress, Mark, Mastery, TaskPass
 from k8sarch.sandbox.api import Position
 from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import close_code, open_socket, receive_kind
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -111,9 +111,9 @@ async def test_check_passes_mastery_without_changing_lesson_steps(choice_lesson)
     projection = await receive_kind(socket, "projection")
 
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while (row := await sync_to_async(Mastery.objects.get)()).passed_at is None:
-            await socket.receive_json_from(PATIENCE)
+            await socket.receive_json_from(TIMEOUT)
 
     assert str(row.sandbox) == projection["sandbox"]
     assert (row.attempt, row.branch, row.at is not None and row.at > 0) == (1, "A", True)
@@ -154,9 +154,9 @@ async def test_pass_records_cluster_and_active_time(choice_lesson, monkeypatch):
     sandbox = (await receive_kind(socket, "projection"))["sandbox"]
 
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while not await sync_to_async(TaskPass.objects.exists)():
-            await socket.receive_json_from(PATIENCE)
+            await socket.receive_json_from(TIMEOUT)
     row = await TaskPass.objects.aget()
     await socket.disconnect()
 

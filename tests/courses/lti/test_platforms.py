@@ -14,8 +14,8 @@ from courses.classroom import classes
 from courses.lti.services import ROSTER_SCOPE, Services
 from courses.models import LmsCourse, OneTimeLink
 from tests.support import lms as open_edx
-from tests.support.patience import PATIENCE
 from tests.support.registrar import TOOL, Registrar
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db
 PAGE = "/operators/lms/"
@@ -31,7 +31,7 @@ FIELDS = {
 
 @pytest.fixture
 def operator(admin_user, settings):
-    settings.LMS_NETWORKS, settings.LMS_TIMEOUT = [ip_network("127.0.0.1")], PATIENCE
+    settings.LMS_NETWORKS, settings.LMS_TIMEOUT = [ip_network("127.0.0.1")], TIMEOUT
     Key.objects.create_from_jwk(open_edx.tool_key())
     client = Client()
     client.force_login(admin_user, BACKEND)

@@ -22,7 +22,7 @@ from courses.lti.services import Services
 from courses.lti.worker import Worker
 from courses.models import Assignment, ClassExam, LineItem, LmsCourse, LmsMember, ScoreDelivery, ScoreSync
 from courses.term.assignments import assign
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db
 DAY = timedelta(days=1)
@@ -188,7 +188,7 @@ def test_a_new_column_gets_the_scores_but_not_those_of_who_has_left(linked, lms)
 
 @pytest.mark.django_db(transaction=True)
 def test_a_stalled_server_blocks_no_page_and_another_takes_over(linked, lms, signed_in, settings):
-    settings.LMS_TIMEOUT = PATIENCE
+    settings.LMS_TIMEOUT = TIMEOUT
     linked.enrol("birk")
     Assignment.objects.update(due_at=timezone.now())
     hanging = lms.connect(like=linked.component).line_item_url

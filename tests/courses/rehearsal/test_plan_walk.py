@@ -15,9 +15,9 @@ from courses.catalogue.plans import PlanStep
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.htmx_sockets import open_htmx_sockets
 from tests.courses.rehearsal.browsers import sign_in
-from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
+from tests.support.timeouts import TIMEOUT
 
 CLASS = "/teach/classes/1/"
 CLASSES = {"one": ["stuck"], "three": ["careful", "hasty", "stuck"]}
@@ -58,7 +58,7 @@ class Instructor:
         """Reload the console until `condition()` is true. Meanwhile, click the button `again`."""
         pause = 0.5
         try:
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(TIMEOUT):
                 while True:
                     self.page = " ".join((await self.browser.get(CLASS)).text.split())
                     if condition():

@@ -13,9 +13,9 @@ from courses.rehearsal.person import Person
 from courses.rehearsal.rehearsals import NAMES
 from courses.rehearsal.temperaments import TEMPERAMENTS, finish
 from tests.courses.rehearsal.browsers import sign_in
-from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
+from tests.support.timeouts import TIMEOUT
 
 THINKING = 0.02  # of a person's thinking time
 
@@ -29,7 +29,7 @@ def server(tmp_path_factory):
 
 async def console_shows(browser, *texts):
     """The console, once it shows all of these."""
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while True:
             page = (await browser.get("/teach/classes/1/")).text
             if all(text in page for text in texts):

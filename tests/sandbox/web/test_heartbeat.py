@@ -8,8 +8,8 @@ from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
 from k8sarch.site.limits import TRY_AGAIN
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 
@@ -39,10 +39,10 @@ async def test_socket_gets_a_heartbeat_while_waiting_to_be_served(monkeypatch, a
         await send({"type": "websocket.close", "code": 1000})
 
     socket = WebsocketCommunicator(heartbeat.with_early_heartbeat(slow), "/?beat=1")
-    assert (await socket.connect(timeout=PATIENCE))[0]
-    assert await socket.receive_from(PATIENCE) == heartbeat.BEAT
+    assert (await socket.connect(timeout=TIMEOUT))[0]
+    assert await socket.receive_from(TIMEOUT) == heartbeat.BEAT
     has_turn.set()
-    while "text" in (message := await socket.receive_output(PATIENCE)):
+    while "text" in (message := await socket.receive_output(TIMEOUT)):
         pass
 
     assert message == {"type": "websocket.close", "code": TRY_AGAIN if "close" in answer else 1000}
@@ -58,10 +58,10 @@ async def test_waiting_socket_is_closed_above_the_byte_limit(monkeypatch):
             received.append(message.get("text"))
 
     socket = WebsocketCommunicator(heartbeat.with_early_heartbeat(slow), "/?beat=1")
-    await socket.connect(timeout=PATIENCE)
+    await socket.connect(timeout=TIMEOUT)
     await socket.send_to(text_data="hello")
     await socket.send_to(text_data="x" * EARLY_BYTES_MAX)
-    while "text" in (last := await socket.receive_output(PATIENCE)):
+    while "text" in (last := await socket.receive_output(TIMEOUT)):
         pass
     has_turn.set()
     await socket.disconnect()
@@ -76,11 +76,11 @@ async def test_abandoned_sockets_do_not_count_against_the_limit():
     abandoned = []
     for _ in range(SOCKETS_A_PERSON + 1):  # the network went each time, and the server has not noticed
         viewer = Viewer(url, cookie)
-        await viewer.socket.connect(timeout=PATIENCE)
+        await viewer.socket.connect(timeout=TIMEOUT)
         abandoned.append(viewer)
     await abandoned[-1].send({"do": "hello"})
 
     assert (await abandoned[-1].receive("projection"))["rights"] == "drive"
-    assert (await abandoned[0].socket.receive_output(PATIENCE))["type"] == "websocket.close"
+    assert (await abandoned[0].socket.receive_output(TIMEOUT))["type"] == "websocket.close"
     for viewer in abandoned:
         await viewer.socket.disconnect()

@@ -46,7 +46,7 @@ Violations = Iterable[str]
 
 INFORMER_CHECK_PERIOD = seconds(30)  # how often the copies of all clients are compared with the store
 QUIET = seconds(30)  # the control plane counts as well when it had no trouble for so long
-PATIENCE = seconds(5)  # for what the controllers and kube-proxy do within 2 s when nothing is slow
+SETTLE_TIME = seconds(5)  # for what the controllers and kube-proxy do within 2 s when nothing is slow
 # grace, the last renewal's age, the monitor's period, and the writes after it
 SILENCE_MAX = seconds(50 + 10 + 5 + 5)
 TOLERATION = seconds(300)
@@ -308,7 +308,7 @@ def respects_taints(known: Known, fact: ObjectStored, node: str) -> Violations:
     for taint, since in known.tainted_at.get(node, {}).items():
         if (
             taint[1] in ("NoSchedule", "NoExecute")
-            and known.now - since > PATIENCE
+            and known.now - since > SETTLE_TIME
             and (since == 0 or known.is_quiet(since))  # no scheduler has seen a node without its first taint
             and not workloads.tolerates(fact.document["spec"], *taint)
         ):
@@ -390,7 +390,7 @@ def evictions_wait(known: Known, change: Change) -> Violations:
         node = fact.document["spec"].get("nodeName")
         since = known.no_execute.get(node)
         begun, ended = known.last_no_execute.get(node, (0, 0))
-        if ended - begun >= TOLERATION and known.now - ended < PATIENCE:
+        if ended - begun >= TOLERATION and known.now - ended < SETTLE_TIME:
             return  # the controller had not yet seen that the taint was removed
         tolerates = all(
             each.get("tolerationSeconds") in (None, 300)
@@ -442,7 +442,7 @@ def endpoints_follow(known: Known, change: Change) -> Violations:
     if not known.unready:
         return
     for uid, (since, key) in list(known.unready.items()):
-        if known.now - since <= PATIENCE:
+        if known.now - since <= SETTLE_TIME:
             break
         if not known.is_quiet(since):
             del known.unready[uid]

@@ -21,7 +21,7 @@ from k8sarch.sandbox.api import Sent
 from k8sarch.site.limits import FULL
 from tests.courses.sockets import close_code, count_notices, open_socket
 from tests.support.markup import compact
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -32,7 +32,7 @@ async def test_first_message_contains_every_slot(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
 
-    first = await socket.receive_from(PATIENCE)
+    first = await socket.receive_from(TIMEOUT)
 
     assert re.findall(r'id="class-bar-(\w+)"', first) == list(SLOTS)
     await socket.disconnect()
@@ -50,7 +50,7 @@ async def test_sockets_per_browser_are_limited(room, join):
     assert await close_code(await open_socket("/ws/class/", amara)) == FULL
     await sockets.pop().disconnect()
     sockets.append(await open_socket("/ws/class/", amara))
-    assert "class-bar-pace" in await sockets[-1].receive_from(PATIENCE)
+    assert "class-bar-pace" in await sockets[-1].receive_from(TIMEOUT)
     for socket in sockets:
         await socket.disconnect()
 
@@ -58,7 +58,7 @@ async def test_sockets_per_browser_are_limited(room, join):
 async def test_socket_closes_when_learner_leaves(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
     owner = (await Membership.objects.aget(nickname="Amara")).learner_id
 
     await sync_to_async(classes.leave)(owner=owner, classroom_id=room.pk)
@@ -70,14 +70,14 @@ async def test_socket_closes_when_learner_leaves(room, join):
 async def test_removal_notice_appears_on_open_and_later_pages(room, join, signed_in):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
     member = await Membership.objects.aget(nickname="Amara")
     notice = f"removed you from the class <b>{room.name}</b>"
 
     url = f"/teach/classes/{room.pk}/members/{member.pk}/remove/"
     await sync_to_async(signed_in.post)(url, {"is_sure": "on"})
 
-    received = await socket.receive_from(PATIENCE)
+    received = await socket.receive_from(TIMEOUT)
     assert notice in received and 'href="/join/"' in received
     assert await close_code(socket) == 4404
     for url in ("/lessons/", "/lessons/first/one-choice/"):
@@ -102,13 +102,13 @@ def test_removal_notice_can_be_closed(end, room, join):
 async def test_rendering_error_closes_socket_and_cleans_up(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
     nonsense = {"kind": OfferKind.QUESTION, "content": {}, "revealed_at": timezone.now()}
     await Offer.objects.acreate(classroom=room, message="Why?", **nonsense)
 
     await sync_to_async(refresh_class)(room.pk)
     with pytest.raises(KeyError, match="choices"):
-        await socket.wait(PATIENCE)
+        await socket.wait(TIMEOUT)
 
     assert not recorder.classes[room.pk].sockets
 

@@ -16,7 +16,7 @@ from courses.learning import progress
 from courses.limits import NOTES_MAX, WALL_UNACKNOWLEDGED_MAX
 from courses.models import Hand, Note
 from tests.courses.sockets import open_socket
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -44,9 +44,9 @@ def raise_hand(member, at: int) -> Hand:
 
 async def receive_containing(socket, words: str) -> str:
     """Return the first message that contains `words`, and acknowledge each one before it."""
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while True:
-            text = await socket.receive_from(PATIENCE)
+            text = await socket.receive_from(TIMEOUT)
             await socket.send_json_to({"seen": 1})
             if words in text:
                 return text
@@ -159,14 +159,14 @@ async def test_slow_console_gets_only_current_state(room, two, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
     for number in range(WALL_UNACKNOWLEDGED_MAX + 3):
         if number < WALL_UNACKNOWLEDGED_MAX:
-            await socket.receive_from(PATIENCE)
+            await socket.receive_from(TIMEOUT)
         await sync_to_async(classes.join)(
             owner=f"{number:031x}c", code=room.join_code, nickname=f"Guest {number}"
         )
     assert await socket.receive_nothing(2.5)  # several looks long
 
     await socket.send_json_to({"seen": 1})
-    caught_up = await socket.receive_from(PATIENCE)
+    caught_up = await socket.receive_from(TIMEOUT)
     assert f"Guest {WALL_UNACKNOWLEDGED_MAX + 2}" in caught_up
     await socket.disconnect()
 

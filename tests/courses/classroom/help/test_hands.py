@@ -11,7 +11,7 @@ from courses.models import Hand, Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import open_lesson, open_socket
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -62,12 +62,12 @@ async def test_class_bar_shows_raised_and_lowered_hand(room, join, choice_lesson
     amara = await sync_to_async(join)(room, "Amara")
     await sync_to_async(with_cluster)("Amara", choice_lesson)
     socket = await open_socket("/ws/class/", amara)
-    await socket.receive_from(PATIENCE)
+    await socket.receive_from(TIMEOUT)
 
     await sync_to_async(amara.post)("/class/hand/", {"message": "a <b> in it"})
-    up = await socket.receive_from(PATIENCE)
+    up = await socket.receive_from(TIMEOUT)
     await sync_to_async(hands.lower)(membership=await sync_to_async(member)("Amara"))
-    down = await socket.receive_from(PATIENCE)
+    down = await socket.receive_from(TIMEOUT)
 
     assert "You raised your hand at 30.0 s." in up
     assert "a &lt;b&gt; in it" in up

@@ -24,8 +24,8 @@ from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web.consumers import GONE
 from tests.support.communicators import WebsocketCommunicator
-from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SECOND = 1_000_000
@@ -447,7 +447,7 @@ async def socket_of(client: Client, room) -> WebsocketCommunicator:
     cookie = client.cookies["k8sarch_session"].value
     headers = [*ORIGIN, (b"cookie", f"k8sarch_session={cookie}".encode())]
     socket = WebsocketCommunicator(application, f"/ws/classes/{room.pk}/spotlight/", headers=headers)
-    assert (await socket.connect(timeout=PATIENCE))[0]
+    assert (await socket.connect(timeout=TIMEOUT))[0]
     return socket
 
 
@@ -457,14 +457,14 @@ async def test_the_projectors_socket_watches_until_the_spotlight_ends(room, sign
     await sync_to_async(spotlight.agree)(spotlight=asked)
     socket = await socket_of(signed_in, room)
     await socket.send_to(text_data='{"do": "hello"}')
-    projection = orjson.loads(await socket.receive_from(timeout=PATIENCE))
+    projection = orjson.loads(await socket.receive_from(timeout=TIMEOUT))
     await socket.send_to(text_data=orjson.dumps({"do": "pause"}).decode())
-    while (message := orjson.loads(await socket.receive_from(timeout=PATIENCE)))["kind"] != "error":
+    while (message := orjson.loads(await socket.receive_from(timeout=TIMEOUT)))["kind"] != "error":
         pass
 
     await sync_to_async(spotlight.end)(spotlight=asked)
 
-    while (output := await socket.receive_output(timeout=PATIENCE))["type"] != "websocket.close":
+    while (output := await socket.receive_output(timeout=TIMEOUT))["type"] != "websocket.close":
         pass
     await socket.disconnect()
     assert projection["rights"] == "watch" and "watching" in message["message"]
@@ -481,8 +481,8 @@ async def test_spotlight_socket_is_for_instructors_only(room, amara, other_instr
     )
     for client in (amara.client, otto):
         socket = await socket_of(client, room)
-        assert "No cluster" in orjson.loads(await socket.receive_from(timeout=PATIENCE))["message"]
-        assert (await socket.receive_output(timeout=PATIENCE))["code"] == GONE
+        assert "No cluster" in orjson.loads(await socket.receive_from(timeout=TIMEOUT))["message"]
+        assert (await socket.receive_output(timeout=TIMEOUT))["code"] == GONE
         await socket.disconnect()
 
 

@@ -6,8 +6,8 @@ from k8sarch.cluster import command_from
 from k8sarch.sandbox.limits import READS_BURST
 from k8sarch.sandbox.requests import Act, Read, RequestError
 from k8sarch.sandbox.web.protocol import request_from
-from tests.support.patience import PATIENCE
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 
 INVALID = [
     {"do": "read", "what": "document"},
@@ -89,4 +89,4 @@ async def test_sandbox_of_another_owner_cannot_be_read():
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
         assert "do not have access" in (await viewer.receive("error"))["message"]
         await viewer.send({"do": "read", "what": "document", "of": "nodes/worker-1"})
-        assert (await viewer.socket.receive_output(timeout=PATIENCE))["type"] == "websocket.close"
+        assert (await viewer.socket.receive_output(timeout=TIMEOUT))["type"] == "websocket.close"

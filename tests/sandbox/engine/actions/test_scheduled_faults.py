@@ -19,7 +19,7 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline import look_ahead
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 from tests.support.workers import replay
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -52,7 +52,7 @@ async def schedule(records, at=None, lines=CUT, event=1) -> int:
 
 
 async def until(condition) -> None:
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while not condition():
             await asyncio.sleep(0.01)
 

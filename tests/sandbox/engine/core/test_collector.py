@@ -14,7 +14,7 @@ from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import CLOSED_MAX, COLLECTIONS_MAX, COLLECTIONS_WHEN_IDLE, GC_THRESHOLDS
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
-from tests.support.patience import PATIENCE
+from tests.support.timeouts import TIMEOUT
 from tests.support.workers import TINY
 
 
@@ -73,7 +73,7 @@ async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
     monkeypatch.setattr(collector, "COLLECTIONS_WHEN_IDLE", 0)
 
     assert host.worker.close(record.id) is sandbox and host.worker.closed == 1
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         await host.run()
     assert gone() is None
 

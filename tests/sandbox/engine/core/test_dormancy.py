@@ -18,8 +18,8 @@ from k8sarch.sandbox.engine.host import saving
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import ShowScene
-from tests.support.patience import PATIENCE
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 from tests.support.workers import act, opened
 
 POWER_CUT = "fault power_off machine=worker-2"
@@ -35,7 +35,7 @@ def no_waiting(monkeypatch):
 
 def until_dormant(worker, sandbox) -> list[dict]:
     """Tick until the sandbox is dormant, and return its frames and notices."""
-    sent, ends = [], time.monotonic() + PATIENCE
+    sent, ends = [], time.monotonic() + TIMEOUT
     while True:
         sent += [*worker.tick(0.05).values(), *sandbox.output.notices]
         sandbox.output.notices.clear()
@@ -120,7 +120,7 @@ async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and
 
 @pytest.mark.django_db(transaction=True)
 async def test_requests_wake_an_idle_host(monkeypatch):
-    monkeypatch.setattr(host_module, "IDLE_TICK_PERIOD", 10 * PATIENCE)
+    monkeypatch.setattr(host_module, "IDLE_TICK_PERIOD", 10 * TIMEOUT)
     monkeypatch.setattr(host_module, "QUIET_AFTER", 0)
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
@@ -137,7 +137,7 @@ async def test_requests_wake_an_idle_host(monkeypatch):
                 True,
             ),
         ):
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(TIMEOUT):
                 while not host.is_idle:
                     await asyncio.sleep(0)
             await request()

@@ -15,9 +15,9 @@ from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.consumers import is_seen
 from k8sarch.sandbox.web.protocol import request_from
 from k8sarch.site.limits import TRY_AGAIN
-from tests.support.patience import PATIENCE
 from tests.support.sandboxes import Viewer as Page
 from tests.support.sandboxes import cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 
 
 async def no_op(*_: object) -> None:
@@ -196,10 +196,10 @@ async def test_reconnect_gets_the_gap_only_for_the_same_stream():
         hello = {"do": "hello", "since": projection["number"], "stream": projection["stream"]}
         async with Page(f"/ws/sandboxes/{record.id}/", cookie) as back:
             await back.send(hello)
-            gap = orjson.loads(await back.socket.receive_from(timeout=PATIENCE))
+            gap = orjson.loads(await back.socket.receive_from(timeout=TIMEOUT))
         async with Page(f"/ws/sandboxes/{record.id}/", cookie) as stranger:
             await stranger.send({**hello, "stream": "another"})
-            whole = orjson.loads(await stranger.socket.receive_from(timeout=PATIENCE))
+            whole = orjson.loads(await stranger.socket.receive_from(timeout=TIMEOUT))
 
     assert gap["kind"] == "frame" and gap["after"] <= projection["number"] < gap["number"]
     assert ["machines", "worker-2"] in [row[:2] for row in gap["rows"]]

@@ -13,14 +13,14 @@ import psutil
 import websockets
 
 from k8sarch.sandbox.limits import UNSEEN_BYTES_MAX
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
+from tests.support.timeouts import TIMEOUT
 
 
 def cookies_of(address: str) -> str:
     """Return the Cookie header of a browser that has opened this URL."""
     jar = CookieJar()
-    build_opener(HTTPCookieProcessor(jar)).open(address, timeout=PATIENCE).close()
+    build_opener(HTTPCookieProcessor(jar)).open(address, timeout=TIMEOUT).close()
     return "; ".join(f"{cookie.name}={cookie.value}" for cookie in jar)
 
 
@@ -45,7 +45,7 @@ def handshake(address: str, cookie: str) -> socket.socket:
 
 def unread_bytes(connection: socket.socket, expected: int) -> int:
     """Drain the socket and return the number of bytes. Wait for at least `expected` bytes."""
-    connection.settimeout(PATIENCE)
+    connection.settimeout(TIMEOUT)
     size = 0
     try:
         while block := connection.recv(1 << 16):
@@ -84,7 +84,7 @@ async def test_sockets_that_never_read_use_bounded_memory(tmp_path: Path):
             number, rows = 1, []
             await reader.send('{"do":"inject","fault":"power_off","machine":"worker-2"}')
             while "worker-2" not in {row[1] for row in rows if row[0] == "machines"}:
-                rows += orjson.loads(await asyncio.wait_for(reader.recv(), PATIENCE)).get("rows", [])
+                rows += orjson.loads(await asyncio.wait_for(reader.recv(), TIMEOUT)).get("rows", [])
                 number += 1
             await reader.send(orjson.dumps({"do": "seen", "number": number}).decode())
             grown = process.memory_info().rss - before

@@ -14,8 +14,8 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import store
 from tests.support import faults
-from tests.support.patience import PATIENCE
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 FIRST = "kubectl scale deployment web --replicas=4 -n shop"
@@ -122,7 +122,7 @@ async def test_api_client_is_told_and_served_again():
 
     async with (
         Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer,
-        asyncio.timeout(PATIENCE),
+        asyncio.timeout(TIMEOUT),
     ):
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")

@@ -21,9 +21,9 @@ from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from k8sarch.sandbox.web.consumers import GONE
-from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
 from tests.support.sandboxes import Viewer, cookie_of, everybody, sandbox_of
+from tests.support.timeouts import TIMEOUT
 from tests.support.workers import SMALL
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
@@ -91,7 +91,7 @@ async def test_unauthorized_socket_gets_an_error_and_is_closed():
     for path in (f"/ws/sandboxes/{record.id}/", f"/ws/sandboxes/{uuid4()}/"):
         async with Viewer(path, await cookie_of("b")) as viewer:
             error = await viewer.receive("error")
-            closed = await viewer.socket.receive_output(timeout=PATIENCE)
+            closed = await viewer.socket.receive_output(timeout=TIMEOUT)
 
         assert "do not have access" in error["message"]
         assert (closed["type"], closed["code"]) == ("websocket.close", GONE)

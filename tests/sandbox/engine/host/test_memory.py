@@ -12,8 +12,8 @@ from k8sarch.sandbox.limits import UNUSED_KEPT
 from k8sarch.sandbox.storage import checkpoint_files
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.site.limits import FULL
-from tests.support.patience import PATIENCE
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
+from tests.support.timeouts import TIMEOUT
 
 
 @pytest.mark.django_db(transaction=True)
@@ -88,7 +88,7 @@ async def test_page_is_told_why_its_sandbox_was_closed(monkeypatch):
         monkeypatch.setattr(memory, "VISITORS_MEMORY_MAX", 0)
 
         assert "too much memory" in (await viewer.receive("error"))["message"]
-        assert (await viewer.socket.receive_output(timeout=PATIENCE))["code"] == FULL
+        assert (await viewer.socket.receive_output(timeout=TIMEOUT))["code"] == FULL
 
 
 @pytest.mark.django_db(transaction=True)

@@ -7,8 +7,8 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from k8sarch.explain.components.sequence import PEERS_MAX
+from tests.browser.sandboxes import open_new
 from tests.browser.stage import Stage
-from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -28,10 +28,7 @@ class Depths(Stage):
 
     def open_view(self, reference: str) -> None:
         """Open the messages of a component, as a click on one of its arrows does."""
-        self.root.evaluate(
-            "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:act', {detail}))",
-            f"depth:messages:{reference}",
-        )
+        self.act(f"depth:messages:{reference}")
         expect(self.depth).to_be_visible()
 
     def open_api_server(self) -> Locator:

@@ -14,11 +14,10 @@ from courses import catalogue
 from courses.catalogue.plans import PlanStep
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.htmx_sockets import open_htmx_sockets
-from tests.support.patience import PATIENCE
+from tests.courses.rehearsal.browsers import sign_in
 from tests.support.sampling import sampled
 from tests.support.servers import ROOT, Server
-
-from .test_rehearsal import signed_in
+from tests.support.timeouts import TIMEOUT
 
 CLASS = "/teach/classes/1/"
 CLASSES = {"one": ["stuck"], "three": ["careful", "hasty", "stuck"]}
@@ -59,7 +58,7 @@ class Instructor:
         """Reload the console until `condition()` is true. Meanwhile, click the button `again`."""
         pause = 0.5
         try:
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(TIMEOUT):
                 while True:
                     self.page = " ".join((await self.browser.get(CLASS)).text.split())
                     if condition():
@@ -121,7 +120,7 @@ class Instructor:
 async def test_two_hour_plan_gives_everybody_all_marks(server, temperaments):
     learners = len(temperaments)
     plan = catalogue.read(catalogue.CONTENT).course.plan("two-hours")
-    instructor = Instructor(await signed_in(server), learners)
+    instructor = Instructor(await sign_in(server), learners)
     (console,) = await open_htmx_sockets(instructor.browser, await instructor.browser.get(CLASS))
     await instructor.read(f"{learners} learner")
 

@@ -66,7 +66,7 @@ class ContainerDetails(TypedDict):
     cpu: ResourceBounds  # in millicores
     runs: list[ContainerRun]  # the last ones
     pulls: list[int]  # the instants of the last failed pulls
-    find_failed_pulls: int  # the number of all that are still known
+    failed_pulls: int  # the number of all that are still known
     retry: int | None  # when its back-off ends
     probe_failure: str  # the message of the last probe that failed, unless all pass again
     probes: list[ProbeHistory]

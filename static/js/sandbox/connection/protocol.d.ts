@@ -748,7 +748,7 @@ export interface ContainerRow {
   cpu: ResourceBounds;
   runs: Array<ContainerRun>;
   pulls: Array<number>;
-  find_failed_pulls: number;
+  failed_pulls: number;
   retry: number | null;
   probe_failure: string;
   probes: Array<ProbeHistory>;
@@ -879,7 +879,7 @@ export interface ContainerDetails {
   cpu: ResourceBounds;
   runs: Array<ContainerRun>;
   pulls: Array<number>;
-  find_failed_pulls: number;
+  failed_pulls: number;
   retry: number | null;
   probe_failure: string;
   probes: Array<ProbeHistory>;

@@ -4,7 +4,7 @@ import { t, whole } from '../sandbox/i18n.js';
 import { grid } from '../sandbox/scenes/kit/boxes.js';
 import { Canvas, widthOf } from '../sandbox/scenes/kit/canvas.js';
 import { icon } from '../sandbox/scenes/kit/icons.js';
-import { bar, card, tile } from '../sandbox/scenes/kit/shapes.js';
+import { bar, drawCard, drawTile } from '../sandbox/scenes/kit/shapes.js';
 import { classes, inMinutes, inSeconds, joinLabel, tag } from '../sandbox/stage/tag.js';
 
 /** @import { TextStyle } from '../sandbox/scenes/kit/canvas.js' */
@@ -70,7 +70,7 @@ function drawProcess(machine, rows, lease, isYours) {
   const color = ended ? 'fail' : state === 'ready' ? 'soft' : 'wait';
   const className = classes('host', ended && 'lost unpowered', state === 'late' && 'dashed tone-wait');
   const foot = box.height - 19;
-  card(canvas, 'process', box, { layer: 'back', className }, () => [
+  drawCard(canvas, 'process', box, { layer: 'back', className }, () => [
     icon(ended ? ZapOff : Server, PAD, 14, 17),
     canvas.text(PAD + 25, 23, shortened(machine.name, INNER - 125), { size: 15, bold: true }),
     canvas.text(WIDTH - PAD, 23, WORDS[state], { size: 12, bold: state !== 'ready', color, anchor: 'end' }),
@@ -96,7 +96,7 @@ function drawProcess(machine, rows, lease, isYours) {
   const cells = grid({ x: PAD, y: HEAD, width: INNER }, rows, { columns: 1, height: TILE, gap: GAP });
   machine.classes.forEach((each, row) => drawClass(canvas, each, machine, cells[row]));
   if (hidden(machine) > 0)
-    tile(canvas, 'more', cells[machine.classes.length], {
+    drawTile(canvas, 'more', cells[machine.classes.length], {
       icon: Users,
       title: t('{rest} more', { rest: hidden(machine) }),
     });
@@ -131,7 +131,7 @@ function leaseBar(canvas, machine, lease) {
 
 function drawClass(canvas, { id, name, members, from }, machine, box) {
   const unserved = UNSERVED[machine.state];
-  tile(canvas, `${machine.id}/${id}`, box, {
+  drawTile(canvas, `${machine.id}/${id}`, box, {
     icon: Users,
     title: name,
     detail: joinLabel(

@@ -3,9 +3,9 @@ import { ArrowLeft, Check, DoorOpen, Link, ScrollText, SquareTerminal, UserRound
 import { t } from '../../i18n.js';
 import { formatInstant } from '../../stage/tag.js';
 import { bottomOf, grid, port, rightOf } from '../kit/boxes.js';
-import { Canvas, widthOf, wrapped } from '../kit/canvas.js';
+import { Canvas, widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { arrow, card, chip, heading, tile } from '../kit/shapes.js';
+import { drawArrow, drawCard, drawChip, drawHeading, drawTile } from '../kit/shapes.js';
 import { drawLevels } from './priority_levels.js';
 import { outcomeOf, shortUser, stagesOf } from './request_stages.js';
 
@@ -45,14 +45,14 @@ export function drawApiServer(input) {
   const corner = isNarrow
     ? [area.x, y + 12]
     : [rightOf(area) - widthOf(back, { size: 12, bold: true }) - 32, area.y];
-  const button = chip(canvas, 'api/back', corner, back, {
+  const button = drawChip(canvas, 'api/back', corner, back, {
     icon: ArrowLeft,
     act: 'scene:cluster:',
     label: back,
   });
   const caches = t('Caches');
   const left = isNarrow ? rightOf(button) + 8 : button.x - widthOf(caches, { size: 12, bold: true }) - 24;
-  chip(canvas, 'api/caches', [left, button.y], caches, { act: 'scene:cluster:caches', label: caches });
+  drawChip(canvas, 'api/caches', [left, button.y], caches, { act: 'scene:cluster:caches', label: caches });
   return canvas.finish(Math.max(y, bottomOf(button)));
 }
 
@@ -69,7 +69,7 @@ function drawSender(canvas, request, box) {
   const where = request?.namespace
     ? t('from {sender}, in the namespace {namespace}', { sender: name, namespace: request.namespace })
     : t('from {sender}', { sender: name });
-  tile(canvas, 'api/sender', box, {
+  drawTile(canvas, 'api/sender', box, {
     icon: known?.icon ?? SquareTerminal,
     tone: known ? program : 'you',
     title: request ? [action, `${request.verb} ${request.resource}`] : t('No request yet'),
@@ -87,7 +87,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
   const lines = stages.map((stage) =>
     request
       ? stage.lines.flatMap((line, index) =>
-          wrapped(line, { size: index ? 12 : 13, bold: !index, width: width - 24 }).map((text) => ({
+          wrapText(line, { size: index ? 12 : 13, bold: !index, width: width - 24 }).map((text) => ({
             text,
             isFirst: !index,
           })),
@@ -123,7 +123,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
     label: 'API server',
     aliases: ['components/*/api-server'],
   };
-  card(canvas, 'api/server', frame, { ...look, layer: 'back' }, () => [
+  drawCard(canvas, 'api/server', frame, { ...look, layer: 'back' }, () => [
     icon(DoorOpen, 12, 12, 18),
     canvas.text(38, 21, 'API server', { size: 15, bold: true }),
     host && canvas.text(frame.width - 12, 21, host, { size: 12, color: 'soft', anchor: 'end' }),
@@ -135,7 +135,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
       [x, top - 26],
       [x, isLost ? top : boxes[0].y],
     ];
-    arrow(
+    drawArrow(
       canvas,
       'api/send',
       points,
@@ -149,7 +149,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
     const className = state === 'refused' ? 'tinted' : state === 'passed' ? 'outlined' : '';
     const stored = index === 4 && request?.resource === 'pods' && state === 'passed';
     const aliases = stored ? [`pods/${request.namespace}/${request.name}`] : [];
-    card(
+    drawCard(
       canvas,
       `api/stages/${index}`,
       box,
@@ -178,7 +178,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
       ? [port(boxes[index - 1] ?? box, 'bottom'), port(box, 'top')]
       : [port(boxes[index - 1] ?? box, 'right'), port(box, 'left')];
     if (index)
-      arrow(
+      drawArrow(
         canvas,
         `api/next/${index}`,
         ends.map(({ point }) => point),
@@ -193,9 +193,9 @@ function drawStages(canvas, request, stages, top, isNarrow) {
 function drawAnswer(canvas, request, y) {
   const { area } = canvas;
   const style = { size: 12, mono: true, width: area.width - 24 };
-  const lines = request.message ? wrapped(request.message, style).slice(0, 8) : [];
+  const lines = request.message ? wrapText(request.message, style).slice(0, 8) : [];
   const box = { ...area, y, height: 40 + (lines.length ? lines.length * LINE + 2 : 0) };
-  card(canvas, 'api/answer', box, { tone: toneOf(request), className: 'tinted' }, () => [
+  drawCard(canvas, 'api/answer', box, { tone: toneOf(request), className: 'tinted' }, () => [
     canvas.text(12, 20, outcomeOf(request), { size: 16, bold: true, color: 'tone' }),
     ...lines.map((line, index) => canvas.text(12, 43 + index * LINE, line, style)),
   ]);
@@ -248,7 +248,7 @@ function drawAccess(canvas, access, y, isNarrow) {
         },
   ];
   links.forEach(({ isThere, ...link }, index) => {
-    tile(canvas, `api/access/${index}`, cells[index], {
+    drawTile(canvas, `api/access/${index}`, cells[index], {
       ...link,
       tone: isThere ? 'api-server' : 'fail',
       className: isThere ? '' : 'dashed',
@@ -258,7 +258,7 @@ function drawAccess(canvas, access, y, isNarrow) {
     const ends = isNarrow
       ? [port(cells[index - 1], 'bottom'), port(cells[index], 'top')]
       : [port(cells[index - 1], 'right'), port(cells[index], 'left')];
-    arrow(
+    drawArrow(
       canvas,
       `api/access/${index}/link`,
       ends.map(({ point }) => point),
@@ -272,7 +272,7 @@ function drawAccess(canvas, access, y, isNarrow) {
 function drawRequests(canvas, requests, shown, y, isNarrow) {
   const { area } = canvas;
   if (requests.length < 2) return y - 22;
-  heading(canvas, 'api/requests', [area.x, y], t('Recent requests'));
+  drawHeading(canvas, 'api/requests', [area.x, y], t('Recent requests'));
   const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW), 3);
   const newest = requests
     .toReversed()
@@ -286,7 +286,7 @@ function drawRequests(canvas, requests, shown, y, isNarrow) {
     const outcome = outcomeOf(request);
     const left = hasUser ? 236 : 10;
     const options = { act: `scene:cluster:api-server/${key}`, label: `${action}, ${outcome}`, radius: 7 };
-    card(
+    drawCard(
       canvas,
       `api/requests/${key}`,
       box,

@@ -4,8 +4,8 @@ import { t } from '../../i18n.js';
 import { rowsOf } from '../../state/projection.js';
 import { bottomOf, curve, grid, inset, port } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
-import { MACHINE_HEADER, component, machine } from '../kit/machines.js';
-import { arrow, card, chip } from '../kit/shapes.js';
+import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
+import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 
 const TILE = 46; // px of height
 const ROW = 30;
@@ -27,13 +27,13 @@ const heightOf = ({ lines, more }) => TILE + 6 + ROW * Math.max(lines.length, 1)
 
 function drawList(canvas, list, place) {
   const { address, detail, lines, more } = list;
-  component(canvas, address, { ...place, height: TILE }, { detail });
+  drawComponent(canvas, address, { ...place, height: TILE }, { detail });
   const top = place.y + TILE + 6;
   lines.forEach(({ key, note, tone }, index) => {
     const box = { ...place, y: top + index * ROW, height: ROW - 4 };
     const name = key.split('/')[1];
     const look = { tone: tone || 'plain', className: tone && 'tinted', radius: 7, aliases: [`pods/${key}`] };
-    card(canvas, `caches/${address}/${key}`, box, look, () => [
+    drawCard(canvas, `caches/${address}/${key}`, box, look, () => [
       canvas.text(10, 13, [name, name.replace(/-\w+(?=-\w+$)/, '')], { mono: true, width: box.width - 124 }),
       canvas.text(box.width - 10, 13, note, {
         size: 12,
@@ -81,7 +81,7 @@ export function drawCaches(input) {
   const stored = listOf(server, t('the pods in etcd'), tables.stored?.pods ?? { pods: [], count: 0 });
   const width = isNarrow ? area.width : 320;
   const top = { x: area.x + (area.width - width) / 2, y: area.y, width, height: heightOf(stored) + 16 };
-  card(canvas, 'caches/stored', top, { layer: 'back', tone: 'api-server', className: 'outlined' });
+  drawCard(canvas, 'caches/stored', top, { layer: 'back', tone: 'api-server', className: 'outlined' });
   drawList(canvas, stored, inset(top, 10));
 
   const hosts = listsByMachine(tables);
@@ -94,7 +94,7 @@ export function drawCaches(input) {
   );
   hosts.forEach(([host, lists], index) => {
     const box = cells[index];
-    const room = machine(canvas, host, box);
+    const room = drawMachine(canvas, host, box);
     lists.forEach((list, row) => drawList(canvas, list, { ...room, y: room.y + row * pitch }));
     const isOpen = tables.caches[lists[0].address].is_connected;
     const side = port(box, 'left', 0.2).point;
@@ -102,7 +102,11 @@ export function drawCaches(input) {
       ? [[area.x + 12, bottomOf(top)], [area.x + 12, side[1]], side]
       : curve(port(top, 'bottom', (index + 1) / (hosts.length + 1)), port(box, 'top'));
     const tone = isOpen ? 'api-server' : 'fail';
-    arrow(canvas, `caches/watch/${host}`, points, { tone, dashed: !isOpen, end: isOpen ? 'head' : 'cross' });
+    drawArrow(canvas, `caches/watch/${host}`, points, {
+      tone,
+      dashed: !isOpen,
+      end: isOpen ? 'head' : 'cross',
+    });
     for (const { address } of lists) canvas.route('*/api-server', address, points);
     const word = isOpen ? t('watch') : t('no events arrive');
     canvas.describe(`${host}: ${word}.`);
@@ -113,5 +117,5 @@ export function drawCaches(input) {
   const back = t('Whole cluster');
   const corner = [area.x, bottomOf(cells.at(-1) ?? top) + 12];
   const options = { icon: ArrowLeft, act: 'scene:cluster:', label: back };
-  return canvas.finish(bottomOf(chip(canvas, 'caches/back', corner, back, options)));
+  return canvas.finish(bottomOf(drawChip(canvas, 'caches/back', corner, back, options)));
 }

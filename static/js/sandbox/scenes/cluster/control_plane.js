@@ -5,9 +5,9 @@ import { joinLabel } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, pointAlong, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
-import { component, machine, machinesOf } from '../kit/machines.js';
-import { podGrid } from '../kit/pods.js';
-import { arrow, card, chip } from '../kit/shapes.js';
+import { drawComponent, drawMachine, machinesOf } from '../kit/machines.js';
+import { drawPodGrid } from '../kit/pods.js';
+import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { otherPodsOn } from './static_pods.js';
 import { isLatest, kubectl } from './steps.js';
 
@@ -47,7 +47,7 @@ export function drawControlPlane(canvas, steps) {
   const hosts = names.filter((name) => otherPodsOn(input.projection, name).length);
   const top = hosts.length ? 78 : 44;
   const box = { ...area, height: top + 2 * tall + between + (isLow ? 12 : 18) };
-  if (names.length === 1) machine(canvas, names[0], box, { note: t('control plane') });
+  if (names.length === 1) drawMachine(canvas, names[0], box, { note: t('control plane') });
   else drawHeader(canvas, names, box);
   drawPods(canvas, hosts, { x: box.x + pad, y: box.y + 42, width: box.width - 2 * pad });
 
@@ -71,7 +71,7 @@ export function drawControlPlane(canvas, steps) {
   };
   kubectl(canvas, you);
   if (!isPhone)
-    chip(canvas, 'open-api-server', [rightOf(api) + 22, bottomOf(api) - 16], t('Follow a request'), {
+    drawChip(canvas, 'open-api-server', [rightOf(api) + 22, bottomOf(api) - 16], t('Follow a request'), {
       icon: Maximize2,
       tone: 'api-server',
       act: 'scene:cluster:api-server',
@@ -87,7 +87,7 @@ export function drawControlPlane(canvas, steps) {
     const numberAt = key === 'etcd' ? 0.38 : key === 'kubectl' ? 0.3 : 0.16;
     const look = step ? { tone, number: step.number, numberAt } : { dashed: true, end: 'none' };
     const broken = { tone: 'fail', dashed: true, end: 'none' };
-    arrow(canvas, `link/${key}`, path, { .../** @type {any} */ (isUp ? look : broken), act });
+    drawArrow(canvas, `link/${key}`, path, { .../** @type {any} */ (isUp ? look : broken), act });
     if (step && isUp && room >= 100) {
       const wordings = [step.request, step.request.split(' ')[0]];
       canvas.label(`request/${key}`, labelAt, wordings, {
@@ -129,13 +129,17 @@ function drawPods(canvas, hosts, room) {
   const cells = grid(room, hosts.length, { height: 26, gap: 12 });
   if (cells[0]?.width < 130) {
     const pods = hosts.flatMap((name) => otherPodsOn(projection, name));
-    podGrid(canvas, 'control-plane', pods, { ...room, height: 26 });
+    drawPodGrid(canvas, 'control-plane', pods, { ...room, height: 26 });
     return;
   }
   cells.forEach((cell, index) => {
     const name = hosts[index];
     canvas.label(`pods-on/${name}`, [cell.x, cell.y + 13], name, { size: 12, color: 'soft' });
-    podGrid(canvas, name, otherPodsOn(projection, name), { ...cell, x: cell.x + 34, width: cell.width - 34 });
+    drawPodGrid(canvas, name, otherPodsOn(projection, name), {
+      ...cell,
+      x: cell.x + 34,
+      width: cell.width - 34,
+    });
   });
 }
 
@@ -146,7 +150,7 @@ function drawHeader(canvas, names, box) {
   const isWide = box.width >= 330 + 100 * names.length;
   const start = rightOf(box) - 6 - names.length * each - (isWide ? 104 : 0);
   const room = start - box.x - 16;
-  card(canvas, 'control-plane', box, { layer: 'back' }, () => [
+  drawCard(canvas, 'control-plane', box, { layer: 'back' }, () => [
     canvas.text(14, 21, [t('Control plane'), ''], {
       size: canvas.isPhone ? 13 : 15,
       bold: true,
@@ -159,14 +163,14 @@ function drawHeader(canvas, names, box) {
     }),
   ]);
   names.forEach((name, index) =>
-    chip(canvas, `machine-chip/${name}`, [start + index * each, box.y + 10], name, {
+    drawChip(canvas, `machine-chip/${name}`, [start + index * each, box.y + 10], name, {
       icon: viewer.mayAct ? Power : null,
       reference: `machines/${name}`,
       label: joinLabel(name, t('control-plane machine')),
     }),
   );
   if (isWide)
-    chip(canvas, 'show-replicas', [rightOf(box) - 108, box.y + 10], t('Show each'), {
+    drawChip(canvas, 'show-replicas', [rightOf(box) - 108, box.y + 10], t('Show each'), {
       icon: Maximize2,
       tone: 'you',
       act: 'scene:cluster:control-plane',
@@ -193,7 +197,7 @@ function drawMerged(canvas, program, names, box, steps) {
     : result
       ? [result, result.split(' ')[0], '']
       : ROLES[program];
-  component(canvas, address, box, {
+  drawComponent(canvas, address, box, {
     key: `merged/${program}`,
     aliases: names.map((name) => `components/${name}/${program}`),
     detail,

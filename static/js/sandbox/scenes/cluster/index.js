@@ -5,8 +5,8 @@
 import { t } from '../../i18n.js';
 import { bottomOf, clamp, curve, port } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
-import { POD_HEIGHT, POD_WIDTH, podGrid, podsOn } from '../kit/pods.js';
-import { arrow, heading } from '../kit/shapes.js';
+import { drawPodGrid, POD_HEIGHT, POD_WIDTH, podsOn } from '../kit/pods.js';
+import { drawArrow, drawHeading } from '../kit/shapes.js';
 import { drawApiServer } from './api_server.js';
 import { drawCaches } from './caches.js';
 import { drawControlPlane, hasApiServer } from './control_plane.js';
@@ -52,9 +52,9 @@ export function draw(input) {
       (plane.entrance?.x ?? Infinity) - 20,
       area.width / 2,
     );
-    heading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));
+    drawHeading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));
     const box = { x: area.x, y: plane.bottom + 30, width: Math.max(width, POD_WIDTH), height: POD_HEIGHT };
-    podGrid(canvas, 'waiting', waiting, box);
+    drawPodGrid(canvas, 'waiting', waiting, box);
     canvas.describe(t('Pods without a node: {count}.', { count: waiting.length }));
   }
   for (const { number, address, request } of Object.values(steps).sort((a, b) => a.number - b.number))
@@ -83,15 +83,15 @@ function connectWorkers(canvas, entrance, { boxes, frame }, step) {
     if (frame) return;
     const act = `depth:messages:components/${name}/kubelet`;
     if (!machines[name].power || !machines[name].cable)
-      arrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'cross', act });
+      drawArrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'cross', act });
     else if (!hasApiServer(projection))
-      arrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'none', act });
+      drawArrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'none', act });
     else if (isSilent(projection, name))
-      arrow(canvas, `watch/${name}`, path, { tone: 'wait', dashed: true, end: 'none', act });
-    else if (step?.address === `${name}/kubelet`) arrow(canvas, `watch/${name}`, path, { ...look, act });
-    else arrow(canvas, `watch/${name}`, path, { dashed: true, end: 'none', act });
+      drawArrow(canvas, `watch/${name}`, path, { tone: 'wait', dashed: true, end: 'none', act });
+    else if (step?.address === `${name}/kubelet`) drawArrow(canvas, `watch/${name}`, path, { ...look, act });
+    else drawArrow(canvas, `watch/${name}`, path, { dashed: true, end: 'none', act });
   });
   if (!frame) return;
   const { point } = port(entrance, 'bottom');
-  arrow(canvas, 'watch', [point, [point[0], frame.y]], step ? look : { dashed: true, end: 'none' });
+  drawArrow(canvas, 'watch', [point, [point[0], frame.y]], step ? look : { dashed: true, end: 'none' });
 }

@@ -9,9 +9,9 @@ import { rowOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { component, machinesOf } from '../kit/machines.js';
+import { drawComponent, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
-import { arrow, card, tile } from '../kit/shapes.js';
+import { drawArrow, drawCard, drawTile } from '../kit/shapes.js';
 import { kubectl } from './steps.js';
 
 /** @import { Drawing, Input } from '../index.js' */
@@ -95,7 +95,7 @@ function connect(canvas, key, path, machine = '') {
   const steps = canvas.input.tables?.steps ?? {};
   const number = steps.kubectl && steps[key]?.address.startsWith(machine) ? steps[key].number : 0;
   const tone = key === 'kubectl' ? 'you' : canvas.input.viewer.blanks?.includes(key) ? undefined : key;
-  arrow(canvas, `link/${key}/${path[0]}`, path, { tone, number, numberAt: 0.42 });
+  drawArrow(canvas, `link/${key}/${path[0]}`, path, { tone, number, numberAt: 0.42 });
 }
 
 /**
@@ -108,13 +108,13 @@ function connect(canvas, key, path, machine = '') {
 function drawPlane(canvas, box, sizes) {
   const { projection } = canvas.input;
   const [name] = machinesOf(projection, 'control-plane');
-  drawMachine(canvas, name, t('Control plane'), box, sizes);
+  drawPlainMachine(canvas, name, t('Control plane'), box, sizes);
   const room = { x: box.x + sizes.pad, y: box.y + sizes.header, width: box.width - 2 * sizes.pad };
   const [manager, etcd, scheduler] = grid(room, 3, { height: sizes.tile, gap: sizes.gap + 2 * sizes.pad });
   const api = { ...etcd, y: bottomOf(etcd) + sizes.link };
   const boxes = { 'controller-manager': manager, etcd, scheduler, 'api-server': api };
   for (const [program, place] of Object.entries(boxes))
-    if (has(canvas, program)) drawComponent(canvas, name, program, place);
+    if (has(canvas, program)) drawComponentOrBlank(canvas, name, program, place);
   if (!has(canvas, 'api-server')) return null;
 
   const you = {
@@ -135,11 +135,11 @@ function drawPlane(canvas, box, sizes) {
   return api;
 }
 
-function drawMachine(canvas, name, title, box, { header, pad }) {
+function drawPlainMachine(canvas, name, title, box, { header, pad }) {
   const { power } = rowOf(canvas.input.projection, 'machines', name);
   const className = classes('host', !power && 'lost unpowered');
   const options = { className, aliases: [`machines/${name}`], motion: 'pod', radius: 14 };
-  card(canvas, `machines/${name}`, box, { ...options, layer: 'back' }, () => [
+  drawCard(canvas, `machines/${name}`, box, { ...options, layer: 'back' }, () => [
     icon(power ? Server : ZapOff, pad + 3, header / 2 - 8),
     canvas.text(pad + 26, header / 2, title, { size: canvas.isPhone ? 13 : 15, bold: true }),
     !power &&
@@ -153,11 +153,11 @@ function drawMachine(canvas, name, title, box, { header, pad }) {
   canvas.describe(power ? `${title}:` : t('{name} has no power.', { name: title }));
 }
 
-function drawComponent(canvas, machine, program, box) {
+function drawComponentOrBlank(canvas, machine, program, box) {
   const { projection, viewer } = canvas.input;
   const address = `${machine}/${program}`;
   if (viewer.blanks?.includes(program)) {
-    card(canvas, `blank/${address}`, box, { className: 'dashed', tone: 'plain', radius: 10 }, () => [
+    drawCard(canvas, `blank/${address}`, box, { className: 'dashed', tone: 'plain', radius: 10 }, () => [
       canvas.text(box.width / 2, box.height / 2, '?', {
         size: 16,
         bold: true,
@@ -169,17 +169,17 @@ function drawComponent(canvas, machine, program, box) {
   }
   const count = rowOf(projection, 'workloads', WEB)?.desired ?? 0;
   const job = JOBS[program] ?? t('stores: {count} × web wanted', { count });
-  component(canvas, address, box, { detail: [job, ''], motion: 'pod', aliases: [] }); // no crown
+  drawComponent(canvas, address, box, { detail: [job, ''], motion: 'pod', aliases: [] }); // no crown
   if (rowOf(projection, 'components', address)?.running)
     canvas.describe(`${COMPONENTS[program].name}, ${job}.`);
 }
 
 function drawWorker(canvas, name, box, programs, sizes) {
-  drawMachine(canvas, name, name, box, sizes);
+  drawPlainMachine(canvas, name, name, box, sizes);
   const room = { x: box.x + sizes.pad, width: box.width - 2 * sizes.pad };
   const rowAt = (index) => box.y + sizes.header + index * sizes.row;
   programs.forEach((program, index) =>
-    drawComponent(canvas, name, program, { ...room, y: rowAt(index), height: sizes.row * 0.89 }),
+    drawComponentOrBlank(canvas, name, program, { ...room, y: rowAt(index), height: sizes.row * 0.89 }),
   );
   drawPods(canvas, name, { ...room, y: rowAt(programs.length) + 2, height: sizes.pod });
 }
@@ -213,7 +213,7 @@ function drawPods(canvas, node, room) {
     const [left, size] = box.width >= 150 ? [46, 22] : box.width >= 100 ? [27, 15] : [8, 0];
     const [middle, width] = [box.height / 2, box.width - left - 4];
     const details = isPod && pod.ip ? [`${words}, ${pod.ip}`, pod.ip] : [words];
-    card(canvas, `pods/${key}`, box, options, () => [
+    drawCard(canvas, `pods/${key}`, box, options, () => [
       size > 0 && icon(shape, (left - size) / 2, middle - size / 2, size),
       canvas.text(left, middle - 9, [title, pod.app], { size: 14, bold: true, width }),
       canvas.text(left, middle + 9, [...details, ''], { size: 12, color: 'tone', width }),
@@ -235,7 +235,7 @@ function drawVisitors(canvas, row) {
   const detail = percent
     ? [t('{percent} % get an error', { percent }), t('{percent} % fail', { percent })]
     : [t('all get an answer'), t('no errors')];
-  tile(canvas, 'visitors', box, {
+  drawTile(canvas, 'visitors', box, {
     icon: Users,
     title: t('Visitors'),
     detail,
@@ -246,8 +246,8 @@ function drawVisitors(canvas, row) {
   canvas.describe(`${t('Visitors')}: ${detail[0]}.`);
   if (hasService) {
     const words = [t('one fixed address'), t('1 address')];
-    tile(canvas, 'service', middle, { icon: Route, title: 'Service', detail: words, tone: 'plain' });
-    arrow(canvas, 'to-service', [[rightOf(box), centreOf(box)[1]], port(middle, 'left').point], {
+    drawTile(canvas, 'service', middle, { icon: Route, title: 'Service', detail: words, tone: 'plain' });
+    drawArrow(canvas, 'to-service', [[rightOf(box), centreOf(box)[1]], port(middle, 'left').point], {
       tone: 'plain',
     });
   }
@@ -256,6 +256,6 @@ function drawVisitors(canvas, row) {
     if (!target) continue;
     const path = curve(port(middle, 'top'), port({ ...target, y: target.y + (failed ? 8 : 0) }, 'bottom'));
     const end = failed ? 'cross' : 'head';
-    arrow(canvas, `requests/${path.at(-1)}`, path, { tone: failed ? 'fail' : 'ok', end, flows: true });
+    drawArrow(canvas, `requests/${path.at(-1)}`, path, { tone: failed ? 'fail' : 'ok', end, flows: true });
   }
 }

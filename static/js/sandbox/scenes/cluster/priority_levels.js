@@ -1,7 +1,7 @@
 /** The priority levels of an API server under load: their seats, and who waits or is rejected. */
 import { t } from '../../i18n.js';
 import { bottomOf, grid } from '../kit/boxes.js';
-import { card, heading } from '../kit/shapes.js';
+import { drawCard, drawHeading } from '../kit/shapes.js';
 import { shortUser } from './request_stages.js';
 
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -25,7 +25,7 @@ function seatsOf({ seats, used }) {
  */
 export function drawLevels(canvas, levels, y, isNarrow) {
   const { area } = canvas;
-  heading(
+  drawHeading(
     canvas,
     'api/levels',
     [area.x, y],
@@ -48,7 +48,7 @@ export function drawLevels(canvas, levels, y, isNarrow) {
       const account = user.replace(/^system:serviceaccount:([^:]*):/, '$1/');
       const sender = user && t('Most from {user}', { user: shortUser(account) });
       const style = { size: 12, width: cells[index].width - 16 };
-      card(
+      drawCard(
         canvas,
         `api/levels/${name}`,
         cells[index],

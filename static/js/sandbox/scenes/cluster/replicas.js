@@ -5,9 +5,9 @@ import { machineState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, columnsFor, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
-import { component, MACHINE_HEADER, machine, machinesOf } from '../kit/machines.js';
-import { podGrid } from '../kit/pods.js';
-import { arrow, chip, tile } from '../kit/shapes.js';
+import { drawComponent, drawMachine, MACHINE_HEADER, machinesOf } from '../kit/machines.js';
+import { drawPodGrid } from '../kit/pods.js';
+import { drawArrow, drawChip, drawTile } from '../kit/shapes.js';
 import { heightOfPods, otherPodsOn } from './static_pods.js';
 import { isLatest, kubectl } from './steps.js';
 
@@ -67,7 +67,7 @@ export function drawReplicas(canvas, steps) {
   let silent = ''; // a machine that is still used, although it does not answer
   names.forEach((name, index) => {
     const note = zones.size > 1 ? t('zone {zone}', { zone: rowOf(projection, 'machines', name).zone }) : '';
-    const room = machine(canvas, name, boxes[index], { note });
+    const room = drawMachine(canvas, name, boxes[index], { note });
     const isNarrow = boxes[index].width < NARROW;
     const inner = isNarrow ? { ...room, x: room.x - 6, width: room.width + 12 } : room;
     PROGRAMS.forEach((program, row) => {
@@ -75,7 +75,7 @@ export function drawReplicas(canvas, steps) {
       tiles[address] = { ...inner, y: room.y + row * pitch, height: pitch - 5 };
       drawReplica(canvas, address, tiles[address], steps);
     });
-    podGrid(canvas, name, otherPodsOn(projection, name), {
+    drawPodGrid(canvas, name, otherPodsOn(projection, name), {
       ...inner,
       y: room.y + 4 * pitch,
       height: pods - 6,
@@ -91,7 +91,7 @@ export function drawReplicas(canvas, steps) {
         : { tone: 'fail', dashed: true, end: 'cross' };
     const act = `depth:messages:components/${name}/api-server`;
     if (columns === names.length)
-      arrow(canvas, `backend/${name}`, path, { .../** @type {any} */ (look), act });
+      drawArrow(canvas, `backend/${name}`, path, { .../** @type {any} */ (look), act });
     canvas.route('workstation/kubectl', `${name}/api-server`, path);
     if (!server?.left_out) used += 1;
     if (!server?.left_out && !answers) silent = name;
@@ -101,7 +101,7 @@ export function drawReplicas(canvas, steps) {
   const detail = silent
     ? t('still sends to {machine}', { machine: silent })
     : t('uses {used} of {count} API servers', { used, count: names.length });
-  tile(canvas, 'load-balancer', entrance, {
+  drawTile(canvas, 'load-balancer', entrance, {
     icon: Scale,
     title: t('load balancer'),
     tone: 'plain',
@@ -112,7 +112,7 @@ export function drawReplicas(canvas, steps) {
   const you = { x: area.x, y: centreOf(entrance)[1] - 15, width: isPhone ? 88 : 108, height: 30 };
   kubectl(canvas, you);
   const path = [port(you, 'right').point, port(entrance, 'left').point];
-  arrow(canvas, 'link/kubectl', path, steps.kubectl ? { tone: 'you' } : { dashed: true, end: 'none' });
+  drawArrow(canvas, 'link/kubectl', path, steps.kubectl ? { tone: 'you' } : { dashed: true, end: 'none' });
   if (steps.kubectl && !isPhone)
     canvas.label('request/kubectl', [entrance.x - 14, path[0][1] - 12], [steps.kubectl.request, ''], {
       size: 12,
@@ -124,7 +124,7 @@ export function drawReplicas(canvas, steps) {
     });
   drawLeases(canvas, rightOf(entrance) + 16, top - 2);
   if (input.focus === 'control-plane' && !differ(projection, names) && !isPhone)
-    chip(canvas, 'show-replicas', [area.x, top - 26], t('Draw as one'), {
+    drawChip(canvas, 'show-replicas', [area.x, top - 26], t('Draw as one'), {
       icon: Minimize2,
       tone: 'you',
       act: 'scene:cluster:machines/worker-*',
@@ -141,7 +141,7 @@ function drawReplica(canvas, address, box, steps) {
   const isDeposed = row?.leads && holder && holder !== name;
   const word = isDeposed ? t('believes it leads') : wordFor(projection, row);
   const step = steps[program]?.address === address ? steps[program] : null;
-  component(canvas, address, box, {
+  drawComponent(canvas, address, box, {
     detail: step && !isDeposed ? [step.result, word] : word,
     detailColor: isDeposed || word !== row?.word || WAITING.includes(word) ? 'wait' : 'soft',
     dimmed: row?.word === 'stands by' && !step,
@@ -175,7 +175,12 @@ function connectMembers(canvas, names, tiles) {
           !isWorking(rowOf(projection, 'components', `${end}/etcd`)),
       );
       const act = `depth:messages:components/${name}/etcd`;
-      arrow(canvas, `raft/${name}`, path, { tone: isCut ? 'fail' : 'etcd', dashed: isCut, end: 'none', act });
+      drawArrow(canvas, `raft/${name}`, path, {
+        tone: isCut ? 'fail' : 'etcd',
+        dashed: isCut,
+        end: 'none',
+        act,
+      });
     }
   });
 }
@@ -185,7 +190,11 @@ function drawLeases(canvas, x, y) {
   Object.entries(canvas.input.tables?.leases ?? {}).forEach(([program, { holder }], index) => {
     const words = t('Lease of the {name}: {holder}', { name: COMPONENTS[program].name, holder });
     const wordings = [words, t('Lease: {holder}', { holder }), holder];
-    chip(canvas, `lease/${program}`, [x, y + index * 26], wordings, { icon: KeyRound, tone: program, width });
+    drawChip(canvas, `lease/${program}`, [x, y + index * 26], wordings, {
+      icon: KeyRound,
+      tone: program,
+      width,
+    });
     canvas.describe(`${words}.`);
   });
 }

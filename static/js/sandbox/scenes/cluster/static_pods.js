@@ -4,11 +4,11 @@ import { machineState } from '../../stage/states.js';
 import { classes } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, columnsFor, grid } from '../kit/boxes.js';
-import { widthOf, wrapped } from '../kit/canvas.js';
+import { widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS } from '../kit/icons.js';
-import { component, MACHINE_HEADER, MACHINE_PADDING, machine, machinesOf } from '../kit/machines.js';
-import { leastHeightOf, podGrid, podsOn } from '../kit/pods.js';
-import { card } from '../kit/shapes.js';
+import { drawComponent, drawMachine, MACHINE_HEADER, MACHINE_PADDING, machinesOf } from '../kit/machines.js';
+import { drawPodGrid, leastHeightOf, podsOn } from '../kit/pods.js';
+import { drawCard } from '../kit/shapes.js';
 
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
@@ -93,7 +93,7 @@ function errorOn(projection, name, width) {
     .map((program) => rowOf(projection, 'components', `${name}/${program}`))
     .find((each) => each?.error && !each.running);
   if (!row || !rowOf(projection, 'machines', name).power) return [];
-  const linesOf = (error) => wrapped(`${COMPONENTS[row.program].name}: ${error}`, { ...ERROR, width });
+  const linesOf = (error) => wrapText(`${COMPONENTS[row.program].name}: ${error}`, { ...ERROR, width });
   const whole = linesOf(row.error);
   // An error of Go ends with its cause.
   const lines =
@@ -106,7 +106,7 @@ function drawNode(canvas, name, box, sizes, error) {
   const host = rowOf(projection, 'machines', name);
   const state = machineState(projection, name, host).word;
   const isCordoned = rowOf(projection, 'nodes', name)?.unschedulable;
-  const room = machine(canvas, name, box, { note: isCordoned ? `${state}, ${t('cordoned')}` : state });
+  const room = drawMachine(canvas, name, box, { note: isCordoned ? `${state}, ${t('cordoned')}` : state });
   const pods = otherPodsOn(projection, name);
   canvas.describe(
     t('{name}: {state}. Pods: {count}.', { name, state, count: podsOn(projection, name).length }),
@@ -125,10 +125,10 @@ function drawNode(canvas, name, box, sizes, error) {
   const count =
     PROGRAMS.filter((program) => rowOf(projection, 'components', `${name}/${program}`)?.running).length +
     pods.filter(([, row]) => row.phase === 'Running' && !row.stopped).length;
-  component(canvas, `${name}/kubelet`, kubelet, { detail: [t('runs what it finds in that folder'), ''] });
-  component(canvas, `${name}/runtime`, runtime, { detail: [t('{count} running', { count }), ''] });
+  drawComponent(canvas, `${name}/kubelet`, kubelet, { detail: [t('runs what it finds in that folder'), ''] });
+  drawComponent(canvas, `${name}/runtime`, runtime, { detail: [t('{count} running', { count }), ''] });
   const y = bottomOf(kubelet) + GAP;
-  podGrid(canvas, name, pods, { ...room, y, height: sizes.pods - GAP });
+  drawPodGrid(canvas, name, pods, { ...room, y, height: sizes.pods - GAP });
   error.forEach((line, index) =>
     canvas.label(`error/${name}/${index}`, [room.x, y + sizes.pods + (index + 0.6) * LINE], line, {
       ...ERROR,
@@ -142,7 +142,7 @@ function drawFolder(canvas, name, box, { across, tall }, hasPower) {
   const title = t('Static pods').toLocaleUpperCase();
   const left = 22 + widthOf(title, { size: 12, bold: true });
   const className = classes('folder', !hasPower && 'unpowered');
-  card(canvas, `manifests/${name}`, box, { layer: 'back', className }, () => [
+  drawCard(canvas, `manifests/${name}`, box, { layer: 'back', className }, () => [
     canvas.text(10, 15, title, { size: 12, bold: true, color: 'soft' }),
     canvas.text(left, 15, [FOLDER, 'manifests/', ''], {
       size: 12,
@@ -156,7 +156,7 @@ function drawFolder(canvas, name, box, { across, tall }, hasPower) {
   grid(inner, PROGRAMS.length, { columns: across, height: tall, gap: GAP }).forEach((cell, index) => {
     const program = PROGRAMS[index];
     const file = `${MANIFESTS[program]}.yaml`;
-    component(canvas, `${name}/${program}`, cell, {
+    drawComponent(canvas, `${name}/${program}`, cell, {
       ...(isAlone && { aliases: [] }), // no mark for the leader
       detail: [file, `…${file.slice(file.lastIndexOf('-'))}`],
     });

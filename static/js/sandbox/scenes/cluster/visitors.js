@@ -4,7 +4,7 @@ import { t } from '../../i18n.js';
 import { formatRate } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, rightOf } from '../kit/boxes.js';
-import { arrow, chip } from '../kit/shapes.js';
+import { drawArrow, drawChip } from '../kit/shapes.js';
 
 /** @import { Canvas } from '../kit/canvas.js' */
 
@@ -27,7 +27,7 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   const { projection } = canvas.input;
   const success = rowOf(projection, 'metrics', 'shop').success ?? 100;
   const y = bottom + 31;
-  const source = chip(canvas, 'visitors', [canvas.area.x, y - 11], t('traffic'), { icon: Users });
+  const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], t('traffic'), { icon: Users });
   const loads = loadsOf(projection);
   const fails = Object.values(loads).some(({ failed }) => failed) || success < 100;
   const targets = frame
@@ -47,7 +47,7 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
       [x, bottomOf(box)],
     ];
     const look = failed ? { tone: 'fail', end: 'cross' } : { tone: 'plain', flows: true };
-    arrow(canvas, `requests/${name}`, path, { flows: true, .../** @type {any} */ (look) });
+    drawArrow(canvas, `requests/${name}`, path, { flows: true, .../** @type {any} */ (look) });
     const wordings = failed
       ? [frame ? t('{percent} % fail', { percent: 100 - success }) : t('failed requests'), t('failed')]
       : [formatRate(rate)];

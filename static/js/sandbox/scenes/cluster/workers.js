@@ -7,9 +7,9 @@ import { rowOf, rowsOf } from '../../state/projection.js';
 import { around, bottomOf, clamp, columnsFor, grid, inset } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { drawInvitation } from '../kit/invitation.js';
-import { component, MACHINE_HEADER, MACHINE_PADDING, machine, machinesOf } from '../kit/machines.js';
-import { leastHeightOf, POD_HEIGHT, podGrid, podsOn } from '../kit/pods.js';
-import { bar, card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
+import { drawComponent, drawMachine, MACHINE_HEADER, MACHINE_PADDING, machinesOf } from '../kit/machines.js';
+import { drawPodGrid, leastHeightOf, POD_HEIGHT, podsOn } from '../kit/pods.js';
+import { bar, CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { isLatest } from './steps.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -64,7 +64,7 @@ export function drawWorkers(canvas, room, steps) {
     y += height + gap;
   }
   const frame = rows > 1 ? inset(around(cells), -6) : null;
-  if (frame) card(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
+  if (frame) drawCard(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
   const isStacked = usual - MACHINE_HEADER - STACK - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
   names.forEach((name, index) => drawWorker(canvas, name, cells[index], isStacked, steps));
   const boxes = Object.fromEntries(names.map((name, index) => [name, cells[index]]));
@@ -98,7 +98,7 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   const hasZones = rowsOf(projection, 'machines').some(
     ([, other]) => other.role === 'worker' && other.zone !== row.zone,
   );
-  const room = machine(canvas, name, box, hasZones && state ? { note } : {});
+  const room = drawMachine(canvas, name, box, hasZones && state ? { note } : {});
   const pods = podsOn(projection, name);
   const notes = heightOfNotes(canvas, name);
   const isStacked = mayStack && room.height - STACK - notes >= POD_HEIGHT + GAP && !(belief && !row.power);
@@ -114,10 +114,10 @@ function drawWorker(canvas, name, box, mayStack, steps) {
     const more = chips.length > 1 ? ` +${chips.length - 1}` : '';
     const wordings = chips[0].words.map((words) => words + more);
     const options = { icon: Ban, tone: 'wait', width: room.width, attributes: { 'data-taints': name } };
-    chip(canvas, `taints/${name}`, [room.x, y], wordings, options);
+    drawChip(canvas, `taints/${name}`, [room.x, y], wordings, options);
     y += CHIP_HEIGHT + GAP;
   }
-  podGrid(canvas, name, pods, { ...room, y: y + 2, height: bottomOf(room) - y - 2 });
+  drawPodGrid(canvas, name, pods, { ...room, y: y + 2, height: bottomOf(room) - y - 2 });
   canvas.describe(
     t('{name}: {state}. Pods: {count}.', { name, state, count: pods.length }),
     ...chips.map(({ words }) => `${name}: ${words[0]}.`),
@@ -152,7 +152,7 @@ function drawComponents(canvas, name, room, isStacked, step, isActive) {
       'kube-proxy': behind ? [t('stale rules'), t('stale')] : [],
     };
     const isQuiet = program === 'kubelet' && isSilent(projection, name);
-    component(canvas, address, cells[index], {
+    drawComponent(canvas, address, cells[index], {
       className: isQuiet ? 'dashed' : '',
       title: [COMPONENTS[program].name, ''],
       detail: details[program],
@@ -204,7 +204,7 @@ function drawBelief(canvas, name, box) {
     attributes: { 'data-belief': name, 'data-ready': ready },
   };
   const width = box.width - 16;
-  card(canvas, `belief/${name}`, box, options, () => [
+  drawCard(canvas, `belief/${name}`, box, options, () => [
     icon(Eye, 8, 7, 14),
     canvas.text(27, 14, believes, { size: 12, bold: true, width: width - 17 }),
     canvas.text(8, timer ? 32 : 36, next, { size: 12, color: 'tone', width }),

@@ -2,8 +2,8 @@
 import { t } from '../../i18n.js';
 import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
-import { component } from '../kit/machines.js';
-import { arrow, card } from '../kit/shapes.js';
+import { drawComponent } from '../kit/machines.js';
+import { drawArrow, drawCard } from '../kit/shapes.js';
 import { shortNames, verbName } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -32,7 +32,7 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
     t('Each write gets the next number. Lease renewals and Events are left out.'),
     t('without Lease renewals and Events'),
   ];
-  card(canvas, 'etcd/history', box, { layer: 'back' }, () => [
+  drawCard(canvas, 'etcd/history', box, { layer: 'back' }, () => [
     canvas.text(PAD, 20, t('The latest revisions'), { size: 14, bold: true }),
     canvas.text(PAD, 40, note, { size: 12, color: 'soft', width: box.width - 2 * PAD }),
   ]);
@@ -47,8 +47,8 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
   const unread = rows.filter((row) => row.unread).length;
   const watcher = { x: box.x, y: bottomOf(box) + WATCHER - 56, width: 200, height: 56 };
   const path = [[port(watcher, 'top').point[0], bottomOf(box)], port(watcher, 'top').point];
-  component(canvas, `${name}/scheduler`, watcher, { detail: t('reads changes in order') });
-  arrow(canvas, 'etcd/watch', path, { tone: unread ? 'wait' : 'scheduler', dashed: unread > 0 });
+  drawComponent(canvas, `${name}/scheduler`, watcher, { detail: t('reads changes in order') });
+  drawArrow(canvas, 'etcd/watch', path, { tone: unread ? 'wait' : 'scheduler', dashed: unread > 0 });
   const text = unread
     ? [
         t('watch, through the API server: {count} unread', { count: unread }),

@@ -3,7 +3,7 @@ import { t } from '../../i18n.js';
 import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { bottomOf } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
-import { card } from '../kit/shapes.js';
+import { drawCard } from '../kit/shapes.js';
 import { inBytes, shortNames, verbName } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -63,7 +63,7 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   const note = [t('newest on the right; without Lease renewals and Events'), t('without Leases, Events')];
   const noteLeft = PAD + widthOf(title, { size: 14, bold: true }) + 10;
   const hasLegend = box.width >= 800;
-  card(canvas, 'etcd/logs', box, { layer: 'back', aliases: ['logs/etcd'] }, () => [
+  drawCard(canvas, 'etcd/logs', box, { layer: 'back', aliases: ['logs/etcd'] }, () => [
     canvas.text(PAD, 20, title, { size: 14, bold: true }),
     canvas.text(noteLeft, 20, note, { ...SOFT, width: box.width - noteLeft - PAD }),
     hasLegend && legend(canvas, box.width - PAD),
@@ -95,7 +95,7 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
       const [x, y] = [box.x + PAD + NAMES + column * step, box.y + HEADER + row * height];
       const place = { x, y, width: Math.floor(step - 5), height: height - 4 };
       if (key) return cell(canvas, member, key, entries[key], place);
-      card(canvas, `etcd/gap/${member.name}/${index}`, place, { className: 'gap', radius: 7 }, () => [
+      drawCard(canvas, `etcd/gap/${member.name}/${index}`, place, { className: 'gap', radius: 7 }, () => [
         canvas.text(8, place.height / 2, t('missing'), SOFT),
       ]);
       return t('entry {index} is missing', { index });
@@ -160,7 +160,7 @@ export function drawFiles(canvas, { members, status: { quota } }, box) {
   const widthFor = (bytes) => Math.round((room * bytes) / most);
   const sizeOf = (/** @type {Record<string, any>} */ { size, in_use: used }) =>
     size ? t('{size}, of which {used} in use', { size: inBytes(size), used: inBytes(used) }) : t('no answer');
-  card(canvas, 'etcd/files', box, {}, () => [
+  drawCard(canvas, 'etcd/files', box, {}, () => [
     canvas.text(PAD, 20, t('The database file of each member'), { size: 14, bold: true }),
     canvas.text(x + widthFor(quota), 42, t('quota {size}', { size: inBytes(quota) }), {
       ...SOFT,

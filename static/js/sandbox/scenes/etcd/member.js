@@ -5,7 +5,7 @@ import { classes, inSeconds, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
-import { component, machine } from '../kit/machines.js';
+import { drawComponent, drawMachine } from '../kit/machines.js';
 import { isCandidate, zoneName } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -26,7 +26,7 @@ const API_SERVER_HEIGHT = 28;
 export function drawMember(canvas, model, member, box, showsZone) {
   const { name } = member;
   const isFull = box.height >= FULL.height;
-  const room = machine(canvas, name, box, { note: showsZone ? zoneName(member.zone) : '' });
+  const room = drawMachine(canvas, name, box, { note: showsZone ? zoneName(member.zone) : '' });
   const own = { ...room, y: room.y - 2, height: room.height + 2 - (isFull ? API_SERVER_HEIGHT + 6 : 0) };
   const look = lookOf(canvas, model, member);
   const term = member.term ? t('term {term}', { term: member.term }) : '';
@@ -76,7 +76,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
   const word = rowOf(canvas.input.projection, 'components', `${name}/api-server`)?.word ?? '';
   const isServing = word === 'serving';
   const detail = isServing && !model.status.leader ? t('no writes') : word;
-  component(canvas, `${name}/api-server`, server, {
+  drawComponent(canvas, `${name}/api-server`, server, {
     detail,
     detailColor: detail === 'serving' ? 'soft' : 'fail',
   });

@@ -2,7 +2,7 @@
 import { t } from '../../i18n.js';
 import { around, bottomOf, centreOf, clamp, inset, overlaps, pointAlong } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
-import { arrow, card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
+import { CHIP_HEIGHT, drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 import { COMPACT, drawMember, FULL } from './member.js';
 import { isCandidate, zoneName } from './model.js';
 
@@ -86,7 +86,7 @@ function zoneFrame(canvas, zone, inner, boxes) {
   const isOnTop = inner.y === boxes[0].y;
   const padded = inset(inner, -ZONE_PADDING);
   const box = { ...padded, y: padded.y - (isOnTop ? ZONE_LABEL : 0), height: padded.height + ZONE_LABEL };
-  card(canvas, `etcd/zone/${zone}`, box, { layer: 'back', className: 'zone-frame', radius: 18 }, () => [
+  drawCard(canvas, `etcd/zone/${zone}`, box, { layer: 'back', className: 'zone-frame', radius: 18 }, () => [
     canvas.text(16, isOnTop ? 16 : box.height - 15, zoneName(zone), { size: 13, bold: true, color: 'soft' }),
   ]);
   return box;
@@ -131,7 +131,7 @@ function link(canvas, model, [one, other], points) {
   const act = `depth:messages:components/${sender.name}/etcd`;
   if (!message) {
     const isOpen = [one, other].every((member) => model.status.connected.includes(member.name));
-    if (model.members.length <= 3) arrow(canvas, key, points, { end: 'none', dashed: !isOpen, act });
+    if (model.members.length <= 3) drawArrow(canvas, key, points, { end: 'none', dashed: !isOpen, act });
     return;
   }
   const path = isBack ? points.toReversed() : points;
@@ -140,12 +140,18 @@ function link(canvas, model, [one, other], points) {
   const arrives = sender.reaches.includes(receiver.name);
   const drawn = arrives ? path : [path[0], pointAlong(path, 1 - 11 / length)];
   const flows = arrives && sender.role === 'leader';
-  arrow(canvas, key, drawn, { tone, act, flows, dashed: !arrives, end: arrives ? 'head' : 'cross' });
+  drawArrow(canvas, key, drawn, { tone, act, flows, dashed: !arrives, end: arrives ? 'head' : 'cross' });
   const width = widthOf(text, { size: 12, bold: true }) + 16;
   const isLevel = Math.abs(path[0][1] - path[1][1]) < 1;
   if (model.members.length > 3 || length < (isLevel ? width + 4 : 70)) return;
   const [x, y] = pointAlong(path, isLevel || arrives ? 0.5 : 0.38);
-  chip(canvas, `${key}/label`, [x - width / 2, y - (isLevel ? CHIP_HEIGHT + 13 : CHIP_HEIGHT / 2)], text, {
-    tone,
-  });
+  drawChip(
+    canvas,
+    `${key}/label`,
+    [x - width / 2, y - (isLevel ? CHIP_HEIGHT + 13 : CHIP_HEIGHT / 2)],
+    text,
+    {
+      tone,
+    },
+  );
 }

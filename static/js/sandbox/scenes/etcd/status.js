@@ -4,7 +4,7 @@ import { t } from '../../i18n.js';
 import { inSeconds, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { icon } from '../kit/icons.js';
-import { bar, card } from '../kit/shapes.js';
+import { bar, drawCard } from '../kit/shapes.js';
 import { inBytes, shortNames } from './model.js';
 
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -59,7 +59,7 @@ export function majorityCard(canvas, model, place) {
       icon(index < count ? Check : X, x - 6, 72, 12, 'on-badge'),
     );
   };
-  card(canvas, 'etcd/majority', { ...place, height: 114 }, options, () => [
+  drawCard(canvas, 'etcd/majority', { ...place, height: 114 }, options, () => [
     tag('rect', { class: 'wash', x: 5, y: 5, width: width - 10, height: 52, rx: 8 }),
     icon(verdict.icon, PAD, 20, 22),
     canvas.text(46, 22, verdict.title, { size: 15, bold: true, color: 'tone', width: width - 54 }),
@@ -80,7 +80,7 @@ export function databaseCard(canvas, { members, status }, place) {
   const used = t('{size} of a quota of {quota}', { size: inBytes(size), quota: inBytes(status.quota) });
   const revision = status.revision ? t('last change: revision {revision}', status) : '';
   const tone = size >= status.quota * 0.9 ? 'fail' : 'etcd';
-  card(canvas, 'etcd/database', { ...place, height: 78 }, { tone }, () => [
+  drawCard(canvas, 'etcd/database', { ...place, height: 78 }, { tone }, () => [
     icon(Database, PAD, 12, 16),
     canvas.text(PAD + 22, 20, t('Database'), { size: 14, bold: true }),
     revision &&
@@ -120,7 +120,7 @@ export function snapshotCard(canvas, { snapshot }, place) {
   const title = t('Snapshot {name}', snapshot);
   const height = 42 + parts.length * 40;
   const options = { tone: 'you', className: 'outlined' };
-  card(canvas, 'etcd/snapshot', { ...place, height }, options, () =>
+  drawCard(canvas, 'etcd/snapshot', { ...place, height }, options, () =>
     [
       icon(FileArchive, PAD, 12, 16),
       canvas.text(PAD + 22, 20, [title, snapshot.name], { size: 14, bold: true, width: width - 122 }),

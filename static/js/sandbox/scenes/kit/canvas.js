@@ -59,7 +59,7 @@ const fits = (text, style) => widthOf(text, style) <= (style.width ?? Infinity);
  * @param {Wordings} wordings
  * @param {TextStyle} style
  */
-export function fitted(wordings, style) {
+export function fitText(wordings, style) {
   const alternatives = [wordings].flat();
   let text = alternatives.find((wording) => fits(wording, style)) ?? alternatives[alternatives.length - 1];
   if (fits(text, style)) return text;
@@ -73,7 +73,7 @@ export function fitted(wordings, style) {
  * @param {string} text
  * @param {TextStyle} style
  */
-export function wrapped(text, style) {
+export function wrapText(text, style) {
   // A name that is too long for a line, such as DefaultTolerationSeconds, is broken before its last part.
   const words = text
     .split(' ')
@@ -206,7 +206,7 @@ export class Canvas {
    */
   text(x, y, wordings, style = {}) {
     const { size = 13, anchor = 'start', color = 'ink' } = style;
-    const text = fitted(wordings, style);
+    const text = fitText(wordings, style);
     if (!text) return null;
     const width = widthOf(text, style);
     const left = x - { start: 0, middle: width / 2, end: width }[anchor];

@@ -8,7 +8,7 @@ import { rightOf } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { COMPONENTS, icon } from './icons.js';
 import { byName } from './references.js';
-import { card, tile } from './shapes.js';
+import { drawCard, drawTile } from './shapes.js';
 
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from './boxes.js' */
@@ -51,7 +51,7 @@ export const hostsOf = (projection) => [
  * @param {ShapeOptions & {note?: string | string[]}} [options] `note` replaces a healthy state.
  * @returns {Box}
  */
-export function machine(canvas, name, box, options = {}) {
+export function drawMachine(canvas, name, box, options = {}) {
   const { projection, viewer } = canvas.input;
   const row = rowOf(projection, 'machines', name) ?? { role: 'worker', power: true, cable: true };
   const { word, lost, faults } = machineState(projection, name, row);
@@ -79,12 +79,12 @@ export function machine(canvas, name, box, options = {}) {
     className: classes('host', lost && 'lost', !row.power && 'unpowered', options.className),
     dimmed: options.dimmed && isWell,
   };
-  card(canvas, `machines/${name}`, box, shape, () => [
+  drawCard(canvas, `machines/${name}`, box, shape, () => [
     hasIcon && icon(!row.power ? ZapOff : row.cable ? Server : Unplug, 12, 12, 17),
     canvas.text(left, 21, name, nameStyle),
     canvas.text(right, 21, [state, shorter, ''].flat(), { ...stateStyle, width: rest }),
   ]);
-  if (viewer.mayAct) powerButton(canvas, name, box, lost);
+  if (viewer.mayAct) drawPowerButton(canvas, name, box, lost);
   return {
     x: box.x + MACHINE_PADDING,
     y: box.y + MACHINE_HEADER,
@@ -94,7 +94,7 @@ export function machine(canvas, name, box, options = {}) {
 }
 
 /** Opens the menu of faults. The keyboard shortcut is F. */
-function powerButton(canvas, name, box, isLost) {
+function drawPowerButton(canvas, name, box, isLost) {
   const place = { x: rightOf(box) - 34, y: box.y + 5, width: 30, height: 30 };
   const attributes = { 'data-act': `menu:${name}`, 'aria-hidden': 'true' };
   canvas.shape(
@@ -114,7 +114,7 @@ function powerButton(canvas, name, box, isLost) {
  * @param {ShapeOptions & {key?: string, title?: string | string[], detail?: string | string[],
  *   detailColor?: TextStyle['color'], active?: boolean}} [options] `active`: it has just done something.
  */
-export function component(canvas, address, box, options = {}) {
+export function drawComponent(canvas, address, box, options = {}) {
   const { projection, now } = canvas.input;
   const [host, program] = address.split('/');
   const row = rowOf(projection, 'components', address);
@@ -128,7 +128,7 @@ export function component(canvas, address, box, options = {}) {
   const usual = version && options.detailColor !== 'wait' ? [version, ''] : told;
   const detail = isBroken ? (absence?.words ?? word) : usual;
   const leads = on && row?.leads && !options.aliases;
-  tile(canvas, options.key ?? `components/${address}`, box, {
+  drawTile(canvas, options.key ?? `components/${address}`, box, {
     title: program === 'controller-manager' ? [name, t('controllers')] : name,
     ...options,
     icon: !on ? CircleOff : row?.frozen ? Snowflake : ownIcon,

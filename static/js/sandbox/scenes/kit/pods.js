@@ -77,7 +77,7 @@ export const podsOn = (projection, node) =>
  *   gives the second one another `key`. `detail` replaces the state. `asStored`: as the API server has it,
  *   whether or not it runs.
  */
-export function pod(canvas, key, box, options = {}) {
+export function drawPod(canvas, key, box, options = {}) {
   const { projection, now } = canvas.input;
   const real = rowOf(projection, 'pods', key);
   if (!real) return;
@@ -171,7 +171,7 @@ export const longestName = (pods) =>
 const columnsIn = (width, least) => Math.max(Math.floor((width + GAP) / (least + GAP)), 1);
 
 /**
- * The px that `podGrid` needs to draw these pods without grouping them.
+ * The px that `drawPodGrid` needs to draw these pods without grouping them.
  *
  * @param {[string, any][]} pods
  * @param {number} width
@@ -191,7 +191,7 @@ export const leastHeightOf = (pods, width) =>
  * @param {{isDimmed?: (key: string, row: any) => boolean, prefix?: string}} [options] `prefix` is put before
  *   the keys, in a scene that draws these pods twice.
  */
-export function podGrid(canvas, name, pods, box, { isDimmed = () => false, prefix = '' } = {}) {
+export function drawPodGrid(canvas, name, pods, box, { isDimmed = () => false, prefix = '' } = {}) {
   const { projection, now } = canvas.input;
   const longest = longestName(pods);
   const columnsOf = (least) => columnsIn(box.width, least);
@@ -211,9 +211,9 @@ export function podGrid(canvas, name, pods, box, { isDimmed = () => false, prefi
   groups.forEach((group, index) => {
     const [key, row] = group[0];
     const dimmed = group.every((each) => isDimmed(each[0], each[1]));
-    if (group.length === 1) pod(canvas, key, cells[index], { dimmed, key: `${prefix}pods/${key}` });
+    if (group.length === 1) drawPod(canvas, key, cells[index], { dimmed, key: `${prefix}pods/${key}` });
     else
-      podGroup(
+      drawPodGroup(
         canvas,
         `${prefix}groups/${name}/${index}/${row.app}`,
         group,
@@ -245,7 +245,7 @@ function groupsOf(projection, now, pods) {
  * @param {[string, any][]} pods
  * @param {Box} box
  */
-export function podGroup(canvas, key, pods, box, dimmed = false, isOnly = false) {
+export function drawPodGroup(canvas, key, pods, box, dimmed = false, isOnly = false) {
   const { projection, now } = canvas.input;
   const [first, row] = pods[0];
   const { state, word } = podState(projection, now, row);

@@ -20,7 +20,7 @@ export const CHIP_HEIGHT = 22;
  * @param {ShapeOptions} [options]
  * @param {() => any[]} [content]
  */
-export function card(canvas, key, box, options = {}, content = () => []) {
+export function drawCard(canvas, key, box, options = {}, content = () => []) {
   const { radius = 12 } = options;
   canvas.shape(key, box, { ...options, radius, className: classes('panel', options.className) }, () => [
     tag('rect', { class: 'frame', width: box.width, height: box.height, rx: radius }),
@@ -38,7 +38,7 @@ export function card(canvas, key, box, options = {}, content = () => []) {
  * @param {ShapeOptions & {icon: any, title: string | string[], detail?: string | string[],
  *   detailColor?: TextStyle['color']}} options
  */
-export function tile(canvas, key, box, options) {
+export function drawTile(canvas, key, box, options) {
   const { width, height } = box;
   const { title, detail = '', detailColor = 'soft' } = options;
   const isTall = height >= 44;
@@ -72,7 +72,7 @@ export function tile(canvas, key, box, options) {
  * @param {string | string[]} wordings
  * @param {ShapeOptions & {icon?: any, mono?: boolean, width?: number}} [options] `width` is a maximum.
  */
-export function chip(canvas, key, [x, y], wordings, options = {}) {
+export function drawChip(canvas, key, [x, y], wordings, options = {}) {
   const left = options.icon ? 24 : 8;
   const room = (options.width ?? Infinity) - left - 8;
   /** @type {TextStyle} */
@@ -130,7 +130,7 @@ export const bar = ({ x, y, width, height }, part, tone) =>
  * @param {number | null} number
  * @param {string} tone
  */
-export function marker(canvas, key, [x, y], number, tone) {
+export function drawMarker(canvas, key, [x, y], number, tone) {
   canvas.shape(key, { x: x - 11, y: y - 11, width: 22, height: 22 }, { tone, className: 'marker' }, () => [
     tag('circle', { cx: 11, cy: 11, r: 11 }),
     number === null
@@ -154,7 +154,7 @@ export function marker(canvas, key, [x, y], number, tone) {
  * @param {boolean} [options.flows] Whether dots travel along it while the clock runs.
  * @param {string} [options.act] What a click does, such as "depth:messages:components/cp-1/etcd".
  */
-export function arrow(canvas, key, points, options = {}) {
+export function drawArrow(canvas, key, points, options = {}) {
   const { tone, end = 'head', number, act } = options;
   const tip = points[points.length - 1];
   const before = points.findLast(([x, y]) => Math.hypot(tip[0] - x, tip[1] - y) >= 8) ?? points[0];
@@ -182,7 +182,7 @@ export function arrow(canvas, key, points, options = {}) {
       const [x, y] = pointAlong(points, step / 10);
       canvas.occupied.push({ x: x - 3, y: y - 3, width: 6, height: 6 });
     }
-  if (end === 'cross') marker(canvas, `${key}/cross`, tip, null, 'fail');
+  if (end === 'cross') drawMarker(canvas, `${key}/cross`, tip, null, 'fail');
   if (number)
-    marker(canvas, `${key}/number`, pointAlong(points, options.numberAt ?? 0.5), number, tone ?? 'plain');
+    drawMarker(canvas, `${key}/number`, pointAlong(points, options.numberAt ?? 0.5), number, tone ?? 'plain');
 }

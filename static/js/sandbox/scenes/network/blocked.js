@@ -3,8 +3,8 @@ import { ShieldBan, Waypoints } from 'lucide';
 import { t } from '../../i18n.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
-import { POD_HEIGHT_WITH_STATE, pod } from '../kit/pods.js';
-import { card, tile } from '../kit/shapes.js';
+import { drawPod, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
+import { drawCard, drawTile } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -25,7 +25,7 @@ export function drawPolicy(canvas, path, place) {
   const isLookup = path.fault === 'no_dns';
   const egress = isLookup ? t('allows no egress to DNS') : t('allows no egress to this pod');
   const detail = path.is_egress ? egress : t('allows no ingress from here');
-  tile(
+  drawTile(
     canvas,
     'network/policy',
     { ...place, height: POLICY_HEIGHT },
@@ -65,13 +65,19 @@ export function drawUnreached(canvas, { service, pods, ready_count: ready, unrea
     counts,
   ];
   const options = { tone: 'plain', className: 'dashed', reference: `services/${service}` };
-  card(canvas, 'network/unreached', box, { ...options, label: `${title}, ${state}`, layer: 'back' }, () => [
-    icon(Waypoints, 12, 11, 17),
-    canvas.text(36, 20, title, { size: 14, bold: true, color: 'soft', width: width - 136 }),
-    canvas.text(width - 12, 20, state, { size: 12, bold: true, color: 'soft', anchor: 'end' }),
-    canvas.text(12, 43, sentences, { color: 'soft', width: width - 24 }),
-  ]);
-  pods.forEach((key, index) => pod(canvas, key, cells[index], { dimmed: true }));
+  drawCard(
+    canvas,
+    'network/unreached',
+    box,
+    { ...options, label: `${title}, ${state}`, layer: 'back' },
+    () => [
+      icon(Waypoints, 12, 11, 17),
+      canvas.text(36, 20, title, { size: 14, bold: true, color: 'soft', width: width - 136 }),
+      canvas.text(width - 12, 20, state, { size: 12, bold: true, color: 'soft', anchor: 'end' }),
+      canvas.text(12, 43, sentences, { color: 'soft', width: width - 24 }),
+    ],
+  );
+  pods.forEach((key, index) => drawPod(canvas, key, cells[index], { dimmed: true }));
   canvas.describe(`${title}: ${state}. ${sentences[0]}`);
   return bottomOf(box);
 }

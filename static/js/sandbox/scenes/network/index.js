@@ -10,9 +10,9 @@ import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
-import { MACHINE_HEADER, component, machine } from '../kit/machines.js';
+import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
-import { arrow, marker, tile } from '../kit/shapes.js';
+import { drawArrow, drawMarker, drawTile } from '../kit/shapes.js';
 import { drawPolicy, drawUnreached, POLICY_HEIGHT } from './blocked.js';
 import { hopsOf, isRemembered, titleOf } from './hops.js';
 import {
@@ -104,14 +104,14 @@ function drawSource(canvas, path, place, numberOf) {
     y: place.y + (isFromOutside ? 58 : 0),
     height: MACHINE_HEADER + podsHeight + rulesHeight + policyHeight + 56,
   };
-  const room = machine(canvas, node, box);
+  const room = drawMachine(canvas, node, box);
   const client = { ...room, width: POD_WIDTH, height: POD_HEIGHT };
   const rules = { ...room, y: room.y + podsHeight, height: rulesHeight - 8 };
   const rows = hasRules ? drawRules(canvas, path, rules) : {};
   if (path.client) {
     drawEndpoint(canvas, { ip: '' }, ['', path.client], client);
     const points = [port(client, 'bottom').point, [client.x + POD_WIDTH / 2, rules.y]];
-    if (hasRules) arrow(canvas, 'network/send', points, { tone: 'kube-proxy' });
+    if (hasRules) drawArrow(canvas, 'network/send', points, { tone: 'kube-proxy' });
   }
   if (isFromOutside) {
     const isPending = path.balancer === '';
@@ -123,7 +123,7 @@ function drawSource(canvas, path, place, numberOf) {
       : path.balancer
         ? [`${path.balancer}, ${nodes}`, path.balancer]
         : nodes;
-    tile(canvas, 'network/balancer', balancer, {
+    drawTile(canvas, 'network/balancer', balancer, {
       icon: Network,
       tone: isPending ? 'wait' : 'plain',
       className: isPending ? 'dashed' : '',
@@ -141,7 +141,7 @@ function drawSource(canvas, path, place, numberOf) {
         : [[x, hasRules ? rules.y : box.y]]),
     ];
     if (!isPending)
-      arrow(
+      drawArrow(
         canvas,
         'network/enter',
         points,
@@ -157,7 +157,7 @@ function drawSource(canvas, path, place, numberOf) {
       [x, bottomOf(sender)],
       [x, policy.y - 4],
     ];
-    arrow(canvas, 'network/dropped', points, { tone: 'fail', dashed: true, end: 'cross' });
+    drawArrow(canvas, 'network/dropped', points, { tone: 'fail', dashed: true, end: 'cross' });
   }
   if (own && hasRules) {
     const target = { ...client, x: rightOf(room) - POD_WIDTH };
@@ -165,11 +165,17 @@ function drawSource(canvas, path, place, numberOf) {
     const [x, y] = port(rows[own[0]], 'right').point;
     const corner = rightOf(box) + (canvas.isPhone ? 4 : 14);
     const points = [[x, y], [corner, y], [corner, target.y + 24], port(target, 'right').point];
-    if (!path.is_egress) arrow(canvas, `network/to/${own[0]}`, points, lookOf(path, own[0], 0));
+    if (!path.is_egress) drawArrow(canvas, `network/to/${own[0]}`, points, lookOf(path, own[0], 0));
   }
   const chosen = rows[path.ip];
   if (chosen && numberOf('rule'))
-    marker(canvas, 'network/chosen', [rightOf(chosen) - 17, chosen.y + 15], numberOf('rule'), 'kube-proxy');
+    drawMarker(
+      canvas,
+      'network/chosen',
+      [rightOf(chosen) - 17, chosen.y + 15],
+      numberOf('rule'),
+      'kube-proxy',
+    );
   const proxy = { ...room, y: bottomOf(room) - 46, height: 46 };
   if (isInvitedTo(canvas, `${node}/kube-proxy`)) {
     proxy.width -= INVITATION_WIDTH + 8;
@@ -178,14 +184,17 @@ function drawSource(canvas, path, place, numberOf) {
   const detail = path.is_stale
     ? t('has not updated the rule')
     : [t('writes the rules; no packet passes through it'), t('writes the rules')];
-  component(canvas, `${node}/kube-proxy`, proxy, { detail, detailColor: path.is_stale ? 'wait' : 'soft' });
+  drawComponent(canvas, `${node}/kube-proxy`, proxy, {
+    detail,
+    detailColor: path.is_stale ? 'wait' : 'soft',
+  });
   return { box, client, rows, proxy, hasOwn: Boolean(own) };
 }
 
 /**
  * The style of the arrow to an endpoint.
  *
- * @returns {Parameters<typeof arrow>[3]}
+ * @returns {Parameters<typeof drawArrow>[3]}
  */
 function lookOf(path, ip, number) {
   if (ip !== path.ip || path.balancer === '') return {};
@@ -214,7 +223,7 @@ function drawLookup(canvas, path, place, source, numberOf) {
   const isLost = path.fault === 'no_dns';
   const isSent = !isRemembered(path) && !(isLost && path.is_egress);
   if (isSent && (isBeside || isLost || !path.service))
-    arrow(canvas, 'network/lookup', points, {
+    drawArrow(canvas, 'network/lookup', points, {
       tone: isLost ? 'fail' : 'api-server',
       dashed: isLost,
       end: isLost ? 'cross' : 'head',
@@ -245,7 +254,7 @@ function drawTargets(canvas, path, place, source, numberOf) {
     const [first, second] = chosenFirst.filter((endpoint) => endpoint[2] === host);
     const isChosen = first[0] === path.ip && !path.is_egress;
     const box = { ...place, y, height: TARGET_HEIGHT };
-    const cells = grid(machine(canvas, host, box, { dimmed: !isChosen }), 2, {
+    const cells = grid(drawMachine(canvas, host, box, { dimmed: !isChosen }), 2, {
       height: POD_HEIGHT_WITH_STATE,
       gap: 6,
     });
@@ -257,7 +266,7 @@ function drawTargets(canvas, path, place, source, numberOf) {
       ? curve(port(source.rows[first[0]], 'right'), end)
       : [port(source.box, 'bottom').point, [box.x + box.width / 2, place.y]];
     if (isChosen || (isBeside && !path.is_egress))
-      arrow(
+      drawArrow(
         canvas,
         `network/to/${first[0]}`,
         points,
@@ -276,7 +285,7 @@ function drawWatch(canvas, path, slice, proxy) {
     [x, bottomOf(proxy)],
   ];
   const tone = path.is_stale ? 'wait' : 'kube-proxy';
-  arrow(canvas, 'network/watch', points, { tone, dashed: true });
+  drawArrow(canvas, 'network/watch', points, { tone, dashed: true });
   const text = path.is_stale ? t('change not applied') : t('watch');
   canvas.label('network/watch/label', [x + 10, y - 16], text, { size: 12, bold: true, color: 'tone', tone });
   canvas.route('*/api-server', `${path.node}/kube-proxy`, points);

@@ -7,8 +7,8 @@ import { bottomOf, grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { machinesOf } from '../kit/machines.js';
-import { POD_HEIGHT_WITH_STATE, pod } from '../kit/pods.js';
-import { card, chip, marker } from '../kit/shapes.js';
+import { drawPod, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
+import { drawCard, drawChip, drawMarker } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -32,11 +32,11 @@ export function drawHops(canvas, hops, y) {
   const height = columns === 1 ? 38 : 46;
   const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length, { columns, height, gap: 0 });
   const bottom = bottomOf(cells[cells.length - 1]) + 7;
-  card(canvas, 'network/hops', { x, y, width, height: bottom - y }, { layer: 'back' });
+  drawCard(canvas, 'network/hops', { x, y, width, height: bottom - y }, { layer: 'back' });
   hops.forEach(({ title, detail, tone }, index) => {
     const cell = cells[index];
     const room = cell.width - 34;
-    marker(canvas, `network/hops/${index}/number`, [cell.x + 11, cell.y + height / 2], index + 1, tone);
+    drawMarker(canvas, `network/hops/${index}/number`, [cell.x + 11, cell.y + height / 2], index + 1, tone);
     canvas.shape(`network/hops/${index}`, cell, {}, () => [
       canvas.text(31, height / 2 - 9, title, {
         size: 14,
@@ -69,7 +69,7 @@ export function drawRules(canvas, path, box) {
   const address = `${path.cluster_ip}:${path.port}`;
   const label = t('Service {name}', { name: path.service });
   const options = { tone: 'kube-proxy', className: 'outlined', reference: `services/${path.service}`, label };
-  card(canvas, 'network/rules', box, { ...options, layer: 'back' }, () => [
+  drawCard(canvas, 'network/rules', box, { ...options, layer: 'back' }, () => [
     canvas.text(12, 20, title, { size: 14, bold: true }),
     canvas.text(box.width - 12, 20, [`${nameOf(path.service)} ${address}`, address], {
       size: 12,
@@ -96,7 +96,7 @@ export function drawRules(canvas, path, box) {
       className: ip === path.ip ? 'tinted' : '',
       radius: 8,
     };
-    card(canvas, `network/rules/${ip}`, row, look, () => [
+    drawCard(canvas, `network/rules/${ip}`, row, look, () => [
       canvas.text(10, 16, t('1 in {count}', { count: path.rule_size }), { size: 12, color: 'soft' }),
       canvas.text(72, 16, ip, { mono: true, bold: true }),
       canvas.text(row.width - 36, 16, isOutdated ? t('outdated') : host, {
@@ -124,11 +124,11 @@ export function drawRules(canvas, path, box) {
 export function drawEndpoint(canvas, path, [ip, key], box) {
   if (rowOf(canvas.input.projection, 'pods', key)) {
     const dimmed = ip !== path.ip || path.is_egress;
-    pod(canvas, key, box, { dimmed, ...(key === path.client && { key: `network/${key}` }) });
+    drawPod(canvas, key, box, { dimmed, ...(key === path.client && { key: `network/${key}` }) });
     return;
   }
   const options = { tone: 'fail', className: 'dashed', aliases: [`pods/${key}`] };
-  card(canvas, `network/gone/${ip}`, box, options, () => [
+  drawCard(canvas, `network/gone/${ip}`, box, options, () => [
     canvas.text(10, box.height / 2 - 9, key ? t('Pod is gone') : t('No pod'), { bold: true, color: 'fail' }),
     canvas.text(10, box.height / 2 + 10, ip, { size: 12, mono: true, color: 'soft' }),
   ]);
@@ -160,7 +160,7 @@ export function drawSlice(canvas, path, place) {
   const reference = path.slice
     ? `object/endpointslices/${path.service.split('/')[0]}/${path.slice}`
     : undefined;
-  card(
+  drawCard(
     canvas,
     'network/slice',
     box,
@@ -219,7 +219,7 @@ export function drawDns(canvas, path, place) {
     className: 'outlined',
     aliases: isDown ? [`pods/${DNS_PODS}*`] : [],
   };
-  card(canvas, 'network/dns', box, { ...options, layer: 'back' }, () => [
+  drawCard(canvas, 'network/dns', box, { ...options, layer: 'back' }, () => [
     icon(Globe, 12, 11, 17),
     canvas.text(36, 20, t('Cluster DNS'), { size: 14, bold: true }),
     isUnreached &&
@@ -247,7 +247,7 @@ export function drawDns(canvas, path, place) {
     height: POD_HEIGHT_WITH_STATE,
     gap: 6,
   });
-  servers.forEach((key, index) => pod(canvas, key, cells[index], { key: `network/dns/${key}` }));
+  servers.forEach((key, index) => drawPod(canvas, key, cells[index], { key: `network/dns/${key}` }));
   canvas.describe(
     isDown && t('No DNS server is ready'),
     isUnreached && t('Cluster DNS: not reached.'),
@@ -278,7 +278,7 @@ export function drawServices(canvas, path, top) {
       width: area.width,
     };
     x +=
-      chip(canvas, `network/services/${key}`, [x, y], name, {
+      drawChip(canvas, `network/services/${key}`, [x, y], name, {
         ...options,
         tone: key === path.service ? 'you' : 'plain',
       }).width + 6;
@@ -286,7 +286,7 @@ export function drawServices(canvas, path, top) {
   const routes = t('Routes');
   if (x + widthOf(routes, { size: 12, bold: true }) + 32 > area.x + area.width) [x, y] = [area.x, y + 28];
   if (!path.is_assumed && machinesOf(canvas.input.projection, 'worker').length > 1)
-    chip(canvas, 'network/routes', [x, y], routes, {
+    drawChip(canvas, 'network/routes', [x, y], routes, {
       icon: Cable,
       act: 'scene:network:routes',
       label: routes,

@@ -3,10 +3,10 @@ import { ArrowLeft, Cable, CircleOff } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, grid, port } from '../kit/boxes.js';
-import { MACHINE_HEADER, machine } from '../kit/machines.js';
-import { POD_HEIGHT_WITH_STATE, pod, podsOn } from '../kit/pods.js';
+import { drawMachine, MACHINE_HEADER } from '../kit/machines.js';
+import { drawPod, POD_HEIGHT_WITH_STATE, podsOn } from '../kit/pods.js';
 import { byName } from '../kit/references.js';
-import { arrow, card, chip, tile } from '../kit/shapes.js';
+import { drawArrow, drawCard, drawChip, drawTile } from '../kit/shapes.js';
 
 const ONE_COLUMN_BELOW = 740; // px of width
 const PODS_SHOWN = 4;
@@ -16,7 +16,7 @@ const HEIGHT = MACHINE_HEADER + 26 + PODS_SHOWN * POD_PITCH + 2 * TILE + 24;
 
 /** One line of a routing table. */
 function drawRoute(canvas, key, box, [destination, way], look = {}) {
-  card(canvas, key, box, { radius: 8, ...look }, () => [
+  drawCard(canvas, key, box, { radius: 8, ...look }, () => [
     canvas.text(10, 15, destination, { mono: true, bold: true }),
     canvas.text(10, 33, way, { size: 12, color: look.tone === 'fail' ? 'fail' : 'soft' }),
   ]);
@@ -25,7 +25,7 @@ function drawRoute(canvas, key, box, [destination, way], look = {}) {
 
 /** Returns the box of the route to the other node. */
 function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
-  const room = machine(canvas, name, box);
+  const room = drawMachine(canvas, name, box);
   const addresses = t('{address}, pods in {range}', own);
   canvas.label(`routes/${name}`, [room.x + 2, room.y + 6], addresses, { size: 12, color: 'soft' });
   canvas.describe(`${name}: ${addresses}.`);
@@ -42,13 +42,13 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
     const y = room.y + 26 + index * POD_PITCH;
     const cells = grid({ ...room, y }, 2, { height: POD_HEIGHT_WITH_STATE, gap: 28 });
     const [place, route] = isMirrored ? cells.toReversed() : cells;
-    pod(canvas, key, place, ready ? { detail: t('ready') } : {});
+    drawPod(canvas, key, place, ready ? { detail: t('ready') } : {});
     drawRoute(canvas, `routes/${key}`, { ...route, y: y + 8, height: TILE }, [
       ip,
       t('through its veth pair'),
     ]);
     const ends = [port(cells[0], 'right').point, port(cells[1], 'left').point];
-    arrow(canvas, `routes/veth/${key}`, ends, { tone: 'runtime', end: 'none' });
+    drawArrow(canvas, `routes/veth/${key}`, ends, { tone: 'runtime', end: 'none' });
   });
   const route = { ...room, y: bottomOf(room) - 2 * TILE - 8, height: TILE };
   const way = own.has_route
@@ -59,7 +59,7 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
     className: own.has_route ? 'tinted' : 'tinted dashed',
   });
   const detail = own.has_agent ? t('writes the routes to other nodes') : t('does not run');
-  tile(
+  drawTile(
     canvas,
     `routes/${name}/agent`,
     { ...route, y: bottomOf(room) - TILE },
@@ -103,16 +103,16 @@ export function drawRoutes(canvas, routes) {
       const row = rowOf(input.projection, 'machines', node);
       return !row?.power || !row.cable;
     });
-    if (hasRoute && !isCut) arrow(canvas, key, [from, to], { tone: 'kube-proxy', flows: true });
-    else arrow(canvas, key, [from, middle], { tone: 'fail', dashed: true, end: 'cross' });
+    if (hasRoute && !isCut) drawArrow(canvas, key, [from, to], { tone: 'kube-proxy', flows: true });
+    else drawArrow(canvas, key, [from, middle], { tone: 'fail', dashed: true, end: 'cross' });
   });
   const back = t('Path of a request');
   const options = { icon: ArrowLeft, act: 'scene:network:', label: back };
-  const button = chip(canvas, 'routes/back', [area.x, bottomOf(boxes[1]) + 12], back, options);
+  const button = drawChip(canvas, 'routes/back', [area.x, bottomOf(boxes[1]) + 12], back, options);
   const failing = 100 - (rowOf(input.projection, 'metrics', 'shop')?.success ?? 100);
   if (failing > 0) {
     const text = t('{failing} % of recent requests failed', { failing });
-    chip(canvas, 'routes/failing', [area.x + button.width + 8, button.y], text, { tone: 'fail' });
+    drawChip(canvas, 'routes/failing', [area.x + button.width + 8, button.y], text, { tone: 'fail' });
     canvas.describe(`${text}.`);
   }
   return canvas.finish(bottomOf(button));

@@ -1,7 +1,7 @@
 /** Starts of a container and pulls of its image, one in each row, with the growing pauses between them. */
 import { t } from '../../i18n.js';
 import { clamp } from '../kit/boxes.js';
-import { wrapped } from '../kit/canvas.js';
+import { wrapText } from '../kit/canvas.js';
 import { block, duration, result, SOFT, TONED, toned } from './marks.js';
 
 /** `attempts`: {title, words, passed, end, next}. A pause lasts from `end` to `next`. */
@@ -74,7 +74,7 @@ export function pull(canvas, box, { container, now }) {
     return { number, title, words: t('failed'), passed: false, end, next: pulls[index + 1] ?? retry };
   });
   const style = { size: 12, mono: true, color: /** @type {const} */ ('fail'), width: box.width };
-  const lines = wrapped(container.message, style).slice(0, box.width < 420 ? 4 : 3);
+  const lines = wrapText(container.message, style).slice(0, box.width < 420 ? 4 : 3);
   const top = 17 * lines.length + 8;
   return [
     lines.map((text, index) => canvas.text(box.x, box.y + 8 + 17 * index, text, style)),

@@ -4,9 +4,9 @@ import { t } from '../../i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
 import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
-import { component, machine } from '../kit/machines.js';
+import { drawComponent, drawMachine } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
-import { arrow, tile } from '../kit/shapes.js';
+import { drawArrow, drawTile } from '../kit/shapes.js';
 import { SOFT, TONED } from './marks.js';
 import { machineMemory, otherPods, otherWorkers } from './neighbours.js';
 import { isLate, lease, registry } from './outside.js';
@@ -93,7 +93,7 @@ export function draw(input) {
   const isWide = input.width >= WIDE_FROM;
   const layout = (isWide ? wideLayout : narrowLayout)(canvas, subject);
   const activity = activityOf(subject);
-  machine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
+  drawMachine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
   const left = 50 + widthOf(subject.machine, { size: 15, bold: true });
   const header = {
     x: layout.host.x + left,
@@ -131,19 +131,19 @@ function programs(
   const actor = activity.actor?.program;
   if (server) {
     const aliases = servers.map((address) => `components/${address}`);
-    component(canvas, server, layout.api, { detail: activity.api, aliases });
+    drawComponent(canvas, server, layout.api, { detail: activity.api, aliases });
   }
   const waits = Boolean(container?.retry);
-  component(canvas, `${name}/kubelet`, layout.kubelet, {
+  drawComponent(canvas, `${name}/kubelet`, layout.kubelet, {
     detail: activity.kubelet,
     detailColor: waits ? 'wait' : 'soft',
     active: waits || actor === 'kubelet',
   });
-  component(canvas, `${name}/runtime`, layout.runtime, {
+  drawComponent(canvas, `${name}/runtime`, layout.runtime, {
     detail: activity.runtime,
     active: actor === 'runtime',
   });
-  tile(canvas, `kernel/${name}`, layout.kernel, {
+  drawTile(canvas, `kernel/${name}`, layout.kernel, {
     icon: Cpu,
     title: t('Linux kernel'),
     detail: host.power ? activity.kernel : t('stopped'),
@@ -151,7 +151,7 @@ function programs(
     className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
     aliases: [`components/${name}/kernel`],
   });
-  component(canvas, `${name}/kube-proxy`, layout.proxy, { dimmed: !shutdown });
+  drawComponent(canvas, `${name}/kube-proxy`, layout.proxy, { dimmed: !shutdown });
   canvas.describe(
     `API server: ${activity.api[0]}.`,
     `kubelet: ${hasKubelet ? activity.kubelet[0] : t('does not work')}.`,
@@ -167,8 +167,8 @@ function connections(canvas, layout, subject, isWide) {
   const link = (key, points, tone, works, words) => {
     const [[x, y], [toX, toY]] = points;
     const middle = [(x + toX) / 2, (y + toY) / 2];
-    if (works) arrow(canvas, key, points, { tone });
-    else arrow(canvas, key, [points[0], middle], { tone: 'fail', end: 'cross', dashed: true });
+    if (works) drawArrow(canvas, key, points, { tone });
+    else drawArrow(canvas, key, [points[0], middle], { tone: 'fail', end: 'cross', dashed: true });
     if (words)
       canvas.label(`${key}/label`, [x + 16, middle[1]], words, { ...TONED, tone: works ? tone : 'fail' });
   };
@@ -184,7 +184,7 @@ function connections(canvas, layout, subject, isWide) {
   if (subject.host.power)
     link('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide && 'CRI');
   if (isWide && subject.host.power)
-    arrow(canvas, 'system calls', [port(runtime, 'bottom').point, port(kernel, 'top').point], {
+    drawArrow(canvas, 'system calls', [port(runtime, 'bottom').point, port(kernel, 'top').point], {
       tone: subject.hasRuntime ? 'runtime' : undefined,
     });
   for (const server of subject.servers) canvas.route(`${name}/kubelet`, server, [[x, kubelet.y], up[1]]);
@@ -195,7 +195,7 @@ function connections(canvas, layout, subject, isWide) {
 function action(canvas, from, container, { word, tone }) {
   const start = port(from, 'right');
   const y = clamp(start.point[1], container.y + 24, bottomOf(container) - 24);
-  arrow(canvas, 'action', curve(start, { point: [container.x, y], direction: [-1, 0] }), { tone });
+  drawArrow(canvas, 'action', curve(start, { point: [container.x, y], direction: [-1, 0] }), { tone });
   const place = [rightOf(from) + GUTTER / 2, Math.min(start.point[1], y) - 12];
   canvas.label('action/label', place, word, { ...TONED, tone, anchor: 'middle' });
 }

@@ -3,8 +3,8 @@ import { ChevronRight } from 'lucide';
 import { t } from '../../i18n.js';
 import { widthOf } from '../kit/canvas.js';
 import { grid } from '../kit/boxes.js';
-import { longestName, pod, podsOn } from '../kit/pods.js';
-import { chip, heading } from '../kit/shapes.js';
+import { drawPod, longestName, podsOn } from '../kit/pods.js';
+import { drawChip, drawHeading } from '../kit/shapes.js';
 import { block, mebibytes, SOFT, TONED, toned } from './marks.js';
 
 /** @typedef {(canvas: import('../kit/canvas.js').Canvas, box: import('../kit/boxes.js').Box, subject: import('./subject.js').Subject) => void} Part */
@@ -16,7 +16,7 @@ export function machineMemory(canvas, box, { memory, tone }) {
   const words = t('{free} of {total} free', { free: mebibytes(free), total: mebibytes(memory.total) });
   const widthFor = (size) => Math.min(size / memory.total, 1) * box.width;
   const rest = widthFor(memory.system + memory.others);
-  heading(canvas, 'memory/title', [box.x, box.y + 6], t('Memory of this node'));
+  drawHeading(canvas, 'memory/title', [box.x, box.y + 6], t('Memory of this node'));
   canvas.shape('memory', { ...box, y: box.y + 20, height: 46 }, {}, () => [
     block(0, 0, box.width, 24, 'track'),
     toned('plain', block(0, 0, rest, 24)),
@@ -58,7 +58,7 @@ export function otherPods(canvas, box, { machine, key, host }) {
     canvas.text(0, 6, words, { ...SOFT, bold: true }),
   ]);
   grid({ ...box, y: box.y + 20 }, shown.length, { columns, height: 62, gap: 6 }).forEach((cell, index) => {
-    pod(canvas, shown[index], cell, { act: `scene:node:pods/${shown[index]}` });
+    drawPod(canvas, shown[index], cell, { act: `scene:node:pods/${shown[index]}` });
   });
   canvas.describe(`${t('Other pods on this node')}: ${others.length}.`);
 }
@@ -85,6 +85,6 @@ export function otherWorkers(canvas, box, { workers, machine, host }) {
       label: t('Open {name}', { name }),
       icon: !fit && ChevronRight,
     };
-    x += chip(canvas, `open/${name}`, [x, box.y], name, options).width + 6;
+    x += drawChip(canvas, `open/${name}`, [x, box.y], name, options).width + 6;
   }
 }

@@ -1,7 +1,7 @@
 /** The card beside the API server: the Lease of the node, or the registry while a pull fails. */
 import { CloudOff } from 'lucide';
 import { t } from '../../i18n.js';
-import { bar, card, tile } from '../kit/shapes.js';
+import { bar, drawCard, drawTile } from '../kit/shapes.js';
 import { duration, SOFT, TONED } from './marks.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -31,7 +31,7 @@ export function lease(canvas, box, subject) {
     label,
     className: tone === 'kubelet' ? '' : 'tinted',
   };
-  card(canvas, `lease/${machine}`, box, options, () => [
+  drawCard(canvas, `lease/${machine}`, box, options, () => [
     canvas.text(12, 15, state, { ...TONED, size: 13 }),
     bar({ x: 12, y: 27, width: box.width - 24, height: 7 }, age / silence),
     canvas.text(12, 46, heard, SOFT),
@@ -48,7 +48,7 @@ export function registry(canvas, box, { container }) {
   const detail = /not found$|does not exist/.test(container.message)
     ? t('has no image {image}', container)
     : t('did not send {image}', container);
-  tile(canvas, 'registry', box, {
+  drawTile(canvas, 'registry', box, {
     tone: 'fail',
     icon: CloudOff,
     title: t('Image registry'),

@@ -3,9 +3,9 @@ import { Box as Cube } from 'lucide';
 import { t } from '../../i18n.js';
 import { classes, joinLabel } from '../../stage/tag.js';
 import { bottomOf } from '../kit/boxes.js';
-import { fitted, widthOf } from '../kit/canvas.js';
+import { fitText, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { card } from '../kit/shapes.js';
+import { drawCard } from '../kit/shapes.js';
 import { pull, restarts } from './attempts.js';
 import { SOFT, TONED } from './marks.js';
 import { probes } from './probes.js';
@@ -73,7 +73,7 @@ export function openedPod(canvas, box, subject) {
     label,
     className: classes('opened-pod', pod.gone ? 'dashed' : 'outlined', !host.power && 'unpowered'),
   };
-  card(canvas, `pods/${key}`, box, options, () => [
+  drawCard(canvas, `pods/${key}`, box, options, () => [
     icon(Cube, 13, 12, 18),
     canvas.text(38, 21, 'Pod', { bold: true, color: 'soft' }),
     canvas.text(70, 21, name, {
@@ -96,7 +96,7 @@ export function openedPod(canvas, box, subject) {
   const hasFooter = usage && large.height - 48 - GAUGES_HEIGHT >= leastHeight(subject);
   const frame = container.state === 'waiting' ? 'dashed' : tone !== 'ok' && 'outlined';
   const aliases = subject.shutdown?.request ? [`request/${subject.shutdown.request}`] : [];
-  card(
+  drawCard(
     canvas,
     `container/${key}/${container.name}`,
     large,
@@ -104,7 +104,7 @@ export function openedPod(canvas, box, subject) {
     () => {
       const room = large.width - 36 - widthOf(word, TONED);
       const style = { size: 14, bold: true, width: room };
-      const title = fitted([t('container {name}', container), container.name], style);
+      const title = fitText([t('container {name}', container), container.name], style);
       const rest = room - widthOf(title, style) - 10;
       const body = {
         x: 14,
@@ -131,13 +131,13 @@ export function openedPod(canvas, box, subject) {
     const place = { ...large, y: bottomOf(large) + 6 + ROW * index, height: ROW - 6 };
     const shape = { tone: rowTone, radius: 8, className: classes(className, isMissing && 'dashed') };
     const style = { size: 12, bold: true, width: place.width / 2 };
-    card(canvas, `row/${key}/${index}`, place, shape, () => [
+    drawCard(canvas, `row/${key}/${index}`, place, shape, () => [
       canvas.text(14, 13, title, style),
       canvas.text(place.width - 14, 13, words, {
         size: 12,
         color: 'tone',
         anchor: 'end',
-        width: place.width - 38 - widthOf(fitted(title, style), style),
+        width: place.width - 38 - widthOf(fitText(title, style), style),
       }),
     ]);
   });

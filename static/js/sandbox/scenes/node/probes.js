@@ -1,6 +1,6 @@
 /** The instances of a container and the results of its probes, on one time axis. */
 import { t } from '../../i18n.js';
-import { wrapped } from '../kit/canvas.js';
+import { wrapText } from '../kit/canvas.js';
 import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
 
 const LINE = 16;
@@ -40,7 +40,7 @@ export function probes(canvas, box, { container, now, tone }) {
   const xOf = (at) => left + (width * Math.max(at - since, 0)) / span;
   /** @type {import('../kit/canvas.js').TextStyle} */
   const failed = { size: 12, mono: true, color: 'fail', width: box.width };
-  const lines = container.probe_failure ? wrapped(container.probe_failure, failed) : [];
+  const lines = container.probe_failure ? wrapText(container.probe_failure, failed) : [];
   const message = box.height - 24 - lines.length * LINE >= 36 * container.probes.length ? lines : [];
   const step = Math.min((box.height - 24 - message.length * LINE) / container.probes.length, 72);
   const bottom = box.y + 24 + step * container.probes.length;

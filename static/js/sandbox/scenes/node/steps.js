@@ -1,7 +1,7 @@
 /** The steps of a container's startup and termination, and its status as kubectl prints it. */
 import { Circle, LoaderCircle, Minus } from 'lucide';
 import { t } from '../../i18n.js';
-import { wrapped } from '../kit/canvas.js';
+import { wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
 
@@ -53,7 +53,7 @@ export function start(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
   const y = box.y + box.height / 2 - 44;
   return [
     stepRow(canvas, box, y, steps),
-    wrapped(why, style)
+    wrapText(why, style)
       .slice(0, 3)
       .map((text, index) =>
         canvas.text(box.x + box.width / 2, y + 62 + 18 * index, text, { ...style, anchor: 'middle' }),

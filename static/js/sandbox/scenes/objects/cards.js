@@ -18,11 +18,11 @@ import {
 } from 'lucide';
 import { t } from '../../i18n.js';
 import { classes, joinLabel, tag } from '../../stage/tag.js';
-import { widthOf, wrapped } from '../kit/canvas.js';
+import { widthOf, wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { pod } from '../kit/pods.js';
+import { drawPod } from '../kit/pods.js';
 import { byName } from '../kit/references.js';
-import { card } from '../kit/shapes.js';
+import { drawCard } from '../kit/shapes.js';
 import { countMissing, countReady, isActive, podsBelow } from './model.js';
 import { countsOf, linesOf } from './words.js';
 
@@ -70,7 +70,7 @@ export function measure(canvas, item, width, lines = null) {
   const rows = (lines ?? linesOf(item, canvas.input)).flatMap((line) => {
     const style = { size: 12, color: 'soft', ...line, width: room };
     if (!line.wraps) return [style];
-    const parts = wrapped(line.text, style);
+    const parts = wrapText(line.text, style);
     if (parts.length > WRAPPED_MAX)
       parts.splice(WRAPPED_MAX - 1, Infinity, parts.slice(WRAPPED_MAX - 1).join(' '));
     return parts.map((text) => ({ ...style, text }));
@@ -108,7 +108,7 @@ export function objectCard(canvas, measured, [x, y], options = {}) {
     ...options,
   };
   canvas.describe(`${label}.`);
-  card(canvas, item.reference, box, shown, () =>
+  drawCard(canvas, item.reference, box, shown, () =>
     [
       icon(shape, PAD, 11, 17),
       canvas.text(PAD + 24, 20, [kind, shortKind ?? kind], { color: 'soft', width: width - 2 * PAD - 24 }),
@@ -190,13 +190,13 @@ export function drawSlot(canvas, slot, box, key, aliases = []) {
     const isNews = status && !/^(Running|Pending|ContainerCreating)$/.test(status) && !row.ready;
     const detail =
       row.deleting !== null ? 'Terminating' : isNews ? [status, status.replace(/BackOff$/, '')] : undefined;
-    return pod(canvas, slot.pod.key, box, { asStored: true, detail });
+    return drawPod(canvas, slot.pod.key, box, { asStored: true, detail });
   }
   const isMissing = slot.empty === 'missing';
   const style = { size: 12, color: 'tone', anchor: 'middle', width: box.width - 6 };
   const name = box.height > 40 && slot.name;
   const middle = box.height / 2;
-  card(
+  drawCard(
     canvas,
     key,
     box,

@@ -6,9 +6,9 @@ import { classes, tag } from '../../stage/tag.js';
 import { rowsOf } from '../../state/projection.js';
 import { grid, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
-import { component } from '../kit/machines.js';
+import { drawComponent } from '../kit/machines.js';
 import { playedIn } from '../kit/roles.js';
-import { card, tile } from '../kit/shapes.js';
+import { drawCard, drawTile } from '../kit/shapes.js';
 
 export const CONTROLLER_HEIGHT = 46; // px
 const RECENT = 20e6; // microseconds for which a plan is shown
@@ -55,7 +55,7 @@ export function drawControllers(canvas, manager, items, top) {
   const cells = grid({ ...canvas.area, y: top }, columns, { height: CONTROLLER_HEIGHT, gap: 8 });
   const [host] = manager.address.split('/');
   const detail = manager.works ? t('active on {host}', { host }) : t('waits for the Lease');
-  component(canvas, manager.address, cells[0], { detail, aliases: manager.aliases });
+  drawComponent(canvas, manager.address, cells[0], { detail, aliases: manager.aliases });
   [...new Set([...manager.off, ...needed])].slice(0, columns - 1).forEach((name, index) => {
     const plan = Object.values(tables?.controllers ?? {})
       .filter((each) => each.controller === name && keys.has(each.key) && now - each.at < RECENT)
@@ -76,7 +76,7 @@ export function drawControllers(canvas, manager, items, top) {
     canvas.describe(`${title[0]}: ${[doing].flat()[0]}.`);
     const cell = cells[index + 1];
     const { mayAct } = canvas.input.viewer;
-    tile(
+    drawTile(
       canvas,
       `controllers/${name}`,
       { ...cell, width: cell.width - (mayAct ? 28 : 0) },
@@ -98,7 +98,7 @@ function drawSwitch(canvas, name, title, isOff, box) {
   const place = { x: rightOf(box) - 24, y: box.y + 11, width: 24, height: 24 };
   const label = isOff ? t('Switch on the {title}', { title }) : t('Switch off the {title}', { title });
   const act = `switch:${isOff ? 'on' : 'off'}:controller-manager:${name}`;
-  card(canvas, `switches/${name}`, place, { act, label, tone: isOff ? 'fail' : 'plain' }, () => [
+  drawCard(canvas, `switches/${name}`, place, { act, label, tone: isOff ? 'fail' : 'plain' }, () => [
     tag('title', null, label),
     icon(Power, 5, 5, 14),
   ]);

@@ -5,7 +5,7 @@ import { rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, curve, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { arrow, chip, heading } from '../kit/shapes.js';
+import { drawArrow, drawChip, drawHeading } from '../kit/shapes.js';
 import { CONTROLLER_HEIGHT, drawControllers, managerOf } from './controllers.js';
 import { drawMachines, measureMachines } from './machines.js';
 import { modelOf, podsBelow, relatedTo, subjectOf } from './model.js';
@@ -37,14 +37,14 @@ export function draw(input) {
     drawControllers(canvas, manager, items, top);
     top += CONTROLLER_HEIGHT + 10;
   }
-  drawHeading(
+  drawStoreHeading(
     canvas,
     top,
     root || namespaces,
     root && model.byReference.get(`object/namespaces/${root.namespace}`),
   );
   if (absent && input.tables?.objects && !canvas.isPhone)
-    chip(canvas, 'absent', [area.x + 240, top], t('There is no namespace {name}', { name: absent }), {
+    drawChip(canvas, 'absent', [area.x + 240, top], t('There is no namespace {name}', { name: absent }), {
       icon: Folder,
       className: 'dashed',
       width: area.width - 240,
@@ -55,13 +55,13 @@ export function draw(input) {
     : drawOverview(canvas, model, namespaces, top, room - top);
 
   const machinesTop = Math.max(bottom, room) + DIVIDER;
-  arrow(
+  drawArrow(
     canvas,
     'divider',
     [area.x, rightOf(area)].map((x) => [x, machinesTop - 30]),
     { end: 'none', dashed: true },
   );
-  heading(canvas, 'heading/runs', [area.x, machinesTop - 14], t('What runs on the machines'));
+  drawHeading(canvas, 'heading/runs', [area.x, machinesTop - 14], t('What runs on the machines'));
   drawMachines(canvas, machines, machinesTop);
   if (root?.kind === 'DaemonSet' && machines.columns === machines.hosts.length)
     drawTargets(canvas, root, bottom);
@@ -76,12 +76,15 @@ function drawTargets(canvas, root, bottom) {
     // It ends at the divider, so that it does not cross the heading.
     const end = { point: [centreOf(to)[0], to.y - DIVIDER + 12], direction: [0, -1] };
     const points = curve({ point: [centreOf(from)[0], bottom + 2], direction: [0, 1] }, end);
-    arrow(canvas, `target/${key}`, points, { tone: row.node ? `app${row.hue}` : 'wait', dashed: !row.node });
+    drawArrow(canvas, `target/${key}`, points, {
+      tone: row.node ? `app${row.hue}` : 'wait',
+      dashed: !row.node,
+    });
   }
 }
 
 /** The heading, which represents the API servers, and the button that returns to all workloads. */
-function drawHeading(canvas, y, isFocused, namespace) {
+function drawStoreHeading(canvas, y, isFocused, namespace) {
   const { area, input } = canvas;
   const text = t('API server: objects in etcd').toLocaleUpperCase();
   /** @type {import('../kit/canvas.js').TextStyle} */
@@ -97,10 +100,14 @@ function drawHeading(canvas, y, isFocused, namespace) {
   if (!isFocused) return;
   const back = canvas.isPhone ? t('All') : t('All workloads');
   const x = rightOf(area) - widthOf(back, style) - 32;
-  chip(canvas, 'back', [x, y], back, { icon: ArrowLeft, act: 'scene:objects:', label: t('All workloads') });
+  drawChip(canvas, 'back', [x, y], back, {
+    icon: ArrowLeft,
+    act: 'scene:objects:',
+    label: t('All workloads'),
+  });
   if (!namespace || canvas.isPhone) return;
   const name = t('Namespace {name}', namespace) + (namespace.deleting ? ': Terminating' : '');
-  chip(canvas, 'namespace', [rightOf(box) + 14, y], name, {
+  drawChip(canvas, 'namespace', [rightOf(box) + 14, y], name, {
     icon: Folder,
     tone: namespace.deleting ? 'wait' : 'plain',
     width: x - rightOf(box) - 24,

@@ -3,9 +3,9 @@ import { Ban, HardDrive } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { columnsFor, grid } from '../kit/boxes.js';
-import { hostsOf, MACHINE_HEADER, MACHINE_PADDING, machine } from '../kit/machines.js';
-import { longestName, pod, podGrid, podsOn } from '../kit/pods.js';
-import { CHIP_HEIGHT, chip } from '../kit/shapes.js';
+import { drawMachine, hostsOf, MACHINE_HEADER, MACHINE_PADDING } from '../kit/machines.js';
+import { drawPod, drawPodGrid, longestName, podsOn } from '../kit/pods.js';
+import { CHIP_HEIGHT, drawChip } from '../kit/shapes.js';
 
 const ROW = 32; // px for a row of small pods
 const LINE = 17;
@@ -61,17 +61,18 @@ export function measureMachines(canvas, own, claims) {
 export function drawMachines(canvas, { hosts, columns, each }, top) {
   grid({ ...canvas.area, y: top }, hosts.length, { columns, height: each }).forEach((box, index) => {
     const { name, mine, rest, chips, first, readers } = hosts[index];
-    const room = machine(canvas, name, box);
+    const room = drawMachine(canvas, name, box);
     if (readers) drawReaders(canvas, readers, room);
-    else if (mine.length) podGrid(canvas, name, mine, { ...room, height: first - 6 }, { prefix: 'runs/' });
+    else if (mine.length)
+      drawPodGrid(canvas, name, mine, { ...room, height: first - 6 }, { prefix: 'runs/' });
     let y = room.y + first;
     for (const { words, ...look } of chips) {
-      chip(canvas, `mark/${name}/${words[0]}`, [room.x, y], words, { ...look, width: room.width });
+      drawChip(canvas, `mark/${name}/${words[0]}`, [room.x, y], words, { ...look, width: room.width });
       y += CHIP;
     }
     if (rest.length) {
       const height = Math.max(room.y + room.height - y, ROW - 6);
-      podGrid(
+      drawPodGrid(
         canvas,
         `${name}/rest`,
         rest,
@@ -91,7 +92,7 @@ export function drawMachines(canvas, { hosts, columns, each }, top) {
 function drawReaders(canvas, readers, room) {
   let { y } = room;
   for (const { key, reads, row } of readers) {
-    pod(canvas, key, { ...room, y, height: ROW - 6 }, { key: `runs/pods/${key}` });
+    drawPod(canvas, key, { ...room, y, height: ROW - 6 }, { key: `runs/pods/${key}` });
     y += ROW;
     for (const read of row.stopped ? [] : reads) {
       const setting = read.how === 'file' ? `${read.name}: ${read.value}` : `${read.name}=${read.value}`;

@@ -4,8 +4,8 @@ import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { clamp, grid } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
-import { podGrid } from '../kit/pods.js';
-import { card } from '../kit/shapes.js';
+import { drawPodGrid } from '../kit/pods.js';
+import { drawCard } from '../kit/shapes.js';
 import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
 import { countReady, isCustom, podsBelow, relatedTo } from './model.js';
 import {
@@ -133,7 +133,7 @@ export function drawOverview(canvas, model, names, top, height) {
     chosen = arrange(canvas, model, groups, chosen.columns, chosen.podHeight, top + offset);
   for (const frame of chosen.frames) {
     drawFrame(canvas, frame);
-    for (const each of frame.cards) drawCard(canvas, each, chosen.podHeight);
+    for (const each of frame.cards) drawPlacedCard(canvas, each, chosen.podHeight);
   }
   if (groups.length) return chosen.bottom;
   canvas.label('empty', [canvas.area.x, top + 14], t('No workloads yet.'), { color: 'soft' });
@@ -152,7 +152,7 @@ function drawFrame(canvas, { name, namespace, box, items }) {
     className: state ? 'tinted dashed' : 'group',
   };
   canvas.describe(`${label}.`);
-  card(canvas, `namespaces/${name}`, box, options, () => [
+  drawCard(canvas, `namespaces/${name}`, box, options, () => [
     icon(Folder, 12, 9, 15),
     !items.length && canvas.text(34, 42, t('no workloads'), { color: 'soft' }),
     canvas.text(34, 17, titles, { bold: true, width: box.width - (state ? 130 : 44) }),
@@ -160,7 +160,7 @@ function drawFrame(canvas, { name, namespace, box, items }) {
   ]);
 }
 
-function drawCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
+function drawPlacedCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
   const { item, width } = measured;
   if (!isRoot) {
     objectCard(canvas, measured, [x, y], { height });
@@ -176,7 +176,7 @@ function drawCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
   const isLarge = slots.length <= large;
   if (!isLarge && slots.length > small * Math.floor((podHeight + 6) / 32)) {
     const pods = podsBelow(item).map((pod) => /** @type {[string, any]} */ ([pod.key, pod.row]));
-    podGrid(canvas, item.reference, pods, room);
+    drawPodGrid(canvas, item.reference, pods, room);
     return;
   }
   const columns = isLarge

@@ -4,8 +4,8 @@ import { t } from '../../i18n.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, columnsFor, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
-import { POD_HEIGHT_WITH_STATE, podGrid } from '../kit/pods.js';
-import { arrow, card } from '../kit/shapes.js';
+import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
+import { drawArrow, drawCard } from '../kit/shapes.js';
 import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
 import { podsBelow, relatedTo } from './model.js';
 import { endpointsOf, linesOf } from './words.js';
@@ -106,7 +106,7 @@ export function drawTree(canvas, model, root, top, height) {
   sides.forEach((side, index) => {
     const box = objectCard(canvas, side, [index ? rightOf(area) - sideWidth : area.x, top]);
     const ends = index ? [rightOf(rootBox), box.x] : [rightOf(box), rootBox.x];
-    arrow(
+    drawArrow(
       canvas,
       `beside/${side.item.reference}`,
       ends.map((x) => [x, top + 22]),
@@ -117,7 +117,7 @@ export function drawTree(canvas, model, root, top, height) {
   const ownerBoxes = middle.map((each, index) => {
     const box = objectCard(canvas, each, [centreOf(columns[index])[0] - each.width / 2, y]);
     const from = port(rootBox, 'bottom', (index + 1) / (middle.length + 1));
-    arrow(canvas, `owns/${each.item.reference}`, curve(from, port(box, 'top')), { end: 'none' });
+    drawArrow(canvas, `owns/${each.item.reference}`, curve(from, port(box, 'top')), { end: 'none' });
     return box;
   });
   if (middle.length) y += tallest(middle) + gap;
@@ -181,7 +181,7 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
     const key = slot.pod?.key ?? `${owner.reference}/${index}`;
     drawSlot(canvas, slot, box, `vacant/${key}`, gone);
     if (slot.pod || slot.empty === 'missing')
-      arrow(canvas, `owns/${key}`, curve(from, port(box, 'top')), { end: 'none', dashed: !slot.pod });
+      drawArrow(canvas, `owns/${key}`, curve(from, port(box, 'top')), { end: 'none', dashed: !slot.pod });
     const note = noteOf(owner, slots, index);
     const style = { size: 12, color: 'soft', anchor: 'middle', width: pitch - 4 };
     if (note) canvas.label(`note/${key}`, [centreOf(box)[0], bottomOf(box) + 12], note, style);
@@ -192,14 +192,14 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
 /** Many pods in one frame. */
 function drawCrowd(canvas, owner, from, box) {
   const pods = podsBelow(owner);
-  card(canvas, `crowd/${owner.reference}`, box, { layer: 'back', className: 'group' });
-  podGrid(
+  drawCard(canvas, `crowd/${owner.reference}`, box, { layer: 'back', className: 'group' });
+  drawPodGrid(
     canvas,
     owner.reference,
     pods.map((pod) => [pod.key, pod.row]),
     inset(box, 6),
   );
-  arrow(canvas, `owns/crowd/${owner.reference}`, curve(from, port(box, 'top')), { end: 'none' });
+  drawArrow(canvas, `owns/crowd/${owner.reference}`, curve(from, port(box, 'top')), { end: 'none' });
   return pods.map((pod) => ({ pod, box }));
 }
 
@@ -212,7 +212,7 @@ function drawEndpoints(canvas, service, box, placed) {
   const targets = distinct(placed.filter((slot) => ready.includes(slot.pod?.key) || lost.includes(slot)));
   targets.forEach(({ pod, box: target }, index) => {
     const points = curve(port(box, 'top', (index + 1) / (targets.length + 1)), port(target, 'bottom'));
-    arrow(canvas, `endpoint/${service.reference}/${pod?.key ?? index}`, points, {
+    drawArrow(canvas, `endpoint/${service.reference}/${pod?.key ?? index}`, points, {
       tone: pod ? `app${pod.row.hue}` : 'fail',
       end: pod ? 'head' : 'cross',
       flows: Boolean(hopOf(canvas, service)),
@@ -223,7 +223,7 @@ function drawEndpoints(canvas, service, box, placed) {
 function drawUses(canvas, item, box, placed) {
   for (const slot of distinct(placed.filter(({ pod }) => pod?.uses.includes(item.reference)))) {
     const points = curve(port(slot.box, 'bottom', 0.5), port(box, 'top'));
-    arrow(canvas, `uses/${slot.pod.key}/${item.reference}`, points, {
+    drawArrow(canvas, `uses/${slot.pod.key}/${item.reference}`, points, {
       end: 'none',
       dashed: true,
       tone: 'plain',
@@ -254,7 +254,7 @@ function drawCaller(canvas, hop, service) {
         anchor: 'middle',
       }),
   ]);
-  arrow(
+  drawArrow(
     canvas,
     'caller/requests',
     [rightOf(box) - 8, service.x].map((x) => [x, box.y + 18]),

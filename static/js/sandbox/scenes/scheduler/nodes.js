@@ -3,9 +3,9 @@ import { Ban, Check, Tag } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { around, bottomOf, clamp, columnsFor, grid, rightOf } from '../kit/boxes.js';
-import { machine } from '../kit/machines.js';
-import { podGrid } from '../kit/pods.js';
-import { card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
+import { drawMachine } from '../kit/machines.js';
+import { drawPodGrid } from '../kit/pods.js';
+import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { drawBin, OVERFLOW } from './bins.js';
 import { amountOf } from './model.js';
 import { drawVerdict, verdictOf } from './verdicts.js';
@@ -59,7 +59,7 @@ export function drawNodes(canvas, model, area) {
 
 function frame(canvas, { subject }, node, box, note = undefined) {
   const isChosen = subject?.decision.node === node.name;
-  return machine(canvas, node.name, box, {
+  return drawMachine(canvas, node.name, box, {
     note,
     ...(isChosen && { tone: 'scheduler', className: 'active' }),
   });
@@ -76,7 +76,7 @@ function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
     .flatMap((node) => node.pods)
     .filter(([, row]) => row.app === app && !row.deleting).length;
   const text = app ? `${zoneName(zone)} · ${t('pods of {app}: {count}', { app, count })}` : zoneName(zone);
-  card(canvas, `scheduler/zone/${zone}`, box, { className: 'zone-band', radius: 6 }, () => [
+  drawCard(canvas, `scheduler/zone/${zone}`, box, { className: 'zone-band', radius: 6 }, () => [
     canvas.text(box.width / 2, box.height / 2, [text, zoneName(zone)], {
       size: 12,
       bold: true,
@@ -109,7 +109,7 @@ function upright(canvas, model, node, room) {
     ]);
   });
   const list = { ...room, x: rightOf(room) - listWidth, width: listWidth };
-  podGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
+  drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
 }
 
 function drawFlat(canvas, model, area, hasZones) {
@@ -129,7 +129,7 @@ function drawFlat(canvas, model, area, hasZones) {
         RESOURCES.forEach((resource, line) =>
           flatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
         );
-      podGrid(
+      drawPodGrid(
         canvas,
         node.name,
         node.pods,
@@ -171,7 +171,7 @@ function chipsOf({ subject }, { row }) {
 
 function drawChips(canvas, model, node, { x, y, width }) {
   chipsOf(model, node).forEach(({ wordings, ...options }, index) =>
-    chip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y + index * CHIP_STEP], wordings, {
+    drawChip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y + index * CHIP_STEP], wordings, {
       ...options,
       width,
       className: node.theme,

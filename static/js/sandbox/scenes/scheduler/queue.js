@@ -6,9 +6,9 @@ import { rowOf, rowsOf } from '../../state/projection.js';
 import { grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { component, machine } from '../kit/machines.js';
-import { pod, POD_HEIGHT_WITH_STATE, podGroup } from '../kit/pods.js';
-import { card, chip } from '../kit/shapes.js';
+import { drawComponent, drawMachine } from '../kit/machines.js';
+import { drawPod, drawPodGroup, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
+import { drawCard, drawChip } from '../kit/shapes.js';
 import { isManual, requestWords } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -42,7 +42,7 @@ export function drawScheduler(canvas, { waiting }, box) {
     : waiting.length
       ? [t('filters, scores, binds'), t('leads')]
       : [t('watches for new pods'), t('leads')];
-  component(canvas, address, machine(canvas, host, box), {
+  drawComponent(canvas, address, drawMachine(canvas, host, box), {
     detail,
     detailColor: works ? 'soft' : 'wait',
     active: works && waiting.length > 0,
@@ -55,7 +55,7 @@ export function drawScheduler(canvas, { waiting }, box) {
 export function drawQueue(canvas, { waiting, requestsOf }, box) {
   const count = waiting.length;
   const title = count ? t('Pods without a node: {count}', { count }) : t('Pods without a node');
-  card(canvas, 'scheduler/queue', box, { layer: 'back' }, () => [
+  drawCard(canvas, 'scheduler/queue', box, { layer: 'back' }, () => [
     canvas.text(12, 18, [title, t('Waiting: {count}', { count })], { bold: true, width: box.width - 24 }),
     !count && canvas.text(12, 62, t('Every pod has a node.'), SOFT),
   ]);
@@ -65,8 +65,8 @@ export function drawQueue(canvas, { waiting, requestsOf }, box) {
   cells.forEach((cell, index) => {
     const [key] = waiting[index];
     if (index === columns - 1 && count > columns)
-      podGroup(canvas, 'scheduler/rest', waiting.slice(index), cell);
-    else pod(canvas, key, cell, { detail: requestWords(requestsOf(key)) });
+      drawPodGroup(canvas, 'scheduler/rest', waiting.slice(index), cell);
+    else drawPod(canvas, key, cell, { detail: requestWords(requestsOf(key)) });
   });
   canvas.describe(count ? `${title}.` : t('Every pod has a node.'));
 }
@@ -100,7 +100,7 @@ export function drawSubject(canvas, { subject }, box) {
     const hint = act
       ? t('Show why the selected pod got its node')
       : t('Select a pod to see why it got its node.');
-    card(
+    drawCard(
       canvas,
       'scheduler/hint',
       box,
@@ -131,7 +131,7 @@ export function drawSubject(canvas, { subject }, box) {
   const top = rules.length ? 18 : 31;
   const width = box.width - 52;
   const options = { tone: outcome.tone, className: 'outlined', reference, label };
-  card(canvas, 'scheduler/subject', box, options, () => [
+  drawCard(canvas, 'scheduler/subject', box, options, () => [
     icon(outcome.icon, 13, top - 10, 20),
     canvas.text(
       42,
@@ -150,7 +150,7 @@ export function drawSubject(canvas, { subject }, box) {
     const wordings = [rule, rule.replace(/:\w+$/, '')];
     if (index && widthOf(wordings[1], { size: 12, mono: true }) + 16 > room) return;
     x +=
-      chip(canvas, `scheduler/rule/${index}`, [x, box.y + 54], wordings, {
+      drawChip(canvas, `scheduler/rule/${index}`, [x, box.y + 54], wordings, {
         tone: 'scheduler',
         mono: true,
         width: room,

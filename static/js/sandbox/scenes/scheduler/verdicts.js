@@ -3,7 +3,7 @@ import { Ban, Check, Trophy } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { icon } from '../kit/icons.js';
-import { card } from '../kit/shapes.js';
+import { drawCard } from '../kit/shapes.js';
 import { amountOf, inCpus } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
@@ -95,16 +95,22 @@ export function verdictOf({ subject }, { name, free }) {
 export function drawVerdict(canvas, node, verdict, box) {
   const lines = verdict.lines.filter((line) => line.length);
   const className = verdict.tone === 'plain' ? '' : 'tinted';
-  card(canvas, `scheduler/verdict/${node.name}`, box, { tone: verdict.tone, className, radius: 10 }, () => [
-    icon(verdict.icon, 10, 8, 16),
-    canvas.text(32, 16, verdict.title, { size: 14, bold: true, color: 'tone', width: box.width - 40 }),
-    lines.slice(0, box.height < 60 ? 1 : 2).map((line, index) =>
-      canvas.text(10, 35 + index * 17, line, {
-        size: 12,
-        color: index ? 'soft' : 'ink',
-        width: box.width - 16,
-      }),
-    ),
-  ]);
+  drawCard(
+    canvas,
+    `scheduler/verdict/${node.name}`,
+    box,
+    { tone: verdict.tone, className, radius: 10 },
+    () => [
+      icon(verdict.icon, 10, 8, 16),
+      canvas.text(32, 16, verdict.title, { size: 14, bold: true, color: 'tone', width: box.width - 40 }),
+      lines.slice(0, box.height < 60 ? 1 : 2).map((line, index) =>
+        canvas.text(10, 35 + index * 17, line, {
+          size: 12,
+          color: index ? 'soft' : 'ink',
+          width: box.width - 16,
+        }),
+      ),
+    ],
+  );
   canvas.describe(`${node.name}: ${joinLabel(verdict.title[0], ...lines.map((line) => line[0]))}.`);
 }

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { blocksOf } from '../../static/js/sandbox/scenes/scheduler/bins.js';
 import { draw } from '../../static/js/sandbox/scenes/scheduler/index.js';
-import { modelOf } from '../../static/js/sandbox/scenes/scheduler/model.js';
+import { buildModel } from '../../static/js/sandbox/scenes/scheduler/model.js';
 import { HEALTHY, withTables } from './support.js';
 
 /** A cluster with a pod of 250 millicores on each worker in turn, and one that waits with `cpu`. */
@@ -33,7 +33,7 @@ function inputWith({ workers = 4, pods = 4, cpu = 4000, width = 960 }) {
 
 test('a waiting pod sticks out of a bin exactly if it does not fit', () => {
   const waiting = (cpu) => {
-    const model = modelOf(inputWith({ cpu }));
+    const model = buildModel(inputWith({ cpu }));
     const { start, size, tone } = blocksOf(model, model.nodes[0], 'cpu', 400).at(-1);
     return [start + size, tone];
   };

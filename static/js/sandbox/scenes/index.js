@@ -6,17 +6,23 @@ import { Database, LayoutGrid, Route, Server, Signpost, Workflow } from 'lucide'
 import { t } from '../i18n.js';
 
 /** @import { IconNode } from 'lucide' */
-/** @import { Projection } from '../state/projection.js' */
+/** @import * as protocol from '../connection/protocol.js' */
 /** @import { Tree } from '../stage/tag.js' */
+/** @import { Projection } from '../state/projection.js' */
 /** @import { Box, Point } from './kit/boxes.js' */
 
-/** @typedef {Record<string, Record<string, any>>} SceneTables */
+/**
+ * The tables of all scenes. A page has only those of the open scene, and those that come with any scene.
+ *
+ * @typedef {protocol.ClusterTables & protocol.ApiServerTables & protocol.CacheTables & protocol.ObjectsTables
+ *   & protocol.NodeTables & protocol.SchedulerTables & protocol.NetworkTables & protocol.EtcdTables
+ *   & protocol.RoleTables & {system_pods?: protocol.Tables['pods']}} SceneTables
+ */
 
 /**
- * @template [OwnTables={}]
  * @typedef {object} Input
  * @property {Projection} projection
- * @property {(SceneTables & OwnTables) | null} tables The rows that only this scene needs, from
+ * @property {SceneTables | null} tables The rows that only this scene needs, from
  *   k8sarch/explain/scenes/. Null until they have arrived.
  * @property {string} focus What the scene is about: a reference that may contain *, or "".
  * @property {number} now The instant in microseconds.

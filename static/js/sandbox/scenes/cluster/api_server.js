@@ -5,19 +5,46 @@ import { formatInstant } from '../../stage/tag.js';
 import { bottomOf, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { drawArrow, drawCard, drawChip, drawHeading, drawTile } from '../kit/shapes.js';
+import { drawArrow, drawCard, drawChip, drawHeading, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawLevels } from './priority_levels.js';
 import { outcomeOf, shortUser, stagesOf } from './request_stages.js';
 
+/** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../connection/protocol.js' */
 /** @import { Drawing, Input } from '../index.js' */
-/** @import { Request } from './request_stages.js' */
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Stage } from './request_stages.js' */
 
 const ONE_COLUMN_BELOW = 800; // px of width
 const LINE = 17;
 const ROW = 28; // of the list of requests
 const TONES = { passed: 'ok', refused: 'fail', waiting: 'wait', skipped: 'plain', unreached: 'plain' };
 
-/** @type {(request: Request) => string} */
+/** @type {ShownRequestRow} Stands in until the first request: it has reached no stage. */
+const NO_REQUEST = {
+  stage: 'connection',
+  key: '',
+  at: 0,
+  client: '',
+  server: '',
+  agent: '',
+  user: '',
+  groups: [],
+  credential: '',
+  impersonates: false,
+  built_in: false,
+  verb: '',
+  resource: '',
+  namespace: '',
+  name: '',
+  changes: [],
+  webhooks: [],
+  code: 0,
+  reason: '',
+  message: '',
+  revision: '',
+};
+
+/** @type {(request: RecentRequestRow) => string} */
 const toneOf = ({ code, stage }) => (stage ? 'fail' : code ? 'ok' : 'wait');
 
 /**
@@ -30,14 +57,14 @@ export function drawApiServer(input) {
   const request = input.tables?.request?.shown;
   const access = input.tables?.access?.shown;
   const isNarrow = input.width < ONE_COLUMN_BELOW;
-  const stages = stagesOf(request ?? { ...NO_REQUEST }, access);
+  const stages = stagesOf(request ?? NO_REQUEST, access);
   const sender = { ...area, width: isNarrow ? area.width : Math.min(area.width * 0.58, 560), height: 52 };
   drawSender(canvas, request, sender);
   let y = drawStages(canvas, request, stages, bottomOf(sender) + 26, isNarrow);
   if (request) y = drawAnswer(canvas, request, y + 12);
   const levels = Object.entries(input.tables?.levels ?? {});
   if (levels.length) y = drawLevels(canvas, levels, y + 22, isNarrow);
-  if (access && (!levels.length || request.stage === 'authorization'))
+  if (access && (!levels.length || request?.stage === 'authorization'))
     y = drawAccess(canvas, access, y + 22, isNarrow);
   if (!levels.length || isNarrow || bottomOf(area) - y >= 34 + 3 * ROW)
     y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
@@ -56,30 +83,44 @@ export function drawApiServer(input) {
   return canvas.finish(Math.max(y, bottomOf(button)));
 }
 
-const NO_REQUEST = { stage: 'connection', verb: '', user: '', groups: [], changes: [], webhooks: [] };
-
+/** @type {(canvas: Canvas, request: ShownRequestRow | undefined, box: Box) => void} */
 function drawSender(canvas, request, box) {
-  const program = request?.client.split('/')[1];
+  if (!request) {
+    const title = t('No request yet');
+    const detail = t('Run a kubectl command to follow it here.');
+    drawTile(canvas, 'api/sender', box, { icon: SquareTerminal, tone: 'you', title, detail, aliases: [] });
+    canvas.describe(title);
+    return;
+  }
+  const program = request.client.split('/')[1];
   const known = COMPONENTS[program];
   const name =
-    request?.agent && program === 'controller-manager'
+    request.agent && program === 'controller-manager'
       ? t('{name} controller', { name: request.agent })
       : (known?.name ?? 'kubectl');
-  const action = request && `${request.verb} ${request.resource} ${request.name}`.trim();
-  const where = request?.namespace
+  const action = `${request.verb} ${request.resource} ${request.name}`.trim();
+  const origin = request.namespace
     ? t('from {sender}, in the namespace {namespace}', { sender: name, namespace: request.namespace })
     : t('from {sender}', { sender: name });
   drawTile(canvas, 'api/sender', box, {
     icon: known?.icon ?? SquareTerminal,
     tone: known ? program : 'you',
-    title: request ? [action, `${request.verb} ${request.resource}`] : t('No request yet'),
-    detail: request ? [where, name] : t('Run a kubectl command to follow it here.'),
-    aliases: request ? [`components/${request.client}`] : [],
+    title: [action, `${request.verb} ${request.resource}`],
+    detail: [origin, name],
+    aliases: [`components/${request.client}`],
   });
-  canvas.describe(request ? `${action}, ${where}.` : t('No request yet'));
+  canvas.describe(`${action}, ${origin}.`);
 }
 
-/** The stages, side by side or one below the other. etcd is outside the API server. Returns where they end. */
+/**
+ * The stages, side by side or one below the other. etcd is outside the API server. Returns where they end.
+ *
+ * @param {Canvas} canvas
+ * @param {ShownRequestRow | undefined} request
+ * @param {Stage[]} stages
+ * @param {number} top
+ * @param {boolean} isNarrow
+ */
 function drawStages(canvas, request, stages, top, isNarrow) {
   const { area } = canvas;
   const inside = { x: area.x + 10, y: top + 40, width: area.width - (isNarrow ? 20 : 10) };
@@ -94,15 +135,16 @@ function drawStages(canvas, request, stages, top, isNarrow) {
         )
       : [],
   );
-  const tallest = 68 + LINE * Math.max(3, ...lines.map((each) => each.length));
+  const tallest = 68 + LINE * Math.max(3, ...lines.map((stageLines) => stageLines.length));
+  /** @param {number} index */
   const isBrief = (index) => ['unreached', 'skipped'].includes(stages[index].state);
   let y = inside.y;
   const boxes = isNarrow
-    ? lines.map((each, index) => {
+    ? lines.map((stageLines, index) => {
         const box = {
           ...inside,
           y: y + (index === 4 ? 8 : 0),
-          height: isBrief(index) ? 36 : 40 + LINE * each.length,
+          height: isBrief(index) ? 36 : 40 + LINE * stageLines.length,
         };
         y = bottomOf(box) + 14;
         return box;
@@ -115,7 +157,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
     height: bottomOf(boxes[3]) + 10 - top,
   };
   const host = request?.server.split('/')[0];
-  const reference = host ? `components/${request.server}` : undefined;
+  const reference = host ? `components/${request?.server}` : undefined;
   const look = {
     tone: 'api-server',
     className: 'tinted',
@@ -135,20 +177,15 @@ function drawStages(canvas, request, stages, top, isNarrow) {
       [x, top - 26],
       [x, isLost ? top : boxes[0].y],
     ];
-    drawArrow(
-      canvas,
-      'api/send',
-      points,
-      isLost ? { tone: 'fail', dashed: true, end: 'cross' } : { tone: 'api-server' },
-    );
+    drawArrow(canvas, 'api/send', points, isLost ? LOST_MESSAGE : { tone: 'api-server' });
   }
   stages.forEach((stage, index) => {
     const { state } = stage;
     const box = boxes[index];
     const tone = TONES[state];
     const className = state === 'refused' ? 'tinted' : state === 'passed' ? 'outlined' : '';
-    const stored = index === 4 && request?.resource === 'pods' && state === 'passed';
-    const aliases = stored ? [`pods/${request.namespace}/${request.name}`] : [];
+    const isStoredPod = index === 4 && request?.resource === 'pods' && state === 'passed';
+    const aliases = isStoredPod ? [`pods/${request.namespace}/${request.name}`] : [];
     drawCard(
       canvas,
       `api/stages/${index}`,
@@ -189,7 +226,11 @@ function drawStages(canvas, request, stages, top, isNarrow) {
   return Math.max(bottomOf(frame), bottomOf(boxes[4]));
 }
 
-/** The status code, and the message of a refusal. */
+/**
+ * The status code, and the message of a refusal.
+ *
+ * @type {(canvas: Canvas, request: ShownRequestRow, y: number) => number}
+ */
 function drawAnswer(canvas, request, y) {
   const { area } = canvas;
   const style = { size: 12, mono: true, width: area.width - 24 };
@@ -206,7 +247,11 @@ function drawAnswer(canvas, request, y) {
 /** @type {(object: string[]) => string[]} The names of the default roles are too long for a narrow tile. */
 const titlesOf = ([kind, name]) => [`${kind} ${name}`, kind];
 
-/** User, binding and role. What is missing is dashed. */
+/**
+ * User, binding and role. What is missing is dashed.
+ *
+ * @type {(canvas: Canvas, access: AccessRow, y: number, isNarrow: boolean) => number}
+ */
 function drawAccess(canvas, access, y, isNarrow) {
   const { area } = canvas;
   const { user, binding, role, allows } = access;
@@ -226,32 +271,32 @@ function drawAccess(canvas, access, y, isNarrow) {
   const links = [
     {
       icon: UserRound,
-      isThere: true,
+      exists: true,
       title: `${isAccount ? 'ServiceAccount' : 'User'} ${shortUser(user)}`,
       detail: [user, shortUser(user)],
     },
     binding
-      ? { icon: Link, isThere: true, title: titlesOf(binding), detail: t('gives the role to this user') }
-      : { icon: Link, isThere: false, title: t('No RoleBinding'), detail: t('names this user') },
+      ? { icon: Link, exists: true, title: titlesOf(binding), detail: t('gives the role to this user') }
+      : { icon: Link, exists: false, title: t('No RoleBinding'), detail: t('names this user') },
     role
       ? {
           icon: ScrollText,
-          isThere: allows,
+          exists: allows,
           title: titlesOf(role),
           detail: allows ? access.rule : t('only {rule}', { rule: access.rule }),
         }
       : {
           icon: ScrollText,
-          isThere: false,
+          exists: false,
           title: t('No Role'),
           detail: binding ? t('has the name in the binding') : t('allows {action}', { action: access.needs }),
         },
   ];
-  links.forEach(({ isThere, ...link }, index) => {
+  links.forEach(({ exists, ...link }, index) => {
     drawTile(canvas, `api/access/${index}`, cells[index], {
       ...link,
-      tone: isThere ? 'api-server' : 'fail',
-      className: isThere ? '' : 'dashed',
+      tone: exists ? 'api-server' : 'fail',
+      className: exists ? '' : 'dashed',
     });
     canvas.describe(`${[link.title].flat()[0]}: ${[link.detail].flat()[0]}.`);
     if (!index) return;
@@ -268,8 +313,16 @@ function drawAccess(canvas, access, y, isNarrow) {
   return bottomOf(cells[2]);
 }
 
-/** The last requests, newest first. A click shows one. The space on the right is reserved for the caption. */
-function drawRequests(canvas, requests, shown, y, isNarrow) {
+/**
+ * The last requests, newest first. A click shows one. The space on the right is reserved for the caption.
+ *
+ * @param {Canvas} canvas
+ * @param {[string, RecentRequestRow][]} requests
+ * @param {string | undefined} shownKey The key of the request whose stages are drawn.
+ * @param {number} y
+ * @param {boolean} isNarrow
+ */
+function drawRequests(canvas, requests, shownKey, y, isNarrow) {
   const { area } = canvas;
   if (requests.length < 2) return y - 22;
   drawHeading(canvas, 'api/requests', [area.x, y], t('Recent requests'));
@@ -290,7 +343,7 @@ function drawRequests(canvas, requests, shown, y, isNarrow) {
       canvas,
       `api/requests/${key}`,
       box,
-      { ...options, tone: toneOf(request), className: key === shown ? 'outlined' : '' },
+      { ...options, tone: toneOf(request), className: key === shownKey ? 'outlined' : '' },
       () => [
         hasUser && canvas.text(10, 13, formatInstant(request.at), { size: 12, color: 'soft' }),
         hasUser &&

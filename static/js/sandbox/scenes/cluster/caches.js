@@ -1,4 +1,4 @@
-/** The stored pods, and the copies that components keep. The rows are those of explain/scenes/caches.py. */
+/** The stored pods, and the copies that components keep. */
 import { ArrowLeft } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowsOf } from '../../state/projection.js';
@@ -7,14 +7,28 @@ import { Canvas } from '../kit/canvas.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 
+/** @import { CacheRow, CacheTables, StoredPodsRow } from '../../connection/protocol.js' */
+/** @import { Input } from '../index.js' */
+/** @import { OpenBox } from '../kit/boxes.js' */
+
+/**
+ * A component with the pods that it knows. `more` is the number of those that have no line.
+ *
+ * @typedef {object} PodList
+ * @property {string} address
+ * @property {string} detail
+ * @property {{key: string, note: string, tone: string}[]} lines
+ * @property {number} more
+ */
+
 const TILE = 46; // px of height
 const ROW = 30;
 const ONE_COLUMN_BELOW = 700; // px of width
 
 const STATES = { outdated: t('outdated'), deleted: t('no longer exists'), missing: t('not yet known') };
 
-/** A component with the lines of its list. `pods` has [key, resourceVersion, state]. */
-function listOf(address, detail, { pods, count }) {
+/** @type {(address: string, detail: string, row: CacheRow | StoredPodsRow) => PodList} */
+function buildList(address, detail, { pods, count }) {
   const lines = pods.map(([key, version, state]) => ({
     key,
     note: state ? STATES[state] : t('version {version}', { version }),
@@ -23,8 +37,10 @@ function listOf(address, detail, { pods, count }) {
   return { address, detail, lines, more: count - pods.length };
 }
 
+/** @param {PodList} list */
 const heightOf = ({ lines, more }) => TILE + 6 + ROW * Math.max(lines.length, 1) + (more ? 20 : 0);
 
+/** @type {(canvas: Canvas, list: PodList, place: OpenBox) => void} */
 function drawList(canvas, list, place) {
   const { address, detail, lines, more } = list;
   drawComponent(canvas, address, { ...place, height: TILE }, { detail });
@@ -46,17 +62,22 @@ function drawList(canvas, list, place) {
   const rest = more ? t('{count} more', { count: more }) : lines.length ? '' : t('no pods');
   const point = [place.x + 10, top + lines.length * ROW + 10];
   if (rest) canvas.label(`caches/${address}/rest`, point, rest, { size: 12, color: 'soft' });
-  const said = [...lines.map(({ key, note }) => `${key} (${note})`), rest].filter(Boolean);
-  canvas.describe(`${address}, ${detail}: ${said.join(', ')}.`);
+  const phrases = [...lines.map(({ key, note }) => `${key} (${note})`), rest].filter(Boolean);
+  canvas.describe(`${address}, ${detail}: ${phrases.join(', ')}.`);
 }
 
-/** The lists of each machine: its caches, and on a worker what runs there. */
+/**
+ * The lists of each machine: its caches, and on a worker what runs there.
+ *
+ * @param {CacheTables} tables
+ */
 function listsByMachine({ caches = {}, running = {} }) {
-  const found = {};
+  /** @type {Record<string, PodList[]>} */
+  const lists = {};
   for (const address of Object.keys(caches).sort()) {
     const [host, program] = address.split('/');
     const detail = program === 'kubelet' ? t("cache of its node's pods") : t('cache of all pods');
-    (found[host] ??= []).push(listOf(address, detail, caches[address]));
+    (lists[host] ??= []).push(buildList(address, detail, caches[address]));
   }
   for (const [host, { containers }] of Object.entries(running)) {
     const lines = containers.map(([key, runs]) => ({
@@ -64,12 +85,12 @@ function listsByMachine({ caches = {}, running = {} }) {
       note: runs ? t('running') : t('not running'),
       tone: runs ? 'ok' : '',
     }));
-    found[host].push({ address: `${host}/runtime`, detail: t('containers'), lines, more: 0 });
+    lists[host].push({ address: `${host}/runtime`, detail: t('containers'), lines, more: 0 });
   }
-  return Object.entries(found);
+  return Object.entries(lists);
 }
 
-/** @param {import('../index.js').Input} input */
+/** @param {Input} input */
 export function drawCaches(input) {
   const canvas = new Canvas(input);
   const { area } = canvas;
@@ -78,7 +99,7 @@ export function drawCaches(input) {
   const [server] = rowsOf(input.projection, 'components').find(([, row]) => row.program === 'api-server') ?? [
     'cp-1/api-server',
   ];
-  const stored = listOf(server, t('the pods in etcd'), tables.stored?.pods ?? { pods: [], count: 0 });
+  const stored = buildList(server, t('the pods in etcd'), tables.stored?.pods ?? { pods: [], count: 0 });
   const width = isNarrow ? area.width : 320;
   const top = { x: area.x + (area.width - width) / 2, y: area.y, width, height: heightOf(stored) + 16 };
   drawCard(canvas, 'caches/stored', top, { layer: 'back', tone: 'api-server', className: 'outlined' });
@@ -96,7 +117,7 @@ export function drawCaches(input) {
     const box = cells[index];
     const room = drawMachine(canvas, host, box);
     lists.forEach((list, row) => drawList(canvas, list, { ...room, y: room.y + row * pitch }));
-    const isOpen = tables.caches[lists[0].address].is_connected;
+    const isOpen = tables.caches?.[lists[0].address].is_connected;
     const side = port(box, 'left', 0.2).point;
     const points = isNarrow
       ? [[area.x + 12, bottomOf(top)], [area.x + 12, side[1]], side]

@@ -4,15 +4,18 @@ import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, pointAlong, port, rightOf } from '../kit/boxes.js';
+import { TONED } from '../kit/canvas.js';
 import { COMPONENTS } from '../kit/icons.js';
 import { drawComponent, drawMachine, machinesOf } from '../kit/machines.js';
 import { drawPodGrid } from '../kit/pods.js';
-import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
+import { drawArrow, drawCard, drawChip, IDLE_LINE } from '../kit/shapes.js';
 import { otherPodsOn } from './static_pods.js';
-import { isLatest, kubectl } from './steps.js';
+import { drawKubectl, isLatest } from './steps.js';
 
-/** @import { Box } from '../kit/boxes.js' */
-/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Projection } from '../../state/projection.js' */
+/** @import { Box, OpenBox, Point } from '../kit/boxes.js' */
+/** @import { Canvas, TextStyle } from '../kit/canvas.js' */
+/** @import { ArrowOptions } from '../kit/shapes.js' */
 /** @import { Steps } from './steps.js' */
 
 /**
@@ -22,14 +25,15 @@ import { isLatest, kubectl } from './steps.js';
  * @property {number} gap The default space below it, in px.
  */
 
-const ROLES = {
+/** @type {Record<string, string[]>} */
+const JOBS = {
   'controller-manager': [t('runs the controllers'), ''],
   etcd: [t('stores every object'), t('stores objects'), ''],
   scheduler: [t('chooses a node for each pod'), t('chooses nodes'), ''],
   'api-server': [t('controls access to etcd'), t('controls access'), ''],
 };
 
-/** @param {import('../../state/projection.js').Projection} projection */
+/** @param {Projection} projection */
 export const hasApiServer = (projection) => rowOf(projection, 'metrics', 'shop')?.servers !== 0;
 
 /**
@@ -41,35 +45,36 @@ export function drawControlPlane(canvas, steps) {
   const { area, isPhone, input } = canvas;
   const names = machinesOf(input.projection, 'control-plane');
   const isLow = isPhone || input.height < 560;
-  const tall = isPhone ? 34 : isLow ? 44 : 54;
-  const between = isLow ? 32 : clamp(input.height - 610, 40, 64);
+  const tileHeight = isPhone ? 34 : isLow ? 44 : 54;
+  const rowGap = isLow ? 32 : clamp(input.height - 610, 40, 64);
   const pad = isPhone ? 8 : 18;
   const hosts = names.filter((name) => otherPodsOn(input.projection, name).length);
   const top = hosts.length ? 78 : 44;
-  const box = { ...area, height: top + 2 * tall + between + (isLow ? 12 : 18) };
+  const box = { ...area, height: top + 2 * tileHeight + rowGap + (isLow ? 12 : 18) };
   if (names.length === 1) drawMachine(canvas, names[0], box, { note: t('control plane') });
   else drawHeader(canvas, names, box);
   drawPods(canvas, hosts, { x: box.x + pad, y: box.y + 42, width: box.width - 2 * pad });
 
   const width = Math.min((box.width - 2 * pad - (isPhone ? 12 : 40)) / 3, 236);
-  const at = (x, row) => ({ x, y: box.y + top + row * (tall + between), width, height: tall });
+  /** @type {(x: number, row: number) => Box} */
+  const tileAt = (x, row) => ({ x, y: box.y + top + row * (tileHeight + rowGap), width, height: tileHeight });
   const middle = box.x + (box.width - width) / 2;
   const boxes = {
-    'controller-manager': at(box.x + pad, 0),
-    etcd: at(middle, 0),
-    scheduler: at(rightOf(box) - pad - width, 0),
-    'api-server': at(middle, 1),
+    'controller-manager': tileAt(box.x + pad, 0),
+    etcd: tileAt(middle, 0),
+    scheduler: tileAt(rightOf(box) - pad - width, 0),
+    'api-server': tileAt(middle, 1),
   };
   for (const [program, place] of Object.entries(boxes)) drawMerged(canvas, program, names, place, steps);
   canvas.birthplace = [boxes['controller-manager'].x, boxes['controller-manager'].y];
   const api = boxes['api-server'];
-  const you = {
+  const kubectlBox = {
     x: box.x + pad,
-    y: centreOf(api)[1] + tall * 0.2 - 15,
+    y: centreOf(api)[1] + tileHeight * 0.2 - 15,
     width: isPhone ? 88 : box.width > 800 ? 140 : 108,
     height: 30,
   };
-  kubectl(canvas, you);
+  drawKubectl(canvas, kubectlBox);
   if (!isPhone)
     drawChip(canvas, 'open-api-server', [rightOf(api) + 22, bottomOf(api) - 16], t('Follow a request'), {
       icon: Maximize2,
@@ -78,52 +83,63 @@ export function drawControlPlane(canvas, steps) {
       label: t('Follow a request through the API server'),
     });
 
-  const isUp = hasApiServer(input.projection);
-  const connect = (key, sender, path, labelAt, anchor, room) => {
-    const step = steps[key];
-    const tone = key === 'kubectl' ? 'you' : key;
-    const act = `depth:messages:components/${key === 'kubectl' ? `${names[0]}/api-server` : addressOf(canvas, key, names)}`;
-    canvas.route(sender, '*/api-server', key === 'etcd' ? path.toReversed() : path);
-    const numberAt = key === 'etcd' ? 0.38 : key === 'kubectl' ? 0.3 : 0.16;
-    const look = step ? { tone, number: step.number, numberAt } : { dashed: true, end: 'none' };
-    const broken = { tone: 'fail', dashed: true, end: 'none' };
-    drawArrow(canvas, `link/${key}`, path, { .../** @type {any} */ (isUp ? look : broken), act });
-    if (step && isUp && room >= 100) {
-      const wordings = [step.request, step.request.split(' ')[0]];
-      canvas.label(`request/${key}`, labelAt, wordings, {
-        size: 12,
-        bold: true,
-        color: 'tone',
-        tone,
-        anchor,
-        width: room,
-      });
-    }
-  };
-  const labelY = api.y - between / 2 + 2;
-  const [manager, scheduler] = [boxes['controller-manager'], boxes.scheduler].map((each) =>
-    port(each, 'bottom'),
-  );
-  const room = (centreOf(api)[0] - manager.point[0]) * 0.85 - 40;
-  const toLeft = curve(manager, port(api, 'left', 0.25));
-  const toRight = curve(scheduler, port(api, 'right', 0.25));
-  connect(
-    'controller-manager',
-    '*/controller-manager',
-    toLeft,
-    [pointAlong(toLeft, 0.16)[0] + 22, labelY],
-    'start',
-    room,
-  );
-  connect('scheduler', '*/scheduler', toRight, [pointAlong(toRight, 0.16)[0] - 22, labelY], 'end', room);
-  connect('etcd', '*/etcd', [port(api, 'top').point, port(boxes.etcd, 'bottom').point], null, 'start', 0);
-  const from = port(you, 'right').point;
-  const toApi = [from, [api.x, from[1]]];
-  connect('kubectl', 'workstation/kubectl', toApi, [api.x - 10, from[1] + 19], 'end', api.x - from[0] - 14);
+  drawLinks(canvas, names, { ...boxes, kubectl: kubectlBox }, steps, api.y - rowGap / 2 + 2);
   return { bottom: bottomOf(box), entrance: api, gap: 84 };
 }
 
-/** A row with the pods that run on the control plane, each after the name of its node. */
+/**
+ * Draw the lines to the API server. One that carried a step has its number and its request.
+ *
+ * @param {Canvas} canvas
+ * @param {string[]} names Of the machines.
+ * @param {Record<string, Box>} boxes By "kubectl" or the name of a program.
+ * @param {Steps} steps
+ * @param {number} labelY Where the requests of the controller manager and the scheduler are written.
+ */
+function drawLinks(canvas, names, boxes, steps, labelY) {
+  const isUp = hasApiServer(canvas.input.projection);
+  /** @type {(key: string, path: Point[], numberAt: number) => void} */
+  const drawLink = (key, path, numberAt) => {
+    const isKubectl = key === 'kubectl';
+    const address = isKubectl ? `${names[0]}/api-server` : addressOf(canvas, key, names);
+    const sender = isKubectl ? 'workstation/kubectl' : `*/${key}`;
+    canvas.route(sender, '*/api-server', key === 'etcd' ? path.toReversed() : path);
+    /** @type {ArrowOptions} */
+    let line = IDLE_LINE;
+    if (!isUp) line = { ...IDLE_LINE, tone: 'fail' };
+    else if (steps[key]) line = { tone: toneOf(key), number: steps[key].number, numberAt };
+    drawArrow(canvas, `link/${key}`, path, { ...line, act: `depth:messages:components/${address}` });
+  };
+  /** @type {(key: string, point: Point, anchor: TextStyle['anchor'], width: number) => void} */
+  const drawRequest = (key, point, anchor, width) => {
+    if (!steps[key] || !isUp || width < 100) return;
+    const { request } = steps[key];
+    const style = { ...TONED, tone: toneOf(key), anchor, width };
+    canvas.label(`request/${key}`, point, [request, request.split(' ')[0]], style);
+  };
+
+  const api = boxes['api-server'];
+  const fromManager = curve(port(boxes['controller-manager'], 'bottom'), port(api, 'left', 0.25));
+  const fromScheduler = curve(port(boxes.scheduler, 'bottom'), port(api, 'right', 0.25));
+  const labelWidth = (centreOf(api)[0] - fromManager[0][0]) * 0.85 - 40;
+  drawLink('controller-manager', fromManager, 0.16);
+  drawRequest('controller-manager', [pointAlong(fromManager, 0.16)[0] + 22, labelY], 'start', labelWidth);
+  drawLink('scheduler', fromScheduler, 0.16);
+  drawRequest('scheduler', [pointAlong(fromScheduler, 0.16)[0] - 22, labelY], 'end', labelWidth);
+  drawLink('etcd', [port(api, 'top').point, port(boxes.etcd, 'bottom').point], 0.38);
+  const start = port(boxes.kubectl, 'right').point;
+  drawLink('kubectl', [start, [api.x, start[1]]], 0.3);
+  drawRequest('kubectl', [api.x - 10, start[1] + 19], 'end', api.x - start[0] - 14);
+}
+
+/** @param {string} key Of a step. */
+const toneOf = (key) => (key === 'kubectl' ? 'you' : key);
+
+/**
+ * A row with the pods that run on the control plane, each after the name of its node.
+ *
+ * @type {(canvas: Canvas, hosts: string[], room: OpenBox) => void}
+ */
 function drawPods(canvas, hosts, room) {
   const { projection } = canvas.input;
   const cells = grid(room, hosts.length, { height: 26, gap: 12 });
@@ -143,12 +159,16 @@ function drawPods(canvas, hosts, room) {
   });
 }
 
-/** The card, with a button for each of its machines. */
+/**
+ * The card, with a button for each of its machines.
+ *
+ * @type {(canvas: Canvas, names: string[], box: Box) => void}
+ */
 function drawHeader(canvas, names, box) {
   const { viewer } = canvas.input;
-  const each = viewer.mayAct ? 68 : 52;
+  const chipWidth = viewer.mayAct ? 68 : 52;
   const isWide = box.width >= 330 + 100 * names.length;
-  const start = rightOf(box) - 6 - names.length * each - (isWide ? 104 : 0);
+  const start = rightOf(box) - 6 - names.length * chipWidth - (isWide ? 104 : 0);
   const room = start - box.x - 16;
   drawCard(canvas, 'control-plane', box, { layer: 'back' }, () => [
     canvas.text(14, 21, [t('Control plane'), ''], {
@@ -163,8 +183,8 @@ function drawHeader(canvas, names, box) {
     }),
   ]);
   names.forEach((name, index) =>
-    drawChip(canvas, `machine-chip/${name}`, [start + index * each, box.y + 10], name, {
-      icon: viewer.mayAct ? Power : null,
+    drawChip(canvas, `machine-chip/${name}`, [start + index * chipWidth, box.y + 10], name, {
+      icon: viewer.mayAct ? Power : undefined,
       reference: `machines/${name}`,
       label: joinLabel(name, t('control-plane machine')),
     }),
@@ -179,7 +199,11 @@ function drawHeader(canvas, names, box) {
   canvas.describe(t('The control plane has {count} machines.', { count: names.length }));
 }
 
-/** The replica that represents a program: the leader, or else the first. */
+/**
+ * The replica that represents a program: the leader, or else the first.
+ *
+ * @type {(canvas: Canvas, program: string, names: string[]) => string}
+ */
 function addressOf(canvas, program, names) {
   const leader = rowsOf(canvas.input.projection, 'components').find(
     ([, row]) => row.program === program && row.leads,
@@ -187,16 +211,19 @@ function addressOf(canvas, program, names) {
   return leader?.[0] ?? `${names[0]}/${program}`;
 }
 
+/**
+ * One tile for all replicas of a program.
+ *
+ * @type {(canvas: Canvas, program: string, names: string[], box: Box, steps: Steps) => void}
+ */
 function drawMerged(canvas, program, names, box, steps) {
   const { projection } = canvas.input;
   const address = addressOf(canvas, program, names);
   const refuses = program === 'api-server' && rowOf(projection, 'metrics', 'shop')?.writable === false;
   const result = steps[program]?.result;
-  const detail = refuses
-    ? [t('cannot write'), '']
-    : result
-      ? [result, result.split(' ')[0], '']
-      : ROLES[program];
+  let detail = JOBS[program];
+  if (refuses) detail = [t('cannot write'), ''];
+  else if (result) detail = [result, result.split(' ')[0], ''];
   drawComponent(canvas, address, box, {
     key: `merged/${program}`,
     aliases: names.map((name) => `components/${name}/${program}`),

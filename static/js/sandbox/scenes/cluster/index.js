@@ -3,95 +3,108 @@
  * arrows show what each part has done because of the learner's last command.
  */
 import { t } from '../../i18n.js';
-import { bottomOf, clamp, curve, port } from '../kit/boxes.js';
+import { bottomOf, clamp } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { drawPodGrid, POD_HEIGHT, POD_WIDTH, podsOn } from '../kit/pods.js';
-import { drawArrow, drawHeading } from '../kit/shapes.js';
+import { drawHeading } from '../kit/shapes.js';
 import { drawApiServer } from './api_server.js';
 import { drawCaches } from './caches.js';
-import { drawControlPlane, hasApiServer } from './control_plane.js';
+import { drawControlPlane } from './control_plane.js';
 import { drawReplicas, showsReplicas } from './replicas.js';
 import { drawStaticPods } from './static_pods.js';
+import { describeSteps } from './steps.js';
 import { drawVisitors, heightOfVisitors } from './visitors.js';
-import { drawWorkers, isSilent } from './workers.js';
+import { drawWatches } from './watches.js';
+import { drawWorkers } from './workers.js';
 
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
+/** @import { PodEntry } from '../kit/pods.js' */
+/** @import { Plane } from './control_plane.js' */
+/** @import { Steps } from './steps.js' */
+
+// In px. The gap between the control plane and the workers has room for the caption if the stage is tall.
+const PHONE_GAP = 26;
+const GAP_MIN = 30;
+const GAP_WITH_PODS = POD_HEIGHT + 38;
+const HEIGHT_WITHOUT_GAP = 560;
+const POD_SPACING = 6;
 
 /**
+ * Draw the whole cluster, or the part that the focus opens.
+ *
  * @param {Input} input
  * @returns {Drawing}
  */
 export function draw(input) {
-  if (input.focus.split('/')[0] === 'api-server') return drawApiServer(input);
+  const [part] = input.focus.split('/');
+  if (part === 'api-server') return drawApiServer(input);
   if (input.focus === 'caches') return drawCaches(input);
+  return drawCluster(input);
+}
+
+/** @param {Input} input */
+function drawCluster(input) {
   const canvas = new Canvas(input);
-  const { area, isPhone } = canvas;
-  const steps = (!input.viewer.isAsked && input.tables?.steps) || {};
-  const hasReplicas = showsReplicas(input);
-  const hasSystem = input.viewer.showsSystem || input.tables?.system_pods;
-  const plane = hasSystem
-    ? drawStaticPods(canvas)
-    : (hasReplicas ? drawReplicas : drawControlPlane)(canvas, steps);
-  const waiting = podsOn(input.projection, '');
-  // The caption is usually placed between the control plane and the workers.
-  const usual = isPhone ? 26 : clamp(input.height - 560, 30, plane.gap);
-  const top = plane.bottom + Math.max(usual, waiting.length ? POD_HEIGHT + 38 : 0);
-  const height = bottomOf(area) - top - heightOfVisitors(canvas);
-  const workers = drawWorkers(canvas, { ...area, y: top, height }, steps);
-  if (plane.entrance)
-    connectWorkers(
-      canvas,
-      plane.entrance,
-      workers,
-      steps.kubelet && { ...steps.kubelet, ...(hasReplicas && { number: 0 }) },
-    );
-  if (waiting.length) {
-    const width = Math.min(
-      waiting.length * (POD_WIDTH + 6) - 6,
-      (plane.entrance?.x ?? Infinity) - 20,
-      area.width / 2,
-    );
-    drawHeading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));
-    const box = { x: area.x, y: plane.bottom + 30, width: Math.max(width, POD_WIDTH), height: POD_HEIGHT };
-    drawPodGrid(canvas, 'waiting', waiting, box);
-    canvas.describe(t('Pods without a node: {count}.', { count: waiting.length }));
+  // The steps would give away the answer to a question about who does what.
+  const steps = input.viewer.isAsked ? {} : (input.tables?.steps ?? {});
+  const waitingPods = podsOn(input.projection, '');
+
+  const plane = drawPlane(canvas, steps);
+  const workers = drawWorkers(canvas, roomForWorkers(canvas, plane, waitingPods), steps);
+  if (plane.entrance) {
+    const isNumbered = !showsReplicas(input); // replicas have no numbers that this one could follow
+    drawWatches(canvas, plane.entrance, workers, { step: steps.kubelet, isNumbered });
   }
-  for (const { number, address, request } of Object.values(steps).sort((a, b) => a.number - b.number))
-    canvas.describe(t('Step {number}, {who}: {request}.', { number, who: address || 'etcd', request }));
-  return canvas.finish(drawVisitors(canvas, workers));
+  if (waitingPods.length) drawWaitingPods(canvas, plane, waitingPods);
+  describeSteps(canvas, steps);
+  const bottom = drawVisitors(canvas, workers);
+  return canvas.finish(bottom);
 }
 
 /**
- * The connection of each worker to the API server. Workers in several rows share one line.
+ * Draw the control plane in one of its three forms: as nodes with static pods, as replicas, or as one machine.
  *
  * @param {Canvas} canvas
- * @param {Box} entrance The API server, or the load balancer in front of them.
- * @param {import('./workers.js').Workers} workers
- * @param {any} step What a kubelet has done.
+ * @param {Steps} steps
+ * @returns {Plane}
  */
-function connectWorkers(canvas, entrance, { boxes, frame }, step) {
-  const all = Object.entries(boxes);
-  const { projection } = canvas.input;
-  const { machines = {} } = projection.tables;
-  const numberAt = podsOn(projection, '').length ? 0.2 : 0.6; // above the pods without a node
-  const look = { tone: 'kubelet', number: step?.number, numberAt };
-  all.forEach(([name, box], index) => {
-    const along = frame ? 0.5 : 0.25 + (0.5 * (index + 0.5)) / all.length;
-    const path = curve(port(entrance, 'bottom', along), port(box, 'top'));
-    for (const program of ['kubelet', 'kube-proxy']) canvas.route('*/api-server', `${name}/${program}`, path);
-    if (frame) return;
-    const act = `depth:messages:components/${name}/kubelet`;
-    if (!machines[name].power || !machines[name].cable)
-      drawArrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'cross', act });
-    else if (!hasApiServer(projection))
-      drawArrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'none', act });
-    else if (isSilent(projection, name))
-      drawArrow(canvas, `watch/${name}`, path, { tone: 'wait', dashed: true, end: 'none', act });
-    else if (step?.address === `${name}/kubelet`) drawArrow(canvas, `watch/${name}`, path, { ...look, act });
-    else drawArrow(canvas, `watch/${name}`, path, { dashed: true, end: 'none', act });
-  });
-  if (!frame) return;
-  const { point } = port(entrance, 'bottom');
-  drawArrow(canvas, 'watch', [point, [point[0], frame.y]], step ? look : { dashed: true, end: 'none' });
+function drawPlane(canvas, steps) {
+  const { input } = canvas;
+  if (input.viewer.showsSystem || input.tables?.system_pods) return drawStaticPods(canvas);
+  if (showsReplicas(input)) return drawReplicas(canvas, steps);
+  return drawControlPlane(canvas, steps);
+}
+
+/**
+ * The area between the gap below the control plane and the visitors.
+ *
+ * @param {Canvas} canvas
+ * @param {Plane} plane
+ * @param {PodEntry[]} waitingPods
+ * @returns {Box}
+ */
+function roomForWorkers(canvas, plane, waitingPods) {
+  const { area, input, isPhone } = canvas;
+  const usualGap = isPhone ? PHONE_GAP : clamp(input.height - HEIGHT_WITHOUT_GAP, GAP_MIN, plane.gap);
+  const gap = waitingPods.length ? Math.max(usualGap, GAP_WITH_PODS) : usualGap;
+  const top = plane.bottom + gap;
+  return { ...area, y: top, height: bottomOf(area) - top - heightOfVisitors(canvas) };
+}
+
+/**
+ * Draw the pods without a node in the gap, to the left of the lines from the API server.
+ *
+ * @param {Canvas} canvas
+ * @param {Plane} plane
+ * @param {PodEntry[]} pods
+ */
+function drawWaitingPods(canvas, plane, pods) {
+  const { area } = canvas;
+  const rowWidth = pods.length * (POD_WIDTH + POD_SPACING) - POD_SPACING;
+  const besideEntrance = plane.entrance ? plane.entrance.x - 20 : Infinity;
+  const width = clamp(rowWidth, POD_WIDTH, Math.min(besideEntrance, area.width / 2));
+  drawHeading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));
+  drawPodGrid(canvas, 'waiting', pods, { x: area.x, y: plane.bottom + 30, width, height: POD_HEIGHT });
+  canvas.describe(t('Pods without a node: {count}.', { count: pods.length }));
 }

@@ -9,19 +9,22 @@ import { rowOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { drawComponent, machinesOf } from '../kit/machines.js';
+import { drawComponent, machineRow, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 import { drawArrow, drawCard, drawTile } from '../kit/shapes.js';
-import { kubectl } from './steps.js';
+import { drawKubectl } from './steps.js';
 
+/** @import { PodRow } from '../../connection/protocol.js' */
 /** @import { Drawing, Input } from '../index.js' */
-/** @import { Box } from '../kit/boxes.js' */
+/** @import { Box, Point } from '../kit/boxes.js' */
+
 /** @typedef {ReturnType<typeof sizesOf>} Sizes */
 
 const WEB = 'shop/web';
 const WIDTH_MAX = 1000; // px
 const ZOOM_MAX = 1.55;
 const ON_WORKERS = ['kubelet', 'runtime', 'kube-proxy'];
+/** @type {Record<string, string>} */
 const JOBS = {
   'controller-manager': t('creates missing pods'),
   scheduler: t('chooses a worker'),
@@ -32,7 +35,7 @@ const JOBS = {
 };
 
 /** @type {(canvas: Canvas, name: string) => boolean} */
-const has = (canvas, name) => canvas.input.viewer.introduced?.includes(name) ?? true;
+const isIntroduced = (canvas, name) => canvas.input.viewer.introduced?.includes(name) ?? true;
 
 /**
  * In px. They grow with the height of the stage.
@@ -41,7 +44,8 @@ const has = (canvas, name) => canvas.input.viewer.introduced?.includes(name) ?? 
  */
 function sizesOf({ input, isPhone }) {
   const part = isPhone ? 0 : clamp((input.height - 510) / 250, 0, 1);
-  const between = (least, most) => Math.round(least + part * (most - least));
+  /** @type {(min: number, max: number) => number} */
+  const between = (min, max) => Math.round(min + part * (max - min));
   return {
     pad: isPhone ? 5 : 12,
     gap: isPhone ? 6 : 18,
@@ -64,13 +68,14 @@ export function drawOverview(input) {
   const canvas = new Canvas(input);
   const { area } = canvas;
   const sizes = sizesOf(canvas);
-  const all = machinesOf(input.projection, 'worker');
-  const names = all.filter((name) => has(canvas, name));
-  const programs = ON_WORKERS.filter((program) => has(canvas, program));
+  const workers = machinesOf(input.projection, 'worker');
+  const names = workers.filter((name) => isIntroduced(canvas, name));
+  const programs = ON_WORKERS.filter((program) => isIntroduced(canvas, program));
+  /** @param {number} width */
   const centred = (width) => ({ x: area.x + (area.width - width) / 2, width });
   const width = Math.min(area.width, WIDTH_MAX);
   const planeHeight = sizes.header + 2 * sizes.tile + sizes.link + sizes.pad + 4;
-  const above = has(canvas, 'etcd') ? planeHeight + sizes.lane : 0;
+  const above = isIntroduced(canvas, 'etcd') ? planeHeight + sizes.lane : 0;
   const height = sizes.header + programs.length * sizes.row + sizes.pod + sizes.pad + 2;
   const y = area.y + Math.max(area.height - above - height - sizes.requests - sizes.visitors, 0) * 0.45;
 
@@ -81,17 +86,20 @@ export function drawOverview(input) {
     if (!api) return;
     const along = (index + 0.5) / names.length;
     const path = curve(port(box, 'top', 1 - along), port(api, 'bottom', along));
-    if (rowOf(input.projection, 'machines', names[index]).power)
-      connect(canvas, 'kubelet', path, names[index]);
+    if (machineRow(input.projection, names[index]).power) drawLink(canvas, 'kubelet', path, names[index]);
   });
-  const last = { ...centred(width), y: row.y + height + sizes.requests, height: sizes.visitors };
-  drawVisitors(canvas, last);
-  const most = Math.min(area.width / row.width, area.height / (bottomOf(last) - y), ZOOM_MAX);
-  return { ...canvas.finish(bottomOf(last)), zoom: Math.max(most, 1) };
+  const visitorsRow = { ...centred(width), y: row.y + height + sizes.requests, height: sizes.visitors };
+  drawVisitors(canvas, visitorsRow);
+  const zoom = Math.min(area.width / row.width, area.height / (bottomOf(visitorsRow) - y), ZOOM_MAX);
+  return { ...canvas.finish(bottomOf(visitorsRow)), zoom: Math.max(zoom, 1) };
 }
 
-/** An arrow from a caller. After a command of kubectl, it has the number of its step. */
-function connect(canvas, key, path, machine = '') {
+/**
+ * An arrow from a caller. After a command of kubectl, it has the number of its step.
+ *
+ * @type {(canvas: Canvas, key: string, path: Point[], machine?: string) => void}
+ */
+function drawLink(canvas, key, path, machine = '') {
   const steps = canvas.input.tables?.steps ?? {};
   const number = steps.kubectl && steps[key]?.address.startsWith(machine) ? steps[key].number : 0;
   const tone = key === 'kubectl' ? 'you' : canvas.input.viewer.blanks?.includes(key) ? undefined : key;
@@ -114,29 +122,30 @@ function drawPlane(canvas, box, sizes) {
   const api = { ...etcd, y: bottomOf(etcd) + sizes.link };
   const boxes = { 'controller-manager': manager, etcd, scheduler, 'api-server': api };
   for (const [program, place] of Object.entries(boxes))
-    if (has(canvas, program)) drawComponentOrBlank(canvas, name, program, place);
-  if (!has(canvas, 'api-server')) return null;
+    if (isIntroduced(canvas, program)) drawComponentOrBlank(canvas, name, program, place);
+  if (!isIntroduced(canvas, 'api-server')) return null;
 
-  const you = {
+  const kubectlBox = {
     x: box.x + (canvas.isPhone ? 0 : 40),
     y: bottomOf(box) + sizes.lane / 2 - 15,
     width: 88,
     height: 30,
   };
-  kubectl(canvas, you);
-  connect(canvas, 'kubectl', curve(port(you, 'top'), port(api, 'left')));
-  connect(canvas, 'etcd', [port(api, 'top').point, port(etcd, 'bottom').point]);
-  if (has(canvas, 'controller-manager'))
-    connect(canvas, 'controller-manager', curve(port(manager, 'bottom', 0.8), port(api, 'top', 0.15)));
-  if (has(canvas, 'scheduler'))
-    connect(canvas, 'scheduler', curve(port(scheduler, 'bottom', 0.2), port(api, 'top', 0.85)));
+  drawKubectl(canvas, kubectlBox);
+  drawLink(canvas, 'kubectl', curve(port(kubectlBox, 'top'), port(api, 'left')));
+  drawLink(canvas, 'etcd', [port(api, 'top').point, port(etcd, 'bottom').point]);
+  if (isIntroduced(canvas, 'controller-manager'))
+    drawLink(canvas, 'controller-manager', curve(port(manager, 'bottom', 0.8), port(api, 'top', 0.15)));
+  if (isIntroduced(canvas, 'scheduler'))
+    drawLink(canvas, 'scheduler', curve(port(scheduler, 'bottom', 0.2), port(api, 'top', 0.85)));
   canvas.birthplace = [manager.x, manager.y];
   drawPods(canvas, '', { ...scheduler, y: api.y - 3, height: sizes.pod });
   return api;
 }
 
+/** @type {(canvas: Canvas, name: string, title: string, box: Box, sizes: Sizes) => void} */
 function drawPlainMachine(canvas, name, title, box, { header, pad }) {
-  const { power } = rowOf(canvas.input.projection, 'machines', name);
+  const { power } = machineRow(canvas.input.projection, name);
   const className = classes('host', !power && 'lost unpowered');
   const options = { className, aliases: [`machines/${name}`], motion: 'pod', radius: 14 };
   drawCard(canvas, `machines/${name}`, box, { ...options, layer: 'back' }, () => [
@@ -153,6 +162,7 @@ function drawPlainMachine(canvas, name, title, box, { header, pad }) {
   canvas.describe(power ? `${title}:` : t('{name} has no power.', { name: title }));
 }
 
+/** @type {(canvas: Canvas, machine: string, program: string, box: Box) => void} */
 function drawComponentOrBlank(canvas, machine, program, box) {
   const { projection, viewer } = canvas.input;
   const address = `${machine}/${program}`;
@@ -174,9 +184,11 @@ function drawComponentOrBlank(canvas, machine, program, box) {
     canvas.describe(`${COMPONENTS[program].name}, ${job}.`);
 }
 
+/** @type {(canvas: Canvas, name: string, box: Box, programs: string[], sizes: Sizes) => void} */
 function drawWorker(canvas, name, box, programs, sizes) {
   drawPlainMachine(canvas, name, name, box, sizes);
   const room = { x: box.x + sizes.pad, width: box.width - 2 * sizes.pad };
+  /** @param {number} index */
   const rowAt = (index) => box.y + sizes.header + index * sizes.row;
   programs.forEach((program, index) =>
     drawComponentOrBlank(canvas, name, program, { ...room, y: rowAt(index), height: sizes.row * 0.89 }),
@@ -184,7 +196,11 @@ function drawWorker(canvas, name, box, programs, sizes) {
   drawPods(canvas, name, { ...room, y: rowAt(programs.length) + 2, height: sizes.pod });
 }
 
-/** What really happens to a pod, in everyday words. */
+/**
+ * What really happens to a pod, in everyday words.
+ *
+ * @param {PodRow} pod
+ */
 function lookOf(pod) {
   if (!pod.node) return { words: t('no worker'), shape: Clock, tone: 'wait' };
   if (pod.stopped) return { words: t('stopped'), shape: CircleOff, tone: 'fail' };
@@ -192,11 +208,15 @@ function lookOf(pod) {
   return { words: t('running'), shape: Cube, tone: 'app1' };
 }
 
-/** Until the kubelet is introduced, a pod is only a container. */
+/**
+ * Until the kubelet is introduced, a pod is only a container.
+ *
+ * @type {(canvas: Canvas, node: string, room: Box) => void}
+ */
 function drawPods(canvas, node, room) {
   const { projection } = canvas.input;
   const pods = podsOn(projection, node);
-  const isPod = has(canvas, 'kubelet');
+  const isPod = isIntroduced(canvas, 'kubelet');
   const isDark = rowOf(projection, 'machines', node)?.power === false;
   grid(room, pods.length, { height: room.height, gap: 4 }).forEach((box, index) => {
     const [key, pod] = pods[index];
@@ -222,11 +242,15 @@ function drawPods(canvas, node, room) {
   });
 }
 
-/** The visitors, with an arrow to each pod that their requests of the last seconds were sent to. */
+/**
+ * The visitors, with an arrow to each pod that their requests of the last seconds were sent to.
+ *
+ * @type {(canvas: Canvas, row: Box) => void}
+ */
 function drawVisitors(canvas, row) {
   const { projection } = canvas.input;
   const success = rowOf(projection, 'metrics', 'shop')?.success ?? 100;
-  const hasService = has(canvas, 'kube-proxy');
+  const hasService = isIntroduced(canvas, 'kube-proxy');
   const width = hasService ? Math.min(row.width * 0.3, 220) : 220;
   const middle = { ...row, x: centreOf(row)[0] - width / 2, width };
   const box = hasService ? { ...middle, x: Math.max(middle.x - width - 70, row.x) } : middle;

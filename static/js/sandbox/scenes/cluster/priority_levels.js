@@ -4,11 +4,11 @@ import { bottomOf, grid } from '../kit/boxes.js';
 import { drawCard, drawHeading } from '../kit/shapes.js';
 import { shortUser } from './request_stages.js';
 
+/** @import { PriorityLevelRow } from '../../connection/protocol.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
-/** @typedef {Record<string, any>} Level A row of `levels` in explain/scenes/api_server.py. */
 
-/** @type {(level: Level) => string} */
-function seatsOf({ seats, used }) {
+/** @type {(level: PriorityLevelRow) => string} */
+function describeSeats({ seats, used }) {
   if (seats === null) return t('No limit');
   return used > seats
     ? t('Seats: {seats} + {more} borrowed', { seats, more: used - seats })
@@ -19,7 +19,7 @@ function seatsOf({ seats, used }) {
  * Returns where the cards end.
  *
  * @param {Canvas} canvas
- * @param {[string, Level][]} levels
+ * @param {[string, PriorityLevelRow][]} levels
  * @param {number} y
  * @param {boolean} isNarrow
  */
@@ -56,11 +56,11 @@ export function drawLevels(canvas, levels, y, isNarrow) {
         () => [
           canvas.text(10, 16, name, { ...style, size: 14, bold: true }),
           canvas.text(10, 35, state, { ...style, bold: true, color: 'tone' }),
-          canvas.text(10, 52, seatsOf(level), style),
+          canvas.text(10, 52, describeSeats(level), style),
           sender && canvas.text(10, 69, [sender, shortUser(user)], { ...style, color: 'soft' }),
         ],
       );
-      canvas.describe(`${name}: ${state}. ${seatsOf(level)}. ${sender}`);
+      canvas.describe(`${name}: ${state}. ${describeSeats(level)}. ${sender}`);
     });
   return bottomOf(cells[cells.length - 1]);
 }

@@ -5,14 +5,18 @@ import { machineState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, columnsFor, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
-import { drawComponent, drawMachine, MACHINE_HEADER, machinesOf } from '../kit/machines.js';
+import { drawComponent, drawMachine, MACHINE_HEADER, machineRow, machinesOf } from '../kit/machines.js';
 import { drawPodGrid } from '../kit/pods.js';
-import { drawArrow, drawChip, drawTile } from '../kit/shapes.js';
+import { drawArrow, drawChip, drawTile, IDLE_LINE, LOST_MESSAGE } from '../kit/shapes.js';
 import { heightOfPods, otherPodsOn } from './static_pods.js';
-import { isLatest, kubectl } from './steps.js';
+import { drawKubectl, isLatest } from './steps.js';
 
+/** @import { ComponentRow } from '../../connection/protocol.js' */
+/** @import { Projection } from '../../state/projection.js' */
 /** @import { Input } from '../index.js' */
+/** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Plane } from './control_plane.js' */
 /** @import { Steps } from './steps.js' */
 
 const PROGRAMS = ['controller-manager', 'scheduler', 'etcd', 'api-server']; // from the top
@@ -31,12 +35,14 @@ export function showsReplicas({ projection, focus, viewer }) {
   if (focus === 'control-plane' || focus.startsWith('machines/cp-')) return true;
   const among = viewer.picks?.among ?? [];
   return (
-    (among.length > 0 && among.every((each) => each.startsWith('machines/cp-'))) || differ(projection, names)
+    (among.length > 0 && among.every((pattern) => pattern.startsWith('machines/cp-'))) ||
+    statesDiffer(projection, names)
   );
 }
 
-function differ(projection, names) {
-  const machines = names.map((name) => machineState(projection, name, rowOf(projection, 'machines', name)));
+/** @type {(projection: Projection, names: string[]) => boolean} */
+function statesDiffer(projection, names) {
+  const machines = names.map((name) => machineState(projection, name, machineRow(projection, name)));
   if (machines.some(({ lost, faults }) => lost || faults.length)) return true;
   const states = rowsOf(projection, 'components')
     .filter(([, row]) => PROGRAMS.includes(row.program))
@@ -47,7 +53,7 @@ function differ(projection, names) {
 /**
  * @param {Canvas} canvas
  * @param {Steps} steps
- * @returns {import('./control_plane.js').Plane}
+ * @returns {Plane}
  */
 export function drawReplicas(canvas, steps) {
   const { area, isPhone, input } = canvas;
@@ -56,17 +62,22 @@ export function drawReplicas(canvas, steps) {
   const gap = isPhone ? 6 : 24;
   const columns = columnsFor(area.width, names.length, 104, gap);
   const pitch = isPhone || input.height < 620 ? 30 : 36;
-  const pods = heightOfPods(projection, names, (area.width + gap) / columns - gap - 21);
-  const boxes = grid(area, names.length, { columns, gap, height: MACHINE_HEADER + 4 * pitch + 6 + pods });
-  const zones = new Set(names.map((name) => rowOf(projection, 'machines', name).zone));
-  const top = bottomOf(boxes.at(-1)) + (pitch > 30 ? 44 : 30);
+  const podsHeight = heightOfPods(projection, names, (area.width + gap) / columns - gap - 21);
+  const boxes = grid(area, names.length, {
+    columns,
+    gap,
+    height: MACHINE_HEADER + 4 * pitch + 6 + podsHeight,
+  });
+  const zones = new Set(names.map((name) => machineRow(projection, name).zone));
+  const top = bottomOf(boxes[boxes.length - 1]) + (pitch > 30 ? 44 : 30);
   const width = isPhone ? 150 : 200;
   const entrance = { x: area.x + (area.width - width) / 2, y: top, width, height: isPhone ? 34 : 46 };
+  /** @type {Record<string, Box>} */
   const tiles = {};
   let used = 0;
   let silent = ''; // a machine that is still used, although it does not answer
   names.forEach((name, index) => {
-    const note = zones.size > 1 ? t('zone {zone}', { zone: rowOf(projection, 'machines', name).zone }) : '';
+    const note = zones.size > 1 ? t('zone {zone}', { zone: machineRow(projection, name).zone }) : '';
     const room = drawMachine(canvas, name, boxes[index], { note });
     const isNarrow = boxes[index].width < NARROW;
     const inner = isNarrow ? { ...room, x: room.x - 6, width: room.width + 12 } : room;
@@ -78,20 +89,16 @@ export function drawReplicas(canvas, steps) {
     drawPodGrid(canvas, name, otherPodsOn(projection, name), {
       ...inner,
       y: room.y + 4 * pitch,
-      height: pods - 6,
+      height: podsHeight - 6,
     });
     const server = rowOf(projection, 'components', `${name}/api-server`);
-    const row = rowOf(projection, 'machines', name);
+    const row = machineRow(projection, name);
     const answers = row.power && row.cable && server?.running !== false && !server?.frozen;
     const path = curve(port(entrance, 'top', (index + 1) / (names.length + 1)), port(boxes[index], 'bottom'));
-    const look = server?.left_out
-      ? { dashed: true, end: 'none' }
-      : answers
-        ? { tone: 'api-server' }
-        : { tone: 'fail', dashed: true, end: 'cross' };
+    const usedLine = answers ? { tone: 'api-server' } : LOST_MESSAGE;
+    const line = server?.left_out ? IDLE_LINE : usedLine;
     const act = `depth:messages:components/${name}/api-server`;
-    if (columns === names.length)
-      drawArrow(canvas, `backend/${name}`, path, { .../** @type {any} */ (look), act });
+    if (columns === names.length) drawArrow(canvas, `backend/${name}`, path, { ...line, act });
     canvas.route('workstation/kubectl', `${name}/api-server`, path);
     if (!server?.left_out) used += 1;
     if (!server?.left_out && !answers) silent = name;
@@ -109,10 +116,10 @@ export function drawReplicas(canvas, steps) {
     detailColor: silent ? 'fail' : used < names.length ? 'wait' : 'soft',
   });
   canvas.describe(`${t('load balancer')}: ${detail}.`);
-  const you = { x: area.x, y: centreOf(entrance)[1] - 15, width: isPhone ? 88 : 108, height: 30 };
-  kubectl(canvas, you);
-  const path = [port(you, 'right').point, port(entrance, 'left').point];
-  drawArrow(canvas, 'link/kubectl', path, steps.kubectl ? { tone: 'you' } : { dashed: true, end: 'none' });
+  const kubectlBox = { x: area.x, y: centreOf(entrance)[1] - 15, width: isPhone ? 88 : 108, height: 30 };
+  drawKubectl(canvas, kubectlBox);
+  const path = [port(kubectlBox, 'right').point, port(entrance, 'left').point];
+  drawArrow(canvas, 'link/kubectl', path, steps.kubectl ? { tone: 'you' } : IDLE_LINE);
   if (steps.kubectl && !isPhone)
     canvas.label('request/kubectl', [entrance.x - 14, path[0][1] - 12], [steps.kubectl.request, ''], {
       size: 12,
@@ -120,10 +127,10 @@ export function drawReplicas(canvas, steps) {
       color: 'tone',
       tone: 'you',
       anchor: 'end',
-      width: entrance.x - rightOf(you) - 20,
+      width: entrance.x - rightOf(kubectlBox) - 20,
     });
   drawLeases(canvas, rightOf(entrance) + 16, top - 2);
-  if (input.focus === 'control-plane' && !differ(projection, names) && !isPhone)
+  if (input.focus === 'control-plane' && !statesDiffer(projection, names) && !isPhone)
     drawChip(canvas, 'show-replicas', [area.x, top - 26], t('Draw as one'), {
       icon: Minimize2,
       tone: 'you',
@@ -133,13 +140,14 @@ export function drawReplicas(canvas, steps) {
   return { bottom: bottomOf(entrance), entrance, gap: 76 };
 }
 
+/** @type {(canvas: Canvas, address: string, box: Box, steps: Steps) => void} */
 function drawReplica(canvas, address, box, steps) {
   const { projection } = canvas.input;
   const [name, program] = address.split('/');
   const row = rowOf(projection, 'components', address);
   const holder = canvas.input.tables?.leases?.[program]?.holder;
   const isDeposed = row?.leads && holder && holder !== name;
-  const word = isDeposed ? t('believes it leads') : wordFor(projection, row);
+  const word = isDeposed ? t('believes it leads') : replicaStatus(projection, row);
   const step = steps[program]?.address === address ? steps[program] : null;
   drawComponent(canvas, address, box, {
     detail: step && !isDeposed ? [step.result, word] : word,
@@ -152,16 +160,25 @@ function drawReplica(canvas, address, box, steps) {
   if (program === 'controller-manager') canvas.birthplace = [box.x, box.y];
 }
 
-/** A standby uses the API server on its own machine, so it cannot take over without that one. */
-function wordFor(projection, row) {
+/**
+ * A standby uses the API server on its own machine, so it cannot take over without that one.
+ *
+ * @type {(projection: Projection, row?: ComponentRow) => string}
+ */
+function replicaStatus(projection, row) {
   if (row?.word !== 'stands by') return row?.word ?? '';
   const server = rowOf(projection, 'components', `${row.machine}/api-server`);
-  return isWorking(server) && server.word !== 'no etcd' ? row.word : t('cut off');
+  return isWorking(server) && server?.word !== 'no etcd' ? row.word : t('cut off');
 }
 
-const isWorking = (row) => Boolean(row?.running) && !row.frozen;
+/** @param {ComponentRow} [row] */
+const isWorking = (row) => Boolean(row?.running && !row.frozen);
 
-/** Raft between the members of etcd. */
+/**
+ * Raft between the members of etcd.
+ *
+ * @type {(canvas: Canvas, names: string[], tiles: Record<string, Box>) => void}
+ */
 function connectMembers(canvas, names, tiles) {
   names.forEach((name, index) => {
     for (const other of names.slice(index + 1)) {
@@ -171,8 +188,7 @@ function connectMembers(canvas, names, tiles) {
       const { projection } = canvas.input;
       const isCut = [name, other].some(
         (end) =>
-          !rowOf(projection, 'machines', end).cable ||
-          !isWorking(rowOf(projection, 'components', `${end}/etcd`)),
+          !machineRow(projection, end).cable || !isWorking(rowOf(projection, 'components', `${end}/etcd`)),
       );
       const act = `depth:messages:components/${name}/etcd`;
       drawArrow(canvas, `raft/${name}`, path, {
@@ -185,6 +201,7 @@ function connectMembers(canvas, names, tiles) {
   });
 }
 
+/** @type {(canvas: Canvas, x: number, y: number) => void} */
 function drawLeases(canvas, x, y) {
   const width = rightOf(canvas.area) - x;
   Object.entries(canvas.input.tables?.leases ?? {}).forEach(([program, { holder }], index) => {

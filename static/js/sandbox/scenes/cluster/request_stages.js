@@ -1,13 +1,19 @@
-/** What each stage of the API server did with a request. The rows are those of explain/scenes/api_server.py. */
+/** What each stage of the API server did with a request. */
 import { Database, FileCheck, Fingerprint, KeyRound, ShieldCheck } from 'lucide';
 import { t } from '../../i18n.js';
 
-/** @typedef {Record<string, any>} Request */
+/** @import { IconNode } from 'lucide' */
+/** @import { AccessRow, RecentRequestRow, ShownRequestRow } from '../../connection/protocol.js' */
+
 /** @typedef {'passed' | 'refused' | 'waiting' | 'skipped' | 'unreached'} State */
-/** @typedef {{name: string, icon: any, question: string, state: State, lines: string[]}} Stage */
+/** @typedef {{name: string, icon: IconNode, question: string, state: State, lines: string[]}} Stage */
 
 const READS = ['get', 'list', 'watch'];
-/** The stages of k8sarch/cluster/apiserver/stages.py, by their place in the drawing. */
+/**
+ * The stages of k8sarch/cluster/apiserver/stages.py, by their place in the drawing.
+ *
+ * @type {Record<string, number>}
+ */
 const PLACES = {
   connection: -1,
   authentication: 0,
@@ -24,7 +30,7 @@ const PLACES = {
 /** @type {(user: string) => string} */
 export const shortUser = (user) => user.replace(/^system:serviceaccount:[^:]*:|^system:/, '');
 
-/** @type {(request: Request) => string} */
+/** @type {(request: RecentRequestRow) => string} */
 export const outcomeOf = ({ code, reason, stage }) =>
   code
     ? `${code} ${reason || (code === 201 ? 'Created' : 'OK')}`
@@ -33,15 +39,15 @@ export const outcomeOf = ({ code, reason, stage }) =>
       : t('In progress');
 
 /**
- * @param {Request} request
- * @param {Record<string, any>} [access]
+ * @param {ShownRequestRow} request
+ * @param {AccessRow} [access]
  * @returns {Stage[]}
  */
 export function stagesOf(request, access) {
   const [stage, plugin] = request.stage.split(': ');
   const isRead = READS.includes(request.verb);
   const isMissing = request.reason === 'NotFound' && !plugin;
-  const stop = !stage ? Infinity : isMissing || (isRead && PLACES[stage] > 1) ? 4 : (PLACES[stage] ?? 4);
+  const refusedAt = !stage ? Infinity : isMissing || (isRead && PLACES[stage] > 1) ? 4 : (PLACES[stage] ?? 4);
   const hasToken = request.credential === 'token' || request.user.startsWith('system:serviceaccount:');
   const credential = hasToken ? t('token') : t('client certificate');
   const action = `${request.verb} ${request.resource}`;
@@ -56,8 +62,8 @@ export function stagesOf(request, access) {
     : request.revision
       ? t('At revision {number}', { number: request.revision })
       : t('Done');
-  const master = request.groups.includes('system:masters');
-  const all = [
+  const isMaster = request.groups.includes('system:masters');
+  const stages = [
     {
       name: t('Authentication'),
       icon: Fingerprint,
@@ -80,7 +86,7 @@ export function stagesOf(request, access) {
       passed: [
         t('May {action}', { action }),
         request.built_in
-          ? master
+          ? isMaster
             ? t('The group system:masters may do everything')
             : t('With rights of its own')
           : (access?.role ?? []).join(' '),
@@ -112,13 +118,13 @@ export function stagesOf(request, access) {
       refused: [request.reason],
     },
   ];
-  return all.map(({ passed, refused, ...rest }, place) => {
+  return stages.map(({ passed, refused, ...heading }, place) => {
     const isSkipped =
       ((isRead || isMissing) && [2, 3].includes(place)) || (place === 3 && request.verb.startsWith('delete'));
-    if (place > stop) return { ...rest, state: 'unreached', lines: [t('Not reached')] };
-    if (place === stop) return { ...rest, state: 'refused', lines: refused };
-    if (isSkipped) return { ...rest, state: 'skipped', lines: [t('Not needed')] };
-    if (!request.code && place > 1) return { ...rest, state: 'waiting', lines: [t('In progress')] };
-    return { ...rest, state: 'passed', lines: passed };
+    if (place > refusedAt) return { ...heading, state: 'unreached', lines: [t('Not reached')] };
+    if (place === refusedAt) return { ...heading, state: 'refused', lines: refused };
+    if (isSkipped) return { ...heading, state: 'skipped', lines: [t('Not needed')] };
+    if (!request.code && place > 1) return { ...heading, state: 'waiting', lines: [t('In progress')] };
+    return { ...heading, state: 'passed', lines: passed };
   });
 }

@@ -6,14 +6,35 @@ import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, columnsFor, grid } from '../kit/boxes.js';
 import { widthOf, wrapText } from '../kit/canvas.js';
 import { COMPONENTS } from '../kit/icons.js';
-import { drawComponent, drawMachine, MACHINE_HEADER, MACHINE_PADDING, machinesOf } from '../kit/machines.js';
+import {
+  drawComponent,
+  drawMachine,
+  MACHINE_HEADER,
+  MACHINE_PADDING,
+  machineRow,
+  machinesOf,
+} from '../kit/machines.js';
 import { drawPodGrid, leastHeightOf, podsOn } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
 
 /** @import { Projection } from '../../state/projection.js' */
+/** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
+/** @import { Plane } from './control_plane.js' */
+
+/**
+ * The layout of a machine. `folder`, `programs` and `pods` are the heights of its parts, in px.
+ *
+ * @typedef {object} Sizes
+ * @property {number} tileColumns In the folder.
+ * @property {number} tileHeight
+ * @property {number} folder
+ * @property {number} programs
+ * @property {number} pods
+ */
 
 const FOLDER = '/etc/kubernetes/manifests';
+/** @type {Record<string, string>} */
 const MANIFESTS = {
   'api-server': 'kube-apiserver',
   etcd: 'etcd',
@@ -55,7 +76,7 @@ export function heightOfPods(projection, names, width) {
 
 /**
  * @param {Canvas} canvas
- * @returns {import('./control_plane.js').Plane}
+ * @returns {Plane}
  */
 export function drawStaticPods(canvas) {
   const { area, input } = canvas;
@@ -63,22 +84,22 @@ export function drawStaticPods(canvas) {
   const names = machinesOf(projection, 'control-plane');
   const columns = columnsFor(area.width, names.length, 210, 10);
   const width = Math.floor((area.width + 10) / columns) - 10 - 2 * MACHINE_PADDING;
-  const across = width >= 500 ? 2 : 1;
-  const tall = width >= 500 ? 52 : width >= 330 ? 28 : 44;
+  const tileColumns = width >= 500 ? 2 : 1;
+  const tileHeight = width >= 500 ? 52 : width >= 330 ? 28 : 44;
   const sizes = {
-    across,
-    tall,
-    folder: TITLE + (PROGRAMS.length / across) * (tall + GAP),
+    tileColumns,
+    tileHeight,
+    folder: TITLE + (PROGRAMS.length / tileColumns) * (tileHeight + GAP),
     programs: width >= 500 ? 46 : 28,
     pods: heightOfPods(projection, names, width),
   };
   let y = area.y;
   for (let first = 0; first < names.length; first += columns) {
     const inRow = names.slice(first, first + columns);
-    const errors = inRow.map((name) => errorOn(projection, name, width));
-    const error = Math.max(...errors.map(({ length }) => length && length * LINE + GAP));
+    const errors = inRow.map((name) => errorLinesOn(projection, name, width));
+    const errorHeight = Math.max(...errors.map(({ length }) => length && length * LINE + GAP));
     const height =
-      MACHINE_HEADER + sizes.folder + GAP + sizes.programs + sizes.pods + error + MACHINE_PADDING;
+      MACHINE_HEADER + sizes.folder + GAP + sizes.programs + sizes.pods + errorHeight + MACHINE_PADDING;
     grid({ ...area, y }, inRow.length, { columns, height, gap: 10 }).forEach((box, index) =>
       drawNode(canvas, inRow[index], box, sizes, errors[index]),
     );
@@ -87,12 +108,17 @@ export function drawStaticPods(canvas) {
   return { bottom: y - 10, entrance: null, gap: names.length > 1 ? 30 : 64 };
 }
 
-/** The lines of the first error of a machine's programs. */
-function errorOn(projection, name, width) {
+/**
+ * The lines of the first error of a machine's programs.
+ *
+ * @type {(projection: Projection, name: string, width: number) => string[]}
+ */
+function errorLinesOn(projection, name, width) {
   const row = ['runtime', 'kubelet', ...PROGRAMS]
     .map((program) => rowOf(projection, 'components', `${name}/${program}`))
-    .find((each) => each?.error && !each.running);
-  if (!row || !rowOf(projection, 'machines', name).power) return [];
+    .find((candidate) => candidate?.error && !candidate.running);
+  if (!row?.error || !machineRow(projection, name).power) return [];
+  /** @param {string} error */
   const linesOf = (error) => wrapText(`${COMPONENTS[row.program].name}: ${error}`, { ...ERROR, width });
   const whole = linesOf(row.error);
   // An error of Go ends with its cause.
@@ -101,9 +127,10 @@ function errorOn(projection, name, width) {
   return [...lines.slice(0, ERROR_LINES - 1), lines.slice(ERROR_LINES - 1).join(' ')].filter(Boolean);
 }
 
-function drawNode(canvas, name, box, sizes, error) {
+/** @type {(canvas: Canvas, name: string, box: Box, sizes: Sizes, errorLines: string[]) => void} */
+function drawNode(canvas, name, box, sizes, errorLines) {
   const { projection } = canvas.input;
-  const host = rowOf(projection, 'machines', name);
+  const host = machineRow(projection, name);
   const state = machineState(projection, name, host).word;
   const isCordoned = rowOf(projection, 'nodes', name)?.unschedulable;
   const room = drawMachine(canvas, name, box, { note: isCordoned ? `${state}, ${t('cordoned')}` : state });
@@ -118,7 +145,7 @@ function drawNode(canvas, name, box, sizes, error) {
     height: sizes.programs,
     gap: GAP,
   });
-  if (sizes.across === 1) {
+  if (sizes.tileColumns === 1) {
     kubelet.width -= 10; // the name of the runtime is longer
     Object.assign(runtime, { x: runtime.x - 10, width: runtime.width + 10 });
   }
@@ -129,16 +156,17 @@ function drawNode(canvas, name, box, sizes, error) {
   drawComponent(canvas, `${name}/runtime`, runtime, { detail: [t('{count} running', { count }), ''] });
   const y = bottomOf(kubelet) + GAP;
   drawPodGrid(canvas, name, pods, { ...room, y, height: sizes.pods - GAP });
-  error.forEach((line, index) =>
+  errorLines.forEach((line, index) =>
     canvas.label(`error/${name}/${index}`, [room.x, y + sizes.pods + (index + 0.6) * LINE], line, {
       ...ERROR,
       width: room.width,
     }),
   );
-  if (error.length) canvas.describe(error.join(' '));
+  if (errorLines.length) canvas.describe(errorLines.join(' '));
 }
 
-function drawFolder(canvas, name, box, { across, tall }, hasPower) {
+/** @type {(canvas: Canvas, name: string, box: Box, sizes: Sizes, hasPower: boolean) => void} */
+function drawFolder(canvas, name, box, { tileColumns, tileHeight }, hasPower) {
   const title = t('Static pods').toLocaleUpperCase();
   const left = 22 + widthOf(title, { size: 12, bold: true });
   const className = classes('folder', !hasPower && 'unpowered');
@@ -153,15 +181,17 @@ function drawFolder(canvas, name, box, { across, tall }, hasPower) {
   ]);
   const isAlone = machinesOf(canvas.input.projection, 'control-plane').length === 1;
   const inner = { x: box.x + GAP, y: box.y + TITLE, width: box.width - 2 * GAP };
-  grid(inner, PROGRAMS.length, { columns: across, height: tall, gap: GAP }).forEach((cell, index) => {
-    const program = PROGRAMS[index];
-    const file = `${MANIFESTS[program]}.yaml`;
-    drawComponent(canvas, `${name}/${program}`, cell, {
-      ...(isAlone && { aliases: [] }), // no mark for the leader
-      detail: [file, `…${file.slice(file.lastIndexOf('-'))}`],
-    });
-    canvas.places[`pods/kube-system/${MANIFESTS[program]}-${name}`] = cell;
-    if (rowOf(canvas.input.projection, 'components', `${name}/${program}`)?.running === false)
-      canvas.describe(t('The {name} does not run.', { name: COMPONENTS[program].name }));
-  });
+  grid(inner, PROGRAMS.length, { columns: tileColumns, height: tileHeight, gap: GAP }).forEach(
+    (cell, index) => {
+      const program = PROGRAMS[index];
+      const file = `${MANIFESTS[program]}.yaml`;
+      drawComponent(canvas, `${name}/${program}`, cell, {
+        ...(isAlone && { aliases: [] }), // no mark for the leader
+        detail: [file, `…${file.slice(file.lastIndexOf('-'))}`],
+      });
+      canvas.places[`pods/kube-system/${MANIFESTS[program]}-${name}`] = cell;
+      if (rowOf(canvas.input.projection, 'components', `${name}/${program}`)?.running === false)
+        canvas.describe(t('The {name} does not run.', { name: COMPONENTS[program].name }));
+    },
+  );
 }

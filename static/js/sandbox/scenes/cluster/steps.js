@@ -1,13 +1,14 @@
-/** Helpers for drawing the steps that follow a command in the Cluster scene (explain/scenes/cluster.py). */
+/** The steps that follow a command in the Cluster scene, and the kubectl that sends it. */
 import { SquareTerminal } from 'lucide';
 import { t } from '../../i18n.js';
 import { tag } from '../../stage/tag.js';
 import { icon } from '../kit/icons.js';
 
+/** @import { StepRow } from '../../connection/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 
-/** @typedef {Record<string, {number: number, address: string, request: string, result: string, change: number}>} Steps */
+/** @typedef {Record<string, StepRow>} Steps By "kubectl" or the name of a program. */
 
 /**
  * Whether this part was the last to act.
@@ -19,15 +20,27 @@ export const isLatest = (steps, key) =>
   key in steps && key !== 'etcd' && Object.values(steps).every(({ change }) => change <= steps[key].change);
 
 /**
- * The learner's kubectl.
+ * Add the steps, in their order, to the text form of the scene.
+ *
+ * @param {Canvas} canvas
+ * @param {Steps} steps
+ */
+export function describeSteps(canvas, steps) {
+  const inOrder = Object.values(steps).sort((one, other) => one.number - other.number);
+  for (const { number, address, request } of inOrder)
+    canvas.describe(t('Step {number}, {who}: {request}.', { number, who: address || 'etcd', request }));
+}
+
+/**
+ * Draw the learner's kubectl.
  *
  * @param {Canvas} canvas
  * @param {Box} box
  */
-export function kubectl(canvas, box) {
+export function drawKubectl(canvas, box) {
   const { width, height } = box;
-  const [name, used] = width >= 140 ? [t('your kubectl'), 108] : ['kubectl', 74];
-  const left = (width - used) / 2;
+  const [name, contentWidth] = width >= 140 ? [t('your kubectl'), 108] : ['kubectl', 74];
+  const left = (width - contentWidth) / 2;
   canvas.shape('kubectl', box, { tone: 'you' }, () => [
     tag('rect', { class: 'frame', width, height, rx: height / 2 }),
     icon(SquareTerminal, left, height / 2 - 8),

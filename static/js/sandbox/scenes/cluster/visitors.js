@@ -6,7 +6,10 @@ import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, rightOf } from '../kit/boxes.js';
 import { drawArrow, drawChip } from '../kit/shapes.js';
 
+/** @import { Projection } from '../../state/projection.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
+/** @import { ArrowOptions } from '../kit/shapes.js' */
+/** @import { Workers } from './workers.js' */
 
 /**
  * The height of the visitors in px. It is reserved even without responses, so the layout is stable.
@@ -20,19 +23,19 @@ export const heightOfVisitors = ({ input }) =>
  * Returns where the drawing ends.
  *
  * @param {Canvas} canvas
- * @param {import('./workers.js').Workers} workers
+ * @param {Workers} workers
  */
 export function drawVisitors(canvas, { boxes, frame, bottom }) {
   if (!heightOfVisitors(canvas)) return bottom;
   const { projection } = canvas.input;
-  const success = rowOf(projection, 'metrics', 'shop').success ?? 100;
+  const success = rowOf(projection, 'metrics', 'shop')?.success ?? 100;
   const y = bottom + 31;
   const source = drawChip(canvas, 'visitors', [canvas.area.x, y - 11], t('traffic'), { icon: Users });
   const loads = loadsOf(projection);
   const fails = Object.values(loads).some(({ failed }) => failed) || success < 100;
   const targets = frame
     ? [{ name: 'all', box: frame, rate: rowOf(projection, 'traffic', 'users>web')?.rate ?? 0, failed: fails }]
-    : Object.entries(boxes).map(([name, box]) => ({ name, box, rate: 0, failed: 0, ...loads[name] }));
+    : Object.entries(boxes).map(([name, box]) => ({ name, box, ...(loads[name] ?? { rate: 0, failed: 0 }) }));
   // Failing ones are drawn last, so that they are on top.
   for (const { name, box, rate, failed } of targets.toSorted(
     (one, other) => Number(one.failed) - Number(other.failed),
@@ -46,8 +49,9 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
       [x, y - 8],
       [x, bottomOf(box)],
     ];
-    const look = failed ? { tone: 'fail', end: 'cross' } : { tone: 'plain', flows: true };
-    drawArrow(canvas, `requests/${name}`, path, { flows: true, .../** @type {any} */ (look) });
+    /** @type {ArrowOptions} */
+    const line = failed ? { tone: 'fail', end: 'cross' } : { tone: 'plain' };
+    drawArrow(canvas, `requests/${name}`, path, { ...line, flows: true });
     const wordings = failed
       ? [frame ? t('{percent} % fail', { percent: 100 - success }) : t('failed requests'), t('failed')]
       : [formatRate(rate)];
@@ -63,7 +67,11 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   return y + 11;
 }
 
-/** The requests per second that the pods of each node answer, and those that fail there. */
+/**
+ * The requests per second that the pods of each node answer, and those that fail there.
+ *
+ * @param {Projection} projection
+ */
 function loadsOf(projection) {
   /** @type {Record<string, {rate: number, failed: number}>} */
   const loads = {};

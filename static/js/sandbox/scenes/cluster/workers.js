@@ -7,11 +7,20 @@ import { rowOf, rowsOf } from '../../state/projection.js';
 import { around, bottomOf, clamp, columnsFor, grid, inset } from '../kit/boxes.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { drawInvitation } from '../kit/invitation.js';
-import { drawComponent, drawMachine, MACHINE_HEADER, MACHINE_PADDING, machinesOf } from '../kit/machines.js';
+import {
+  drawComponent,
+  drawMachine,
+  MACHINE_HEADER,
+  MACHINE_PADDING,
+  machineRow,
+  machinesOf,
+} from '../kit/machines.js';
 import { drawPodGrid, leastHeightOf, POD_HEIGHT, podsOn } from '../kit/pods.js';
 import { bar, CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { isLatest } from './steps.js';
 
+/** @import { NodeRow } from '../../connection/protocol.js' */
+/** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Steps } from './steps.js' */
@@ -42,8 +51,10 @@ export function drawWorkers(canvas, room, steps) {
   const rows = Math.ceil(names.length / columns);
   const inner = rows > 1 ? inset(room, 6) : room;
   const podsWidth = (inner.width + gap) / columns - gap - 2 * MACHINE_PADDING - 1;
+  /** @param {string} name */
   const podsHeight = (name) => leastHeightOf(podsOn(projection, name), podsWidth);
-  const leastOf = (name) =>
+  /** @param {string} name */
+  const minHeightOf = (name) =>
     MACHINE_HEADER +
     ROW +
     2 * GAP +
@@ -54,18 +65,19 @@ export function drawWorkers(canvas, room, steps) {
       POD_HEIGHT,
       canvas.input.viewer.showsSystem ? 2 * PODS_HEIGHT_MAX + GAP : PODS_HEIGHT_MAX,
     );
-  const usual = Math.min((inner.height - gap * (rows - 1)) / rows, HEIGHT_MAX);
+  const evenHeight = Math.min((inner.height - gap * (rows - 1)) / rows, HEIGHT_MAX);
   /** @type {Box[]} */
   const cells = [];
   for (let first = 0, y = inner.y; first < names.length; first += columns) {
     const inRow = names.slice(first, first + columns);
-    const height = Math.floor(Math.max(usual, ...inRow.map(leastOf)));
+    const height = Math.floor(Math.max(evenHeight, ...inRow.map(minHeightOf)));
     cells.push(...grid({ ...inner, y }, inRow.length, { columns, height, gap }));
     y += height + gap;
   }
   const frame = rows > 1 ? inset(around(cells), -6) : null;
   if (frame) drawCard(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
-  const isStacked = usual - MACHINE_HEADER - STACK - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
+  const isStacked =
+    evenHeight - MACHINE_HEADER - STACK - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
   names.forEach((name, index) => drawWorker(canvas, name, cells[index], isStacked, steps));
   const boxes = Object.fromEntries(names.map((name, index) => [name, cells[index]]));
   return { boxes, frame, bottom: bottomOf(frame ?? cells[0]) };
@@ -74,25 +86,27 @@ export function drawWorkers(canvas, room, steps) {
 /**
  * Whether the cluster has stopped hearing from a node. In an incident, that is all that is known of it.
  *
- * @param {import('../../state/projection.js').Projection} projection
+ * @param {Projection} projection
  * @param {string} name
  */
 export const isSilent = (projection, name) => rowOf(projection, 'nodes', name)?.ready === 'Unknown';
 
+/** @type {(canvas: Canvas, name: string) => ReturnType<typeof beliefAndTaints>} */
 const notesOf = ({ input: { projection } }, name) =>
-  beliefAndTaints(projection, name, rowOf(projection, 'machines', name));
+  beliefAndTaints(projection, name, machineRow(projection, name));
 
+/** @type {(canvas: Canvas, name: string) => number} */
 function heightOfNotes(canvas, name) {
   const { belief, chips } = notesOf(canvas, name);
   const isInvited = canvas.input.viewer.invitation?.machine === name && !belief;
   return (belief ? BELIEF + GAP : 0) + (chips.length ? CHIP_HEIGHT + GAP : 0) + (isInvited ? 32 + GAP : 0);
 }
 
+/** @type {(canvas: Canvas, name: string, box: Box, mayStack: boolean, steps: Steps) => void} */
 function drawWorker(canvas, name, box, mayStack, steps) {
   const { projection, viewer } = canvas.input;
-  const row = rowOf(projection, 'machines', name);
+  const row = machineRow(projection, name);
   const { belief, chips } = notesOf(canvas, name);
-  const step = steps.kubelet?.address === `${name}/kubelet` ? steps.kubelet : null;
   const state = machineState(projection, name, row).word;
   const note = [`${t('zone {zone}', { zone: row.zone })}, ${state}`, state];
   const hasZones = rowsOf(projection, 'machines').some(
@@ -100,9 +114,10 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   );
   const room = drawMachine(canvas, name, box, hasZones && state ? { note } : {});
   const pods = podsOn(projection, name);
-  const notes = heightOfNotes(canvas, name);
-  const isStacked = mayStack && room.height - STACK - notes >= POD_HEIGHT + GAP && !(belief && !row.power);
-  let y = room.y + drawComponents(canvas, name, room, isStacked, step, isLatest(steps, 'kubelet')) + GAP;
+  const notesHeight = heightOfNotes(canvas, name);
+  const isStacked =
+    mayStack && room.height - STACK - notesHeight >= POD_HEIGHT + GAP && !(belief && !row.power);
+  let y = room.y + drawComponents(canvas, name, room, isStacked, steps) + GAP;
   if (belief) {
     drawBelief(canvas, name, { ...room, y, height: BELIEF });
     y += BELIEF + GAP;
@@ -124,21 +139,28 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   );
 }
 
-/** Returns the height used. In a narrow row, only the icons are shown. */
-function drawComponents(canvas, name, room, isStacked, step, isActive) {
+/**
+ * Returns the height used. In a narrow row, only the icons are shown.
+ *
+ * @type {(canvas: Canvas, name: string, room: Box, isStacked: boolean, steps: Steps) => number}
+ */
+function drawComponents(canvas, name, room, isStacked, steps) {
   const { projection, now } = canvas.input;
+  const step = steps.kubelet?.address === `${name}/kubelet` ? steps.kubelet : null;
   const cells = grid(room, 3, { columns: isStacked ? 1 : 3, height: ROW, gap: GAP });
   const hasNames = isStacked || cells[0].width >= 116;
+  const [kubelet, ...others] = cells;
   if (!hasNames) {
-    const rest = room.width - 2 * (32 + 3);
-    cells.forEach((cell, index) =>
-      Object.assign(
-        cell,
-        index ? { x: room.x + rest + 3 + (index - 1) * (32 + 3), width: 32 } : { width: rest },
-      ),
-    );
+    kubelet.width = room.width - 2 * (32 + 3);
+    for (const [index, cell] of others.entries()) {
+      cell.x = room.x + kubelet.width + 3 + index * (32 + 3);
+      cell.width = 32;
+    }
   }
-  if (isStacked) cells.forEach((cell, index) => (index ? (cell.y += 46 - ROW) : (cell.height = 46)));
+  if (isStacked) {
+    kubelet.height = 46;
+    for (const cell of others) cell.y += 46 - ROW;
+  }
   PROGRAMS.forEach((program, index) => {
     const address = `${name}/${program}`;
     const row = rowOf(projection, 'components', address);
@@ -146,6 +168,7 @@ function drawComponents(canvas, name, room, isStacked, step, isActive) {
     const renewed = rowOf(projection, 'nodes', name)?.renewed;
     const ago = inMinutes(Math.max(now - (renewed ?? now), 0) / 1e6);
     const heartbeat = renewed ? [t('heartbeat {duration} ago', { duration: ago }), ago] : [word];
+    /** @type {Record<string, string[]>} */
     const details = {
       kubelet: step ? [step.result, ''] : heartbeat,
       runtime: [word],
@@ -157,38 +180,64 @@ function drawComponents(canvas, name, room, isStacked, step, isActive) {
       title: [COMPONENTS[program].name, ''],
       detail: details[program],
       detailColor: behind || isQuiet ? 'wait' : 'soft',
-      active: program === 'kubelet' && Boolean(step) && isActive,
+      active: program === 'kubelet' && Boolean(step) && isLatest(steps, 'kubelet'),
     });
   });
   return isStacked ? STACK : ROW;
 }
 
-/** The Node object, and the timer that will change it or evict its pods. */
+/**
+ * The timer that will mark a Ready node as Unknown, or else evict a pod from it.
+ *
+ * @type {(projection: Projection, name: string, isReady: boolean) => {armed: number, due: number} | null}
+ */
+function findNodeTimer(projection, name, isReady) {
+  for (const [key, { about = '', armed = 0, due = 0 }] of rowsOf(projection, 'timers')) {
+    const isSilence = key.endsWith(`silence of ${name}`);
+    const isEviction =
+      key.includes('eviction') && rowOf(projection, 'pods', about.slice('pods/'.length))?.node === name;
+    if (isReady ? isSilence : isEviction) return { armed, due };
+  }
+  return null;
+}
+
+/**
+ * The wordings for what happens next to an unhealthy node.
+ *
+ * @type {(canvas: Canvas, name: string, node: NodeRow, due?: number) => string[]}
+ */
+function outlookOf({ input: { projection, now, tables } }, name, { ready, renewed }, due) {
+  if (due !== undefined) {
+    const duration = inMinutes(Math.ceil(Math.max(due - now, 0) / 1e6));
+    if (ready === 'True') return [t('Unknown in {duration}', { duration }), duration];
+    return [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
+  }
+  const isEvicting = ready !== 'True' && podsOn(projection, name).some(([, row]) => row.deleting !== null);
+  if (isEvicting) return [t('its pods are being deleted'), t('deletes its pods'), ''];
+  const seconds = tables?.tolerations?.[name]?.seconds;
+  if (seconds !== undefined)
+    return [
+      t('pods tolerate this for {seconds} s', { seconds }),
+      t('pods stay {seconds} s', { seconds }),
+      '',
+    ];
+  const duration = inMinutes((now - (renewed ?? now)) / 1e6);
+  return [t('last heartbeat {duration} ago', { duration }), t('silent for {duration}', { duration }), ''];
+}
+
+/**
+ * The Node object, and the timer that will change it or evict its pods.
+ *
+ * @type {(canvas: Canvas, name: string, box: Box) => void}
+ */
 function drawBelief(canvas, name, box) {
   const { projection, now } = canvas.input;
-  const { ready, renewed } = rowOf(projection, 'nodes', name);
-  const state = { True: 'Ready', False: 'NotReady' }[ready] ?? 'Unknown';
-  const isOn = (about) => rowOf(projection, 'pods', about?.slice('pods/'.length))?.node === name;
-  const timer = rowsOf(projection, 'timers').find(([key, { about }]) =>
-    ready === 'True' ? key.endsWith(`silence of ${name}`) : key.includes('eviction') && isOn(about),
-  )?.[1];
-  const duration = inMinutes(
-    timer ? Math.ceil(Math.max(timer.due - now, 0) / 1e6) : (now - (renewed ?? now)) / 1e6,
-  );
-  const seconds = canvas.input.tables?.tolerations?.[name]?.seconds;
-  const withoutTimer =
-    seconds === undefined
-      ? [t('last heartbeat {duration} ago', { duration }), t('silent for {duration}', { duration }), '']
-      : [t('pods tolerate this for {seconds} s', { seconds }), t('pods stay {seconds} s', { seconds }), ''];
-  const isEvicting = ready !== 'True' && podsOn(projection, name).some(([, row]) => row.deleting !== null);
-  const next =
-    isEvicting && !timer
-      ? [t('its pods are being deleted'), t('deletes its pods'), '']
-      : !timer
-        ? withoutTimer
-        : ready === 'True'
-          ? [t('Unknown in {duration}', { duration }), duration]
-          : [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
+  const node = rowOf(projection, 'nodes', name);
+  if (!node) return;
+  const { ready } = node;
+  const state = { True: 'Ready', False: 'NotReady', Unknown: 'Unknown' }[ready];
+  const timer = findNodeTimer(projection, name, ready === 'True');
+  const outlook = outlookOf(canvas, name, node, timer?.due);
   const believes = [
     t('The cluster believes: {state}', { state }),
     t('Cluster believes: {state}', { state }),
@@ -207,8 +256,8 @@ function drawBelief(canvas, name, box) {
   drawCard(canvas, `belief/${name}`, box, options, () => [
     icon(Eye, 8, 7, 14),
     canvas.text(27, 14, believes, { size: 12, bold: true, width: width - 17 }),
-    canvas.text(8, timer ? 32 : 36, next, { size: 12, color: 'tone', width }),
+    canvas.text(8, timer ? 32 : 36, outlook, { size: 12, color: 'tone', width }),
     timer && bar({ x: 8, y: 43, width, height: 5 }, (now - timer.armed) / (timer.due - timer.armed)),
   ]);
-  canvas.describe(`${options.label}; ${next[0]}.`);
+  canvas.describe(`${options.label}; ${outlook[0]}.`);
 }

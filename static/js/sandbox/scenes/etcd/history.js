@@ -6,6 +6,7 @@ import { drawComponent } from '../kit/machines.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
 import { shortNames, verbName } from './model.js';
 
+/** @import { RevisionRow } from '../../connection/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Model } from './model.js' */
@@ -37,7 +38,7 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
     canvas.text(PAD, 40, note, { size: 12, color: 'soft', width: box.width - 2 * PAD }),
   ]);
   rows.forEach((row, index) =>
-    revision(canvas, row, {
+    drawRevision(canvas, row, {
       x: box.x + PAD,
       y: box.y + HEADER + index * ROW,
       width: box.width - 2 * PAD,
@@ -63,7 +64,8 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
   return bottomOf(watcher);
 }
 
-function revision(canvas, row, box) {
+/** @type {(canvas: Canvas, row: RevisionRow, box: Box) => void} */
+function drawRevision(canvas, row, box) {
   const verb = verbName(row.verb);
   const unread = row.unread ? t('not read by the scheduler') : '';
   const label = joinLabel(t('revision {revision}', row), `${verb} ${row.path}`, unread);

@@ -2,44 +2,54 @@
 import { Canvas } from '../kit/canvas.js';
 import { drawHistory } from './history.js';
 import { drawFiles, drawLogs, logsHeight } from './logs.js';
-import { modelOf } from './model.js';
+import { buildModel } from './model.js';
 import { drawRing } from './ring.js';
-import { databaseCard, majorityCard, snapshotCard } from './status.js';
+import { drawDatabase, drawMajority, drawSnapshot } from './status.js';
+
+/** @import { Input } from '../index.js' */
+/** @import { SideCard } from './status.js' */
 
 const GAP = 12;
 const SIDE_WIDTH = 280;
 const SIDE_FROM = 720; // minimum width in px for placing the cards beside the ring
 
-/** @param {import('../index.js').Input} input */
+/** @param {Input} input */
 export function draw(input) {
   const canvas = new Canvas(input);
-  const model = modelOf(input);
+  const model = buildModel(input);
   const { area } = canvas;
   const isWide = area.width >= SIDE_FROM;
   const side = isWide ? { x: area.x + area.width - SIDE_WIDTH, width: SIDE_WIDTH } : area;
   const main = { ...area, width: area.width - (isWide ? SIDE_WIDTH + 2 * GAP : 0) };
-  /** Draws cards in a column, and returns the next free y coordinate. */
-  const stack = (cards, top) =>
-    cards.reduce((y, each) => {
-      const height = each(canvas, model, { x: side.x, y, width: side.width });
-      return height ? y + height + GAP : y;
-    }, top);
-  const lowerHeight = logsHeight(model.members.length);
-  const lower = (y) => {
-    const drawLower = model.entries ? drawLogs : model.status.quota ? drawFiles : null;
-    return drawLower ? drawLower(canvas, model, { ...area, y, height: lowerHeight }) + GAP : y;
+  // These functions draw from a y coordinate, and return the next free one.
+  /** @type {(cards: SideCard[], top: number) => number} */
+  const drawStack = (cards, top) => {
+    let y = top;
+    for (const drawSideCard of cards) {
+      const height = drawSideCard(canvas, model, { x: side.x, y, width: side.width });
+      if (height) y += height + GAP;
+    }
+    return y;
   };
-  let y = stack([majorityCard], area.y);
+  const lowerHeight = logsHeight(model.members.length);
+  /** @param {number} y */
+  const drawLower = (y) => {
+    const box = { ...area, y, height: lowerHeight };
+    if (model.entries) return drawLogs(canvas, model, box) + GAP;
+    if (model.status.quota) return drawFiles(canvas, model, box) + GAP;
+    return y;
+  };
+  let y = drawStack([drawMajority], area.y);
   if (model.revisions) {
-    const member = (top) => drawRing(canvas, model, { ...side, y: top, height: 0 }) + GAP;
-    const history = drawHistory(canvas, model, isWide ? main : { ...main, y, height: 0 }) + GAP;
-    y = Math.max(history, stack([databaseCard, snapshotCard], member(isWide ? y : history)));
+    const belowHistory = drawHistory(canvas, model, isWide ? main : { ...main, y, height: 0 }) + GAP;
+    const belowMember = drawRing(canvas, model, { ...side, y: isWide ? y : belowHistory, height: 0 }) + GAP;
+    y = Math.max(belowHistory, drawStack([drawDatabase, drawSnapshot], belowMember));
   } else if (isWide) {
-    const ring = drawRing(canvas, model, { ...main, height: area.height - lowerHeight - GAP }) + GAP;
-    y = lower(Math.max(ring, stack([databaseCard, snapshotCard], y)));
+    const belowRing = drawRing(canvas, model, { ...main, height: area.height - lowerHeight - GAP }) + GAP;
+    y = drawLower(Math.max(belowRing, drawStack([drawDatabase, drawSnapshot], y)));
   } else {
     y = drawRing(canvas, model, { ...main, y, height: 0 }) + GAP;
-    y = stack([snapshotCard, databaseCard], lower(y));
+    y = drawStack([drawSnapshot, drawDatabase], drawLower(y));
   }
   return canvas.finish(y - GAP);
 }

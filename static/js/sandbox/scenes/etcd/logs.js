@@ -2,19 +2,19 @@
 import { t } from '../../i18n.js';
 import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { bottomOf } from '../kit/boxes.js';
-import { widthOf } from '../kit/canvas.js';
+import { SOFT, widthOf } from '../kit/canvas.js';
 import { drawCard } from '../kit/shapes.js';
 import { inBytes, shortNames, verbName } from './model.js';
 
+/** @import { LogEntryRow, LogWriteRow } from '../../connection/protocol.js' */
 /** @import { Box } from '../kit/boxes.js' */
-/** @import { Canvas } from '../kit/canvas.js' */
-/** @import { Model } from './model.js' */
+/** @import { Canvas, Parts } from '../kit/canvas.js' */
+/** @import { Member, Model } from './model.js' */
 
 const PAD = 14;
 const HEADER = 54;
 const NAMES = 44; // px for the names of the members
 const CELL_WIDTH = 142; // at least
-const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
 
 const LOOKS = {
   committed: { tone: 'etcd', className: '', name: t('committed') },
@@ -31,19 +31,20 @@ export const logsHeight = (count) => HEADER + count * rowHeight(count) + 6;
 /**
  * The alternative texts for the two lines of an entry.
  *
- * @param {Record<string, any>} entry
+ * @param {LogEntryRow | LogWriteRow} entry
  * @returns {string[][]}
  */
 function wordsOf(entry) {
-  const special = {
+  const verb = verbName(entry.verb);
+  if ('kind' in entry) return [[`${verb} ${entry.kind}`, verb], shortNames(entry.name)];
+  const words = {
     empty: [[t('new leader')], [t('term {term} begins', entry)]],
     compact: [[t('compact')], [t('the history')]],
     raise: [[t('raise alarm')], ['NOSPACE']],
     disarm: [[t('disarm alarm')], ['NOSPACE']],
     member: [[t('change')], [t('a member')]],
   }[entry.verb];
-  const verb = verbName(entry.verb);
-  return special ?? [[`${verb} ${entry.kind}`, verb], shortNames(entry.name)];
+  return words ?? [[verb], ['']];
 }
 
 /**
@@ -56,8 +57,8 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   const room = box.width - 2 * PAD - NAMES - lagWidth;
   const columns = Math.max(Math.floor(room / CELL_WIDTH), 1);
   const step = room / columns;
-  const all = Object.values(entries);
-  const indexes = [...new Set(all.map((entry) => entry.index))].sort((a, b) => a - b).slice(-columns);
+  const allIndexes = new Set(Object.values(entries).map((entry) => entry.index));
+  const indexes = [...allIndexes].sort((a, b) => a - b).slice(-columns);
   const height = rowHeight(members.length);
   const title = canvas.isPhone ? t('The logs') : t('The log of each member');
   const note = [t('newest on the right; without Lease renewals and Events'), t('without Leases, Events')];
@@ -90,21 +91,22 @@ export function drawLogs(canvas, { members, entries = {} }, box) {
   ]);
   canvas.occupied.push(box);
   members.forEach((member, row) => {
-    const said = indexes.map((index, column) => {
-      const key = member.log?.find((each) => entries[each]?.index === index);
+    const phrases = indexes.map((index, column) => {
+      const key = member.log?.find((entryKey) => entries[entryKey]?.index === index);
       const [x, y] = [box.x + PAD + NAMES + column * step, box.y + HEADER + row * height];
       const place = { x, y, width: Math.floor(step - 5), height: height - 4 };
-      if (key) return cell(canvas, member, key, entries[key], place);
+      if (key) return drawEntry(canvas, member, key, entries[key], place);
       drawCard(canvas, `etcd/gap/${member.name}/${index}`, place, { className: 'gap', radius: 7 }, () => [
         canvas.text(8, place.height / 2, t('missing'), SOFT),
       ]);
       return t('entry {index} is missing', { index });
     });
-    canvas.describe(`${t('The log of {name}', member)}: ${said.join('; ')}.`);
+    canvas.describe(`${t('The log of {name}', member)}: ${phrases.join('; ')}.`);
   });
   return bottomOf(box);
 }
 
+/** @type {(canvas: Canvas, right: number) => Parts} */
 function legend(canvas, right) {
   let x = right;
   return [LOOKS.held, LOOKS.committed].map(({ tone, className, name }) => {
@@ -118,13 +120,15 @@ function legend(canvas, right) {
   });
 }
 
-/** Draws an entry, and returns its text description. */
-function cell(canvas, member, key, entry, box) {
-  const look = member.replaced.includes(key)
-    ? LOOKS.replaced
-    : entry.index <= member.commit
-      ? LOOKS.committed
-      : LOOKS.held;
+/**
+ * Draws an entry, and returns its text description.
+ *
+ * @type {(canvas: Canvas, member: Member, key: string, entry: LogEntryRow | LogWriteRow, box: Box) => string}
+ */
+function drawEntry(canvas, member, key, entry, box) {
+  let look = LOOKS.held;
+  if (member.replaced?.includes(key)) look = LOOKS.replaced;
+  else if (entry.index <= (member.commit ?? 0)) look = LOOKS.committed;
   const [first, second] = wordsOf(entry);
   const label = joinLabel(`${first[0]} ${second[0]}`, t('term {term}', entry), look.name);
   const options = {
@@ -140,7 +144,7 @@ function cell(canvas, member, key, entry, box) {
     canvas.text(8, box.height / 2 - 7.5, first, { size: 12, bold: true, color: 'tone', width }),
     canvas.text(8, box.height / 2 + 7.5, second, { size: 12, width }),
   ]);
-  if (entry.kind === 'Pod') canvas.places[`pods/${entry.key}`] ??= box;
+  if ('kind' in entry && entry.kind === 'Pod') canvas.places[`pods/${entry.key}`] ??= box;
   return label;
 }
 
@@ -152,13 +156,15 @@ function cell(canvas, member, key, entry, box) {
  * @param {Model} model
  * @param {Box} box
  */
-export function drawFiles(canvas, { members, status: { quota } }, box) {
+export function drawFiles(canvas, { members, status: { quota = 0 } }, box) {
   const height = rowHeight(members.length);
   const room = box.width - 2 * PAD - NAMES;
-  const most = Math.max(quota, ...members.map((member) => member.size ?? 0));
+  const largest = Math.max(quota, ...members.map((member) => member.size ?? 0));
   const x = PAD + NAMES;
-  const widthFor = (bytes) => Math.round((room * bytes) / most);
-  const sizeOf = (/** @type {Record<string, any>} */ { size, in_use: used }) =>
+  /** @param {number} bytes */
+  const widthFor = (bytes) => Math.round((room * bytes) / largest);
+  /** @param {Member} member */
+  const describeSize = ({ size, in_use: used = 0 }) =>
     size ? t('{size}, of which {used} in use', { size: inBytes(size), used: inBytes(used) }) : t('no answer');
   drawCard(canvas, 'etcd/files', box, {}, () => [
     canvas.text(PAD, 20, t('The database file of each member'), { size: 14, bold: true }),
@@ -168,19 +174,22 @@ export function drawFiles(canvas, { members, status: { quota } }, box) {
     }),
     members.map((member, row) => {
       const y = HEADER + row * height;
+      /** @param {string} className */
       const part = (className, bytes = 0) =>
         tag('rect', { class: className, x, y, width: widthFor(bytes), height: 14, rx: 4 });
       return tag(
         'g',
-        { class: member.size >= quota * 0.9 ? 'tone-fail' : 'tone-etcd' },
+        { class: (member.size ?? 0) >= quota * 0.9 ? 'tone-fail' : 'tone-etcd' },
         canvas.text(PAD, y + 7, member.name, { bold: true, width: NAMES - 4 }),
         part('track', quota),
         part('level free-pages', member.size),
         part('level', member.in_use),
-        canvas.text(x, y + 25, sizeOf(member), SOFT),
+        canvas.text(x, y + 25, describeSize(member), SOFT),
       );
     }),
   ]);
-  canvas.describe(...members.map((member) => `${t('The database of {name}', member)}: ${sizeOf(member)}.`));
+  canvas.describe(
+    ...members.map((member) => `${t('The database of {name}', member)}: ${describeSize(member)}.`),
+  );
   return bottomOf(box);
 }

@@ -8,7 +8,8 @@ import { icon } from '../kit/icons.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';
 import { isCandidate, zoneName } from './model.js';
 
-/** @import { Box } from '../kit/boxes.js' */
+/** @import { IconNode } from 'lucide' */
+/** @import { Box, Point } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Member, Model } from './model.js' */
 
@@ -27,7 +28,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
   const { name } = member;
   const isFull = box.height >= FULL.height;
   const room = drawMachine(canvas, name, box, { note: showsZone ? zoneName(member.zone) : '' });
-  const own = { ...room, y: room.y - 2, height: room.height + 2 - (isFull ? API_SERVER_HEIGHT + 6 : 0) };
+  const etcdBox = { ...room, y: room.y - 2, height: room.height + 2 - (isFull ? API_SERVER_HEIGHT + 6 : 0) };
   const look = lookOf(canvas, model, member);
   const term = member.term ? t('term {term}', { term: member.term }) : '';
   const sentence = joinLabel(
@@ -45,16 +46,16 @@ export function drawMember(canvas, model, member, box, showsZone) {
   };
   const radius = isFull ? 34 : 22;
   const left = 2 * radius + (isFull ? 20 : 14);
-  const width = own.width - left - 6;
+  const width = etcdBox.width - left - 6;
   const lines = isFull ? look.lines : [[term], look.lines[0] ?? []].filter((line) => line[0]);
-  const top = own.height / 2 - lines.length * 9.5;
-  canvas.shape(`components/${name}/etcd`, own, options, () => [
-    tag('rect', { class: 'frame', width: own.width, height: own.height, rx: 10 }),
-    dial(canvas, [radius + (isFull ? 9 : 7), own.height / 2], radius, look),
+  const top = etcdBox.height / 2 - lines.length * 9.5;
+  canvas.shape(`components/${name}/etcd`, etcdBox, options, () => [
+    tag('rect', { class: 'frame', width: etcdBox.width, height: etcdBox.height, rx: 10 }),
+    dial(canvas, [radius + (isFull ? 9 : 7), etcdBox.height / 2], radius, look),
     canvas.text(
       left,
       top,
-      isFull && term ? [...look.title.map((each) => `${each}, ${term}`), ...look.title] : look.title,
+      isFull && term ? [...look.title.map((title) => `${title}, ${term}`), ...look.title] : look.title,
       {
         size: isFull ? 15 : 13,
         bold: true,
@@ -72,7 +73,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
   ]);
   canvas.describe(`${sentence}.`);
   if (!isFull) return;
-  const server = { ...room, y: bottomOf(own) + 6, height: API_SERVER_HEIGHT };
+  const server = { ...room, y: bottomOf(etcdBox) + 6, height: API_SERVER_HEIGHT };
   const word = rowOf(canvas.input.projection, 'components', `${name}/api-server`)?.word ?? '';
   const isServing = word === 'serving';
   const detail = isServing && !model.status.leader ? t('no writes') : word;
@@ -80,7 +81,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
     detail,
     detailColor: detail === 'serving' ? 'soft' : 'fail',
   });
-  canvas.route(`${name}/api-server`, `${name}/etcd`, [port(server, 'top').point, port(own, 'top').point]);
+  canvas.route(`${name}/api-server`, `${name}/etcd`, [port(server, 'top').point, port(etcdBox, 'top').point]);
 }
 
 /**
@@ -88,7 +89,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
  * @property {string} tone
  * @property {string[]} title Alternative texts, longest first.
  * @property {string[][]} lines The alternative texts for up to two lines.
- * @property {any} [icon] Shown in the dial if there is no timer.
+ * @property {IconNode} [icon] Shown in the dial if there is no timer.
  * @property {number} [left] Microseconds until the election timer expires.
  * @property {number} [timeout]
  * @property {boolean} [isActive]
@@ -113,7 +114,7 @@ function lookOf(canvas, model, member) {
   if (!timeout) return { tone: 'etcd', icon: Database, title, lines: [] };
   const timer = { timeout, left: due ? clamp(due - canvas.input.now, 0, timeout) : timeout };
   if (isCandidate(member)) {
-    const votes = { count: member.votes.length, needed: model.quorum };
+    const votes = { count: member.votes?.length ?? 0, needed: model.quorum };
     const isPreVote = member.role === 'pre-candidate';
     const count = isPreVote
       ? t('pre-votes: {count}, needs {needed}', votes)
@@ -151,7 +152,9 @@ function leaderLook(model, member) {
   if (model.status.leader !== member.name)
     return { ...look, tone: 'wait', lines: [[t('reaches no majority'), t('no majority')]] };
   if (model.members.length === 1) return { ...look, lines: [[t('the only member'), t('alone')]] };
-  const count = model.members.filter((each) => each.vote === member.name && each.term === member.term).length;
+  const count = model.members.filter(
+    (voter) => voter.vote === member.name && voter.term === member.term,
+  ).length;
   const votes = { count, all: model.members.length };
   const won = [t('won {count} of {all} votes', votes), t('{count} of {all} votes', votes)];
   const orders = [t('orders all writes'), t('takes writes')];
@@ -162,7 +165,7 @@ function leaderLook(model, member) {
  * The election timer as a ring that empties, or an icon.
  *
  * @param {Canvas} canvas
- * @param {number[]} centre
+ * @param {Point} centre
  * @param {number} radius
  * @param {Look} look
  */

@@ -1,30 +1,38 @@
 /** The data of the etcd scene, from the projection and the rows of k8sarch/explain/scenes/etcd.py. */
 import { decimal, t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
-import { machinesOf } from '../kit/machines.js';
+import { machineRow, machinesOf } from '../kit/machines.js';
 import { byName } from '../kit/references.js';
 
+/** @import { ComponentRow, EtcdStatusRow, MachineRow, MemberRow } from '../../connection/protocol.js' */
+/** @import { Input } from '../index.js' */
+
 /**
- * @typedef {Record<string, any> & {name: string, zone: string, state: State}} Member Its row, and its machine.
+ * @typedef {MemberRow & {name: string, zone: string, cable: boolean, state: State}} Member
  * @typedef {'running' | 'frozen' | 'crashed' | 'off' | 'silent'} State
- * @typedef {ReturnType<typeof modelOf>} Model
+ * @typedef {ReturnType<typeof buildModel>} Model
  */
 
 const ELECTION_SHOWN = 5e6; // how long the votes are shown, in microseconds
 
-/** @param {import('../index.js').Input} input */
-export function modelOf({ projection, tables, now }) {
+/** @param {Input} input */
+export function buildModel({ projection, tables, now }) {
+  /** @type {Member[]} */
   const members = machinesOf(projection, 'control-plane').map((name) => {
-    const machine = rowOf(projection, 'machines', name);
+    const machine = machineRow(projection, name);
     const process = rowOf(projection, 'components', `${name}/etcd`);
-    const row = tables?.members?.[name] ?? { role: process?.leads ? 'leader' : '', term: process?.term };
+    const row = tables?.members?.[name] ?? {
+      role: process?.leads ? 'leader' : '',
+      term: process?.term ?? undefined,
+    };
     const state = stateOf(machine, process, row);
-    return /** @type {Member} */ ({ ...row, name, zone: machine?.zone ?? '', cable: machine?.cable, state });
+    return { ...row, name, zone: machine.zone, cable: machine.cable, state };
   });
-  const working = members.filter((member) => member.state === 'running' && member.cable !== false);
+  const working = members.filter((member) => member.state === 'running' && member.cable);
+  /** @type {EtcdStatusRow} */
   const status = tables?.status?.etcd ?? {
     connected: working.map((member) => member.name),
-    leader: working.find((member) => member.role === 'leader')?.name,
+    leader: working.find((member) => member.role === 'leader')?.name ?? '',
   };
   return {
     members,
@@ -33,23 +41,23 @@ export function modelOf({ projection, tables, now }) {
     quorum: Math.floor(members.length / 2) + 1,
     status,
     isKnown: Boolean(projection.number),
-    isJustElected: now - status.elected < ELECTION_SHOWN,
+    isJustElected: status.elected !== undefined && now - status.elected < ELECTION_SHOWN,
     entries: tables?.entries,
     revisions: tables?.revisions,
     snapshot: tables?.snapshots?.newest,
   };
 }
 
-/** @returns {State} */
+/** @type {(machine: MachineRow, process: ComponentRow | undefined, row: MemberRow) => State} */
 function stateOf(machine, process, row) {
-  if (machine?.power === false) return 'off';
+  if (!machine.power) return 'off';
   if (process?.running === false) return 'crashed';
   if (process?.frozen) return 'frozen';
   return row.answers === false ? 'silent' : 'running';
 }
 
 /** @type {(member: Member) => boolean} */
-export const isCandidate = (member) => member.state === 'running' && /candidate/.test(member.role);
+export const isCandidate = (member) => member.state === 'running' && /candidate/.test(member.role ?? '');
 
 /** @type {(zone: string) => string} */
 export const zoneName = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });

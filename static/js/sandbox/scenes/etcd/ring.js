@@ -68,18 +68,22 @@ export function drawRing(canvas, model, area) {
     members.length,
   );
   const frames = (hasFrames ? zones : []).map((zone) =>
-    zoneFrame(canvas, zone, around(boxes.filter((_, index) => members[index].zone === zone)), boxes),
+    drawZoneFrame(canvas, zone, around(boxes.filter((_, index) => members[index].zone === zone)), boxes),
   );
   members.forEach((member, index) => {
     drawMember(canvas, model, member, boxes[index], zones.length > 1 && !frames[zones.indexOf(member.zone)]);
     for (let other = 0; other < index; other += 1)
-      link(canvas, model, [members[other], member], between(boxes[other], boxes[index]));
+      drawLink(canvas, model, [members[other], member], lineBetween(boxes[other], boxes[index]));
   });
   return bottomOf(around([...boxes, ...frames.filter((frame) => frame !== null)]));
 }
 
-/** A frame around the members of a zone, unless it would enclose another member. Returns its box. */
-function zoneFrame(canvas, zone, inner, boxes) {
+/**
+ * A frame around the members of a zone, unless it would enclose another member. Returns its box.
+ *
+ * @type {(canvas: Canvas, zone: string, inner: Box, boxes: Box[]) => Box | null}
+ */
+function drawZoneFrame(canvas, zone, inner, boxes) {
   const inside = boxes.filter((box) => overlaps(box, inner));
   if (inside.length === boxes.length) return null;
   // Links leave towards the middle of the ring, so the name is placed on the outer side.
@@ -97,8 +101,9 @@ function zoneFrame(canvas, zone, inner, boxes) {
  *
  * @type {(one: Box, other: Box) => Point[]}
  */
-function between(one, other) {
-  const edge = (box, /** @type {Point} */ [toX, toY]) => {
+function lineBetween(one, other) {
+  /** @type {(box: Box, towards: Point) => Point} */
+  const edge = (box, [toX, toY]) => {
     const [x, y] = centreOf(box);
     const part = Math.min((box.width / 2 + 3) / Math.abs(toX - x), (box.height / 2 + 3) / Math.abs(toY - y));
     return [x + (toX - x) * part, y + (toY - y) * part];
@@ -121,7 +126,7 @@ function messageOf(model, sender, receiver) {
 }
 
 /** @type {(canvas: Canvas, model: Model, pair: Member[], points: Point[]) => void} */
-function link(canvas, model, [one, other], points) {
+function drawLink(canvas, model, [one, other], points) {
   const key = `etcd/link/${one.name}/${other.name}`;
   canvas.route(`${one.name}/etcd`, `${other.name}/etcd`, points);
   const [forth, back] = [messageOf(model, one, other), messageOf(model, other, one)];
@@ -137,7 +142,7 @@ function link(canvas, model, [one, other], points) {
   const path = isBack ? points.toReversed() : points;
   const { tone, text } = message;
   const length = Math.hypot(path[1][0] - path[0][0], path[1][1] - path[0][1]);
-  const arrives = sender.reaches.includes(receiver.name);
+  const arrives = sender.reaches?.includes(receiver.name) ?? false;
   const drawn = arrives ? path : [path[0], pointAlong(path, 1 - 11 / length)];
   const flows = arrives && sender.role === 'leader';
   drawArrow(canvas, key, drawn, { tone, act, flows, dashed: !arrives, end: arrives ? 'head' : 'cross' });

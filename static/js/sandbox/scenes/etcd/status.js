@@ -3,17 +3,23 @@ import { Ban, Check, CircleCheck, Database, FileArchive, Hourglass, Siren, X } f
 import { t } from '../../i18n.js';
 import { inSeconds, joinLabel, tag } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
+import { SOFT } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { bar, drawCard } from '../kit/shapes.js';
 import { inBytes, shortNames } from './model.js';
 
+/** @import { ObjectSummary } from '../../connection/protocol.js' */
+/** @import { OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Model } from './model.js' */
-/** @typedef {(canvas: Canvas, model: Model, place: {x: number, y: number, width: number}) => number} Card
- * Draws a card, and returns its height, or 0 if it has nothing to show. */
+
+/**
+ * Draws a card, and returns its height, or 0 if it has nothing to show.
+ *
+ * @typedef {(canvas: Canvas, model: Model, place: OpenBox) => number} SideCard
+ */
 
 const PAD = 14;
-const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
 
 /**
  * Whether the API servers can write, and why.
@@ -35,8 +41,8 @@ export function verdictOf({ status, quorum, isJustElected }, hasServer) {
   return { tone: 'ok', icon: CircleCheck, title: t('API servers can write'), why };
 }
 
-/** @type {Card} */
-export function majorityCard(canvas, model, place) {
+/** @type {SideCard} */
+export function drawMajority(canvas, model, place) {
   if (!model.isKnown) return 0;
   const { members, quorum, status } = model;
   const { width } = place;
@@ -50,7 +56,7 @@ export function majorityCard(canvas, model, place) {
     label: joinLabel(verdict.title, verdict.why, `${title} ${needed}`),
   };
   const step = members.length > 3 ? 18 : 26;
-  const seat = (_, index) => {
+  const seats = members.map((_, index) => {
     const [x, r] = [width - PAD - (members.length - index - 0.5) * step, step / 2 - 2];
     return tag(
       'g',
@@ -58,7 +64,7 @@ export function majorityCard(canvas, model, place) {
       tag('circle', { class: 'badge', cx: x, cy: 78, r }),
       icon(index < count ? Check : X, x - 6, 72, 12, 'on-badge'),
     );
-  };
+  });
   drawCard(canvas, 'etcd/majority', { ...place, height: 114 }, options, () => [
     tag('rect', { class: 'wash', x: 5, y: 5, width: width - 10, height: 52, rx: 8 }),
     icon(verdict.icon, PAD, 20, 22),
@@ -66,20 +72,21 @@ export function majorityCard(canvas, model, place) {
     canvas.text(46, 41, verdict.why, { size: 12, width: width - 54 }),
     canvas.text(PAD, 78, title, { size: 15, bold: true }),
     canvas.text(PAD, 98, needed, SOFT),
-    members.map(seat),
+    seats,
   ]);
   canvas.describe(`${options.label}.`);
   return 114;
 }
 
-/** @type {Card} */
-export function databaseCard(canvas, { members, status }, place) {
-  if (!status.quota) return 0;
+/** @type {SideCard} */
+export function drawDatabase(canvas, { members, status }, place) {
+  const { quota } = status;
+  if (!quota) return 0;
   const { width } = place;
   const size = Math.max(...members.map((member) => member.size ?? 0));
-  const used = t('{size} of a quota of {quota}', { size: inBytes(size), quota: inBytes(status.quota) });
+  const used = t('{size} of a quota of {quota}', { size: inBytes(size), quota: inBytes(quota) });
   const revision = status.revision ? t('last change: revision {revision}', status) : '';
-  const tone = size >= status.quota * 0.9 ? 'fail' : 'etcd';
+  const tone = size >= quota * 0.9 ? 'fail' : 'etcd';
   drawCard(canvas, 'etcd/database', { ...place, height: 78 }, { tone }, () => [
     icon(Database, PAD, 12, 16),
     canvas.text(PAD + 22, 20, t('Database'), { size: 14, bold: true }),
@@ -89,18 +96,19 @@ export function databaseCard(canvas, { members, status }, place) {
         anchor: 'end',
         width: width - 122,
       }),
-    bar({ x: PAD, y: 37, width: width - 2 * PAD, height: 8 }, Math.max(size / status.quota, 0.02)),
+    bar({ x: PAD, y: 37, width: width - 2 * PAD, height: 8 }, Math.max(size / quota, 0.02)),
     canvas.text(PAD, 61, used, SOFT),
   ]);
   canvas.describe(`${joinLabel(t('Database'), used, revision)}.`);
   return 78;
 }
 
-/** @type {Card} */
-export function snapshotCard(canvas, { snapshot }, place) {
+/** @type {SideCard} */
+export function drawSnapshot(canvas, { snapshot }, place) {
   if (!snapshot) return 0;
   const { width } = place;
-  const named = ({ kind, name, count }) =>
+  /** @param {ObjectSummary} summary */
+  const wordingsOf = ({ kind, name, count }) =>
     shortNames(name).flatMap((short) =>
       count > 1
         ? [
@@ -110,9 +118,12 @@ export function snapshotCard(canvas, { snapshot }, place) {
         : [`${kind} ${short}`],
     );
   const differences = [
-    snapshot.deleted && { title: t('Gone from etcd, still in the snapshot'), what: named(snapshot.deleted) },
-    snapshot.created && { title: t('In etcd, but not in the snapshot'), what: named(snapshot.created) },
-  ].filter(Boolean);
+    snapshot.deleted && {
+      title: t('Gone from etcd, still in the snapshot'),
+      what: wordingsOf(snapshot.deleted),
+    },
+    snapshot.created && { title: t('In etcd, but not in the snapshot'), what: wordingsOf(snapshot.created) },
+  ].filter((difference) => difference !== null);
   const parts = differences.length
     ? differences
     : [{ title: t('Compared with etcd now'), what: [t('The same objects')] }];
@@ -120,17 +131,15 @@ export function snapshotCard(canvas, { snapshot }, place) {
   const title = t('Snapshot {name}', snapshot);
   const height = 42 + parts.length * 40;
   const options = { tone: 'you', className: 'outlined' };
-  drawCard(canvas, 'etcd/snapshot', { ...place, height }, options, () =>
-    [
-      icon(FileArchive, PAD, 12, 16),
-      canvas.text(PAD + 22, 20, [title, snapshot.name], { size: 14, bold: true, width: width - 122 }),
-      canvas.text(width - PAD, 20, state, { ...SOFT, anchor: 'end' }),
-      parts.map((part, index) => [
-        canvas.text(PAD, 46 + index * 40, part.title, SOFT),
-        canvas.text(PAD, 63 + index * 40, part.what, { bold: true, width: width - 2 * PAD }),
-      ]),
-    ].flat(),
-  );
+  drawCard(canvas, 'etcd/snapshot', { ...place, height }, options, () => [
+    icon(FileArchive, PAD, 12, 16),
+    canvas.text(PAD + 22, 20, [title, snapshot.name], { size: 14, bold: true, width: width - 122 }),
+    canvas.text(width - PAD, 20, state, { ...SOFT, anchor: 'end' }),
+    parts.map((part, index) => [
+      canvas.text(PAD, 46 + index * 40, part.title, SOFT),
+      canvas.text(PAD, 63 + index * 40, part.what, { bold: true, width: width - 2 * PAD }),
+    ]),
+  ]);
   canvas.describe(`${title}: ${state}.`, ...parts.map((part) => `${part.title}: ${part.what[0]}.`));
   return height;
 }

@@ -1,6 +1,7 @@
 /** Rectangles, points and curves, in px. */
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
+/** @typedef {{x: number, y: number, width: number}} OpenBox A box whose height depends on its content. */
 /** @typedef {number[]} Point x and y. */
 /** @typedef {'top' | 'right' | 'bottom' | 'left'} Side */
 /** @typedef {{point: Point, direction: Point}} Port Where a curve leaves a box, and in which direction. */
@@ -52,7 +53,7 @@ export function around(boxes) {
 /**
  * Equal cells in rows, from the top left corner of `area`.
  *
- * @param {{x: number, y: number, width: number}} area
+ * @param {OpenBox} area
  * @param {number} count
  * @param {{columns?: number, height: number, gap?: number}} options
  * @returns {Box[]}

@@ -8,14 +8,13 @@ import { classes, joinLabel, pickLabel, tag, textWidth } from '../../stage/tag.j
 import { edgesOf } from './boxes.js';
 import { matchesReference } from './references.js';
 
-/** @import { Tree } from '../../stage/tag.js' */
+/** @import { Attributes, Content, Tree } from '../../stage/tag.js' */
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box, Point } from './boxes.js' */
 
 /** @typedef {string | string[]} Wordings A text, or alternative texts with the longest first. */
 /** @typedef {'ink' | 'soft' | 'tone' | 'wait' | 'fail' | 'ok' | 'inverse'} TextColor */
-/** @typedef {Tree | string | false | null | undefined} Part Only a tree is drawn. */
-/** @typedef {() => (Part | Part[] | Part[][])[]} Content Returns the parts of a shape. */
+/** @typedef {Content | Parts[]} Parts The parts of a shape, in arrays of any depth. */
 
 /**
  * @typedef {object} TextStyle
@@ -39,12 +38,20 @@ import { matchesReference } from './references.js';
  * @property {boolean} [dimmed] Whether it is outside the focus of the scene.
  * @property {string} [motion] How it appears; see stage/motion.js.
  * @property {number} [radius]
- * @property {Tree['attributes']} [attributes]
+ * @property {Attributes} [attributes]
  */
 
 const MARGIN = 20; // px around a drawing
 const PHONE_BELOW = 560; // px of width
 const MONO_WIDTH = 0.6; // em
+
+/** @type {TextStyle} */
+export const SOFT = { size: 12, color: 'soft' };
+/** @type {TextStyle} */
+export const TONED = { size: 12, bold: true, color: 'tone' };
+
+/** @type {(parts: Parts) => Content[]} */
+export const flattenParts = (parts) => (Array.isArray(parts) ? parts.flatMap(flattenParts) : [parts]);
 
 /** @type {(text: string, style?: TextStyle) => number} */
 export const widthOf = (text, { size = 13, bold = false, mono = false } = {}) =>
@@ -127,7 +134,7 @@ export class Canvas {
    * @param {string} key
    * @param {Box} box
    * @param {ShapeOptions} options
-   * @param {Content} content
+   * @param {() => Parts} content
    */
   shape(key, box, options, content) {
     const { layer = 'front', reference, act, radius = 10 } = options;
@@ -136,7 +143,7 @@ export class Canvas {
     const isButton = Boolean(reference || act);
     const { width, height } = box;
     this.#origin = [box.x, box.y];
-    const parts = content();
+    const parts = flattenParts(content());
     this.#origin = [0, 0];
     for (const name of references) this.places[name] ??= box;
     this.occupied.push(...(layer === 'front' ? [box] : edgesOf(box)));
@@ -196,7 +203,7 @@ export class Canvas {
   }
 
   /**
-   * A line of text for the `content` of a shape. `y` is its middle.
+   * A line of text. Call it inside the `content` of a shape, to record its position. `y` is its middle.
    *
    * @param {number} x
    * @param {number} y

@@ -10,11 +10,15 @@ import { icon } from './icons.js';
 export const INVITATION_WIDTH = 140; // px
 
 /**
- * @param {Canvas} canvas Its viewer must have an invitation.
+ * Draw the viewer's invitation, if there is one.
+ *
+ * @param {Canvas} canvas
  * @param {Box} box
  */
 export function drawInvitation(canvas, box) {
-  const { act, words, short, lang } = canvas.input.viewer.invitation;
+  const { invitation } = canvas.input.viewer;
+  if (!invitation) return;
+  const { act, words, short, lang } = invitation;
   const style = /** @type {const} */ ({ size: 13, bold: true, color: 'inverse' });
   const left = act.includes('power_off') && widthOf(short, style) + 38 <= box.width ? 30 : 8;
   const attributes = { 'data-invitation': '', tabindex: 0, lang };

@@ -10,12 +10,31 @@ import { COMPONENTS, icon } from './icons.js';
 import { byName } from './references.js';
 import { drawCard, drawTile } from './shapes.js';
 
+/** @import { MachineRow } from '../../connection/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from './boxes.js' */
-/** @import { Canvas, ShapeOptions, TextStyle } from './canvas.js' */
+/** @import { Canvas, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */
 
 export const MACHINE_HEADER = 40; // px
 export const MACHINE_PADDING = 10;
+
+/** @type {MachineRow} */
+const UNKNOWN_MACHINE = {
+  role: 'worker',
+  zone: '',
+  power: true,
+  cable: true,
+  slow: false,
+  since: 0,
+  change: 0,
+};
+
+/**
+ * The row of a machine. One that the projection does not have yet is drawn as a healthy worker.
+ *
+ * @type {(projection: Projection, name: string) => MachineRow}
+ */
+export const machineRow = (projection, name) => rowOf(projection, 'machines', name) ?? UNKNOWN_MACHINE;
 
 /**
  * The names of the machines with a role, in order.
@@ -48,41 +67,41 @@ export const hostsOf = (projection) => [
  * @param {Canvas} canvas
  * @param {string} name
  * @param {Box} box
- * @param {ShapeOptions & {note?: string | string[]}} [options] `note` replaces a healthy state.
+ * @param {ShapeOptions & {note?: Wordings}} [options] `note` replaces a healthy state.
  * @returns {Box}
  */
 export function drawMachine(canvas, name, box, options = {}) {
   const { projection, viewer } = canvas.input;
-  const row = rowOf(projection, 'machines', name) ?? { role: 'worker', power: true, cable: true };
+  const row = machineRow(projection, name);
   const { word, lost, faults } = machineState(projection, name, row);
-  const isWell = !lost && ['Ready', t('runs'), ''].includes(word);
-  const hasIcon = box.width >= (isWell ? 170 : 204);
+  const isHealthy = !lost && ['Ready', t('runs'), ''].includes(word);
+  const hasIcon = box.width >= (isHealthy ? 170 : 204);
   const left = hasIcon ? 36 : MACHINE_PADDING;
   const right = box.width - (viewer.mayAct ? 34 : MACHINE_PADDING);
   const nameStyle = { size: hasIcon ? 15 : 13, bold: true, width: right - left };
-  const state = isWell ? (options.note ?? (word === t('runs') ? '' : word)) : word;
+  const state = isHealthy ? (options.note ?? (word === t('runs') ? '' : word)) : word;
   /** @type {TextStyle} */
   const stateStyle = {
     size: 12,
-    bold: !isWell,
-    color: lost ? 'fail' : isWell ? 'soft' : 'wait',
+    bold: !isHealthy,
+    color: lost ? 'fail' : isHealthy ? 'soft' : 'wait',
     anchor: 'end',
   };
-  const shorter = lost || !faults.length ? [] : [`${faults[0]} …`, t('faulty')];
-  const rest = right - left - widthOf(name, nameStyle) - 6;
+  const shortStates = lost || !faults.length ? [] : [`${faults[0]} …`, t('faulty')];
+  const stateWidth = right - left - widthOf(name, nameStyle) - 6;
   const role = row.role === 'worker' ? t('worker machine') : t('control-plane machine');
-  const shape = {
+  const cardOptions = {
     ...options,
     layer: /** @type {const} */ ('back'),
     reference: `machines/${name}`,
     label: joinLabel(name, role, word),
     className: classes('host', lost && 'lost', !row.power && 'unpowered', options.className),
-    dimmed: options.dimmed && isWell,
+    dimmed: options.dimmed && isHealthy,
   };
-  drawCard(canvas, `machines/${name}`, box, shape, () => [
+  drawCard(canvas, `machines/${name}`, box, cardOptions, () => [
     hasIcon && icon(!row.power ? ZapOff : row.cable ? Server : Unplug, 12, 12, 17),
     canvas.text(left, 21, name, nameStyle),
-    canvas.text(right, 21, [state, shorter, ''].flat(), { ...stateStyle, width: rest }),
+    canvas.text(right, 21, [state, shortStates, ''].flat(), { ...stateStyle, width: stateWidth }),
   ]);
   if (viewer.mayAct) drawPowerButton(canvas, name, box, lost);
   return {
@@ -93,7 +112,11 @@ export function drawMachine(canvas, name, box, options = {}) {
   };
 }
 
-/** Opens the menu of faults. The keyboard shortcut is F. */
+/**
+ * The button that opens the menu of faults. The keyboard shortcut is F.
+ *
+ * @type {(canvas: Canvas, name: string, box: Box, isLost: boolean) => void}
+ */
 function drawPowerButton(canvas, name, box, isLost) {
   const place = { x: rightOf(box) - 34, y: box.y + 5, width: 30, height: 30 };
   const attributes = { 'data-act': `menu:${name}`, 'aria-hidden': 'true' };
@@ -111,22 +134,22 @@ function drawPowerButton(canvas, name, box, isLost) {
  * @param {Canvas} canvas
  * @param {string} address Such as "worker-2/kubelet".
  * @param {Box} box
- * @param {ShapeOptions & {key?: string, title?: string | string[], detail?: string | string[],
- *   detailColor?: TextStyle['color'], active?: boolean}} [options] `active`: it has just done something.
+ * @param {ShapeOptions & {key?: string, title?: Wordings, detail?: Wordings,
+ *   detailColor?: TextColor, active?: boolean}} [options] `active`: it has just done something.
  */
 export function drawComponent(canvas, address, box, options = {}) {
   const { projection, now } = canvas.input;
   const [host, program] = address.split('/');
   const row = rowOf(projection, 'components', address);
   const { word, on } = row ? componentState(projection, now, row) : { word: '', on: true };
-  const hasPower = rowOf(projection, 'machines', host)?.power ?? true;
+  const hasPower = machineRow(projection, host).power;
   const isBroken = !on || Boolean(row?.frozen);
   const { name, icon: ownIcon } = COMPONENTS[program];
-  const absence = !on && hasPower ? absenceOf(projection, row) : null;
-  const told = canvas.input.viewer.isAsked ? '' : (options.detail ?? '');
+  const absence = row && !on && hasPower ? absenceOf(projection, row) : null;
+  const givenDetail = canvas.input.viewer.isAsked ? '' : (options.detail ?? '');
   const version = canvas.input.tables?.versions?.[address]?.version;
-  const usual = version && options.detailColor !== 'wait' ? [version, ''] : told;
-  const detail = isBroken ? (absence?.words ?? word) : usual;
+  const runningDetail = version && options.detailColor !== 'wait' ? [version, ''] : givenDetail;
+  const detail = isBroken ? (absence?.words ?? word) : runningDetail;
   const leads = on && row?.leads && !options.aliases;
   drawTile(canvas, options.key ?? `components/${address}`, box, {
     title: program === 'controller-manager' ? [name, t('controllers')] : name,

@@ -18,9 +18,13 @@ import { grid } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { icon } from './icons.js';
 
+/** @import { IconNode } from 'lucide' */
+/** @import { PodRow } from '../../connection/protocol.js' */
 /** @import { Projection } from '../../state/projection.js' */
 /** @import { Box } from './boxes.js' */
-/** @import { Canvas, ShapeOptions, TextStyle } from './canvas.js' */
+/** @import { Canvas, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */
+
+/** @typedef {[key: string, row: PodRow]} PodEntry */
 
 export const POD_WIDTH = 104; // px; the usual size
 export const POD_HEIGHT = 48;
@@ -31,7 +35,7 @@ const GAP = 6;
 const NEW_FOR = 3e6;
 const REPLACEMENT_FOR = 120e6;
 
-/** @type {Record<string, {icon: any, tone?: string, color: TextStyle['color']}>} */
+/** @type {Record<string, {icon: IconNode, tone?: string, color: TextColor}>} */
 const LOOKS = {
   ready: { icon: Cube, color: 'soft' },
   starting: { icon: LoaderCircle, tone: 'wait', color: 'wait' },
@@ -47,7 +51,7 @@ const LOOKS = {
  * The suffix that distinguishes a pod within its workload: "x7k2p" for "shop/web-5cc768c749-x7k2p".
  *
  * @param {string} key
- * @param {{app: string, node: string}} row
+ * @param {PodRow} row
  */
 function suffixOf(key, { app, node }) {
   const name = key.slice(key.indexOf('/') + 1);
@@ -56,7 +60,7 @@ function suffixOf(key, { app, node }) {
 }
 
 /**
- * The pods of a node, or with "" those without one, oldest first: [key, row].
+ * The pods of a node, or with "" those without one, oldest first.
  *
  * @param {Projection} projection
  * @param {string} node
@@ -73,15 +77,15 @@ export const podsOn = (projection, node) =>
  * @param {Canvas} canvas
  * @param {string} key Of its row: "shop/web-5cc768c749-x7k2p".
  * @param {Box} box
- * @param {ShapeOptions & {key?: string, asStored?: boolean, detail?: string | string[]}} [options] A scene that draws a pod twice
- *   gives the second one another `key`. `detail` replaces the state. `asStored`: as the API server has it,
- *   whether or not it runs.
+ * @param {ShapeOptions & {key?: string, asStored?: boolean, detail?: Wordings}} [options] A scene that draws
+ *   a pod twice gives the second one another `key`. `detail` replaces the state. `asStored`: as the API server
+ *   has it, whether or not it runs.
  */
 export function drawPod(canvas, key, box, options = {}) {
   const { projection, now } = canvas.input;
-  const real = rowOf(projection, 'pods', key);
-  if (!real) return;
-  const row = options.asStored ? { ...real, stopped: false } : real;
+  const actual = rowOf(projection, 'pods', key);
+  if (!actual) return;
+  const row = options.asStored ? { ...actual, stopped: false } : actual;
   const { state, word, believed } = podState(projection, now, row);
   const look = LOOKS[state];
   const { width, height } = box;
@@ -89,10 +93,10 @@ export function drawPod(canvas, key, box, options = {}) {
   const isRollingOut =
     row.hue !== row.shape ||
     rowsOf(projection, 'pods').some(([, other]) => other.app === row.app && other.version !== row.version);
-  const stateText =
-    options.detail ?? [state === 'ready' && remarkOn(row, now), ...shorter(word)].flat().filter(Boolean);
+  const remarks = state === 'ready' ? remarksOn(row, now) : [];
+  const stateText = options.detail ?? [...remarks, ...statusWordings(word)].filter(Boolean);
   const isNew = now - row.created < NEW_FOR;
-  const shape = {
+  const shapeOptions = {
     motion: 'pod',
     ...options,
     tone: look.tone ?? `app${row.hue ?? row.shape}`,
@@ -105,8 +109,8 @@ export function drawPod(canvas, key, box, options = {}) {
     ),
     attributes: { 'data-state': state, from: isNew ? canvas.birthplace : null, ...options.attributes },
   };
-  const shown = !row.node && state === 'starting' ? Clock : look.icon;
-  canvas.shape(options.key ?? `pods/${key}`, box, shape, () => {
+  const stateIcon = !row.node && state === 'starting' ? Clock : look.icon;
+  canvas.shape(options.key ?? `pods/${key}`, box, shapeOptions, () => {
     const frame = [
       tag('title', null, key.slice(key.indexOf('/') + 1)),
       tag('rect', { class: 'frame', width, height, rx: height < 40 ? 7 : 10 }),
@@ -119,7 +123,7 @@ export function drawPod(canvas, key, box, options = {}) {
       const names = [`${row.app} ${suffix}`, row.app];
       const left = hasIcon ? 23 : 7;
       const text = canvas.text(left, height / 2, names, { size: 12, bold: true, width: width - left - 4 });
-      return [frame, hasIcon && icon(shown, 6, height / 2 - 6.5, 13), text];
+      return [frame, hasIcon && icon(stateIcon, 6, height / 2 - 6.5, 13), text];
     }
     const hasState = height >= POD_HEIGHT_WITH_STATE;
     const top = height / 2 - (hasState ? 18 : 9);
@@ -127,7 +131,7 @@ export function drawPod(canvas, key, box, options = {}) {
     const versionRoom = width - 22 - widthOf(suffix, mono);
     return [
       frame,
-      hasIcon && icon(shown, 8, top - 7, 14),
+      hasIcon && icon(stateIcon, 8, top - 7, 14),
       canvas.text(hasIcon ? 27 : 9, top, row.app, { ...title, width: width - (hasIcon ? 32 : 13) }),
       canvas.text(
         9,
@@ -152,28 +156,38 @@ export function drawPod(canvas, key, box, options = {}) {
   });
 }
 
-/** A note to show instead of "Running" if the pod is new or was restarted. */
-function remarkOn({ restarts, replaces, created }, now) {
-  if (restarts) return restarts === 1 ? t('1 restart') : t('{count} restarts', { count: restarts });
-  return replaces && now - created < REPLACEMENT_FOR && [t('replacement'), t('new')];
+/**
+ * The wordings to show instead of "Running" if the pod is new or was restarted.
+ *
+ * @type {(row: PodRow, now: number) => string[]}
+ */
+function remarksOn({ restarts, replaces, created }, now) {
+  if (restarts) return [restarts === 1 ? t('1 restart') : t('{count} restarts', { count: restarts })];
+  return replaces && now - created < REPLACEMENT_FOR ? [t('replacement'), t('new')] : [];
 }
 
-/** A status of kubectl, and shorter forms of it. */
-const shorter = (word) => [
+/** @param {string} word A status of kubectl. */
+const statusWordings = (word) => [
   word,
   word.replace(/^(CrashLoop|ImagePull)BackOff$/, '$1'),
   word.split(/(?=[A-Z])|,| in /)[0].replace(/^ends$/, t('ending')),
 ];
 
-/** @param {[string, any][]} pods */
+/**
+ * The width of the longest name of a workload among these pods, in px.
+ *
+ * @param {PodEntry[]} pods
+ */
 export const longestName = (pods) =>
   Math.max(0, ...pods.map(([, row]) => widthOf(row.app, { size: 12, bold: true })));
-const columnsIn = (width, least) => Math.max(Math.floor((width + GAP) / (least + GAP)), 1);
+
+/** @type {(width: number, podWidth: number) => number} */
+const columnsIn = (width, podWidth) => Math.max(Math.floor((width + GAP) / (podWidth + GAP)), 1);
 
 /**
  * The px that `drawPodGrid` needs to draw these pods without grouping them.
  *
- * @param {[string, any][]} pods
+ * @param {PodEntry[]} pods
  * @param {number} width
  */
 export const leastHeightOf = (pods, width) =>
@@ -186,53 +200,58 @@ export const leastHeightOf = (pods, width) =>
  *
  * @param {Canvas} canvas
  * @param {string} name Distinguishes the groups of this box from those of other boxes.
- * @param {[string, any][]} pods Keys and rows.
+ * @param {PodEntry[]} pods
  * @param {Box} box
- * @param {{isDimmed?: (key: string, row: any) => boolean, prefix?: string}} [options] `prefix` is put before
+ * @param {{isDimmed?: (key: string, row: PodRow) => boolean, prefix?: string}} [options] `prefix` is put before
  *   the keys, in a scene that draws these pods twice.
  */
 export function drawPodGrid(canvas, name, pods, box, { isDimmed = () => false, prefix = '' } = {}) {
   const { projection, now } = canvas.input;
   const longest = longestName(pods);
-  const columnsOf = (least) => columnsIn(box.width, least);
+  /** @param {number} height */
   const rowsIn = (height) => Math.floor((box.height + GAP) / (height + GAP));
   const sizes = [
-    { columns: columnsOf(Math.max(88, longest + 33)), height: POD_HEIGHT_WITH_STATE },
-    { columns: columnsOf(Math.max(66, longest + 33)), height: POD_HEIGHT },
-    { columns: columnsOf(Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
+    { columns: columnsIn(box.width, Math.max(88, longest + 33)), height: POD_HEIGHT_WITH_STATE },
+    { columns: columnsIn(box.width, Math.max(66, longest + 33)), height: POD_HEIGHT },
+    { columns: columnsIn(box.width, Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
   ];
   if (sizes[0].columns === 1 && sizes[1].columns > 1) sizes.shift(); // two side by side look better
   const size = sizes.find(({ columns, height }) => pods.length <= columns * rowsIn(height));
-  const groups = size ? pods.map((each) => [each]) : groupsOf(projection, now, pods);
-  const { columns, height } = size ?? { columns: columnsOf(longest + 54), height: POD_HEIGHT_SMALL };
-  const room = Math.max(columns * rowsIn(height), 1);
-  if (groups.length > room) groups.splice(room - 1, Infinity, groups.slice(room - 1).flat());
+  const groups = size ? pods.map((entry) => [entry]) : groupPods(projection, now, pods);
+  const { columns, height } = size ?? {
+    columns: columnsIn(box.width, longest + 54),
+    height: POD_HEIGHT_SMALL,
+  };
+  const capacity = Math.max(columns * rowsIn(height), 1);
+  if (groups.length > capacity) groups.splice(capacity - 1, Infinity, groups.slice(capacity - 1).flat());
   const cells = grid(box, groups.length, { columns, height, gap: GAP });
   groups.forEach((group, index) => {
     const [key, row] = group[0];
-    const dimmed = group.every((each) => isDimmed(each[0], each[1]));
+    const dimmed = group.every((entry) => isDimmed(...entry));
     if (group.length === 1) drawPod(canvas, key, cells[index], { dimmed, key: `${prefix}pods/${key}` });
-    else
-      drawPodGroup(
-        canvas,
-        `${prefix}groups/${name}/${index}/${row.app}`,
-        group,
-        cells[index],
-        dimmed,
-        groups.length === 1,
-      );
+    else {
+      const groupKey = `${prefix}groups/${name}/${index}/${row.app}`;
+      drawPodGroup(canvas, groupKey, group, cells[index], { dimmed, isOnly: groups.length === 1 });
+    }
   });
   return cells.length ? cells[cells.length - 1].y + height - box.y : 0;
 }
 
-/** Pods by workload, version and state. Unhealthy ones come first. */
-function groupsOf(projection, now, pods) {
+/**
+ * Group pods by workload, version and state. Unhealthy ones come first.
+ *
+ * @type {(projection: Projection, now: number, pods: PodEntry[]) => PodEntry[][]}
+ */
+function groupPods(projection, now, pods) {
+  /** @param {PodRow} row */
   const stateOf = (row) => podState(projection, now, row).state;
+  /** @type {Map<string, PodEntry[]>} */
   const groups = new Map();
   for (const [key, row] of pods) {
     const name = `${row.app} ${row.version} ${stateOf(row)}`;
     groups.set(name, [...(groups.get(name) ?? []), [key, row]]);
   }
+  /** @param {PodEntry[]} group */
   const isReady = (group) => Number(stateOf(group[0][1]) === 'ready');
   return [...groups.values()].sort((one, other) => isReady(one) - isReady(other));
 }
@@ -242,10 +261,10 @@ function groupsOf(projection, now, pods) {
  *
  * @param {Canvas} canvas
  * @param {string} key
- * @param {[string, any][]} pods
+ * @param {PodEntry[]} pods
  * @param {Box} box
  */
-export function drawPodGroup(canvas, key, pods, box, dimmed = false, isOnly = false) {
+export function drawPodGroup(canvas, key, pods, box, { dimmed = false, isOnly = false } = {}) {
   const { projection, now } = canvas.input;
   const [first, row] = pods[0];
   const { state, word } = podState(projection, now, row);
@@ -262,7 +281,7 @@ export function drawPodGroup(canvas, key, pods, box, dimmed = false, isOnly = fa
     className: classes(
       'pod',
       `is-${isMixed ? 'ready' : state}`,
-      pods.every(([, each]) => each.stopped) && 'unpowered',
+      pods.every(([, other]) => other.stopped) && 'unpowered',
     ),
     label: joinLabel(t('{count} pods', { count }), !isMixed && word),
     attributes: { 'data-count': count },

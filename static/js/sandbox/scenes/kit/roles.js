@@ -1,9 +1,13 @@
+/** The component whose work the learner does in a role. */
+
+/** @import { Input } from '../index.js' */
+
 /**
  * The program whose work the learner does now, or "".
  *
- * @param {{tables: Record<string, Record<string, any>> | null}} scene
+ * @param {Pick<Input, 'tables'>} scene
  */
 export function playedIn({ tables }) {
   const role = tables?.role?.now;
-  return role?.round > 0 && role.state !== 'over' ? role.program : '';
+  return role && role.round > 0 && role.state !== 'over' ? role.program : '';
 }

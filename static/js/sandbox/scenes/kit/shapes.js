@@ -5,8 +5,25 @@ import { clamp, pathOf, pointAlong } from './boxes.js';
 import { widthOf } from './canvas.js';
 import { icon } from './icons.js';
 
+/** @import { IconNode } from 'lucide' */
 /** @import { Box, Point } from './boxes.js' */
-/** @import { Canvas, ShapeOptions, TextStyle } from './canvas.js' */
+/** @import { Canvas, Parts, ShapeOptions, TextColor, TextStyle, Wordings } from './canvas.js' */
+
+/**
+ * @typedef {object} ArrowOptions
+ * @property {string} [tone] Without one, the line is thin and grey.
+ * @property {'head' | 'cross' | 'none'} [end]
+ * @property {boolean} [dashed]
+ * @property {number} [number] Its place in a chain of events.
+ * @property {number} [numberAt] The position of the number, from 0 to 1.
+ * @property {boolean} [flows] Whether dots travel along it while the clock runs.
+ * @property {string} [act] What a click does, such as "depth:messages:components/cp-1/etcd".
+ */
+
+/** @type {ArrowOptions} A connection over which nothing is sent now. */
+export const IDLE_LINE = { dashed: true, end: 'none' };
+/** @type {ArrowOptions} A message that does not arrive. */
+export const LOST_MESSAGE = { tone: 'fail', dashed: true, end: 'cross' };
 
 export const CHIP_HEIGHT = 22;
 
@@ -18,13 +35,13 @@ export const CHIP_HEIGHT = 22;
  * @param {string} key
  * @param {Box} box
  * @param {ShapeOptions} [options]
- * @param {() => any[]} [content]
+ * @param {() => Parts} [content]
  */
 export function drawCard(canvas, key, box, options = {}, content = () => []) {
   const { radius = 12 } = options;
   canvas.shape(key, box, { ...options, radius, className: classes('panel', options.className) }, () => [
     tag('rect', { class: 'frame', width: box.width, height: box.height, rx: radius }),
-    ...content(),
+    content(),
   ]);
 }
 
@@ -35,31 +52,40 @@ export function drawCard(canvas, key, box, options = {}, content = () => []) {
  * @param {Canvas} canvas
  * @param {string} key
  * @param {Box} box
- * @param {ShapeOptions & {icon: any, title: string | string[], detail?: string | string[],
- *   detailColor?: TextStyle['color']}} options
+ * @param {ShapeOptions & {icon: IconNode, title: Wordings, detail?: Wordings, detailColor?: TextColor}} options
  */
 export function drawTile(canvas, key, box, options) {
   const { width, height } = box;
   const { title, detail = '', detailColor = 'soft' } = options;
   const isTall = height >= 44;
-  const side = isTall && width >= 150 ? 28 : 20;
+  const badgeSize = isTall && width >= 150 ? 28 : 20;
   const pad = width >= 150 ? 9 : 6;
-  const left = side + 2 * pad;
+  const left = badgeSize + 2 * pad;
   const room = width - left - (width < 100 ? 2 : 6);
-  const usual = isTall && width >= 150 ? 14 : 13;
+  const usualSize = isTall && width >= 150 ? 14 : 13;
   // Smaller letters are better than a shorter title.
-  const size = [usual, 13, 12].find((each) => widthOf([title].flat()[0], { size: each, bold: true }) <= room);
-  const style = { size: size ?? usual, bold: true, width: room };
+  const size = [usualSize, 13, 12].find(
+    (size) => widthOf([title].flat()[0], { size: size, bold: true }) <= room,
+  );
+  const style = { size: size ?? usualSize, bold: true, width: room };
   const rest = room - widthOf([title].flat()[0], style) - 10;
-  const beside = !isTall && [detail].flat().find((text) => widthOf(text, { size: 12 }) <= rest);
+  const detailBeside = !isTall && [detail].flat().find((text) => widthOf(text, { size: 12 }) <= rest);
   const hasTwoLines = isTall && detail.length > 0;
   canvas.shape(key, box, { ...options, className: classes('tinted-tile', options.className) }, () => [
     tag('rect', { class: 'frame', width, height, rx: 10 }),
-    tag('rect', { class: 'badge', x: pad, y: (height - side) / 2, width: side, height: side, rx: side / 4 }),
-    icon(options.icon, pad + side * 0.19, height / 2 - side * 0.31, side * 0.62, 'on-badge'),
+    tag('rect', {
+      class: 'badge',
+      x: pad,
+      y: (height - badgeSize) / 2,
+      width: badgeSize,
+      height: badgeSize,
+      rx: badgeSize / 4,
+    }),
+    icon(options.icon, pad + badgeSize * 0.19, height / 2 - badgeSize * 0.31, badgeSize * 0.62, 'on-badge'),
     canvas.text(left, height / 2 - (hasTwoLines ? 9 : 0), title, style),
     hasTwoLines && canvas.text(left, height / 2 + 9, detail, { size: 12, color: detailColor, width: room }),
-    beside && canvas.text(width - 8, height / 2, beside, { size: 12, color: detailColor, anchor: 'end' }),
+    detailBeside &&
+      canvas.text(width - 8, height / 2, detailBeside, { size: 12, color: detailColor, anchor: 'end' }),
   ]);
 }
 
@@ -69,8 +95,8 @@ export function drawTile(canvas, key, box, options) {
  * @param {Canvas} canvas
  * @param {string} key
  * @param {Point} corner
- * @param {string | string[]} wordings
- * @param {ShapeOptions & {icon?: any, mono?: boolean, width?: number}} [options] `width` is a maximum.
+ * @param {Wordings} wordings
+ * @param {ShapeOptions & {icon?: IconNode, mono?: boolean, width?: number}} [options] `width` is a maximum.
  */
 export function drawChip(canvas, key, [x, y], wordings, options = {}) {
   const left = options.icon ? 24 : 8;
@@ -78,7 +104,12 @@ export function drawChip(canvas, key, [x, y], wordings, options = {}) {
   /** @type {TextStyle} */
   const style = { size: 12, bold: true, mono: options.mono, color: 'tone', width: room };
   const widths = [wordings].flat().map((text) => widthOf(text, style));
-  const box = { x, y, width: left + 8 + (widths.find((each) => each <= room) ?? room), height: CHIP_HEIGHT };
+  const box = {
+    x,
+    y,
+    width: left + 8 + (widths.find((width) => width <= room) ?? room),
+    height: CHIP_HEIGHT,
+  };
   const className = classes('tinted-chip', options.className);
   canvas.shape(key, box, { tone: 'plain', ...options, radius: 6, className }, () => [
     tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 6 }),
@@ -96,7 +127,7 @@ export function drawChip(canvas, key, [x, y], wordings, options = {}) {
  * @param {Point} point
  * @param {string} text
  */
-export const heading = (canvas, key, point, text) =>
+export const drawHeading = (canvas, key, point, text) =>
   canvas.label(key, point, text.toLocaleUpperCase(), { size: 12, bold: true, color: 'soft' });
 
 /**
@@ -145,20 +176,13 @@ export function drawMarker(canvas, key, [x, y], number, tone) {
  * @param {Canvas} canvas
  * @param {string} key
  * @param {Point[]} points From `curve`, or the corners of a straight line.
- * @param {object} [options]
- * @param {string} [options.tone] Without one, the line is thin and grey.
- * @param {'head' | 'cross' | 'none'} [options.end]
- * @param {boolean} [options.dashed]
- * @param {number} [options.number] Its place in a chain of events.
- * @param {number} [options.numberAt] The position of the number, from 0 to 1.
- * @param {boolean} [options.flows] Whether dots travel along it while the clock runs.
- * @param {string} [options.act] What a click does, such as "depth:messages:components/cp-1/etcd".
+ * @param {ArrowOptions} [options]
  */
 export function drawArrow(canvas, key, points, options = {}) {
   const { tone, end = 'head', number, act } = options;
   const tip = points[points.length - 1];
   const before = points.findLast(([x, y]) => Math.hypot(tip[0] - x, tip[1] - y) >= 8) ?? points[0];
-  const turn = (Math.atan2(tip[1] - before[1], tip[0] - before[0]) * 180) / Math.PI;
+  const angle = (Math.atan2(tip[1] - before[1], tip[0] - before[0]) * 180) / Math.PI;
   const d = pathOf(points);
   const className = classes('arrow', tone && `toned tone-${tone}`, options.dashed && 'dashed');
   canvas.layers.lines.push(
@@ -173,7 +197,7 @@ export function drawArrow(canvas, key, points, options = {}) {
           key: 'head',
           class: 'tip',
           d: 'M0 0L-9 -4.5V4.5Z',
-          transform: `translate(${tip[0].toFixed(1)} ${tip[1].toFixed(1)}) rotate(${turn.toFixed()})`,
+          transform: `translate(${tip[0].toFixed(1)} ${tip[1].toFixed(1)}) rotate(${angle.toFixed()})`,
         }),
     ),
   );

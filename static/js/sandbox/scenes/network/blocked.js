@@ -7,8 +7,9 @@ import { drawPod, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawCard, drawTile } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
+/** @import { PathRow, UnreachedService } from '../../connection/protocol.js' */
+/** @import { OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
-/** @import { Path } from './parts.js' */
 
 export const POLICY_HEIGHT = 50;
 
@@ -16,8 +17,8 @@ export const POLICY_HEIGHT = 50;
  * The NetworkPolicy that drops the packets.
  *
  * @param {Canvas} canvas
- * @param {Path} path
- * @param {{x: number, y: number, width: number}} place
+ * @param {PathRow} path
+ * @param {OpenBox} place
  */
 export function drawPolicy(canvas, path, place) {
   const [key] = path.policies;
@@ -45,7 +46,7 @@ export function drawPolicy(canvas, path, place) {
  * Draw the Service whose DNS lookup failed, and its ready pods. Returns their bottom edge.
  *
  * @param {Canvas} canvas
- * @param {{service: string, pods: string[], ready_count: number, unready_count: number}} unreached
+ * @param {UnreachedService} unreached
  * @param {number} y
  */
 export function drawUnreached(canvas, { service, pods, ready_count: ready, unready_count: unready }, y) {

@@ -1,24 +1,32 @@
-/** Describes the hops of a request. `path` is the row that k8sarch/explain/scenes/network.py describes. */
+/** Describes the hops of a request. */
 import { t } from '../../i18n.js';
+
+/** @import { PathRow } from '../../connection/protocol.js' */
 
 /** @typedef {{kind: string, title: string, detail: string[], tone: string}} Hop */
 
 /** @type {(key: string) => string} */
 export const nameOf = (key) => key.slice(key.indexOf('/') + 1);
 
-/** Whether the client gets no answer from DNS, but still knows the address. */
+/**
+ * Whether the client gets no answer from DNS, but still knows the address.
+ *
+ * @param {PathRow} path
+ */
 export const isRemembered = (path) =>
   path.origin === 'example' && path.name && !path.tried.length && path.fault !== 'no_dns';
 
 /**
  * The hops that a request passed. The last one says how it ended.
  *
- * @param {Record<string, any>} path
+ * @param {PathRow} path
  * @returns {Hop[]}
  */
 export function hopsOf(path) {
   const { fault, name, node, ip } = path;
+  /** @type {Hop[]} */
   const hops = [];
+  /** @type {(kind: string, tone: string, title: string, ...detail: string[]) => void} */
   const add = (kind, tone, title, ...detail) => hops.push({ kind, tone, title, detail });
   const host = path.rule.find(([address]) => address === ip)?.[2];
   if (path.balancer === '') {
@@ -52,6 +60,7 @@ export function hopsOf(path) {
   if (path.service) add('rule', 'kube-proxy', t('Rule chooses a pod'), `→ ${ip}:${path.target_port}`, ip);
   if (fault !== 'policy' && host !== node)
     add('route', 'runtime', t('Route to its node'), ip.replace(/\d+$/, '0/24'));
+  /** @type {Record<string, string[]>} */
   const endings = {
     policy: [t('NetworkPolicy drops it'), nameOf(path.policies[0] ?? '')],
     no_route: [t('No answer'), t('node is unreachable')],
@@ -70,7 +79,7 @@ export function hopsOf(path) {
 /**
  * Alternative texts that name the sender of the request, longest first.
  *
- * @param {Record<string, any>} path
+ * @param {PathRow} path
  * @param {string} instant
  */
 export function titleOf(path, instant) {

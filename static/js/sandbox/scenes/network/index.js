@@ -12,10 +12,11 @@ import { Canvas } from '../kit/canvas.js';
 import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
-import { drawArrow, drawMarker, drawTile } from '../kit/shapes.js';
+import { drawArrow, drawMarker, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
 import { drawPolicy, drawUnreached, POLICY_HEIGHT } from './blocked.js';
 import { hopsOf, isRemembered, titleOf } from './hops.js';
 import {
+  drawClient,
   drawDns,
   drawEndpoint,
   drawHops,
@@ -26,10 +27,13 @@ import {
 } from './parts.js';
 import { drawRoutes } from './routes.js';
 
+/** @import { PathRow } from '../../connection/protocol.js' */
 /** @import { Drawing, Input } from '../index.js' */
-/** @import { Path } from './parts.js' */
-/** @typedef {{x: number, y: number, width: number}} Place */
-/** @typedef {(kind: string) => number} NumberOf The number of a hop, or 0. */
+/** @import { Box, OpenBox } from '../kit/boxes.js' */
+/** @import { ArrowOptions } from '../kit/shapes.js' */
+
+/** @typedef {ReturnType<typeof drawSource>} Source */
+/** @typedef {(kind: string) => number} HopNumber The number of a hop, or 0. */
 
 const ONE_COLUMN_BELOW = 680; // px of width
 const POD_WIDTH = 128;
@@ -46,31 +50,33 @@ export function draw(input) {
   if (input.tables?.routes) return drawRoutes(canvas, input.tables.routes);
   const { area } = canvas;
   const path = input.tables?.path?.shown;
-  const heading = { size: 15, bold: true, width: area.width };
+  const titleStyle = { size: 15, bold: true, width: area.width };
   if (!path) {
     const text = input.tables ? t('There is no Service to send a request to.') : t('Loading the rules');
-    canvas.label('network/title', [area.x, area.y + 12], text, heading);
+    canvas.label('network/title', [area.x, area.y + 12], text, titleStyle);
     canvas.describe(text);
     return canvas.finish(area.y + 30);
   }
   const title = titleOf(path, formatInstant(path.at));
-  canvas.label('network/title', [area.x, area.y + 12], title, heading);
+  canvas.label('network/title', [area.x, area.y + 12], title, titleStyle);
   canvas.describe(`${title[0]}.`);
   const hops = hopsOf(path);
-  const numberOf = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
+  /** @type {HopNumber} */
+  const hopNumber = (kind) => hops.findIndex((hop) => hop.kind === kind) + 1;
   const top = drawHops(canvas, hops, area.y + 30) + 16;
 
   const isNarrow = input.width < ONE_COLUMN_BELOW;
   const left = { x: area.x, y: top, width: isNarrow ? area.width : clamp(area.width * 0.48, 330, 560) };
-  const source = drawSource(canvas, path, left, numberOf);
+  const source = drawSource(canvas, path, left, hopNumber);
   const width = isNarrow ? area.width : clamp(area.width * 0.34, 230, 400);
   const gap = path.is_egress ? 12 : 44; // an arrow needs room, unless egress is denied
   const right = { x: rightOf(area) - width, y: isNarrow ? bottomOf(source.box) + gap : top, width };
-  const lookUp = (place) => bottomOf(drawLookup(canvas, path, place, source, numberOf));
+  /** @param {OpenBox} place */
+  const lookUp = (place) => bottomOf(drawLookup(canvas, path, place, source, hopNumber));
   const stopsAtDns = ['no_dns', 'no_name'].includes(path.fault);
   if (path.name && (!isNarrow || stopsAtDns)) right.y = lookUp(right) + 12;
   else if (!isNarrow) right.y = source.box.y;
-  let bottom = drawTargets(canvas, path, right, source, numberOf);
+  let bottom = drawTargets(canvas, path, right, source, hopNumber);
   if (path.name && isNarrow && !stopsAtDns) bottom = lookUp({ ...right, y: bottom + 12 });
   if (path.service) {
     const slice = drawSlice(canvas, path, { ...left, y: isNarrow ? bottom + 12 : bottomOf(source.box) + 34 });
@@ -86,17 +92,17 @@ export function draw(input) {
  * The client, and the node whose rules apply.
  *
  * @param {Canvas} canvas
- * @param {Path} path
- * @param {Place} place
- * @param {NumberOf} numberOf
+ * @param {PathRow} path
+ * @param {OpenBox} place
+ * @param {HopNumber} hopNumber
  */
-function drawSource(canvas, path, place, numberOf) {
+function drawSource(canvas, path, place, hopNumber) {
   const { node } = path;
-  const isFromOutside = numberOf('entry') > 0;
+  const isFromOutside = hopNumber('entry') > 0;
   const local = path.rule.filter(([, , host]) => host === node);
-  const own = local.find(([ip]) => ip === path.ip) ?? local[0];
+  const localEndpoint = local.find(([ip]) => ip === path.ip) ?? local[0];
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
-  const podsHeight = path.client || own ? POD_HEIGHT + (hasRules ? 26 : 10) : 0;
+  const podsHeight = path.client || localEndpoint ? POD_HEIGHT + (hasRules ? 26 : 10) : 0;
   const rulesHeight = hasRules ? heightOfRules(path) + 8 : 0;
   const policyHeight = path.is_egress ? EGRESS_ARROW_LENGTH + POLICY_HEIGHT : 0;
   const box = {
@@ -109,7 +115,7 @@ function drawSource(canvas, path, place, numberOf) {
   const rules = { ...room, y: room.y + podsHeight, height: rulesHeight - 8 };
   const rows = hasRules ? drawRules(canvas, path, rules) : {};
   if (path.client) {
-    drawEndpoint(canvas, { ip: '' }, ['', path.client], client);
+    drawClient(canvas, path.client, client);
     const points = [port(client, 'bottom').point, [client.x + POD_WIDTH / 2, rules.y]];
     if (hasRules) drawArrow(canvas, 'network/send', points, { tone: 'kube-proxy' });
   }
@@ -157,23 +163,24 @@ function drawSource(canvas, path, place, numberOf) {
       [x, bottomOf(sender)],
       [x, policy.y - 4],
     ];
-    drawArrow(canvas, 'network/dropped', points, { tone: 'fail', dashed: true, end: 'cross' });
+    drawArrow(canvas, 'network/dropped', points, LOST_MESSAGE);
   }
-  if (own && hasRules) {
+  if (localEndpoint && hasRules) {
     const target = { ...client, x: rightOf(room) - POD_WIDTH };
-    drawEndpoint(canvas, path, own, target);
-    const [x, y] = port(rows[own[0]], 'right').point;
+    drawEndpoint(canvas, path, localEndpoint, target);
+    const [x, y] = port(rows[localEndpoint[0]], 'right').point;
     const corner = rightOf(box) + (canvas.isPhone ? 4 : 14);
     const points = [[x, y], [corner, y], [corner, target.y + 24], port(target, 'right').point];
-    if (!path.is_egress) drawArrow(canvas, `network/to/${own[0]}`, points, lookOf(path, own[0], 0));
+    if (!path.is_egress)
+      drawArrow(canvas, `network/to/${localEndpoint[0]}`, points, lookOf(path, localEndpoint[0], 0));
   }
   const chosen = rows[path.ip];
-  if (chosen && numberOf('rule'))
+  if (chosen && hopNumber('rule'))
     drawMarker(
       canvas,
       'network/chosen',
       [rightOf(chosen) - 17, chosen.y + 15],
-      numberOf('rule'),
+      hopNumber('rule'),
       'kube-proxy',
     );
   const proxy = { ...room, y: bottomOf(room) - 46, height: 46 };
@@ -188,27 +195,31 @@ function drawSource(canvas, path, place, numberOf) {
     detail,
     detailColor: path.is_stale ? 'wait' : 'soft',
   });
-  return { box, client, rows, proxy, hasOwn: Boolean(own) };
+  return { box, client, rows, proxy, hasLocalEndpoint: Boolean(localEndpoint) };
 }
 
 /**
  * The style of the arrow to an endpoint.
  *
- * @returns {Parameters<typeof drawArrow>[3]}
+ * @type {(path: PathRow, ip: string, number: number) => ArrowOptions}
  */
 function lookOf(path, ip, number) {
   if (ip !== path.ip || path.balancer === '') return {};
-  if (path.fault) return { tone: 'fail', dashed: true, end: 'cross', number };
+  if (path.fault) return { ...LOST_MESSAGE, number };
   return { tone: 'kube-proxy', number, flows: path.origin === 'typed' };
 }
 
-/** DNS, and the client's query. Returns the box of DNS. */
-function drawLookup(canvas, path, place, source, numberOf) {
+/**
+ * DNS, and the client's query. Returns the box of DNS.
+ *
+ * @type {(canvas: Canvas, path: PathRow, place: OpenBox, source: Source, hopNumber: HopNumber) => Box}
+ */
+function drawLookup(canvas, path, place, source, hopNumber) {
   const box = drawDns(canvas, path, place);
   const isBeside = box.x > source.box.x;
   const [x, y] = port(source.client, 'right', 0.5).point;
   const lane = source.client.y - 5;
-  const beside = source.hasOwn
+  const beside = source.hasLocalEndpoint
     ? [
         [x, y],
         [x + 16, y],
@@ -227,14 +238,18 @@ function drawLookup(canvas, path, place, source, numberOf) {
       tone: isLost ? 'fail' : 'api-server',
       dashed: isLost,
       end: isLost ? 'cross' : 'head',
-      number: isBeside ? numberOf('name') : 0,
+      number: isBeside ? hopNumber('name') : 0,
       numberAt: 0.8,
     });
   return box;
 }
 
-/** Draw the ingress policy, if any, and the other nodes with endpoints. Returns their bottom edge. */
-function drawTargets(canvas, path, place, source, numberOf) {
+/**
+ * Draw the ingress policy, if any, and the other nodes with endpoints. Returns their bottom edge.
+ *
+ * @type {(canvas: Canvas, path: PathRow, place: OpenBox, source: Source, hopNumber: HopNumber) => number}
+ */
+function drawTargets(canvas, path, place, source, hopNumber) {
   const isBeside = place.x > source.box.x;
   let { y } = place;
   if (path.policies.length && !path.is_egress) {
@@ -248,8 +263,10 @@ function drawTargets(canvas, path, place, source, numberOf) {
   const chosenFirst = remote.toSorted(
     (one, other) => Number(other[0] === path.ip) - Number(one[0] === path.ip),
   );
-  const room = isBeside ? Math.floor((bottomOf(canvas.area) - CAPTION_HEIGHT - y) / (TARGET_HEIGHT + 12)) : 1;
-  const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, Math.max(room, 1)).sort();
+  const capacity = isBeside
+    ? Math.floor((bottomOf(canvas.area) - CAPTION_HEIGHT - y) / (TARGET_HEIGHT + 12))
+    : 1;
+  const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, Math.max(capacity, 1)).sort();
   for (const host of hosts) {
     const [first, second] = chosenFirst.filter((endpoint) => endpoint[2] === host);
     const isChosen = first[0] === path.ip && !path.is_egress;
@@ -270,14 +287,18 @@ function drawTargets(canvas, path, place, source, numberOf) {
         canvas,
         `network/to/${first[0]}`,
         points,
-        lookOf(path, first[0], isBeside ? numberOf('route') : 0),
+        lookOf(path, first[0], isBeside ? hopNumber('route') : 0),
       );
     y += TARGET_HEIGHT + 12;
   }
   return y - 12;
 }
 
-/** kube-proxy's watch of the EndpointSlice. */
+/**
+ * kube-proxy's watch of the EndpointSlice.
+ *
+ * @type {(canvas: Canvas, path: PathRow, slice: Box, proxy: Box) => void}
+ */
 function drawWatch(canvas, path, slice, proxy) {
   const [x, y] = port(slice, 'top').point;
   const points = [

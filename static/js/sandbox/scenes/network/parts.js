@@ -11,9 +11,10 @@ import { drawPod, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawCard, drawChip, drawMarker } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
-/** @import { Box } from '../kit/boxes.js' */
+/** @import { PathRow } from '../../connection/protocol.js' */
+/** @import { Box, OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
-/** @typedef {Record<string, any>} Path */
+/** @import { Hop } from './hops.js' */
 
 const ROW = 36; // px from one rule to the next
 const LINE = 19;
@@ -23,7 +24,7 @@ const DNS_PODS = 'kube-system/coredns-';
  * The numbered hops, side by side or in rows. Returns where they end.
  *
  * @param {Canvas} canvas
- * @param {import('./hops.js').Hop[]} hops
+ * @param {Hop[]} hops
  * @param {number} y
  */
 export function drawHops(canvas, hops, y) {
@@ -51,7 +52,7 @@ export function drawHops(canvas, hops, y) {
   return bottom;
 }
 
-/** @type {(path: Path) => number} */
+/** @type {(path: PathRow) => number} */
 export const heightOfRules = (path) =>
   44 + ROW * Math.max(path.rule.length, 1) + (path.rule_size > path.rule.length ? LINE : 0);
 
@@ -59,7 +60,7 @@ export const heightOfRules = (path) =>
  * The rule of the Service in the kernel. Returns the box of each address.
  *
  * @param {Canvas} canvas
- * @param {Path} path
+ * @param {PathRow} path
  * @param {Box} box
  * @returns {Record<string, Box>}
  */
@@ -82,14 +83,11 @@ export function drawRules(canvas, path, box) {
     more > 0 &&
       canvas.text(12, box.height - 16, t('{count} more', { count: more }), { size: 12, color: 'soft' }),
   ]);
+  /** @type {Record<string, Box>} */
   const boxes = {};
   path.rule.forEach(([ip, , host, isListed], index) => {
-    const row = (boxes[ip] = {
-      x: box.x + 10,
-      y: box.y + 38 + index * ROW,
-      width: box.width - 20,
-      height: ROW - 5,
-    });
+    const row = { x: box.x + 10, y: box.y + 38 + index * ROW, width: box.width - 20, height: ROW - 5 };
+    boxes[ip] = row;
     const isOutdated = !isListed && path.is_stale;
     const look = {
       tone: isOutdated ? 'fail' : 'kube-proxy',
@@ -117,8 +115,8 @@ export function drawRules(canvas, path, box) {
  * A pod at an endpoint, or the place where it was.
  *
  * @param {Canvas} canvas
- * @param {Path} path
- * @param {any[]} endpoint Address and key of the pod.
+ * @param {PathRow} path
+ * @param {[ip: string, key: string, ...unknown[]]} endpoint
  * @param {Box} box
  */
 export function drawEndpoint(canvas, path, [ip, key], box) {
@@ -127,6 +125,21 @@ export function drawEndpoint(canvas, path, [ip, key], box) {
     drawPod(canvas, key, box, { dimmed, ...(key === path.client && { key: `network/${key}` }) });
     return;
   }
+  drawMissingPod(canvas, ip, key, box);
+}
+
+/**
+ * The pod that sends the request, or the place where it was.
+ *
+ * @type {(canvas: Canvas, key: string, box: Box) => void}
+ */
+export function drawClient(canvas, key, box) {
+  if (rowOf(canvas.input.projection, 'pods', key)) drawPod(canvas, key, box);
+  else drawMissingPod(canvas, '', key, box);
+}
+
+/** @type {(canvas: Canvas, ip: string, key: string, box: Box) => void} */
+function drawMissingPod(canvas, ip, key, box) {
   const options = { tone: 'fail', className: 'dashed', aliases: [`pods/${key}`] };
   drawCard(canvas, `network/gone/${ip}`, box, options, () => [
     canvas.text(10, box.height / 2 - 9, key ? t('Pod is gone') : t('No pod'), { bold: true, color: 'fail' }),
@@ -138,8 +151,8 @@ export function drawEndpoint(canvas, path, [ip, key], box) {
  * The EndpointSlice, compared with the rule. Returns its box.
  *
  * @param {Canvas} canvas
- * @param {Path} path
- * @param {{x: number, y: number, width: number}} place
+ * @param {PathRow} path
+ * @param {OpenBox} place
  */
 export function drawSlice(canvas, path, place) {
   const cells = grid({ x: 12, y: 56, width: place.width - 24 }, path.ready.length, {
@@ -197,8 +210,8 @@ export function drawSlice(canvas, path, place) {
  * The DNS servers, and the full names that the client looked up. Returns the box of the card.
  *
  * @param {Canvas} canvas
- * @param {Path} path
- * @param {{x: number, y: number, width: number}} place
+ * @param {PathRow} path
+ * @param {OpenBox} place
  */
 export function drawDns(canvas, path, place) {
   const tried = path.fault === 'no_dns' ? [] : path.tried;
@@ -260,7 +273,7 @@ export function drawDns(canvas, path, place) {
  * A button for each Service. Returns where they end.
  *
  * @param {Canvas} canvas
- * @param {Path} path
+ * @param {PathRow} path
  * @param {number} top
  */
 export function drawServices(canvas, path, top) {

@@ -1,4 +1,4 @@
-/** Two workers, their pods and their routing tables. The rows are those of explain/scenes/routes.py. */
+/** Two workers, their pods and their routing tables. */
 import { ArrowLeft, Cable, CircleOff } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
@@ -6,7 +6,11 @@ import { bottomOf, grid, port } from '../kit/boxes.js';
 import { drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { drawPod, POD_HEIGHT_WITH_STATE, podsOn } from '../kit/pods.js';
 import { byName } from '../kit/references.js';
-import { drawArrow, drawCard, drawChip, drawTile } from '../kit/shapes.js';
+import { drawArrow, drawCard, drawChip, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
+
+/** @import { RoutesRow } from '../../connection/protocol.js' */
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas, ShapeOptions } from '../kit/canvas.js' */
 
 const ONE_COLUMN_BELOW = 740; // px of width
 const PODS_SHOWN = 4;
@@ -14,16 +18,28 @@ const POD_PITCH = POD_HEIGHT_WITH_STATE + 6;
 const TILE = 46;
 const HEIGHT = MACHINE_HEADER + 26 + PODS_SHOWN * POD_PITCH + 2 * TILE + 24;
 
-/** One line of a routing table. */
-function drawRoute(canvas, key, box, [destination, way], look = {}) {
+/**
+ * One line of a routing table.
+ *
+ * @type {(canvas: Canvas, key: string, box: Box, texts: string[], look?: ShapeOptions) => void}
+ */
+function drawRoute(canvas, key, box, [destination, nextHop], look = {}) {
   drawCard(canvas, key, box, { radius: 8, ...look }, () => [
     canvas.text(10, 15, destination, { mono: true, bold: true }),
-    canvas.text(10, 33, way, { size: 12, color: look.tone === 'fail' ? 'fail' : 'soft' }),
+    canvas.text(10, 33, nextHop, { size: 12, color: look.tone === 'fail' ? 'fail' : 'soft' }),
   ]);
-  canvas.describe(`${destination}: ${way}.`);
+  canvas.describe(`${destination}: ${nextHop}.`);
 }
 
-/** Returns the box of the route to the other node. */
+/**
+ * Returns the box of the route to the other node.
+ *
+ * @param {Canvas} canvas
+ * @param {[string, RoutesRow]} node
+ * @param {[string, RoutesRow]} otherNode
+ * @param {Box} box
+ * @param {boolean} isMirrored
+ */
 function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
   const room = drawMachine(canvas, name, box);
   const addresses = t('{address}, pods in {range}', own);
@@ -51,10 +67,10 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
     drawArrow(canvas, `routes/veth/${key}`, ends, { tone: 'runtime', end: 'none' });
   });
   const route = { ...room, y: bottomOf(room) - 2 * TILE - 8, height: TILE };
-  const way = own.has_route
+  const nextHop = own.has_route
     ? t('via {address} ({node})', { address: other.address, node: otherName })
     : t('no route to the pods of {node}', { node: otherName });
-  drawRoute(canvas, `routes/${name}/remote`, route, [other.range, way], {
+  drawRoute(canvas, `routes/${name}/remote`, route, [other.range, nextHop], {
     tone: own.has_route ? 'kube-proxy' : 'fail',
     className: own.has_route ? 'tinted' : 'tinted dashed',
   });
@@ -72,8 +88,8 @@ function drawNode(canvas, [name, own], [otherName, other], box, isMirrored) {
 }
 
 /**
- * @param {import('../kit/canvas.js').Canvas} canvas
- * @param {Record<string, any>} routes
+ * @param {Canvas} canvas
+ * @param {Record<string, RoutesRow>} routes
  */
 export function drawRoutes(canvas, routes) {
   const { area, input } = canvas;
@@ -88,8 +104,8 @@ export function drawRoutes(canvas, routes) {
     height: HEIGHT,
     gap: isNarrow ? 50 : area.width * 0.14,
   });
-  const remote = nodes.map((each, index) =>
-    drawNode(canvas, each, nodes[1 - index], boxes[index], index > 0 && !isNarrow),
+  const remote = nodes.map((node, index) =>
+    drawNode(canvas, node, nodes[1 - index], boxes[index], index > 0 && !isNarrow),
   );
   nodes.forEach(([name, { has_route: hasRoute }], index) => {
     const along = index ? 0.8 : 0.2;
@@ -104,7 +120,7 @@ export function drawRoutes(canvas, routes) {
       return !row?.power || !row.cable;
     });
     if (hasRoute && !isCut) drawArrow(canvas, key, [from, to], { tone: 'kube-proxy', flows: true });
-    else drawArrow(canvas, key, [from, middle], { tone: 'fail', dashed: true, end: 'cross' });
+    else drawArrow(canvas, key, [from, middle], LOST_MESSAGE);
   });
   const back = t('Path of a request');
   const options = { icon: ArrowLeft, act: 'scene:network:', label: back };

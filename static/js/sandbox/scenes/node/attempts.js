@@ -1,28 +1,43 @@
 /** Starts of a container and pulls of its image, one in each row, with the growing pauses between them. */
 import { t } from '../../i18n.js';
 import { clamp } from '../kit/boxes.js';
-import { wrapText } from '../kit/canvas.js';
-import { block, duration, result, SOFT, TONED, toned } from './marks.js';
+import { SOFT, TONED, wrapText } from '../kit/canvas.js';
+import { block, formatDuration, resultBadge, toned } from './marks.js';
 
-/** `attempts`: {title, words, passed, end, next}. A pause lasts from `end` to `next`. */
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas, Parts, Wordings } from '../kit/canvas.js' */
+/** @import { Panel } from './marks.js' */
+
+/**
+ * @typedef {object} Attempt
+ * @property {number} number
+ * @property {string} title
+ * @property {Wordings} words
+ * @property {boolean} passed
+ * @property {number | null} end
+ * @property {number | null} next When the next attempt begins.
+ */
+
+/** @param {Attempt} attempt */
+const pauseOf = ({ end, next }) => (end === null || next === null ? null : next - end);
+
+/** @type {(canvas: Canvas, box: Box, attempts: Attempt[], now: number) => Parts} */
 function attemptRows(canvas, box, attempts, now) {
   const shown = attempts.slice(-Math.max(Math.floor((box.height - 20) / 24), 1));
   const step = Math.min((box.height - 20) / shown.length, 38);
   const isNarrow = box.width < 420;
   const left = box.x + (isNarrow ? 140 : 220);
   const room = box.x + box.width - left - 74;
-  const pauseOf = ({ end, next }) => (end === null || next === null ? null : next - end);
-  const longest = Math.max(40e6, ...shown.map((each) => pauseOf(each) ?? 0));
-  const rows = shown.map((each, index) => {
+  const longest = Math.max(40e6, ...shown.map((attempt) => pauseOf(attempt) ?? 0));
+  const rows = shown.map((attempt, index) => {
     const y = box.y + 20 + step * (index + 0.5);
-    const pause = pauseOf(each);
+    const pause = pauseOf(attempt);
     const width = (room * (pause ?? 0)) / longest;
     const wordsAt = box.x + (isNarrow ? 46 : 88);
-    const words = pause !== null && pause < 1.5e6 ? t('none') : duration(pause);
     return [
-      result(box.x + 9, y, each.passed),
-      canvas.text(box.x + 26, y, isNarrow ? String(each.number) : each.title, { bold: true }),
-      canvas.text(wordsAt, y, each.words, {
+      resultBadge(box.x + 9, y, attempt.passed),
+      canvas.text(box.x + 26, y, isNarrow ? String(attempt.number) : attempt.title, { bold: true }),
+      canvas.text(wordsAt, y, attempt.words, {
         ...SOFT,
         width: (pause === null ? box.width : left) - wordsAt - 4,
       }),
@@ -30,23 +45,23 @@ function attemptRows(canvas, box, attempts, now) {
         toned(
           'wait',
           block(left, y - 8, width, 16),
-          block(left, y - 8, width * clamp((now - each.end) / (pause || 1), 0, 1), 16, 'level'),
-          canvas.text(left + width + 8, y, words, TONED),
+          block(left, y - 8, width * clamp((now - (attempt.end ?? now)) / (pause || 1), 0, 1), 16, 'level'),
+          canvas.text(left + width + 8, y, pause < 1.5e6 ? t('none') : formatDuration(pause), TONED),
         ),
     ];
   });
   const title = [t('back-off before the next attempt'), t('back-off')];
   return [
-    shown.some((each) => pauseOf(each) !== null) &&
+    shown.some((attempt) => pauseOf(attempt) !== null) &&
       canvas.text(left, box.y + 8, title, { ...SOFT, width: room + 74 }),
     rows,
   ];
 }
 
-/** @type {import('./marks.js').Panel} */
-export function restarts(canvas, box, { container, now }) {
+/** @type {Panel} */
+export function restartsPanel(canvas, box, { container, now }) {
   const attempts = container.runs.map(({ attempt, start, end, code }, index) => {
-    const time = duration((end ?? now) - start);
+    const time = formatDuration((end ?? now) - (start ?? 0));
     const exit = t('exit code {code}', { code });
     return {
       number: attempt + 1,
@@ -65,8 +80,8 @@ export function restarts(canvas, box, { container, now }) {
   return attemptRows(canvas, box, attempts, now);
 }
 
-/** @type {import('./marks.js').Panel} */
-export function pull(canvas, box, { container, now }) {
+/** @type {Panel} */
+export function pullPanel(canvas, box, { container, now }) {
   const { pulls, failed_pulls: count, retry } = container;
   const attempts = pulls.map((end, index) => {
     const number = count - pulls.length + index + 1;

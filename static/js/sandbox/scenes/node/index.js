@@ -2,19 +2,22 @@
 import { Cpu } from 'lucide';
 import { t } from '../../i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
-import { Canvas, widthOf } from '../kit/canvas.js';
+import { Canvas, SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
-import { drawArrow, drawTile } from '../kit/shapes.js';
-import { SOFT, TONED } from './marks.js';
-import { machineMemory, otherPods, otherWorkers } from './neighbours.js';
-import { isLate, lease, registry } from './outside.js';
-import { openedPod, rowsHeight } from './pod.js';
+import { drawArrow, drawTile, LOST_MESSAGE } from '../kit/shapes.js';
+import { drawMachineMemory, drawOtherPods, drawOtherWorkers } from './neighbours.js';
+import { drawOutside, isLate } from './outside.js';
+import { drawOpenedPod, rowsHeight } from './pod.js';
 import { activityOf } from './programs.js';
-import { subjectOf } from './subject.js';
+import { buildSubject, hasPod } from './subject.js';
 
+/** @import { Input } from '../index.js' */
+/** @import { Box, Point } from '../kit/boxes.js' */
+/** @import { Activity, Actor } from './programs.js' */
 /** @import { Subject } from './subject.js' */
+/** @typedef {ReturnType<typeof wideLayout | typeof narrowLayout>} Layout */
 
 const TILE = 56; // px of height
 const FOOT = 82; // px for the other pods, and for the memory
@@ -32,12 +35,13 @@ function wideLayout({ area }, subject) {
   const x = area.x + 18;
   const top = area.y + TILE + 34;
   const y = top + 46;
-  const least = 272 + rowsHeight(subject);
-  const bottom = Math.max(Math.min(bottomOf(area), 860), y + least + FOOT + 30);
+  const minPodHeight = 272 + rowsHeight(subject);
+  const bottom = Math.max(Math.min(bottomOf(area), 860), y + minPodHeight + FOOT + 30);
   const foot = bottom - FOOT - 14;
   const right = { x: x + width + GUTTER, width: area.width - width - GUTTER - 36 };
-  const height = Math.max(foot - y - 100, least);
+  const height = Math.max(foot - y - 100, minPodHeight);
   const step = (height - rowsHeight(subject) - 64 - TILE) / 2;
+  /** @param {number} index */
   const program = (index) => ({ x, y: y + (index && 44) + step * index, width, height: TILE });
   return {
     api: { x, y: area.y, width, height: TILE },
@@ -85,13 +89,13 @@ function narrowLayout({ area }, subject) {
   };
 }
 
-/** @param {import('../index.js').Input} input */
+/** @param {Input} input */
 export function draw(input) {
   const canvas = new Canvas(input);
-  const subject = subjectOf(input);
+  const subject = buildSubject(input);
   if (!subject.machine) return canvas.finish(0);
   const isWide = input.width >= WIDE_FROM;
-  const layout = (isWide ? wideLayout : narrowLayout)(canvas, subject);
+  const layout = isWide ? wideLayout(canvas, subject) : narrowLayout(canvas, subject);
   const activity = activityOf(subject);
   drawMachine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
   const left = 50 + widthOf(subject.machine, { size: 15, bold: true });
@@ -103,31 +107,28 @@ export function draw(input) {
   };
   if (isInvitedTo(canvas, `${subject.machine}/kubelet`))
     drawInvitation(canvas, { x: header.x, y: header.y - 6, width: INVITATION_WIDTH, height: 32 });
-  else otherWorkers(canvas, header, subject);
-  programs(canvas, layout, subject, activity);
-  connections(canvas, layout, subject, isWide);
-  if (layout.outside)
-    (subject.topic === 'pull' && !isLate(subject) ? registry : lease)(canvas, layout.outside, subject);
-  if (subject.pod) {
-    const container = openedPod(canvas, layout.pod, subject);
-    if (isWide && activity.actor) action(canvas, layout[activity.actor.program], container, activity.actor);
+  else drawOtherWorkers(canvas, header, subject);
+  drawPrograms(canvas, layout, subject, activity);
+  drawConnections(canvas, layout, subject, isWide);
+  if (layout.outside) drawOutside(canvas, layout.outside, subject);
+  if (hasPod(subject)) {
+    const container = drawOpenedPod(canvas, layout.pod, subject);
+    if (isWide && activity.actor)
+      drawAction(canvas, layout[activity.actor.program], container, activity.actor);
   } else if (subject.hasRows && !podsOn(input.projection, subject.machine).length)
     canvas.label('empty', centreOf(layout.pod), t('No pod is on this node.'), {
       ...SOFT,
       size: 14,
       anchor: 'middle',
     });
-  machineMemory(canvas, layout.memory, subject);
-  otherPods(canvas, layout.pods, subject);
+  drawMachineMemory(canvas, layout.memory, subject);
+  drawOtherPods(canvas, layout.pods, subject);
   return canvas.finish(bottomOf(layout.host));
 }
 
-function programs(
-  canvas,
-  layout,
-  { machine: name, server, servers, host, shutdown, container, hasKubelet, hasRuntime },
-  activity,
-) {
+/** @type {(canvas: Canvas, layout: Layout, subject: Subject, activity: Activity) => void} */
+function drawPrograms(canvas, layout, subject, activity) {
+  const { machine: name, server, servers, host, shutdown, container, hasKubelet, hasRuntime } = subject;
   const actor = activity.actor?.program;
   if (server) {
     const aliases = servers.map((address) => `components/${address}`);
@@ -147,7 +148,7 @@ function programs(
     icon: Cpu,
     title: t('Linux kernel'),
     detail: host.power ? activity.kernel : t('stopped'),
-    tone: actor === 'kernel' ? activity.actor.tone : 'plain',
+    tone: actor === 'kernel' ? activity.actor?.tone : 'plain',
     className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
     aliases: [`components/${name}/kernel`],
   });
@@ -160,15 +161,20 @@ function programs(
   );
 }
 
-/** The arrows from the kubelet to the API server and the runtime, and the paths of their messages. */
-function connections(canvas, layout, subject, isWide) {
+/**
+ * The arrows from the kubelet to the API server and the runtime, and the paths of their messages.
+ *
+ * @type {(canvas: Canvas, layout: Layout, subject: Subject, isWide: boolean) => void}
+ */
+function drawConnections(canvas, layout, subject, isWide) {
   const { api, kubelet, runtime, kernel, host } = layout;
   const name = subject.machine;
-  const link = (key, points, tone, works, words) => {
+  /** @type {(key: string, points: Point[], tone: string, works: boolean, words: string) => void} */
+  const drawLink = (key, points, tone, works, words) => {
     const [[x, y], [toX, toY]] = points;
     const middle = [(x + toX) / 2, (y + toY) / 2];
     if (works) drawArrow(canvas, key, points, { tone });
-    else drawArrow(canvas, key, [points[0], middle], { tone: 'fail', end: 'cross', dashed: true });
+    else drawArrow(canvas, key, [points[0], middle], LOST_MESSAGE);
     if (words)
       canvas.label(`${key}/label`, [x + 16, middle[1]], words, { ...TONED, tone: works ? tone : 'fail' });
   };
@@ -177,12 +183,12 @@ function connections(canvas, layout, subject, isWide) {
     [x, host.y],
     [x, bottomOf(api)],
   ];
-  link('reports', up, 'kubelet', subject.isHeard, subject.isHeard ? t('reports') : t('no reports'));
+  drawLink('reports', up, 'kubelet', subject.isHeard, subject.isHeard ? t('reports') : t('no reports'));
   const cri = isWide
     ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]
     : [port(kubelet, 'right').point, port(runtime, 'left').point];
   if (subject.host.power)
-    link('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide && 'CRI');
+    drawLink('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide ? 'CRI' : '');
   if (isWide && subject.host.power)
     drawArrow(canvas, 'system calls', [port(runtime, 'bottom').point, port(kernel, 'top').point], {
       tone: subject.hasRuntime ? 'runtime' : undefined,
@@ -191,8 +197,12 @@ function connections(canvas, layout, subject, isWide) {
   canvas.route(`${name}/kubelet`, `${name}/runtime`, cri);
 }
 
-/** An arrow from the program that acts to the container. */
-function action(canvas, from, container, { word, tone }) {
+/**
+ * An arrow from the program that acts to the container.
+ *
+ * @type {(canvas: Canvas, from: Box, container: Box, actor: Actor) => void}
+ */
+function drawAction(canvas, from, container, { word, tone }) {
   const start = port(from, 'right');
   const y = clamp(start.point[1], container.y + 24, bottomOf(container) - 24);
   drawArrow(canvas, 'action', curve(start, { point: [container.x, y], direction: [-1, 0] }), { tone });

@@ -1,28 +1,36 @@
 /** The card beside the API server: the Lease of the node, or the registry while a pull fails. */
 import { CloudOff } from 'lucide';
 import { t } from '../../i18n.js';
+import { SOFT, TONED } from '../kit/canvas.js';
 import { bar, drawCard, drawTile } from '../kit/shapes.js';
-import { duration, SOFT, TONED } from './marks.js';
+import { formatDuration } from './marks.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
-/** @import { Subject } from './subject.js' */
+/** @import { Container, Subject } from './subject.js' */
 
 const LATE = 12e6; // µs; a kubelet renews its Lease every 10 s
 
 /** @param {Subject} subject */
 export const isLate = ({ node, now, isHeard }) =>
-  Boolean(node) && (!isHeard || node.ready !== 'True' || now - (node.renewed ?? now) > LATE);
+  node !== undefined && (!isHeard || node.ready !== 'True' || now - (node.renewed ?? now) > LATE);
 
 /** @type {(canvas: Canvas, box: Box, subject: Subject) => void} */
-export function lease(canvas, box, subject) {
+export function drawOutside(canvas, box, subject) {
+  if (subject.container && subject.topic === 'pull' && !isLate(subject))
+    drawRegistry(canvas, box, subject.container);
+  else drawLease(canvas, box, subject);
+}
+
+/** @type {(canvas: Canvas, box: Box, subject: Subject) => void} */
+function drawLease(canvas, box, subject) {
   const { node, now, silence, machine } = subject;
   if (!node) return;
   const age = Math.max(now - (node.renewed ?? now), 0);
   const tone = node.ready !== 'True' ? 'fail' : age > LATE ? 'wait' : 'kubelet';
   const state = t('Node: Ready={state}', { state: node.ready });
   const heard = node.renewed
-    ? t('last heartbeat {time} ago', { time: duration(age) })
+    ? t('last heartbeat {time} ago', { time: formatDuration(age) })
     : t('no heartbeat yet');
   const label = `${state}, ${heard}`;
   const options = {
@@ -35,7 +43,7 @@ export function lease(canvas, box, subject) {
     canvas.text(12, 15, state, { ...TONED, size: 13 }),
     bar({ x: 12, y: 27, width: box.width - 24, height: 7 }, age / silence),
     canvas.text(12, 46, heard, SOFT),
-    canvas.text(box.width - 12, 15, t('Unknown after {time}', { time: duration(silence) }), {
+    canvas.text(box.width - 12, 15, t('Unknown after {time}', { time: formatDuration(silence) }), {
       ...SOFT,
       anchor: 'end',
     }),
@@ -43,8 +51,8 @@ export function lease(canvas, box, subject) {
   canvas.describe(`${label}.`);
 }
 
-/** @type {(canvas: Canvas, box: Box, subject: Subject) => void} */
-export function registry(canvas, box, { container }) {
+/** @type {(canvas: Canvas, box: Box, container: Container) => void} */
+function drawRegistry(canvas, box, container) {
   const detail = /not found$|does not exist/.test(container.message)
     ? t('has no image {image}', container)
     : t('did not send {image}', container);

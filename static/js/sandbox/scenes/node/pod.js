@@ -3,21 +3,33 @@ import { Box as Cube } from 'lucide';
 import { t } from '../../i18n.js';
 import { classes, joinLabel } from '../../stage/tag.js';
 import { bottomOf } from '../kit/boxes.js';
-import { fitText, widthOf } from '../kit/canvas.js';
+import { fitText, SOFT, TONED, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
-import { pull, restarts } from './attempts.js';
-import { SOFT, TONED } from './marks.js';
-import { probes } from './probes.js';
-import { cpu, gauges, GAUGES_HEIGHT, memory } from './resources.js';
-import { settings } from './settings.js';
-import { shutdown, start, status, unattended } from './steps.js';
+import { pullPanel, restartsPanel } from './attempts.js';
+import { probesPanel } from './probes.js';
+import { cpuPanel, gauges, GAUGES_HEIGHT, memoryPanel } from './resources.js';
+import { settingsPanel } from './settings.js';
+import { shutdownPanel, startPanel, statusPanel, unattendedPanel } from './steps.js';
 
 /** @import { Box } from '../kit/boxes.js' */
-/** @import { Canvas } from '../kit/canvas.js' */
-/** @import { Subject } from './subject.js' */
+/** @import { Canvas, Wordings } from '../kit/canvas.js' */
+/** @import { Panel } from './marks.js' */
+/** @import { Container, PodSubject, Subject } from './subject.js' */
 
-const PANELS = { cpu, memory, probes, pull, restarts, settings, shutdown, start, status, unattended };
+/** @type {Record<string, Panel>} The panel of the main container, by topic. */
+const PANELS = {
+  cpu: cpuPanel,
+  memory: memoryPanel,
+  probes: probesPanel,
+  pull: pullPanel,
+  restarts: restartsPanel,
+  settings: settingsPanel,
+  shutdown: shutdownPanel,
+  start: startPanel,
+  status: statusPanel,
+  unattended: unattendedPanel,
+};
 const ROW = 32; // px for each of the other containers, and for the sandbox
 const ROWS_MAX = 3;
 
@@ -29,11 +41,16 @@ const ROWS_MAX = 3;
 export const rowsHeight = ({ containers }) =>
   ROW * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
 
-/** The height that a panel needs. The gauges are only drawn below it if they fit. */
-function leastHeight({ topic, container, settings: rows }) {
+/**
+ * The height that a panel needs. The gauges are only drawn below it if they fit.
+ *
+ * @param {PodSubject} subject
+ */
+function minPanelHeight({ topic, container, settings: rows }) {
+  /** @type {Record<string, number>} */
   const heights = {
-    probes: 24 + 38 * container.probes?.length,
-    restarts: 20 + 24 * container.runs?.length,
+    probes: 24 + 38 * container.probes.length,
+    restarts: 20 + 24 * container.runs.length,
     settings: 60 * rows.length,
     unattended: 100,
     cpu: 140,
@@ -41,7 +58,11 @@ function leastHeight({ topic, container, settings: rows }) {
   return heights[topic] ?? Infinity;
 }
 
-/** The state of a container in a word, and its tone. */
+/**
+ * The state of a container in a word, and its tone.
+ *
+ * @type {(container: Container, hasPower: boolean) => [word: string, tone: string]}
+ */
 function stateOf({ state, reason, code, ready, role, retry }, hasPower) {
   if (!hasPower) return [t('stopped'), 'plain'];
   if (state === 'running')
@@ -58,9 +79,9 @@ function stateOf({ state, reason, code, ready, role, retry }, hasPower) {
  *
  * @param {Canvas} canvas
  * @param {Box} box
- * @param {Subject} subject
+ * @param {PodSubject} subject
  */
-export function openedPod(canvas, box, subject) {
+export function drawOpenedPod(canvas, box, subject) {
   const { key, pod, container, usage, topic, host } = subject;
   const name = key.slice(key.indexOf('/') + 1);
   const note = pod.gone ? t('deleted') : t('restarts: {count}', { count: pod.restarts });
@@ -85,7 +106,7 @@ export function openedPod(canvas, box, subject) {
     isWide && canvas.text(box.width - 14, 21, note, { ...SOFT, anchor: 'end' }),
   ]);
   const pad = isWide ? 14 : 6;
-  const large = {
+  const mainBox = {
     x: box.x + pad,
     y: box.y + 42,
     width: box.width - 2 * pad,
@@ -93,42 +114,47 @@ export function openedPod(canvas, box, subject) {
   };
   const [word, tone] = stateOf(container, host.power);
   const className = classes('inside-pod', !host.power && 'unpowered');
-  const hasFooter = usage && large.height - 48 - GAUGES_HEIGHT >= leastHeight(subject);
+  const hasFooter = usage && mainBox.height - 48 - GAUGES_HEIGHT >= minPanelHeight(subject);
   const frame = container.state === 'waiting' ? 'dashed' : tone !== 'ok' && 'outlined';
   const aliases = subject.shutdown?.request ? [`request/${subject.shutdown.request}`] : [];
   drawCard(
     canvas,
     `container/${key}/${container.name}`,
-    large,
+    mainBox,
     { tone, aliases, className: classes(className, frame) },
     () => {
-      const room = large.width - 36 - widthOf(word, TONED);
+      const room = mainBox.width - 36 - widthOf(word, TONED);
       const style = { size: 14, bold: true, width: room };
       const title = fitText([t('container {name}', container), container.name], style);
       const rest = room - widthOf(title, style) - 10;
       const body = {
         x: 14,
         y: 40,
-        width: large.width - 28,
-        height: large.height - 48 - (hasFooter ? GAUGES_HEIGHT : 0),
+        width: mainBox.width - 28,
+        height: mainBox.height - 48 - (hasFooter ? GAUGES_HEIGHT : 0),
       };
 
       return [
         canvas.text(14, 19, title, style),
         rest > 90 &&
-          canvas.text(24 + widthOf(title, style), 19, [container.image, container.image.split('/').at(-1)], {
-            ...SOFT,
-            mono: true,
-            width: rest,
-          }),
-        canvas.text(large.width - 14, 19, word, { ...TONED, anchor: 'end' }),
+          canvas.text(
+            24 + widthOf(title, style),
+            19,
+            [container.image, container.image.replace(/.*\//, '')],
+            {
+              ...SOFT,
+              mono: true,
+              width: rest,
+            },
+          ),
+        canvas.text(mainBox.width - 14, 19, word, { ...TONED, anchor: 'end' }),
         PANELS[topic](canvas, body, subject),
         hasFooter && gauges(canvas, { ...body, y: bottomOf(body) }, subject),
-      ].flat(Infinity);
+      ];
     },
   );
-  rowsBelow(subject).forEach(([title, words, rowTone, isMissing], index) => {
-    const place = { ...large, y: bottomOf(large) + 6 + ROW * index, height: ROW - 6 };
+  rowsBelow(subject).forEach(({ title, words, tone: rowTone, isMissing }, index) => {
+    const place = { ...mainBox, y: bottomOf(mainBox) + 6 + ROW * index, height: ROW - 6 };
     const shape = { tone: rowTone, radius: 8, className: classes(className, isMissing && 'dashed') };
     const style = { size: 12, bold: true, width: place.width / 2 };
     drawCard(canvas, `row/${key}/${index}`, place, shape, () => [
@@ -143,30 +169,41 @@ export function openedPod(canvas, box, subject) {
   });
   canvas.describe(
     `${label}, ${note}.`,
-    ...subject.containers.map((each) => `${t('container {name}', each)}: ${stateOf(each, host.power)[0]}.`),
+    ...subject.containers.map(
+      (listed) => `${t('container {name}', listed)}: ${stateOf(listed, host.power)[0]}.`,
+    ),
     container.message,
     ...subject.settings.filter((row) => row.stale).map((row) => t('{name} has an outdated value.', row)),
   );
-  return large;
+  return mainBox;
 }
 
-/** The other containers and the sandbox: [title, texts, tone, whether it does not exist]. */
+/**
+ * The other containers and the sandbox.
+ *
+ * @type {(subject: PodSubject) => {title: Wordings, words: Wordings, tone: string, isMissing: boolean}[]}
+ */
 function rowsBelow({ containers, container, pod, host }) {
-  const others = containers.filter((each) => each !== container);
+  const others = containers.filter((other) => other !== container);
   const shown = others.length > ROWS_MAX ? others.slice(0, ROWS_MAX - 1) : others;
-  const rows = shown.map((each) => [
-    [`${each.role === 'main' ? t('container') : each.role} ${each.name}`, each.name],
-    ...stateOf(each, host.power),
-    each.state === 'waiting',
-  ]);
-  if (shown !== others)
-    rows.push([t('{count} more', { count: others.length - shown.length }), '', 'plain', false]);
+  const rows = shown.map((other) => {
+    const [words, tone] = stateOf(other, host.power);
+    const title = [`${other.role === 'main' ? t('container') : other.role} ${other.name}`, other.name];
+    return { title, words, tone, isMissing: other.state === 'waiting' };
+  });
+  if (shown !== others) {
+    const title = [t('{count} more', { count: others.length - shown.length })];
+    rows.push({ title, words: '', tone: 'plain', isMissing: false });
+  }
   const holds = t('pause container, address {ip}', pod);
-  const volumes = t('volumes: {names}', { names: pod.volumes.map((each) => each.name).join(', ') });
+  const volumes = t('volumes: {names}', { names: pod.volumes.map((volume) => volume.name).join(', ') });
   const words = [
     ...(pod.volumes.length ? [`${holds} · ${volumes}`, `${pod.ip} · ${volumes}`] : []),
     holds,
     pod.ip,
   ];
-  return [...rows, [t('sandbox'), pod.sandbox ? words : t('none'), 'plain', !pod.sandbox]];
+  return [
+    ...rows,
+    { title: t('sandbox'), words: pod.sandbox ? words : t('none'), tone: 'plain', isMissing: !pod.sandbox },
+  ];
 }

@@ -1,7 +1,11 @@
 /** The instances of a container and the results of its probes, on one time axis. */
 import { t } from '../../i18n.js';
-import { wrapText } from '../kit/canvas.js';
-import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
+import { SOFT, TONED, wrapText } from '../kit/canvas.js';
+import { block, formatDuration, line, resultBadge, toned } from './marks.js';
+
+/** @import { ContainerRun, ProbeHistory } from '../../connection/protocol.js' */
+/** @import { TextStyle } from '../kit/canvas.js' */
+/** @import { Panel } from './marks.js' */
 
 const LINE = 16;
 const SPACING = 26; // px between two results of the most frequent probe
@@ -10,37 +14,34 @@ const SPACING = 26; // px between two results of the most frequent probe
  * The results of a probe between two instants. A result is repeated in each period, until another is recorded
  * or the container ends. A startup probe ends when it has passed.
  *
- * @returns {{at: number, passed: boolean}[]}
+ * @type {(probe: ProbeHistory, runs: ContainerRun[], since: number, now: number) => {at: number, passed: boolean}[]}
  */
 export function resultsOf({ kind, period, changes }, runs, since, now) {
   return changes.flatMap(([attempt, at, passed], index) => {
-    const run = runs.find((each) => each.attempt === attempt);
+    const run = runs.find((candidate) => candidate.attempt === attempt);
     const next = changes[index + 1];
     if (!run) return [];
     let until = next?.[0] === attempt ? next[1] - period / 2 : (run.end ?? now);
     if (kind === 'startup' && passed) until = at;
-    const found = [];
-    for (
-      let each = at + Math.max(Math.ceil((since - at) / period), 0) * period;
-      each <= until;
-      each += period
-    )
-      found.push({ at: each, passed });
-    return found;
+    const first = at + Math.max(Math.ceil((since - at) / period), 0) * period;
+    const results = [];
+    for (let instant = first; instant <= until; instant += period) results.push({ at: instant, passed });
+    return results;
   });
 }
 
-/** @type {import('./marks.js').Panel} */
-export function probes(canvas, box, { container, now, tone }) {
+/** @type {Panel} */
+export function probesPanel(canvas, box, { container, now, tone }) {
   const { runs } = container;
-  const labels = box.width < 420 ? 84 : 156;
-  const [left, width] = [box.x + labels, box.width - labels - 12];
-  const span = Math.min(...container.probes.map((each) => each.period)) * Math.min(width / SPACING, 8);
+  const labelWidth = box.width < 420 ? 84 : 156;
+  const [left, width] = [box.x + labelWidth, box.width - labelWidth - 12];
+  const span = Math.min(...container.probes.map((probe) => probe.period)) * Math.min(width / SPACING, 8);
   const since = Math.max(runs[0].start ?? 0, now - span);
+  /** @param {number} at */
   const xOf = (at) => left + (width * Math.max(at - since, 0)) / span;
-  /** @type {import('../kit/canvas.js').TextStyle} */
-  const failed = { size: 12, mono: true, color: 'fail', width: box.width };
-  const lines = container.probe_failure ? wrapText(container.probe_failure, failed) : [];
+  /** @type {TextStyle} */
+  const failureStyle = { size: 12, mono: true, color: 'fail', width: box.width };
+  const lines = container.probe_failure ? wrapText(container.probe_failure, failureStyle) : [];
   const message = box.height - 24 - lines.length * LINE >= 36 * container.probes.length ? lines : [];
   const step = Math.min((box.height - 24 - message.length * LINE) / container.probes.length, 72);
   const bottom = box.y + 24 + step * container.probes.length;
@@ -63,19 +64,19 @@ export function probes(canvas, box, { container, now, tone }) {
       probe.kind === 'readiness'
         ? [t('unready if {count} fail', values), t('for traffic')]
         : [t('restart if {count} fail', values), t('for restarts')];
-    const room = { width: labels - 8 };
+    const room = { width: labelWidth - 8 };
     return [
       canvas.text(box.x, y - 8, [t('{kind} probe', probe), probe.kind], { ...room, bold: true }),
       canvas.text(box.x, y + 8, rule, { ...room, ...SOFT }),
       line(left, y, left + width, y),
-      resultsOf(probe, runs, since, now).map(({ at, passed }) => result(xOf(at), y, passed, 11)),
+      resultsOf(probe, runs, since, now).map(({ at, passed }) => resultBadge(xOf(at), y, passed, 11)),
     ];
   });
-  const axis = [t('container, last {time}', { time: duration(span) }), t('container')];
+  const axis = [t('container, last {time}', { time: formatDuration(span) }), t('container')];
   return [
-    canvas.text(box.x, box.y + 11, axis, { ...SOFT, width: labels - 4 }),
+    canvas.text(box.x, box.y + 11, axis, { ...SOFT, width: labelWidth - 4 }),
     bars,
     lanes,
-    ...message.map((text, index) => canvas.text(box.x, bottom + 6 + index * LINE, text, failed)),
+    ...message.map((text, index) => canvas.text(box.x, bottom + 6 + index * LINE, text, failureStyle)),
   ];
 }

@@ -2,33 +2,39 @@
 import { t } from '../../i18n.js';
 import { tag } from '../../stage/tag.js';
 import { pathOf } from '../kit/boxes.js';
+import { SOFT, TONED } from '../kit/canvas.js';
 import { bar } from '../kit/shapes.js';
-import { block, duration, line, mebibytes, result, SOFT, TONED, toned } from './marks.js';
+import { block, formatDuration, formatMemory, line, resultBadge, toned } from './marks.js';
+
+/** @import { Panel } from './marks.js' */
 
 const PERIOD = 100; // ms; the kernel grants CPU time for each of them
 
-/** @type {import('./marks.js').Panel} */
-export function memory(canvas, box, { container, samples, usage, now, tone }) {
+/** @type {Panel} */
+export function memoryPanel(canvas, box, { container, samples, usage, now, tone }) {
   const { request, limit } = container.memory;
-  const runs = container.runs.filter((run) => run.start !== null);
+  const runs = container.runs.flatMap(({ start, ...run }) => (start === null ? [] : [{ ...run, start }]));
   const since = Math.min(Math.max(runs[0]?.start ?? now, now - 120e6), runs.at(-1)?.end ?? now);
   const span = Math.max(now - since, 60e6);
-  const most = limit || 1.2 * Math.max(request, usage?.memory ?? 1, ...samples.map((each) => each.memory));
+  const scaleMax =
+    limit || 1.2 * Math.max(request, usage?.memory ?? 1, ...samples.map((sample) => sample.memory));
   const [top, bottom, right] = [box.y + 22, box.y + box.height - 20, box.x + box.width];
+  /** @param {number} at */
   const xOf = (at) => box.x + ((box.width - 10) * Math.max(at - since, 0)) / span;
-  const yOf = (size) => bottom - (bottom - top) * Math.min(size / most, 1);
+  /** @param {number} size */
+  const yOf = (size) => bottom - (bottom - top) * Math.min(size / scaleMax, 1);
   const curves = runs
     .filter((run) => (run.end ?? now) >= since)
     .map(({ start, end, cause }) => {
-      const own = samples.filter(({ at }) => at >= start && at <= (end ?? now));
-      const last = own.at(-1)?.memory ?? (end === null ? usage?.memory : undefined);
+      const runSamples = samples.filter(({ at }) => at >= start && at <= (end ?? now));
+      const last = runSamples.at(-1)?.memory ?? (end === null ? usage?.memory : undefined);
       if (last === undefined) return null;
-      const visible = own.filter(({ at }) => at > since);
-      const first = own.findLast(({ at }) => at <= since)?.memory ?? visible[0]?.memory ?? last;
+      const visible = runSamples.filter(({ at }) => at > since);
+      const first = runSamples.findLast(({ at }) => at <= since)?.memory ?? visible[0]?.memory ?? last;
       const points = [
         [xOf(start), bottom],
         [xOf(start), yOf(first)],
-        ...visible.map((each) => [xOf(each.at), yOf(each.memory)]),
+        ...visible.map((sample) => [xOf(sample.at), yOf(sample.memory)]),
         [xOf(end ?? now), yOf(last)],
       ];
       const floor = [xOf(end ?? now), bottom];
@@ -38,15 +44,16 @@ export function memory(canvas, box, { container, samples, usage, now, tone }) {
           tag('path', { class: 'plot-area', d: pathOf([...points, floor]) }),
           tag('path', { class: 'plot-line', d: pathOf(end === null ? points : [...points, floor]) }),
         ),
-        kill: cause === 'memory' && result(floor[0], yOf(last), false, 10),
+        kill: cause === 'memory' && resultBadge(floor[0], yOf(last), false, 10),
       };
     });
+  /** @param {number} size */
   const threshold = (size) => line(box.x, yOf(size), right, yOf(size), 'plot-line threshold');
   const isCrowded = yOf(request) - top < 20 || box.width < 420; // the label would touch a line
-  const limitWords = t('limit {size}', { size: mebibytes(limit) });
-  const requestWords = t('request {size}', { size: mebibytes(request) });
+  const limitWords = t('limit {size}', { size: formatMemory(limit) });
+  const requestWords = t('request {size}', { size: formatMemory(request) });
   return [
-    curves.map((each) => each?.shape),
+    curves.map((curve) => curve?.shape),
     line(box.x, bottom, right, bottom),
     limit > 0 && toned('fail', threshold(limit), canvas.text(box.x, top - 16, limitWords, TONED)),
     request > 0 && request !== limit && toned('plain', threshold(request)),
@@ -55,10 +62,10 @@ export function memory(canvas, box, { container, samples, usage, now, tone }) {
         ...SOFT,
         anchor: isCrowded ? 'end' : 'start',
       }),
-    curves.map((each) => each?.kill),
-    canvas.text(box.x, bottom + 13, t('memory over {time}', { time: duration(span) }), SOFT),
+    curves.map((curve) => curve?.kill),
+    canvas.text(box.x, bottom + 13, t('memory over {time}', { time: formatDuration(span) }), SOFT),
     usage &&
-      canvas.text(right, bottom + 13, t('now {size}', { size: mebibytes(usage.memory) }), {
+      canvas.text(right, bottom + 13, t('now {size}', { size: formatMemory(usage.memory) }), {
         size: 12,
         bold: true,
         anchor: 'end',
@@ -66,8 +73,9 @@ export function memory(canvas, box, { container, samples, usage, now, tone }) {
   ];
 }
 
-/** @type {import('./marks.js').Panel} */
-export function cpu(canvas, box, { container, usage, tone }) {
+/** @type {Panel} */
+export function cpuPanel(canvas, box, { container, usage, tone }) {
+  if (!usage) return [];
   const budget = Math.max(container.cpu.limit / 10, 1); // ms in each period
   const needs = usage.needs / 1000 || Infinity;
   const count = Math.min(Math.max(Math.ceil(needs / budget), 2), box.width < 420 ? 3 : 4);
@@ -113,23 +121,25 @@ export const GAUGES_HEIGHT = 50;
 /**
  * Memory and CPU as two bars, with a mark at the request. A bar ends at the limit, if there is one.
  *
- * @type {import('./marks.js').Panel}
+ * @type {Panel}
  */
 export function gauges(canvas, box, { container, usage, tone }) {
+  if (!usage) return [];
   const width = box.width / 2 - 10;
+  /** @param {number} amount */
   const millicores = (amount) => `${amount}m`;
   return [
-    { name: t('memory'), used: usage.memory, unit: mebibytes, ...container.memory },
+    { name: t('memory'), used: usage.memory, unit: formatMemory, ...container.memory },
     { name: 'CPU', used: usage.cpu, unit: millicores, ...container.cpu },
   ].map(({ name, used, unit, request, limit }, index) => {
     const x = box.x + index * (width + 20);
-    const most = limit || 1.5 * Math.max(request, used);
+    const scaleMax = limit || 1.5 * Math.max(request, used);
     const asked = request ? t('request {size}', { size: unit(request) }) : t('no request');
     const allowed = limit ? t('limit {size}', { size: unit(limit) }) : t('no limit');
-    const mark = x + (width * request) / most;
+    const mark = x + (width * request) / scaleMax;
     return [
       canvas.text(x, box.y + 10, `${name} ${unit(used)}`, { size: 12, bold: true }),
-      bar({ x, y: box.y + 21, width, height: 8 }, request || limit ? used / most : 0, tone),
+      bar({ x, y: box.y + 21, width, height: 8 }, request || limit ? used / scaleMax : 0, tone),
       request > 0 && line(mark, box.y + 18, mark, box.y + 32),
       canvas.text(x, box.y + 41, [`${asked}, ${allowed}`, limit ? allowed : asked], { ...SOFT, width }),
     ];

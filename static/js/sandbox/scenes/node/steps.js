@@ -1,21 +1,31 @@
 /** The steps of a container's startup and termination, and its status as kubectl prints it. */
 import { Circle, LoaderCircle, Minus } from 'lucide';
 import { t } from '../../i18n.js';
-import { wrapText } from '../kit/canvas.js';
+import { SOFT, TONED, wrapText } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
+import { block, formatDuration, line, resultBadge, toned } from './marks.js';
 
-/** Steps side by side: [title, note, state]. The state is done, now, later or skipped. */
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas, Parts, TextStyle, Wordings } from '../kit/canvas.js' */
+/** @import { Panel } from './marks.js' */
+
+/** @typedef {'done' | 'now' | 'later' | 'skipped'} StepState */
+/** @typedef {[title: Wordings, note: string, state: StepState]} Step */
+
+const STEP_ICONS = { done: null, now: LoaderCircle, later: Circle, skipped: Minus };
+
+/** @type {(canvas: Canvas, box: Box, y: number, steps: Step[]) => Parts} */
 function stepRow(canvas, box, y, steps) {
   const width = box.width / steps.length;
+  /** @type {TextStyle} */
   const middle = { anchor: 'middle', width };
   return steps.map(([title, note, state], index) => {
     const x = box.x + width * (index + 0.5);
-    const shape = { now: LoaderCircle, later: Circle, skipped: Minus }[state];
+    const shape = STEP_ICONS[state];
     return toned(
       state === 'now' ? 'wait' : 'plain',
       index > 0 && line(x - width + 16, y, x - 16, y),
-      shape ? icon(shape, x - 11, y - 11, 22) : result(x, y, true, 11),
+      shape ? icon(shape, x - 11, y - 11, 22) : resultBadge(x, y, true, 11),
       canvas.text(x, y + 24, title, {
         ...middle,
         size: 12,
@@ -27,8 +37,8 @@ function stepRow(canvas, box, y, steps) {
   });
 }
 
-/** @type {import('./marks.js').Panel} */
-export function start(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
+/** @type {Panel} */
+export function startPanel(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
   const hasImage = pod.sandbox && container.reason.startsWith('Create');
   const done = [true, pod.accepted && pod.mounted, pod.sandbox, hasImage, false];
   const titles = [
@@ -38,11 +48,12 @@ export function start(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
     t('image'),
     t('start'),
   ];
-  const open = done.indexOf(false);
+  const current = done.indexOf(false);
+  /** @type {Step[]} */
   const steps = titles.map((title, index) => [
     title,
     '',
-    index < open ? 'done' : index > open ? 'later' : 'now',
+    index < current ? 'done' : index > current ? 'later' : 'now',
   ]);
   const why = !hasKubelet
     ? t('The pod waits for the kubelet.')
@@ -61,33 +72,41 @@ export function start(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
   ];
 }
 
-/** @type {import('./marks.js').Panel} */
-export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
+/** @type {Panel} */
+export function shutdownPanel(canvas, box, { shutdown: row, container, now, tone }) {
+  if (!row) return [];
   const { marked, begun, signalled, exited, hook, routed, unrouted } = row;
   const isKilled = container.runs.at(-1)?.cause === 'grace';
   const hasEnded = exited !== null || !container.runs.length;
-  const after = (at) =>
-    at === null || at < marked ? '' : at - marked < 0.05e6 ? t('at once') : `+${duration(at - marked)}`;
+  /** @param {number | null} at */
+  const formatDelay = (at) =>
+    at === null || at < marked ? '' : at - marked < 0.05e6 ? t('at once') : `+${formatDuration(at - marked)}`;
+  /** @type {(isDone: boolean, isNext: boolean) => StepState} */
   const stateOf = (isDone, isNext) => (isDone ? 'done' : hasEnded ? 'skipped' : isNext ? 'now' : 'later');
-  const deadline = t('at {time}', { time: duration(row.grace) });
+  const deadline = t('at {time}', { time: formatDuration(row.grace) });
+  /** @type {Step[]} */
   const steps = [
     [row.evicted ? t('evicted') : t('deleted'), '', 'done'],
     ['preStop', hook ? '' : t('none'), hook ? stateOf(signalled !== null, begun !== null) : 'skipped'],
-    [['SIGTERM', 'TERM'], after(signalled), stateOf(signalled !== null, !hook)],
-    [t('exit'), after(exited), isKilled ? 'skipped' : stateOf(hasEnded, signalled !== null)],
-    [['SIGKILL', 'KILL'], isKilled ? after(exited) : deadline, stateOf(isKilled, false)],
+    [['SIGTERM', 'TERM'], formatDelay(signalled), stateOf(signalled !== null, !hook)],
+    [t('exit'), formatDelay(exited), isKilled ? 'skipped' : stateOf(hasEnded, signalled !== null)],
+    [['SIGKILL', 'KILL'], isKilled ? formatDelay(exited) : deadline, stateOf(isKilled, false)],
   ];
   const left = box.x + 74;
   const width = box.width - 84;
   const end = hasEnded && !routed ? Math.max(exited ?? 0, unrouted ?? 0, ...row.failed) : now;
   const span = Math.max((end - marked) * 1.1, 0.1e6);
+  /** @param {number} at */
   const xOf = (at) => left + (width * Math.max(at - marked, 0)) / span;
   const step = Math.min((box.height - 70) / 3, 44);
+  /** @param {number} lane */
   const yOf = (lane) => box.y + 62 + step * (lane + 0.5);
+  /** @type {(index: number, title: string) => Parts} */
   const lane = (index, title) => [
     canvas.text(box.x, yOf(index), title, { size: 12, bold: true }),
     line(left, yOf(index), left + width, yOf(index)),
   ];
+  /** @type {(index: number, from: number, to: number, words: string[], color: string) => Parts} */
   const stretch = (index, from, to, words, color) => {
     const room = xOf(to) - xOf(from);
     const fitting = words.filter((text) => text.length * 7 + 10 < room);
@@ -121,13 +140,13 @@ export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
         row.failures ? failures : t('none failed'),
         { size: 12, bold: true, color: row.failures ? 'fail' : 'ok', anchor: row.failures ? 'end' : 'start' },
       ),
-      row.failed.map((at) => result(xOf(at), yOf(2), false)),
+      row.failed.map((at) => resultBadge(xOf(at), yOf(2), false)),
     ],
   ];
 }
 
-/** @type {import('./marks.js').Panel} */
-export function unattended(canvas, box) {
+/** @type {Panel} */
+export function unattendedPanel(canvas, box) {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   const middle = { anchor: /** @type {const} */ ('middle'), width: box.width };
   const words = [
@@ -135,14 +154,15 @@ export function unattended(canvas, box) {
     t('Nobody reports on it.'),
   ];
   return [
-    result(x, y - 30, true, 16),
+    resultBadge(x, y - 30, true, 16),
     canvas.text(x, y + 6, t('The container still runs.'), { ...middle, size: 16, bold: true }),
     canvas.text(x, y + 28, words, { ...middle, color: 'soft' }),
   ];
 }
 
-/** @type {import('./marks.js').Panel} */
-export function status(canvas, box, { pod, host }) {
+/** @type {Panel} */
+export function statusPanel(canvas, box, { pod, host }) {
+  /** @type {[name: string, value: string, offset: number][]} */
   const columns = [
     ['READY', `${pod.ready}/${pod.total}`, 0],
     ['STATUS', pod.status, 0.2],
@@ -154,13 +174,10 @@ export function status(canvas, box, { pod, host }) {
     : t('Nothing runs. The API server still has:');
   return [
     canvas.text(box.x, y - 44, title, { ...SOFT, width: box.width }),
-    columns.map(([name, value, part]) => {
-      const x = box.x + box.width * Number(part);
+    columns.map(([name, value, offset]) => {
+      const x = box.x + box.width * offset;
       const style = { size: box.width < 420 ? 14 : 20, bold: true, width: box.width * 0.54 };
-      return [
-        canvas.text(x, y - 10, String(name), { ...SOFT, mono: true }),
-        canvas.text(x, y + 16, String(value), style),
-      ];
+      return [canvas.text(x, y - 10, name, { ...SOFT, mono: true }), canvas.text(x, y + 16, value, style)];
     }),
   ];
 }

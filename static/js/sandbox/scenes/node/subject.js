@@ -1,38 +1,61 @@
-/** The machine and pod that the Node scene shows. The rows are described in k8sarch/explain/scenes/node/. */
+/** The machine and pod that the Node scene shows. */
 import { componentState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { hostsOf, machinesOf } from '../kit/machines.js';
+import { hostsOf, machineRow, machinesOf } from '../kit/machines.js';
 import { matchesReference } from '../kit/references.js';
 
-/** @typedef {ReturnType<typeof subjectOf>} Subject */
+/** @import { ContainerDetails, ContainerRow, NodeSubjectRow, OpenedPodRow } from '../../connection/protocol.js' */
+/** @import { Input } from '../index.js' */
 
+/** @typedef {ReturnType<typeof buildSubject>} Subject */
+/** @typedef {ContainerRow & {name: string}} Container */
+/** @typedef {Subject & {pod: OpenedPodRow, container: Container}} PodSubject A subject with a pod. */
+
+/** @type {ContainerDetails} For a cluster that hides them. */
+const NO_DETAILS = {
+  message: '',
+  memory: { request: 0, limit: 0 },
+  cpu: { request: 0, limit: 0 },
+  runs: [],
+  pulls: [],
+  failed_pulls: 0,
+  retry: null,
+  probe_failure: '',
+  probes: [],
+};
+
+/** @type {(one: {place: number}, other: {place: number}) => number} */
 const byPlace = (one, other) => one.place - other.place;
 
 /**
  * Until the rows have arrived, only the machine is known.
  *
- * @param {import('../index.js').Input} input
+ * @param {Input} input
  */
-export function subjectOf({ projection, tables, focus, now }) {
-  const head = tables?.subject?.node;
+export function buildSubject({ projection, tables, focus, now }) {
+  const subjectRow = tables?.subject?.node;
   const workers = hostsOf(projection);
-  const named = rowsOf(projection, 'pods').find(([key]) => matchesReference(focus, `pods/${key}`));
-  /** @type {string} */
+  const focusedPod = rowsOf(projection, 'pods').find(([key]) => matchesReference(focus, `pods/${key}`));
   const machine =
-    head?.machine || named?.[1].node || workers.find((name) => focus.split('/')[1] === name) || workers[0];
+    subjectRow?.machine ||
+    focusedPod?.[1].node ||
+    workers.find((name) => focus.split('/')[1] === name) ||
+    workers[0];
+  /** @type {Container[]} */
   const containers = Object.entries(tables?.containers ?? {})
-    .map(([name, row]) => ({ name, ...row }))
+    .map(([name, row]) => ({ name, ...NO_DETAILS, ...row }))
     .sort(byPlace);
-  const container = containers.find(({ name }) => name === head?.container);
-  const key = head?.pod ?? '';
+  const container = containers.find(({ name }) => name === subjectRow?.container);
+  const key = subjectRow?.pod ?? '';
   const row = rowOf(projection, 'pods', key);
-  const host = rowOf(projection, 'machines', machine) ?? { power: true, cable: true };
+  const host = machineRow(projection, machine);
   /** @param {string} address */
   const works = (address) => {
     const program = rowOf(projection, 'components', address);
     return !program || (componentState(projection, now, program).on && !program.frozen);
   };
   const servers = machinesOf(projection, 'control-plane').map((name) => `${name}/api-server`);
+  const hasKubelet = works(`${machine}/kubelet`);
   return {
     now,
     machine,
@@ -41,18 +64,18 @@ export function subjectOf({ projection, tables, focus, now }) {
     node: rowOf(projection, 'nodes', machine),
     servers,
     server: servers.find(works) ?? servers[0],
-    hasKubelet: works(`${machine}/kubelet`),
+    hasKubelet,
     hasRuntime: works(`${machine}/runtime`),
-    isHeard: works(`${machine}/kubelet`) && host.cable && servers.some(works),
-    silence: head?.silence ?? 50e6,
-    hasRows: Boolean(head),
+    isHeard: hasKubelet && host.cable && servers.some(works),
+    silence: subjectRow?.silence ?? 50e6,
+    hasRows: Boolean(subjectRow),
     key,
     pod: container && tables?.pod?.[key],
     isReady: Boolean(row?.ready),
     tone: row ? `app${row.hue ?? row.shape}` : 'plain',
     containers,
     container,
-    topic: container ? topicOf(head.topic, container, host.power, works(`${machine}/kubelet`)) : '',
+    topic: container && host.power ? topicOf(subjectRow?.topic ?? 'status', container, hasKubelet) : 'status',
     usage: tables?.usage?.container,
     memory: tables?.usage?.machine,
     samples: Object.values(tables?.samples ?? {}).sort((one, other) => one.at - other.at),
@@ -61,11 +84,18 @@ export function subjectOf({ projection, tables, focus, now }) {
   };
 }
 
-/** A machine without power or without a kubelet overrides the topic of its container. */
-function topicOf(topic, container, hasPower, hasKubelet) {
-  if (!hasPower) return 'status';
-  return !hasKubelet && container.state === 'running' && topic !== 'status' ? 'unattended' : topic;
-}
+/**
+ * A missing kubelet overrides the topic of a running container.
+ *
+ * @param {NonNullable<NodeSubjectRow['topic']>} topic
+ * @param {Container} container
+ * @param {boolean} hasKubelet
+ */
+const topicOf = (topic, container, hasKubelet) =>
+  !hasKubelet && container.state === 'running' && topic !== 'status' ? 'unattended' : topic;
 
-/** The last instance of a container that has ended. */
-export const lastEnded = (container) => container?.runs?.findLast((run) => run.end !== null);
+/**
+ * @param {Subject} subject
+ * @returns {subject is PodSubject}
+ */
+export const hasPod = (subject) => Boolean(subject.pod);

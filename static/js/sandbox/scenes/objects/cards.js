@@ -26,7 +26,22 @@ import { drawCard } from '../kit/shapes.js';
 import { countMissing, countReady, isActive, podsBelow } from './model.js';
 import { countsOf, linesOf } from './words.js';
 
-/** @import { TextStyle } from '../kit/canvas.js' */
+/** @import { IconNode } from 'lucide' */
+/** @import { Box, Point } from '../kit/boxes.js' */
+/** @import { Canvas, Parts, ShapeOptions, TextStyle } from '../kit/canvas.js' */
+/** @import { Item, Pod } from './model.js' */
+/** @import { Counts, Line } from './words.js' */
+
+/** @typedef {ReturnType<typeof measureCard>} MeasuredCard */
+/**
+ * A place for a pod below its owner.
+ *
+ * @typedef {object} Slot
+ * @property {Pod} [pod]
+ * @property {'missing' | 'unwanted'} [empty] What it means if there is no pod. An unwanted one has left a claim.
+ * @property {string} [name] In a StatefulSet.
+ * @property {Item} [claim]
+ */
 
 const PAD = 12; // px
 const LINE = 18;
@@ -35,7 +50,7 @@ const WRAPPED_MAX = 4; // lines
 const STACKED_BELOW = 210; // px of width; then all names stand below their kinds, so that cards look alike
 const PIPS_MAX = 8;
 
-/** kind → icon, tone, and a shorter name */
+/** @type {Record<string, [icon: IconNode, tone: string, shortKind?: string]>} */
 const LOOKS = {
   Deployment: [Layers, 'controller-manager'],
   ReplicaSet: [Copy, 'controller-manager'],
@@ -55,11 +70,22 @@ const LOOKS = {
   MutatingWebhookConfiguration: [Webhook, 'api-server', 'Webhook'],
 };
 
-/** The colour of the pods of an owner, if they are of one version. */
-const toneOf = (item) => (item.pods.length ? `app${item.pods.at(-1).row.hue}` : undefined);
+/**
+ * The colour of the pods of an owner, if they are of one version.
+ *
+ * @param {Item} item
+ */
+const toneOf = (item) => (item.pods.length ? `app${item.pods[item.pods.length - 1].row.hue}` : undefined);
 
-/** Lay out a card of the given width. `lines` replace the counts and the usual lines. */
-export function measure(canvas, item, width, lines = null) {
+/**
+ * Lay out a card of the given width. `lines` replace the counts and the usual lines.
+ *
+ * @param {Canvas} canvas
+ * @param {Item} item
+ * @param {number} width
+ * @param {Line[]} [lines]
+ */
+export function measureCard(canvas, item, width, lines) {
   const room = width - 2 * PAD;
   const kind = item.kind === 'Pod' ? t('Pods without a controller') : item.kind;
   const nameStyle = { size: widthOf(item.name, { size: 14, bold: true }) > room ? 12 : 14, bold: true };
@@ -68,9 +94,10 @@ export function measure(canvas, item, width, lines = null) {
   const isStacked = item.name !== '' && (nameRight > width - PAD || width < STACKED_BELOW);
   const counts = lines ? null : countsOf(item, canvas.input.now);
   const rows = (lines ?? linesOf(item, canvas.input)).flatMap((line) => {
+    /** @type {Line} */
     const style = { size: 12, color: 'soft', ...line, width: room };
     if (!line.wraps) return [style];
-    const parts = wrapText(line.text, style);
+    const parts = wrapText([line.text].flat()[0], style);
     if (parts.length > WRAPPED_MAX)
       parts.splice(WRAPPED_MAX - 1, Infinity, parts.slice(WRAPPED_MAX - 1).join(' '));
     return parts.map((text) => ({ ...style, text }));
@@ -80,57 +107,61 @@ export function measure(canvas, item, width, lines = null) {
   return { item, kind, width, height, header, isStacked, nameLeft, nameRight, nameStyle, counts, rows };
 }
 
-/** Draw a card that was measured. Returns its box. */
-export function objectCard(canvas, measured, [x, y], options = {}) {
+/**
+ * Draw a card that was measured. Returns its box.
+ *
+ * @type {(canvas: Canvas, measured: MeasuredCard, corner: Point, options?: ShapeOptions & {height?: number}) => Box}
+ */
+export function drawObjectCard(canvas, measured, [x, y], options = {}) {
   const { item, kind, width, header, isStacked, nameLeft, nameRight, nameStyle, counts, rows } = measured;
   const box = { x, y, width, height: options.height ?? measured.height };
-  const [shape, tone, shortKind] = (Object.hasOwn(LOOKS, item.kind) && LOOKS[item.kind]) || [
-    FileText,
-    'plain',
-  ];
+  const [shape, tone, shortKind] = Object.hasOwn(LOOKS, item.kind) ? LOOKS[item.kind] : [FileText, 'plain'];
+  const isDeleting = Boolean(item.deleting);
   const isFailing = rows.some((row) => row.color === 'fail');
-  const said = [counts?.wants, counts?.was, counts?.has, ...rows.map((row) => [row.text].flat()[0])];
-  const label = joinLabel(`${kind} ${item.name}`, ...said.filter(Boolean));
+  const phrases = [counts?.wants, counts?.was, counts?.has, ...rows.map((row) => [row.text].flat()[0])];
+  const label = joinLabel(`${kind} ${item.name}`, ...phrases);
   const key = `${item.namespace}/${item.name}`;
   const alias = { Deployment: `workloads/${key}`, ReplicaSet: `workloads/ReplicaSet/${key}` }[item.kind];
   const image = options.act ? '' : (item.image ?? '');
   /** @type {TextStyle} */
   const imageStyle = { size: 13, bold: true, color: 'tone', anchor: 'end' };
   const imageRoom = width - PAD - 8 - (isStacked ? nameLeft - 6 : nameRight);
-  const version = [image, image.split(':').at(-1)].find((text) => widthOf(text, imageStyle) <= imageRoom);
+  const version = [image, image.replace(/.*:/, '')].find((text) => widthOf(text, imageStyle) <= imageRoom);
   const newest = item.children.findLast((child) => child.image === item.image && child.pods.length) ?? item;
-  const shown = {
+  const cardOptions = {
     reference: item.kind === 'Pod' ? undefined : item.reference,
-    aliases: alias && [alias],
-    tone: isFailing ? 'fail' : item.deleting ? 'wait' : tone,
-    className: classes((isFailing || item.deleting) && 'outlined', item.deleting && 'dashed'),
+    aliases: alias ? [alias] : undefined,
+    tone: isFailing ? 'fail' : isDeleting ? 'wait' : tone,
+    className: classes((isFailing || isDeleting) && 'outlined', isDeleting && 'dashed'),
     label,
     ...options,
   };
   canvas.describe(`${label}.`);
-  drawCard(canvas, item.reference, box, shown, () =>
-    [
-      icon(shape, PAD, 11, 17),
-      canvas.text(PAD + 24, 20, [kind, shortKind ?? kind], { color: 'soft', width: width - 2 * PAD - 24 }),
-      isStacked
-        ? canvas.text(PAD, 40, item.name, { ...nameStyle, width: width - PAD - 4 })
-        : canvas.text(nameLeft, 20, item.name, nameStyle),
-      version &&
-        tag(
-          'g',
-          { class: `tone-${toneOf(newest) ?? 'plain'}` },
-          canvas.text(width - PAD, 20, version, imageStyle),
-        ),
-      ...(counts ? countLine(canvas, item, counts, width, header + 14) : []),
-      ...rows.map((row, index) =>
-        canvas.text(PAD, header + (counts ? COUNTS : 0) + 8 + index * LINE, row.text, row),
+  drawCard(canvas, item.reference, box, cardOptions, () => [
+    icon(shape, PAD, 11, 17),
+    canvas.text(PAD + 24, 20, [kind, shortKind ?? kind], { color: 'soft', width: width - 2 * PAD - 24 }),
+    isStacked
+      ? canvas.text(PAD, 40, item.name, { ...nameStyle, width: width - PAD - 4 })
+      : canvas.text(nameLeft, 20, item.name, nameStyle),
+    version &&
+      tag(
+        'g',
+        { class: `tone-${toneOf(newest) ?? 'plain'}` },
+        canvas.text(width - PAD, 20, version, imageStyle),
       ),
-    ].filter(Boolean),
-  );
+    counts && countLine(canvas, item, counts, width, header + 14),
+    ...rows.map((row, index) =>
+      canvas.text(PAD, header + (counts ? COUNTS : 0) + 8 + index * LINE, row.text, row),
+    ),
+  ]);
   return box;
 }
 
-/** "wants 2, was 3", a square for each wanted pod, and "1 ready". */
+/**
+ * "wants 2, was 3", a square for each wanted pod, and "1 ready".
+ *
+ * @type {(canvas: Canvas, item: Item, counts: Counts, width: number, y: number) => Parts}
+ */
 function countLine(canvas, item, { wants, was, has, color }, width, y) {
   const large = { size: width < 220 ? 14 : 17, bold: true };
   /** @type {TextStyle} */
@@ -139,7 +170,8 @@ function countLine(canvas, item, { wants, was, has, color }, width, y) {
   const wasLeft = PAD + widthOf(wants, large) + 8;
   const showsWas = was && wasLeft + widthOf(was) <= right;
   const pods = podsBelow(item).filter(isActive);
-  const count = item.kind === 'Job' || item.children.length || item.wants > PIPS_MAX ? 0 : item.wants;
+  const wanted = item.wants ?? 0;
+  const count = item.kind === 'Job' || item.children.length || wanted > PIPS_MAX ? 0 : wanted;
   const fits = wasLeft + (showsWas ? widthOf(was) : 0) + count * 19 <= right;
   const pips = Array.from({ length: fits ? count : 0 }, (_, index) =>
     tag('rect', {
@@ -160,29 +192,35 @@ function countLine(canvas, item, { wants, was, has, color }, width, y) {
 }
 
 /**
- * The slots below an owner: {pod} for each pod, and {empty, name} where one is wanted or has left a claim.
- * Those of a StatefulSet are in the order of their numbers.
+ * The slots below an owner. Those of a StatefulSet are in the order of their numbers.
+ *
+ * @type {(item: Item, claims?: Item[]) => Slot[]}
  */
 export function slotsOf(item, claims = []) {
   const pods = podsBelow(item);
   if (item.kind === 'DaemonSet') pods.sort((a, b) => byName(a.target ?? a.row.node, b.target ?? b.row.node));
   const missing = Math.min(countMissing(item), 24);
   if (item.kind !== 'StatefulSet' || item.wants === undefined)
-    return [...pods.map((each) => ({ pod: each })), ...Array(missing).fill({ empty: 'missing' })];
-  const numberOf = (each) => Number(each.name.split('-').at(-1));
-  const wanted = Array.from({ length: Math.min(item.wants, 24) }, (_, index) => item.first + index);
-  const numbers = [...new Set([...wanted, ...pods.map(numberOf), ...claims.map(numberOf)])];
+    return [...pods.map((pod) => ({ pod })), ...Array(missing).fill({ empty: 'missing' })];
+  /** @param {Item | Pod} item */
+  const ordinalOf = ({ name }) => Number(name.split('-').at(-1));
+  const wanted = Array.from({ length: Math.min(item.wants, 24) }, (_, index) => (item.first ?? 0) + index);
+  const numbers = [...new Set([...wanted, ...pods.map(ordinalOf), ...claims.map(ordinalOf)])];
   return numbers
     .sort((a, b) => a - b)
     .map((number) => ({
-      pod: pods.find((each) => numberOf(each) === number),
+      pod: pods.find((pod) => ordinalOf(pod) === number),
       empty: wanted.includes(number) ? 'missing' : 'unwanted',
       name: `${item.name}-${number}`,
-      claim: claims.find((each) => numberOf(each) === number),
+      claim: claims.find((claim) => ordinalOf(claim) === number),
     }));
 }
 
-/** A pod as the API server stores it, or the outline of one that does not exist. */
+/**
+ * A pod as the API server stores it, or the outline of one that does not exist.
+ *
+ * @type {(canvas: Canvas, slot: Slot, box: Box, key: string, aliases?: string[]) => void}
+ */
 export function drawSlot(canvas, slot, box, key, aliases = []) {
   if (slot.pod) {
     const { status, row } = slot.pod;
@@ -193,6 +231,7 @@ export function drawSlot(canvas, slot, box, key, aliases = []) {
     return drawPod(canvas, slot.pod.key, box, { asStored: true, detail });
   }
   const isMissing = slot.empty === 'missing';
+  /** @type {TextStyle} */
   const style = { size: 12, color: 'tone', anchor: 'middle', width: box.width - 6 };
   const name = box.height > 40 && slot.name;
   const middle = box.height / 2;

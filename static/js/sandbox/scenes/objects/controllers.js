@@ -10,9 +10,23 @@ import { drawComponent } from '../kit/machines.js';
 import { playedIn } from '../kit/roles.js';
 import { drawCard, drawTile } from '../kit/shapes.js';
 
+/** @import { ComponentRow, PlanRow } from '../../connection/protocol.js' */
+/** @import { Input } from '../index.js' */
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Item } from './model.js' */
+
+/**
+ * @typedef {object} Manager
+ * @property {string} address
+ * @property {boolean} works Whether it can act.
+ * @property {string[]} off The controllers that are switched off.
+ * @property {string[]} aliases The references of all replicas.
+ */
+
 export const CONTROLLER_HEIGHT = 46; // px
 const RECENT = 20e6; // microseconds for which a plan is shown
-const NAMES = [
+const KINDS = [
   'Deployment',
   'ReplicaSet',
   'StatefulSet',
@@ -23,33 +37,47 @@ const NAMES = [
   'Namespace',
 ];
 
-/** The controller manager that is the leader, or else one that runs. `works`: whether it can act. */
-export function managerOf({ projection, now }) {
-  const all = rowsOf(projection, 'components').filter(([, row]) => row.program === 'controller-manager');
+/**
+ * The controller manager that is the leader, or else one that runs.
+ *
+ * @type {(input: Input) => Manager | null}
+ */
+export function findManager({ projection, now }) {
+  const replicas = rowsOf(projection, 'components').filter(([, row]) => row.program === 'controller-manager');
+  if (!replicas.length) return null;
+  /** @param {[string, ComponentRow]} replica */
   const runs = ([, row]) => componentState(projection, now, row).on && !row.frozen;
-  const leader = all.find((each) => runs(each) && each[1].leads);
-  const [address] = leader ?? all.find(runs) ?? all[0] ?? [];
+  const leader = replicas.find((replica) => runs(replica) && replica[1].leads);
+  const [address] = leader ?? replicas.find(runs) ?? replicas[0];
   const off = rowsOf(projection, 'switches')
     .filter(([, row]) => row.process === 'controller-manager')
     .map(([, row]) => row.part);
-  return { address, works: Boolean(leader), off, aliases: all.map(([each]) => `components/${each}`) };
+  return { address, works: Boolean(leader), off, aliases: replicas.map(([other]) => `components/${other}`) };
 }
 
-/** The main step of a plan, such as "create 2 pods". It is a request, which may have been refused. */
+/**
+ * The main step of a plan, such as "create 2 pods". It is a request, which may have been refused.
+ *
+ * @param {PlanRow['steps']} steps
+ */
 function stepWords(steps) {
   const [count, verb, resource] = steps.find((step) => step[2] === 'pods') ?? steps[0];
   if (verb === 'empty') return [t('deletes the content')];
   const singular = resource.replace(/s$/, '');
-  const kind = NAMES.find((name) => name.toLowerCase() === singular) ?? singular;
+  const kind = KINDS.find((name) => name.toLowerCase() === singular) ?? singular;
   const request = `${verb} ${count} ${kind}${count === 1 ? '' : 's'}`;
   return [t('asked to {request}', { request }), request, verb];
 }
 
-/** Draw the row at `top`, for the controllers of some objects. */
+/**
+ * Draw the row at `top`, for the controllers of some objects.
+ *
+ * @type {(canvas: Canvas, manager: Manager, items: Item[], top: number) => void}
+ */
 export function drawControllers(canvas, manager, items, top) {
   const { tables, now } = canvas.input;
   const kinds = items.map(({ kind }) => (kind === 'Service' ? 'EndpointSlice' : kind));
-  const needed = NAMES.filter((name) => kinds.includes(name)).map((name) => name.toLowerCase());
+  const needed = KINDS.filter((name) => kinds.includes(name)).map((name) => name.toLowerCase());
   const keys = new Set(items.map(({ namespace, name }) => (namespace ? `${namespace}/${name}` : name)));
   const columns = Math.max(Math.floor(canvas.area.width / 215), 2);
   const cells = grid({ ...canvas.area, y: top }, columns, { height: CONTROLLER_HEIGHT, gap: 8 });
@@ -58,22 +86,22 @@ export function drawControllers(canvas, manager, items, top) {
   drawComponent(canvas, manager.address, cells[0], { detail, aliases: manager.aliases });
   [...new Set([...manager.off, ...needed])].slice(0, columns - 1).forEach((name, index) => {
     const plan = Object.values(tables?.controllers ?? {})
-      .filter((each) => each.controller === name && keys.has(each.key) && now - each.at < RECENT)
+      .filter(
+        (candidate) =>
+          candidate.controller === name && keys.has(candidate.key) && now - candidate.at < RECENT,
+      )
       .sort((a, b) => b.at - a.at)[0];
     const isOff = manager.off.includes(name);
     const runs = manager.works && !isOff;
-    const kind = NAMES.find((each) => each.toLowerCase() === name) ?? name;
+    const kind = KINDS.find((known) => known.toLowerCase() === name) ?? name;
     const title = [t('{kind} controller', { kind }), kind];
-    const doing = isOff
-      ? t('switched off')
-      : !runs
-        ? t('does not run')
-        : plan
-          ? stepWords(plan.steps)
-          : name === 'replicaset' && playedIn(canvas.input) === 'controller-manager'
-            ? t('you decide for it')
-            : t('watches');
-    canvas.describe(`${title[0]}: ${[doing].flat()[0]}.`);
+    let activity = [t('watches')];
+    if (isOff) activity = [t('switched off')];
+    else if (!runs) activity = [t('does not run')];
+    else if (plan) activity = stepWords(plan.steps);
+    else if (name === 'replicaset' && playedIn(canvas.input) === 'controller-manager')
+      activity = [t('you decide for it')];
+    canvas.describe(`${title[0]}: ${activity[0]}.`);
     const cell = cells[index + 1];
     const { mayAct } = canvas.input.viewer;
     drawTile(
@@ -83,17 +111,21 @@ export function drawControllers(canvas, manager, items, top) {
       {
         icon: runs ? RefreshCw : CircleOff,
         title,
-        detail: doing,
+        detail: activity,
         detailColor: runs ? 'soft' : 'fail',
         tone: runs ? 'controller-manager' : 'fail',
-        className: classes('loop', !runs && 'dashed', runs && now - plan?.at < 2e6 && 'active'),
+        className: classes('loop', !runs && 'dashed', runs && plan && now - plan.at < 2e6 && 'active'),
       },
     );
     if (mayAct) drawSwitch(canvas, name, title[0], isOff, cell);
   });
 }
 
-/** A button beside a controller's tile that switches it off, or on again. */
+/**
+ * A button beside a controller's tile that switches it off, or on again.
+ *
+ * @type {(canvas: Canvas, name: string, title: string, isOff: boolean, box: Box) => void}
+ */
 function drawSwitch(canvas, name, title, isOff, box) {
   const place = { x: rightOf(box) - 24, y: box.y + 11, width: 24, height: 24 };
   const label = isOff ? t('Switch on the {title}', { title }) : t('Switch off the {title}', { title });

@@ -6,41 +6,45 @@ import { bottomOf, centreOf, curve, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawArrow, drawChip, drawHeading } from '../kit/shapes.js';
-import { CONTROLLER_HEIGHT, drawControllers, managerOf } from './controllers.js';
+import { CONTROLLER_HEIGHT, drawControllers, findManager } from './controllers.js';
 import { drawMachines, measureMachines } from './machines.js';
-import { modelOf, podsBelow, relatedTo, subjectOf } from './model.js';
+import { buildModel, podsBelow, relatedTo, chooseSubject } from './model.js';
 import { drawOverview } from './overview.js';
 import { drawTree } from './tree.js';
+
+/** @import { Input } from '../index.js' */
+/** @import { TextStyle } from '../kit/canvas.js' */
+/** @import { Item } from './model.js' */
 
 const HEADING = 30; // px
 const DIVIDER = 42; // from the stored objects to the machines
 
-/** @param {import('../index.js').Input} input */
+/** @param {Input} input */
 export function draw(input) {
   const canvas = new Canvas(input);
   const { area } = canvas;
-  const model = modelOf(input);
-  const { root, namespaces, absent } = subjectOf(model, input.focus);
+  const model = buildModel(input);
+  const { root, namespaces, absent } = chooseSubject(model, input.focus);
   const ending = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
-  const roots = root ? [root] : model.roots.filter((each) => namespaces?.includes(each.namespace) ?? true);
-  const related = roots.flatMap((each) => relatedTo(model, each));
-  const own = root || namespaces ? roots.flatMap(podsBelow) : null;
-  const machines = measureMachines(canvas, own, root ? related : []);
+  const roots = root ? [root] : model.roots.filter((item) => namespaces?.includes(item.namespace) ?? true);
+  const related = roots.flatMap((item) => relatedTo(model, item));
+  const shownPods = root || namespaces ? roots.flatMap(podsBelow) : null;
+  const machines = measureMachines(canvas, shownPods, root ? related : []);
 
   let top = area.y;
-  const manager = managerOf(input);
+  const manager = findManager(input);
   const room = input.height - area.x / 2 - machines.height - DIVIDER;
-  const isNamed = input.viewer.named?.some((each) => each.endsWith('/controller-manager'));
+  const isNamed = input.viewer.named?.some((pattern) => pattern.endsWith('/controller-manager'));
   // On a phone, omit the controllers to save space, unless one is down or the caption names them.
-  if (manager.address && (!canvas.isPhone || !manager.works || manager.off.length || isNamed)) {
-    const items = [...roots, ...roots.flatMap((each) => each.children), ...related, ...ending];
+  if (manager && (!canvas.isPhone || !manager.works || manager.off.length || isNamed)) {
+    const items = [...roots, ...roots.flatMap((item) => item.children), ...related, ...ending];
     drawControllers(canvas, manager, items, top);
     top += CONTROLLER_HEIGHT + 10;
   }
   drawStoreHeading(
     canvas,
     top,
-    root || namespaces,
+    Boolean(root || namespaces),
     root && model.byReference.get(`object/namespaces/${root.namespace}`),
   );
   if (absent && input.tables?.objects && !canvas.isPhone)
@@ -68,7 +72,11 @@ export function draw(input) {
   return canvas.finish(machinesTop + machines.height);
 }
 
-/** A line from each pod of a DaemonSet to its machine, if there is nothing between them. */
+/**
+ * A line from each pod of a DaemonSet to its machine, if there is nothing between them.
+ *
+ * @type {(canvas: Canvas, root: Item, bottom: number) => void}
+ */
 function drawTargets(canvas, root, bottom) {
   for (const { key, target, row } of root.pods) {
     const [from, to] = [canvas.places[`pods/${key}`], canvas.places[`machines/${target}`]];
@@ -83,11 +91,15 @@ function drawTargets(canvas, root, bottom) {
   }
 }
 
-/** The heading, which represents the API servers, and the button that returns to all workloads. */
+/**
+ * The heading, which represents the API servers, and the button that returns to all workloads.
+ *
+ * @type {(canvas: Canvas, y: number, isFocused: boolean, namespace?: Item) => void}
+ */
 function drawStoreHeading(canvas, y, isFocused, namespace) {
   const { area, input } = canvas;
   const text = t('API server: objects in etcd').toLocaleUpperCase();
-  /** @type {import('../kit/canvas.js').TextStyle} */
+  /** @type {TextStyle} */
   const style = { size: 12, bold: true, color: 'tone' };
   const box = { x: area.x, y, width: widthOf(text, style) + 26, height: 22 };
   const aliases = rowsOf(input.projection, 'components')

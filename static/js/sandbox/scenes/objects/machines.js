@@ -7,10 +7,20 @@ import { drawMachine, hostsOf, MACHINE_HEADER, MACHINE_PADDING } from '../kit/ma
 import { drawPod, drawPodGrid, longestName, podsOn } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawChip } from '../kit/shapes.js';
 
+/** @import { Projection } from '../../state/projection.js' */
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas, TextStyle } from '../kit/canvas.js' */
+/** @import { Item, Pod } from './model.js' */
+
 const ROW = 32; // px for a row of small pods
 const LINE = 17;
 const CHIP = CHIP_HEIGHT + 4;
 
+/**
+ * @param {Projection} projection
+ * @param {string} name
+ * @param {Item[]} claims
+ */
 function chipsOf(projection, name, claims) {
   const node = rowOf(projection, 'nodes', name);
   const taints = (node?.taints ?? [])
@@ -25,62 +35,78 @@ function chipsOf(projection, name, claims) {
   ];
 }
 
-/** Lay out the machines. `own` are the pods that the scene is about, or null for all. */
-export function measureMachines(canvas, own, claims) {
+/**
+ * Lay out the machines.
+ *
+ * @param {Canvas} canvas
+ * @param {Pod[] | null} focusedPods The pods that the scene is about, or null for all.
+ * @param {Item[]} claims
+ */
+export function measureMachines(canvas, focusedPods, claims) {
   const { projection } = canvas.input;
-  const most = Math.max(0, ...hostsOf(projection).map((name) => podsOn(projection, name).length));
+  const maxPods = Math.max(0, ...hostsOf(projection).map((name) => podsOn(projection, name).length));
   const isLong = longestName(rowsOf(projection, 'pods')) > 56;
-  const allHeight = most > (isLong ? 2 : 4) ? 3 * ROW : 68;
-  const byKey = new Map(own?.map((each) => [each.key, each]));
+  const allHeight = maxPods > (isLong ? 2 : 4) ? 3 * ROW : 68;
+  const byKey = new Map(focusedPods?.map((pod) => [pod.key, pod]));
   const hosts = hostsOf(projection).map((name) => {
-    const all = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));
-    const mine = all.filter(([key]) => !own || byKey.has(key));
-    const readers = mine.map(([key]) => byKey.get(key)).filter((each) => each?.reads.length);
-    const showsReads = readers.length > 0 && mine.length <= 2;
+    const unfinished = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));
+    const shown = unfinished.filter(([key]) => !focusedPods || byKey.has(key));
+    const readers = shown.flatMap(([key]) => byKey.get(key) ?? []);
     const chips = chipsOf(projection, name, claims);
-    const lines = readers.reduce((sum, each) => sum + each.reads.length, 0);
-    const first = showsReads ? mine.length * ROW + lines * LINE + 4 : !own ? allHeight : mine.length ? 54 : 0;
-    const rest = all.filter((each) => !mine.includes(each));
-    const height = first + (rest.length ? ROW : 0) + chips.length * CHIP;
+    const lines = readers.reduce((sum, pod) => sum + pod.reads.length, 0);
+    const showsReads = lines > 0 && shown.length <= 2;
+    const shownHeight = showsReads
+      ? shown.length * ROW + lines * LINE + 4
+      : !focusedPods
+        ? allHeight
+        : shown.length
+          ? 54
+          : 0;
+    const others = unfinished.filter((entry) => !shown.includes(entry));
+    const height = shownHeight + (others.length ? ROW : 0) + chips.length * CHIP;
     return {
       name,
-      mine,
-      rest,
+      shown,
+      others,
       chips,
-      first,
+      shownHeight,
       height,
-      readers: showsReads && mine.map(([key]) => byKey.get(key)),
+      readers: showsReads ? readers : null,
     };
   });
   const columns = columnsFor(canvas.area.width, hosts.length, 140);
-  const each = Math.max(54, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
-  return { hosts, columns, each, height: Math.ceil(hosts.length / columns) * (each + 12) - 12 };
+  const hostHeight = Math.max(54, ...hosts.map((host) => host.height)) + MACHINE_HEADER + MACHINE_PADDING - 6;
+  return { hosts, columns, hostHeight, height: Math.ceil(hosts.length / columns) * (hostHeight + 12) - 12 };
 }
 
-/** Draw the machines from `top`. */
-export function drawMachines(canvas, { hosts, columns, each }, top) {
-  grid({ ...canvas.area, y: top }, hosts.length, { columns, height: each }).forEach((box, index) => {
-    const { name, mine, rest, chips, first, readers } = hosts[index];
+/**
+ * Draw the machines from `top`.
+ *
+ * @type {(canvas: Canvas, layout: ReturnType<typeof measureMachines>, top: number) => void}
+ */
+export function drawMachines(canvas, { hosts, columns, hostHeight }, top) {
+  grid({ ...canvas.area, y: top }, hosts.length, { columns, height: hostHeight }).forEach((box, index) => {
+    const { name, shown, others, chips, shownHeight, readers } = hosts[index];
     const room = drawMachine(canvas, name, box);
     if (readers) drawReaders(canvas, readers, room);
-    else if (mine.length)
-      drawPodGrid(canvas, name, mine, { ...room, height: first - 6 }, { prefix: 'runs/' });
-    let y = room.y + first;
+    else if (shown.length)
+      drawPodGrid(canvas, name, shown, { ...room, height: shownHeight - 6 }, { prefix: 'runs/' });
+    let y = room.y + shownHeight;
     for (const { words, ...look } of chips) {
       drawChip(canvas, `mark/${name}/${words[0]}`, [room.x, y], words, { ...look, width: room.width });
       y += CHIP;
     }
-    if (rest.length) {
+    if (others.length) {
       const height = Math.max(room.y + room.height - y, ROW - 6);
       drawPodGrid(
         canvas,
         `${name}/rest`,
-        rest,
+        others,
         { ...room, y, height: Math.min(height, 2 * ROW - 6) },
         { isDimmed: () => true },
       );
     }
-    const pods = mine.map(([key]) => key).join(', ') || t('none');
+    const pods = shown.map(([key]) => key).join(', ') || t('none');
     canvas.describe(
       t('Pods on {name}: {pods}.', { name, pods }),
       ...chips.map(({ words }) => `${words[0]}.`),
@@ -88,7 +114,11 @@ export function drawMachines(canvas, { hosts, columns, each }, top) {
   });
 }
 
-/** Pods with the settings that their containers have now. */
+/**
+ * Pods with the settings that their containers have now.
+ *
+ * @type {(canvas: Canvas, readers: Pod[], room: Box) => void}
+ */
 function drawReaders(canvas, readers, room) {
   let { y } = room;
   for (const { key, reads, row } of readers) {
@@ -98,6 +128,7 @@ function drawReaders(canvas, readers, room) {
       const setting = read.how === 'file' ? `${read.name}: ${read.value}` : `${read.name}=${read.value}`;
       const how = read.how === 'file' ? t('file') : t('env');
       const marked = read.old ? t('{setting} (old)', { setting }) : setting;
+      /** @type {TextStyle} */
       const style = { size: 12, bold: true, color: read.old ? 'wait' : 'ink', width: room.width };
       canvas.label(
         `reads/${key}/${read.how}/${read.name}`,

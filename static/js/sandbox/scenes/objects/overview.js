@@ -6,8 +6,8 @@ import { clamp, grid } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
-import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
-import { countReady, isCustom, podsBelow, relatedTo } from './model.js';
+import { drawSlot, measureCard, drawObjectCard, slotsOf } from './cards.js';
+import { countReady, isCustom, podEntriesBelow, podsBelow, relatedTo } from './model.js';
 import {
   countsOf,
   deletionLines,
@@ -18,13 +18,27 @@ import {
   refusalLines,
 } from './words.js';
 
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { MeasuredCard } from './cards.js' */
+/** @import { Item, Model } from './model.js' */
+/** @import { Line } from './words.js' */
+
+/** @typedef {{name: string, namespace?: Item, items: Item[]}} Group The cards of one namespace. */
+/** @typedef {{measured: MeasuredCard, isRoot: boolean, x: number, y: number, height: number}} PlacedCard */
+
 const GAP = 8; // px
 const HEADER = 32;
 const CARDS_MAX = 40; // of one namespace
 const POD_HEIGHTS = [62, 48, 26];
 
-/** The namespaces with their cards. Objects without a namespace come first. */
+/**
+ * The namespaces with their cards. Objects without a namespace come first.
+ *
+ * @type {(model: Model, names?: string[]) => Group[]}
+ */
 function groupsOf(model, names) {
+  /** @param {Item} item */
   const isShown = (item) =>
     item.kind !== 'Namespace' &&
     (model.roots.includes(item) ||
@@ -34,30 +48,34 @@ function groupsOf(model, names) {
       /^(ResourceQuota|PodDisruptionBudget|.*WebhookConfiguration)$/.test(item.kind));
   const items = model.items.filter(isShown);
   const ending = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
-  const all = new Set([...items.map((item) => item.namespace), ...ending.map((item) => item.name)]);
-  return (names ?? [...all]).map((name) => ({
+  const allNames = new Set([...items.map((item) => item.namespace), ...ending.map((item) => item.name)]);
+  return (names ?? [...allNames]).map((name) => ({
     name,
     namespace: model.byReference.get(`object/namespaces/${name}`),
     items: items.filter((item) => item.namespace === name).slice(0, CARDS_MAX),
   }));
 }
 
-/** The short form of a workload: its count, its Service, and what is wrong. */
+/**
+ * The short form of a workload: its count, its Service, and what is wrong.
+ *
+ * @type {(canvas: Canvas, model: Model, root: Item) => Line[]}
+ */
 function summaryOf({ input }, model, root) {
+  const counts = countsOf(root, input.now);
+  if (!counts) return linesOf(root, input);
   const ready = countReady(podsBelow(root));
   const service = relatedTo(model, root).find((item) => item.kind === 'Service');
   const endpoints = service && endpointsOf(input.projection, `${root.namespace}/${service.name}`).ready;
   const count = t('{ready} of {count} ready', { ready, count: root.wants });
-  const counts = countsOf(root, input.now);
   const line =
     root.kind === 'Job'
-      ? counts && { text: [`${counts.wants} · ${counts.has}`, counts.has], color: counts.color }
+      ? { text: [`${counts.wants} · ${counts.has}`, counts.has], color: counts.color }
       : {
           text: endpoints ? [`${count} · Service: ${endpointCount(endpoints.length)}`, count] : count,
-          color: counts?.color,
-          bold: ready < root.wants,
+          color: counts.color,
+          bold: ready < (root.wants ?? 0),
         };
-  if (!counts) return linesOf(root, input);
   const { refusal } = [root, ...root.children].find((item) => item.refusal) ?? root;
   const refused = { refusal: refusal?.split(/,|": /)[0].replace('"', '') };
   const claims = relatedTo(model, root).filter((item) => item.kind === 'PersistentVolumeClaim');
@@ -71,7 +89,16 @@ function summaryOf({ input }, model, root) {
   return [line, ...disks, ...refusalLines(refused), ...deletionLines(root, input.now)];
 }
 
-/** Place frames and cards in `columns` columns, with `podHeight` px for the pods of a workload. */
+/**
+ * Place frames and cards in `columns` columns, with `podHeight` px for the pods of a workload.
+ *
+ * @param {Canvas} canvas
+ * @param {Model} model
+ * @param {Group[]} groups
+ * @param {number} columns
+ * @param {number} podHeight
+ * @param {number} top
+ */
 function arrange(canvas, model, groups, columns, podHeight, top) {
   const { area } = canvas;
   const pitch = (area.width + GAP) / columns;
@@ -86,21 +113,22 @@ function arrange(canvas, model, groups, columns, podHeight, top) {
       height: HEADER + (group.items.length ? 0 : 32),
     };
     const cells = grid({ x: box.x + GAP, y, width: box.width - 2 * GAP }, span, { height: 0, gap: GAP });
+    /** @type {PlacedCard[]} */
     const cards = [];
     for (let first = 0; first < group.items.length; first += span) {
       const row = group.items.slice(first, first + span).map((item, index) => {
         const isRoot = model.roots.includes(item);
-        const measured = measure(
+        const measured = measureCard(
           canvas,
           item,
           cells[0].width,
-          isRoot ? summaryOf(canvas, model, item) : null,
+          isRoot ? summaryOf(canvas, model, item) : undefined,
         );
         const height = measured.height + (isRoot ? podHeight + GAP : 0);
         return { measured, isRoot, x: cells[index].x, y: y + box.height, height };
       });
-      const height = Math.max(...row.map((each) => each.height));
-      cards.push(...row.map((each) => ({ ...each, height })));
+      const height = Math.max(...row.map((placed) => placed.height));
+      cards.push(...row.map((placed) => ({ ...placed, height })));
       box.height += height + GAP;
     }
     column += span;
@@ -110,22 +138,27 @@ function arrange(canvas, model, groups, columns, podHeight, top) {
   return { frames, bottom, columns, podHeight };
 }
 
-/** Draw some namespaces, or all, as large as `height` allows. Returns where they end. */
+/**
+ * Draw some namespaces, or all, as large as `height` allows. Returns where they end.
+ *
+ * @type {(canvas: Canvas, model: Model, names: string[] | undefined, top: number, height: number) => number}
+ */
 export function drawOverview(canvas, model, names, top, height) {
   const groups = groupsOf(model, names);
   const count = groups.reduce((sum, group) => sum + Math.max(group.items.length, 1), 0);
-  const columnsOf = (least) => Math.max(Math.floor(canvas.area.width / least), 1);
-  const tries = [
+  /** @param {number} minWidth */
+  const columnsOf = (minWidth) => Math.max(Math.floor(canvas.area.width / minWidth), 1);
+  const [[firstColumns, firstHeight], ...smaller] = [
     [count <= 2 ? Math.min(columnsOf(290), 2) : columnsOf(290), POD_HEIGHTS[0]],
     [columnsOf(290), POD_HEIGHTS[1]],
     [columnsOf(290), POD_HEIGHTS[2]],
-    ...(count > 6 ? [220, 180] : []).map((least) => [columnsOf(least), POD_HEIGHTS[2]]),
+    ...(count > 6 ? [220, 180] : []).map((minWidth) => [columnsOf(minWidth), POD_HEIGHTS[2]]),
   ];
-  let chosen;
-  for (const [columns, podHeight] of tries) {
-    const next = arrange(canvas, model, groups, columns, podHeight, top);
-    if (!chosen || next.bottom < chosen.bottom) chosen = next;
+  let chosen = arrange(canvas, model, groups, firstColumns, firstHeight, top);
+  for (const [columns, podHeight] of smaller) {
     if (chosen.bottom <= top + height) break;
+    const next = arrange(canvas, model, groups, columns, podHeight, top);
+    if (next.bottom < chosen.bottom) chosen = next;
   }
   // If there are few cards, move them down so that the free space is not all below them.
   const offset = Math.floor(clamp((top + height - chosen.bottom) / 3, 0, 60));
@@ -133,13 +166,14 @@ export function drawOverview(canvas, model, names, top, height) {
     chosen = arrange(canvas, model, groups, chosen.columns, chosen.podHeight, top + offset);
   for (const frame of chosen.frames) {
     drawFrame(canvas, frame);
-    for (const each of frame.cards) drawPlacedCard(canvas, each, chosen.podHeight);
+    for (const placed of frame.cards) drawPlacedCard(canvas, placed, chosen.podHeight);
   }
   if (groups.length) return chosen.bottom;
   canvas.label('empty', [canvas.area.x, top + 14], t('No workloads yet.'), { color: 'soft' });
   return top + 30;
 }
 
+/** @type {(canvas: Canvas, frame: Group & {box: Box}) => void} */
 function drawFrame(canvas, { name, namespace, box, items }) {
   const titles = name ? [t('Namespace {name}', { name }), name] : [t('Whole cluster')];
   const state = namespace?.deleting ? 'Terminating' : '';
@@ -160,23 +194,24 @@ function drawFrame(canvas, { name, namespace, box, items }) {
   ]);
 }
 
+/** @type {(canvas: Canvas, placed: PlacedCard, podHeight: number) => void} */
 function drawPlacedCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
   const { item, width } = measured;
   if (!isRoot) {
-    objectCard(canvas, measured, [x, y], { height });
+    drawObjectCard(canvas, measured, [x, y], { height });
     return;
   }
-  objectCard(canvas, measured, [x, y], { height, layer: 'back', act: `scene:objects:${item.reference}` });
+  drawObjectCard(canvas, measured, [x, y], { height, layer: 'back', act: `scene:objects:${item.reference}` });
   const room = { x: x + GAP, y: y + height - GAP - podHeight, width: width - 2 * GAP, height: podHeight };
   const slots = slotsOf(item);
   const longest = Math.max(0, ...slots.map(({ pod }) => pod?.row.app.length ?? 0));
-  const fitting = (least) => Math.floor((room.width + 6) / (least + 6));
-  const large = podHeight > 40 ? fitting(Math.max(longest * 7 + 34, podHeight > 48 ? 84 : 62)) : 0;
-  const small = Math.max(fitting(Math.max(longest * 7 + 30, 56)), 1);
+  /** @param {number} minWidth */
+  const countFitting = (minWidth) => Math.floor((room.width + 6) / (minWidth + 6));
+  const large = podHeight > 40 ? countFitting(Math.max(longest * 7 + 34, podHeight > 48 ? 84 : 62)) : 0;
+  const small = Math.max(countFitting(Math.max(longest * 7 + 30, 56)), 1);
   const isLarge = slots.length <= large;
   if (!isLarge && slots.length > small * Math.floor((podHeight + 6) / 32)) {
-    const pods = podsBelow(item).map((pod) => /** @type {[string, any]} */ ([pod.key, pod.row]));
-    drawPodGrid(canvas, item.reference, pods, room);
+    drawPodGrid(canvas, item.reference, podEntriesBelow(item), room);
     return;
   }
   const columns = isLarge

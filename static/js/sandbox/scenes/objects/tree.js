@@ -6,21 +6,38 @@ import { bottomOf, centreOf, clamp, columnsFor, curve, grid, inset, port, rightO
 import { icon } from '../kit/icons.js';
 import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
-import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
-import { podsBelow, relatedTo } from './model.js';
+import { drawSlot, measureCard, drawObjectCard, slotsOf } from './cards.js';
+import { podEntriesBelow, podsBelow, relatedTo } from './model.js';
 import { endpointsOf, linesOf } from './words.js';
+
+/** @import { Box, Port } from '../kit/boxes.js' */
+/** @import { Canvas, TextStyle } from '../kit/canvas.js' */
+/** @import { MeasuredCard, Slot } from './cards.js' */
+/** @import { Item, Model } from './model.js' */
+/** @import { Line } from './words.js' */
+
+/** @typedef {Slot & {box: Box}} PlacedSlot */
 
 const GAP = 12; // px
 const SLOT_MIN = 80;
 const CROWD_HEIGHT = 104; // of the frame around pods that do not fit into a row
 const NOTE = 20;
 const CALLER_WIDTH = 130;
-/** Service of the sample shop → its hop in the table `traffic`. */
+/**
+ * Service of the sample shop → its hop in the table `traffic`.
+ *
+ * @type {Record<string, string>}
+ */
 const HOPS = { 'shop/web': 'users>web', 'shop/api': 'web>api', 'shop/db': 'api>db' };
 
-const tallest = (cards) => Math.max(0, ...cards.map((each) => each.height));
+/** @param {MeasuredCard[]} cards */
+const tallest = (cards) => Math.max(0, ...cards.map((measured) => measured.height));
 
-/** A row of boxes with the given widths, centred in an area. */
+/**
+ * A row of boxes with the given widths, centred in an area.
+ *
+ * @type {(area: Box, y: number, widths: number[], height: number, gap: number) => Box[]}
+ */
 function centred(area, y, widths, height, gap) {
   let x = area.x + (area.width - widths.reduce((sum, width) => sum + width + gap, -gap)) / 2;
   return widths.map((width) => {
@@ -29,24 +46,38 @@ function centred(area, y, widths, height, gap) {
   });
 }
 
-/** The ReplicaSets or Jobs that are drawn: those with pods, then the newest. */
-function ownersOf(root, most) {
-  const rank = (item) => Number(item.pods.length > 0 || (item.kind === 'ReplicaSet' && item.wants > 0));
-  const chosen = root.children.toSorted((a, b) => rank(a) - rank(b)).slice(-most);
+/**
+ * The ReplicaSets or Jobs that are drawn: those with pods, then the newest.
+ *
+ * @type {(root: Item, most: number) => Item[]}
+ */
+function ownersOf(root, limit) {
+  /** @param {Item} item */
+  const rank = (item) => Number(item.pods.length > 0 || (item.kind === 'ReplicaSet' && Boolean(item.wants)));
+  const chosen = root.children.toSorted((a, b) => rank(a) - rank(b)).slice(-limit);
   return root.children.filter((child) => chosen.includes(child));
 }
 
-/** The label below a pod: the node of a DaemonSet's pod, the pause before the next attempt of a Job. */
+/**
+ * The label below a pod: the node of a DaemonSet's pod, the pause before the next attempt of a Job.
+ *
+ * @type {(owner: Item, slots: Slot[], index: number) => string[] | null}
+ */
 function noteOf(owner, slots, index) {
   const { pod } = slots[index];
-  if (owner.kind === 'DaemonSet') return pod?.target && [t('for {node}', { node: pod.target }), pod.target];
+  if (owner.kind === 'DaemonSet')
+    return pod?.target ? [t('for {node}', { node: pod.target }), pod.target] : null;
   const before = slots[index - 1]?.pod;
-  if (owner.kind !== 'Job' || before?.row.phase !== 'Failed' || !before.finished) return '';
+  if (!pod || owner.kind !== 'Job' || before?.row.phase !== 'Failed' || !before.finished) return null;
   const seconds = Math.floor((pod.row.created - before.finished) / 1e6);
-  return seconds > 0 ? [t('retry after {seconds} s', { seconds }), `+${seconds} s`] : '';
+  return seconds > 0 ? [t('retry after {seconds} s', { seconds }), `+${seconds} s`] : null;
 }
 
-/** Draw the tree from `top`, as close to `height` as possible. Returns where it ends. */
+/**
+ * Draw the tree from `top`, as close to `height` as possible. Returns where it ends.
+ *
+ * @type {(canvas: Canvas, model: Model, root: Item, top: number, height: number) => number}
+ */
 export function drawTree(canvas, model, root, top, height) {
   const { area, isPhone } = canvas;
   const related = relatedTo(model, root);
@@ -58,7 +89,7 @@ export function drawTree(canvas, model, root, top, height) {
   const owners = children.length ? children : [root];
   const slots = owners.map((owner) => slotsOf(owner, root.claims?.length ? claims : []));
   const columnGap = isPhone ? 8 : 28;
-  const weights = slots.map((each) => clamp(each.length, 3, isPhone || owners.length > 2 ? 3 : 5));
+  const weights = slots.map((row) => clamp(row.length, 3, isPhone || owners.length > 2 ? 3 : 5));
   const unit = (area.width - columnGap * (owners.length - 1)) / weights.reduce((a, b) => a + b);
   const columns = centred(
     area,
@@ -74,37 +105,54 @@ export function drawTree(canvas, model, root, top, height) {
   const paired = pitches[0] >= 118 ? slots[0].flatMap((slot) => slot.claim ?? []) : [];
   // Otherwise that row has what the pods use, or else their Services, so that the lines do not cross.
   const hasUses = related.some((item) => !item.targets);
+  /** @param {Item} item */
   const isLinked = (item) => (hasUses ? !item.targets : item.kind === 'Service');
   const linked = paired.length ? paired : related.filter(isLinked).slice(0, isPhone ? 2 : 3);
   const others = [...quotas, ...related.filter((item) => !linked.includes(item))];
   const rootWidth = isPhone ? area.width : 340;
   const sideWidth = Math.min((area.width - rootWidth) / 2 - 24, 290);
-  const sides = others.splice(0, sideWidth >= 220 ? 2 : 0).map((item) => measure(canvas, item, sideWidth));
+  const sideCards = others
+    .splice(0, sideWidth >= 220 ? 2 : 0)
+    .map((item) => measureCard(canvas, item, sideWidth));
   const pitchMax = paired.length ? 226 : 144;
-  const hasCaller = !paired.length && linked.length === 1 && hopOf(canvas, linked[0]);
+  const callerHop = !paired.length && linked.length === 1 ? hopOf(canvas, linked[0]) : '';
   const linkedWidth = paired.length
     ? Math.min(pitches[0], pitchMax) - 8
-    : Math.min((area.width + GAP - (hasCaller ? CALLER_WIDTH : 0)) / linked.length - GAP, 290);
+    : Math.min((area.width + GAP - (callerHop ? CALLER_WIDTH : 0)) / linked.length - GAP, 290);
 
-  const head = measure(canvas, root, rootWidth);
-  const middle = children.map((child, index) => measure(canvas, child, Math.min(columns[index].width, 340)));
+  const rootCard = measureCard(canvas, root, rootWidth);
+  const childCards = children.map((child, index) =>
+    measureCard(canvas, child, Math.min(columns[index].width, 340)),
+  );
+  /** @param {Item} item */
   const isUnused = (item) =>
     paired.length > 0 && !root.pods.some((pod) => pod.name.split('-').at(-1) === item.name.split('-').at(-1));
+  /** @type {Line} */
   const kept = { text: [t('kept, without a pod'), t('kept')], color: 'ok', bold: true };
-  const below = linked.map((item) =>
-    measure(canvas, item, linkedWidth, isUnused(item) ? [...linesOf(item, canvas.input), kept] : null),
+  const linkedCards = linked.map((item) =>
+    measureCard(
+      canvas,
+      item,
+      linkedWidth,
+      isUnused(item) ? [...linesOf(item, canvas.input), kept] : undefined,
+    ),
   );
   const hasNotes = owners.some((owner) => /^(DaemonSet|Job)$/.test(owner.kind));
   const podsHeight = isCrowded.includes(true) ? CROWD_HEIGHT : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE : 0);
-  const levels = [tallest([head, ...sides]), tallest(middle), podsHeight, tallest(below)].filter(Boolean);
+  const levels = [
+    tallest([rootCard, ...sideCards]),
+    tallest(childCards),
+    podsHeight,
+    tallest(linkedCards),
+  ].filter(Boolean);
   const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
   const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 76));
 
   // Move a short tree down, so that the free space is not all below it.
   if (!isPhone) top += Math.floor(clamp((spare - gap * (levels.length - 1)) / 3, 0, 60));
-  const rootBox = objectCard(canvas, head, [area.x + (area.width - rootWidth) / 2, top]);
-  sides.forEach((side, index) => {
-    const box = objectCard(canvas, side, [index ? rightOf(area) - sideWidth : area.x, top]);
+  const rootBox = drawObjectCard(canvas, rootCard, [area.x + (area.width - rootWidth) / 2, top]);
+  sideCards.forEach((side, index) => {
+    const box = drawObjectCard(canvas, side, [index ? rightOf(area) - sideWidth : area.x, top]);
     const ends = index ? [rightOf(rootBox), box.x] : [rightOf(box), rootBox.x];
     drawArrow(
       canvas,
@@ -114,13 +162,13 @@ export function drawTree(canvas, model, root, top, height) {
     );
   });
   let y = top + levels[0] + gap;
-  const ownerBoxes = middle.map((each, index) => {
-    const box = objectCard(canvas, each, [centreOf(columns[index])[0] - each.width / 2, y]);
-    const from = port(rootBox, 'bottom', (index + 1) / (middle.length + 1));
-    drawArrow(canvas, `owns/${each.item.reference}`, curve(from, port(box, 'top')), { end: 'none' });
+  const ownerBoxes = childCards.map((measured, index) => {
+    const box = drawObjectCard(canvas, measured, [centreOf(columns[index])[0] - measured.width / 2, y]);
+    const from = port(rootBox, 'bottom', (index + 1) / (childCards.length + 1));
+    drawArrow(canvas, `owns/${measured.item.reference}`, curve(from, port(box, 'top')), { end: 'none' });
     return box;
   });
-  if (middle.length) y += tallest(middle) + gap;
+  if (childCards.length) y += tallest(childCards) + gap;
   canvas.birthplace = centreOf(ownerBoxes.at(-1) ?? rootBox);
 
   const placed = owners.flatMap((owner, index) => {
@@ -131,37 +179,43 @@ export function drawTree(canvas, model, root, top, height) {
       : drawRow(canvas, owner, from, column, slots[index], Math.min(pitches[index], pitchMax));
   });
   y += podsHeight;
-  if (below.length) {
+  if (linkedCards.length) {
     y += gap;
-    const room = isPhone && hasCaller ? { ...area, x: area.x + CALLER_WIDTH / 2 } : area;
+    const room = isPhone && callerHop ? { ...area, x: area.x + CALLER_WIDTH / 2 } : area;
     const cells = centred(
       room,
       y,
-      below.map(() => linkedWidth),
+      linkedCards.map(() => linkedWidth),
       0,
       GAP,
     );
-    below.forEach((each, index) => {
-      const above = placed.find((slot) => slot.claim === each.item);
-      const x = paired.length ? centreOf(above.box)[0] - linkedWidth / 2 : cells[index].x;
-      const box = objectCard(canvas, each, [x, y]);
-      if (each.item.kind === 'Service') drawEndpoints(canvas, each.item, box, placed);
-      else drawUses(canvas, each.item, box, placed);
-      if (hasCaller) drawCaller(canvas, hasCaller, box);
+    linkedCards.forEach((measured, index) => {
+      const above = paired.length ? placed.find((slot) => slot.claim === measured.item) : undefined;
+      const x = above ? centreOf(above.box)[0] - linkedWidth / 2 : cells[index].x;
+      const box = drawObjectCard(canvas, measured, [x, y]);
+      if (measured.item.kind === 'Service') drawEndpoints(canvas, measured.item, box, placed);
+      else drawUses(canvas, measured.item, box, placed);
+      if (callerHop) drawCaller(canvas, callerHop, box);
     });
-    y += tallest(below);
+    y += tallest(linkedCards);
   }
   const perRow = columnsFor(area.width, 4, 220);
   for (let first = 0; first < Math.min(others.length, 8); first += perRow) {
     const cells = grid({ ...area, y: y + GAP }, perRow, { height: 0 });
-    const cards = others.slice(first, first + perRow).map((item) => measure(canvas, item, cells[0].width));
-    cards.forEach((each, index) => objectCard(canvas, each, [cells[index].x, cells[index].y]));
+    const cards = others
+      .slice(first, first + perRow)
+      .map((item) => measureCard(canvas, item, cells[0].width));
+    cards.forEach((measured, index) => drawObjectCard(canvas, measured, [cells[index].x, cells[index].y]));
     y += GAP + tallest(cards);
   }
   return y;
 }
 
-/** Pods side by side, each with a line from its owner. Returns the slots with their boxes. */
+/**
+ * Pods side by side, each with a line from its owner. Returns the slots with their boxes.
+ *
+ * @type {(canvas: Canvas, owner: Item, from: Port, column: Box, slots: Slot[], pitch: number) => PlacedSlot[]}
+ */
 function drawRow(canvas, owner, from, column, slots, pitch) {
   const { projection } = canvas.input;
   // An empty slot represents the deleted pods to which a Service still sends requests.
@@ -183,33 +237,39 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
     if (slot.pod || slot.empty === 'missing')
       drawArrow(canvas, `owns/${key}`, curve(from, port(box, 'top')), { end: 'none', dashed: !slot.pod });
     const note = noteOf(owner, slots, index);
+    /** @type {TextStyle} */
     const style = { size: 12, color: 'soft', anchor: 'middle', width: pitch - 4 };
     if (note) canvas.label(`note/${key}`, [centreOf(box)[0], bottomOf(box) + 12], note, style);
     return { ...slot, box: note ? { ...box, height: box.height + NOTE } : box };
   });
 }
 
-/** Many pods in one frame. */
+/**
+ * Many pods in one frame.
+ *
+ * @type {(canvas: Canvas, owner: Item, from: Port, box: Box) => PlacedSlot[]}
+ */
 function drawCrowd(canvas, owner, from, box) {
-  const pods = podsBelow(owner);
   drawCard(canvas, `crowd/${owner.reference}`, box, { layer: 'back', className: 'group' });
-  drawPodGrid(
-    canvas,
-    owner.reference,
-    pods.map((pod) => [pod.key, pod.row]),
-    inset(box, 6),
-  );
+  drawPodGrid(canvas, owner.reference, podEntriesBelow(owner), inset(box, 6));
   drawArrow(canvas, `owns/crowd/${owner.reference}`, curve(from, port(box, 'top')), { end: 'none' });
-  return pods.map((pod) => ({ pod, box }));
+  return podsBelow(owner).map((pod) => ({ pod, box }));
 }
 
-/** The first slot of each box. */
-const distinct = (slots) => slots.filter((slot, index) => slots[index - 1]?.box !== slot.box);
+/**
+ * The first slot of each box.
+ *
+ * @param {PlacedSlot[]} slots
+ */
+const firstInEachBox = (slots) => slots.filter((slot, index) => slots[index - 1]?.box !== slot.box);
 
+/** @type {(canvas: Canvas, service: Item, box: Box, placed: PlacedSlot[]) => void} */
 function drawEndpoints(canvas, service, box, placed) {
   const { ready, stale } = endpointsOf(canvas.input.projection, `${service.namespace}/${service.name}`);
   const lost = placed.filter((slot) => !slot.pod).slice(0, stale.length);
-  const targets = distinct(placed.filter((slot) => ready.includes(slot.pod?.key) || lost.includes(slot)));
+  const targets = firstInEachBox(
+    placed.filter((slot) => (slot.pod ? ready.includes(slot.pod.key) : lost.includes(slot))),
+  );
   targets.forEach(({ pod, box: target }, index) => {
     const points = curve(port(box, 'top', (index + 1) / (targets.length + 1)), port(target, 'bottom'));
     drawArrow(canvas, `endpoint/${service.reference}/${pod?.key ?? index}`, points, {
@@ -220,10 +280,11 @@ function drawEndpoints(canvas, service, box, placed) {
   });
 }
 
+/** @type {(canvas: Canvas, item: Item, box: Box, placed: PlacedSlot[]) => void} */
 function drawUses(canvas, item, box, placed) {
-  for (const slot of distinct(placed.filter(({ pod }) => pod?.uses.includes(item.reference)))) {
+  for (const slot of firstInEachBox(placed.filter(({ pod }) => pod?.uses.includes(item.reference)))) {
     const points = curve(port(slot.box, 'bottom', 0.5), port(box, 'top'));
-    drawArrow(canvas, `uses/${slot.pod.key}/${item.reference}`, points, {
+    drawArrow(canvas, `uses/${slot.pod?.key}/${item.reference}`, points, {
       end: 'none',
       dashed: true,
       tone: 'plain',
@@ -231,13 +292,21 @@ function drawUses(canvas, item, box, placed) {
   }
 }
 
-/** The hop that leads to a Service, if the shop has had requests there. */
+/**
+ * The hop that leads to a Service, if the shop has had requests there.
+ *
+ * @type {(canvas: Canvas, item: Item) => string}
+ */
 function hopOf(canvas, item) {
   const hop = item.kind === 'Service' && HOPS[`${item.namespace}/${item.name}`];
   return hop && rowOf(canvas.input.projection, 'traffic', hop) ? hop : '';
 }
 
-/** Who sends requests to a Service, and how many of the visitors' requests fail. */
+/**
+ * Who sends requests to a Service, and how many of the visitors' requests fail.
+ *
+ * @type {(canvas: Canvas, hop: string, service: Box) => void}
+ */
 function drawCaller(canvas, hop, service) {
   const failing = 100 - (rowOf(canvas.input.projection, 'metrics', 'shop')?.success ?? 100);
   const name = hop.startsWith('users') ? t('visitors') : t('from {name}', { name: hop.split('>')[0] });

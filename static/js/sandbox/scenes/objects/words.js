@@ -1,18 +1,32 @@
 /** The texts on the card of an object. */
 import { t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
-import { countReady, isActive, podsBelow } from './model.js';
+import { countReady, isActive, isCustom, podsBelow } from './model.js';
 
-/** @typedef {{text: string | string[], color?: any, bold?: boolean, mono?: boolean, wraps?: boolean}} Line */
+/** @import { ClaimDisk } from '../../connection/protocol.js' */
+/** @import { Projection } from '../../state/projection.js' */
+/** @import { Input } from '../index.js' */
+/** @import { TextColor, TextStyle, Wordings } from '../kit/canvas.js' */
+/** @import { Item } from './model.js' */
+
+/** @typedef {TextStyle & {text: Wordings, wraps?: boolean}} Line */
+/** @typedef {(item: Item, input: Input) => (Line | false | '' | null | undefined)[]} ListLines */
+/** @typedef {{wants: string, was?: string, has: string, color: TextColor}} Counts */
 
 const RECENT = 60e6; // how long a change counts as recent, in microseconds
+/** @type {Record<string, TextColor>} */
+const OUTCOME_COLORS = { Complete: 'ok', Failed: 'fail' };
 
-/** @type {(text: string | string[]) => Line} */
+/** @type {(text: Wordings) => Line} */
 const alarm = (text) => ({ text, color: 'fail', bold: true });
-/** @type {(text: string | string[]) => Line} */
+/** @type {(text: Wordings) => Line} */
 const strong = (text) => ({ text, color: 'ink', bold: true });
 
-/** The count of an owner: what it `wants`, what it wanted before, and what it `has`. */
+/**
+ * The count of an owner: what it `wants`, what it wanted before, and what it `has`.
+ *
+ * @type {(item: Item, now: number) => Counts | null}
+ */
 export function countsOf(item, now) {
   const pods = podsBelow(item);
   if (item.wants === undefined) return null;
@@ -20,20 +34,24 @@ export function countsOf(item, now) {
     return {
       wants: t('{done} of {count} succeeded', { done: item.succeeded, count: item.wants }),
       has: item.outcome || t('{count} active', { count: pods.filter(isActive).length }),
-      color: { Complete: 'ok', Failed: 'fail' }[item.outcome] ?? 'soft',
+      color: OUTCOME_COLORS[item.outcome ?? ''] ?? 'soft',
     };
   const ready = countReady(pods);
   // The status of a DaemonSet is written after its pods.
   const wants = item.kind === 'DaemonSet' ? Math.max(item.wants, pods.filter(isActive).length) : item.wants;
   return {
     wants: t('wants {count}', { count: wants }),
-    was: item.was && now - item.was[1] < RECENT && t('was {count}', { count: item.was[0] }),
+    was: item.was && now - item.was[1] < RECENT ? t('was {count}', { count: item.was[0] }) : undefined,
     has: t('{count} ready', { count: ready }),
     color: ready < item.wants ? 'wait' : 'soft',
   };
 }
 
-/** The ready endpoints of a Service, and those among them whose pod no longer exists. */
+/**
+ * The ready endpoints of a Service, and those among them whose pod no longer exists.
+ *
+ * @type {(projection: Projection, key: string) => {ready: string[], stale: string[]}}
+ */
 export function endpointsOf(projection, key) {
   const ready = rowOf(projection, 'services', key)?.ready ?? [];
   return { ready, stale: ready.filter((pod) => !rowOf(projection, 'pods', pod)) };
@@ -42,33 +60,36 @@ export function endpointsOf(projection, key) {
 /** @type {(count: number) => string} */
 export const endpointCount = (count) => (count === 1 ? t('1 endpoint') : t('{count} endpoints', { count }));
 
-/** Where the disk of a claim is, longest wording first. */
+/**
+ * Where the disk of a claim is, longest wording first.
+ *
+ * @param {ClaimDisk} disk
+ */
 export function diskWords({ state, node }) {
   const words = {
+    '': t('has a volume'),
     local: t('disk on {node}', { node }),
     attaching: t('attaching to {node}', { node }),
     attached: t('disk attached to {node}', { node }),
     detaching: t('detaching from {node}', { node }),
     detached: t('disk not attached'),
   }[state];
-  return [words ?? t('has a volume'), node || t('detached')];
+  return [words, node || t('detached')];
 }
 
+/** @type {ListLines} */
 function webhookLines(item, { projection }) {
-  const count = endpointsOf(projection, item.service).ready.length;
+  const count = endpointsOf(projection, item.service ?? '').ready.length;
+  const endpoints = [`${endpointCount(count)} · failurePolicy: ${item.policy}`, endpointCount(count)];
   return [
     { text: t('must approve {requests}', { requests: item.checks }), wraps: true },
     item.selector && { text: t('in namespaces with {selector}', item), wraps: true },
     item.service && { text: t('calls Service {service}', item), wraps: true },
-    item.service &&
-      (count ? strong : alarm)([
-        `${endpointCount(count)} · failurePolicy: ${item.policy}`,
-        endpointCount(count),
-      ]),
+    item.service && (count ? strong(endpoints) : alarm(endpoints)),
   ];
 }
 
-/** @type {Record<string, (item: any, input: import('../index.js').Input) => any[]>} */
+/** @type {Record<string, ListLines>} */
 const LINES = {
   Deployment: (item) => [
     item.limits &&
@@ -77,16 +98,18 @@ const LINES = {
   ],
   StatefulSet: (item, { now }) => {
     const late = item.pods.find(({ row }) => row.deleting !== null && now - row.deleting > RECENT);
-    const values = late && { name: late.name, minutes: Math.floor((now - late.row.deleting) / 60e6) };
-    const text =
-      late &&
-      t('{name} has been Terminating for {minutes} min. It cannot be replaced until it is gone.', values);
-    return [late && { text, color: 'wait', bold: true, wraps: true }];
+    if (!late) return [];
+    const values = { name: late.name, minutes: Math.floor((now - (late.row.deleting ?? now)) / 60e6) };
+    const text = t(
+      '{name} has been Terminating for {minutes} min. It cannot be replaced until it is gone.',
+      values,
+    );
+    return [{ text, color: 'wait', bold: true, wraps: true }];
   },
   DaemonSet: () => [{ text: t('one pod for each eligible node') }],
-  Job: (item) => [
-    item.failed > 0 && strong(t('{failed} failed · backoffLimit {limit}', item)),
-    item.outcome === 'Failed' && alarm(item.reason),
+  Job: ({ failed = 0, limit, outcome, reason = '' }) => [
+    failed > 0 && strong(t('{failed} failed · backoffLimit {limit}', { failed, limit })),
+    outcome === 'Failed' && alarm(reason),
   ],
   CronJob: (item) => [item.schedule && { ...strong(item.schedule), mono: true }],
   Service: (item, { projection }) => {
@@ -103,8 +126,8 @@ const LINES = {
     { text: `${item.phase} · ${item.size}`, color: item.phase === 'Bound' ? 'soft' : 'wait' },
     item.disk && strong(diskWords(item.disk)),
   ],
-  ResourceQuota: (item) =>
-    item.amounts.map(([name, used, hard]) => ({
+  ResourceQuota: ({ amounts = [] }) =>
+    amounts.map(([name, used, hard]) => ({
       ...strong(t('{name}: {used} of {hard} used', { name, used: used || '?', hard })),
       color: used === hard ? 'wait' : 'ink',
     })),
@@ -112,7 +135,8 @@ const LINES = {
     { text: t('{rule} · {healthy} healthy', item) },
     { ...strong(t('evictions allowed: {allowed}', item)), color: item.allowed ? 'ok' : 'wait' },
     !item.allowed &&
-      now - item.evictions?.at < RECENT / 6 && {
+      item.evictions &&
+      now - item.evictions.at < RECENT / 6 && {
         ...alarm(t('Eviction of {pod} refused', item.evictions)),
         wraps: true,
       },
@@ -120,7 +144,7 @@ const LINES = {
   HorizontalPodAutoscaler: ({ range, usage, waits }) => [
     waits
       ? { text: t('waits before it scales down'), color: 'wait', bold: true }
-      : { text: t('{least} to {most} pods', { least: range[0], most: range[1] }) },
+      : { text: t('{least} to {most} pods', { least: range?.[0], most: range?.[1] }) },
     usage && { text: t('{name}: {amount} per pod', usage) },
     usage && strong(t('{percent} % of the request', usage)),
     usage && { text: t('target: {target} %', usage) },
@@ -129,7 +153,7 @@ const LINES = {
   MutatingWebhookConfiguration: webhookLines,
 };
 
-/** @type {(item: any) => Line[]} */
+/** @type {(item: Pick<Item, 'refusal'>) => Line[]} */
 export const refusalLines = ({ refusal }) =>
   refusal
     ? [
@@ -138,8 +162,8 @@ export const refusalLines = ({ refusal }) =>
       ]
     : [];
 
-/** @type {(item: any, now: number) => Line[]} */
-export function deletionLines({ deleting, finalizers }, now) {
+/** @type {(item: Item, now: number) => Line[]} */
+export function deletionLines({ deleting, finalizers = [] }, now) {
   if (!deleting) return [];
   const seconds = Math.max(Math.floor((now - deleting) / 1e6), 0);
   return [
@@ -149,14 +173,15 @@ export function deletionLines({ deleting, finalizers }, now) {
 }
 
 /**
- * @param {import('./model.js').Item} item
- * @param {import('../index.js').Input} input
+ * @param {Item} item
+ * @param {Input} input
  * @returns {Line[]}
  */
 export function linesOf(item, input) {
-  const isBuiltIn = !/^object\/[^/]*\./.test(item.reference);
-  const finalizers = isBuiltIn || item.deleting ? [] : item.finalizers;
-  return [
+  const isBuiltIn = !isCustom(item);
+  const finalizers = isBuiltIn || item.deleting ? [] : (item.finalizers ?? []);
+  /** @type {ReturnType<ListLines>} */
+  const lines = [
     ...((isBuiltIn && LINES[item.kind]?.(item, input)) || []),
     ...(item.entries ?? []).map(([name, value]) => ({ ...strong(`${name}: ${value}`), mono: true })),
     ...finalizers.map((name) => ({ text: t('finalizer {name}', { name }), wraps: true })),
@@ -168,5 +193,6 @@ export function linesOf(item, input) {
     item.paused && { text: t('paused'), color: 'wait' },
     ...refusalLines(item),
     ...deletionLines(item, input.now),
-  ].filter(Boolean);
+  ];
+  return lines.filter((line) => !!line);
 }

@@ -1,7 +1,7 @@
 /** The CPU or the memory of a node as a bin, in which each pod is as large as its request. */
 import { classes, tag } from '../../stage/tag.js';
 import { widthOf } from '../kit/canvas.js';
-import { amountOf } from './model.js';
+import { formatAmount } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
@@ -19,6 +19,7 @@ const SINGLE_MAX = 12; // with more pods, those of one workload are one block
  * @param {number} length Of the bin, in px.
  */
 export function blocksOf({ requestsOf, subject, isDimmed, isManual, highlighted }, node, resource, length) {
+  /** @type {Map<string, {key: string, app: string, amount: number, tone: string, isWaiting: boolean}>} */
   const groups = new Map();
   for (const [key, row] of node.pods) {
     const name = node.pods.length > SINGLE_MAX ? row.app : key;
@@ -55,7 +56,8 @@ export function drawBin(canvas, model, node, resource, box) {
   const isUpright = box.height > 40;
   const length = isUpright ? box.height : box.width;
   const blocks = blocksOf(model, node, resource, length);
-  const block = ({ key, app, amount, tone, isWaiting, start, size }) => {
+  /** @param {(typeof blocks)[number]} block */
+  const blockShape = ({ key, app, amount, tone, isWaiting, start, size }) => {
     const place = isUpright
       ? { x: 0, y: length - start - size, width: box.width, height: size }
       : { x: start, y: 0, width: size, height: box.height };
@@ -65,7 +67,8 @@ export function drawBin(canvas, model, node, resource, box) {
       anchor: 'middle',
       color: isWaiting ? 'tone' : 'ink',
     });
-    const lines = place.height >= 34 ? [app, amountOf(resource, amount)] : place.height >= 13 ? [app] : [];
+    const lines =
+      place.height >= 34 ? [app, formatAmount(resource, amount)] : place.height >= 13 ? [app] : [];
     const shown = lines.filter((line) => widthOf(line, style) <= place.width - 4);
     const middle = place.y + place.height / 2 - (shown.length - 1) * 8;
     return tag(
@@ -82,8 +85,8 @@ export function drawBin(canvas, model, node, resource, box) {
     { className: classes('bin', node.theme) },
     () => [
       tag('rect', { key: 'bin', class: 'room', width: box.width, height: box.height, rx: 5 }),
-      ...blocks.map(block),
-      blocks.some((each) => each.tone === 'fail') && tag('path', { key: 'rim', class: 'rim', d: rim }),
+      blocks.map(blockShape),
+      blocks.some((block) => block.tone === 'fail') && tag('path', { key: 'rim', class: 'rim', d: rim }),
     ],
   );
 }

@@ -1,45 +1,51 @@
-/**
- * The data of the Scheduler scene, from the projection and the rows of k8sarch/explain/scenes/scheduler.py.
- */
+/** The data of the Scheduler scene, from the projection and the scene's own rows. */
 import { plain, t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
-import { machinesOf } from '../kit/machines.js';
+import { machineRow, machinesOf } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 import { byName, matchesReference } from '../kit/references.js';
 import { playedIn } from '../kit/roles.js';
 
+/** @import { DecisionRow, ResourcesRow } from '../../connection/protocol.js' */
+/** @import { Input } from '../index.js' */
+/** @import { PodEntry } from '../kit/pods.js' */
+
 /**
- * @typedef {ReturnType<typeof modelOf>} Model
+ * @typedef {ReturnType<typeof buildModel>} Model
  * @typedef {Model['nodes'][number]} Node
  * @typedef {'cpu' | 'memory'} Resource
  */
 
 const RECENT = 10e6; // how long a decision is shown unless its pod is the focus, in microseconds
-const NOTHING = { cpu: 0, memory: 0 };
+const NO_REQUESTS = { cpu: 0, memory: 0 };
+/** @type {DecisionRow} */
+const NO_DECISION = { at: null, node: '', unschedulable: false, nominated: '' };
 const MEBIBYTE = 1024 ** 2;
 
-/** @param {import('../index.js').Input} input */
-export function modelOf(input) {
+/** @param {Input} input */
+export function buildModel(input) {
   const { projection, tables, focus } = input;
-  /** @type {(key: string) => Record<Resource, number>} */
-  const requestsOf = (key) => tables?.requests?.[key] ?? NOTHING;
+  /** @type {(key: string) => ResourcesRow} */
+  const requestsOf = (key) => tables?.requests?.[key] ?? NO_REQUESTS;
+  /** @param {string} key */
   const isInFocus = (key) => matchesReference(focus, `pods/${key}`);
-  const planes = machinesOf(projection, 'control-plane').filter((name) => tables?.nodes?.[name]);
-  const nodes = [...machinesOf(projection, 'worker'), ...planes]
+  const planeNodes = machinesOf(projection, 'control-plane').filter((name) => tables?.nodes?.[name]);
+  const nodes = [...machinesOf(projection, 'worker'), ...planeNodes]
     .map((name) => {
       const pods = podsOn(projection, name);
       const row = tables?.nodes?.[name];
+      /** @param {Resource} resource */
       const freeOf = (resource) =>
         pods.reduce((free, [key]) => free - requestsOf(key)[resource], row?.[resource] ?? 0);
-      const zone = rowOf(projection, 'machines', name)?.zone ?? '';
+      const { zone, power } = machineRow(projection, name);
       // Shapes on a machine without power need the colours of the dark theme.
-      const theme = rowOf(projection, 'machines', name)?.power === false ? 'unpowered' : '';
+      const theme = power ? '' : 'unpowered';
       return { name, zone, theme, pods, row, free: { cpu: freeOf('cpu'), memory: freeOf('memory') } };
     })
     .sort((one, other) => byName(one.zone, other.zone));
   const waiting = podsOn(projection, '');
   const hasFocus = [...waiting, ...nodes.flatMap((node) => node.pods)].some(([key]) => isInFocus(key));
-  const key = subjectOf(input, waiting);
+  const key = chooseSubject(input, waiting);
   const pod = rowOf(projection, 'pods', key);
   return {
     nodes,
@@ -48,23 +54,39 @@ export function modelOf(input) {
     isInFocus,
     isManual: isManual(input),
     highlighted: input.viewer.highlighted,
+    /** @param {string} other The key of a pod. */
     isDimmed: (other) => hasFocus && focus.includes('*') && !isInFocus(other),
     /** The pod whose scheduling is explained. */
-    subject: pod && { key, pod, requests: requestsOf(key), decision: tables?.decisions?.[key] ?? {} },
+    subject: pod && {
+      key,
+      pod,
+      requests: requestsOf(key),
+      decision: tables?.decisions?.[key] ?? NO_DECISION,
+    },
   };
 }
 
-/** Whether the learner does the scheduler's work. */
+/**
+ * Whether the learner does the scheduler's work.
+ *
+ * @param {Pick<Input, 'tables'>} input
+ */
 export const isManual = (input) => playedIn(input) === 'scheduler';
 
-/** The pod that the caption or the focus names, or else one that waits, or else the one placed just now. */
-function subjectOf({ tables, focus, viewer, now }, waiting) {
+/**
+ * The pod that the caption or the focus names, or else one that waits, or else the one placed just now.
+ *
+ * @type {(input: Input, waiting: PodEntry[]) => string}
+ */
+function chooseSubject({ tables, focus, viewer, now }, waiting) {
   const decisions = tables?.decisions ?? {};
-  const newestFirst = Object.keys(decisions).sort((one, other) => decisions[other].at - decisions[one].at);
+  const newestFirst = Object.keys(decisions).sort(
+    (one, other) => (decisions[other].at ?? 0) - (decisions[one].at ?? 0),
+  );
   const named = [...(viewer.named ?? []), viewer.selected, focus]
     .map((reference) => newestFirst.find((key) => reference === `pods/${key}`))
     .find(Boolean);
-  const recent = newestFirst.find((key) => decisions[key].at && now - decisions[key].at < RECENT);
+  const recent = newestFirst.find((key) => now - (decisions[key].at || -Infinity) < RECENT);
   if (!named && isManual({ tables })) return recent ?? '';
   return named ?? waiting.find(([key]) => key in decisions)?.[0] ?? recent ?? '';
 }
@@ -74,7 +96,7 @@ function subjectOf({ tables, focus, viewer, now }, waiting) {
  *
  * @type {(resource: Resource, amount: number) => string}
  */
-export function amountOf(resource, amount) {
+export function formatAmount(resource, amount) {
   if (resource === 'cpu') return plain(amount / 1000);
   const mebibytes = amount / MEBIBYTE;
   return mebibytes < 1024 ? `${Math.round(mebibytes)} Mi` : `${plain(Math.round(mebibytes / 102.4) / 10)} Gi`;
@@ -82,15 +104,15 @@ export function amountOf(resource, amount) {
 
 /** @type {(amount: number) => string} */
 export const inCpus = (amount) =>
-  amount === 1000 ? t('1 CPU') : t('{count} CPUs', { count: amountOf('cpu', amount) });
+  amount === 1000 ? t('1 CPU') : t('{count} CPUs', { count: formatAmount('cpu', amount) });
 
 /**
  * Alternative texts for the requests of a pod, longest first.
  *
- * @param {Record<Resource, number>} requests
+ * @param {ResourcesRow} requests
  */
 export function requestWords({ cpu, memory }) {
-  const parts = [cpu && inCpus(cpu), memory && amountOf('memory', memory)].filter(Boolean);
+  const parts = [cpu && inCpus(cpu), memory && formatAmount('memory', memory)].filter(Boolean);
   if (!parts.length) return [t('no requests')];
   return [t('requests {amounts}', { amounts: parts.join(', ') }), parts.join(', ')];
 }

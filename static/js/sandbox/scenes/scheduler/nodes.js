@@ -3,16 +3,17 @@ import { Ban, Check, Tag } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { around, bottomOf, clamp, columnsFor, grid, rightOf } from '../kit/boxes.js';
+import { SOFT } from '../kit/canvas.js';
 import { drawMachine } from '../kit/machines.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { CHIP_HEIGHT, drawCard, drawChip } from '../kit/shapes.js';
 import { drawBin, OVERFLOW } from './bins.js';
-import { amountOf } from './model.js';
+import { formatAmount } from './model.js';
 import { drawVerdict, verdictOf } from './verdicts.js';
 
-/** @import { Box } from '../kit/boxes.js' */
+/** @import { Box, OpenBox } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
-/** @import { Model, Resource } from './model.js' */
+/** @import { Model, Node, Resource } from './model.js' */
 
 /** @type {Resource[]} */
 const RESOURCES = ['cpu', 'memory'];
@@ -21,8 +22,8 @@ const UPRIGHT_WIDTH = 210; // px, at least
 const ZONE_HEIGHT = 28;
 const VERDICT_HEIGHT = 64;
 const CHIP_STEP = CHIP_HEIGHT + 4;
-const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
 
+/** @param {string} zone */
 const zoneName = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
 
 /**
@@ -36,7 +37,7 @@ export function drawNodes(canvas, model, area) {
   const chipRows = Math.max(...nodes.map((node) => chipsOf(model, node).length));
   const hasZones = new Set(nodes.map((node) => node.zone)).size > 1;
   const isUpright = !canvas.isPhone && columnsFor(area.width, nodes.length, UPRIGHT_WIDTH) === nodes.length;
-  for (const node of nodes) describe(canvas, model, node);
+  for (const node of nodes) describeNode(canvas, model, node);
   if (!isUpright) return drawFlat(canvas, model, area, hasZones);
   const top = area.y + (hasZones ? ZONE_HEIGHT : 0);
   const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, 250 + chipRows * CHIP_STEP, 560);
@@ -44,8 +45,8 @@ export function drawNodes(canvas, model, area) {
   const boxes = grid({ ...area, y: top, width }, nodes.length, { height });
   nodes.forEach((node, index) => {
     const verdict = verdictOf(model, node);
-    const room = frame(canvas, model, node, boxes[index]);
-    upright(canvas, model, node, { ...room, height: room.height - chipRows * CHIP_STEP });
+    const room = drawFrame(canvas, model, node, boxes[index]);
+    drawUprightBins(canvas, model, node, { ...room, height: room.height - chipRows * CHIP_STEP });
     drawChips(canvas, model, node, { ...room, y: bottomOf(room) - chipRows * CHIP_STEP + 4 });
     if (verdict)
       drawVerdict(canvas, node, verdict, { ...boxes[index], y: top + height + 8, height: VERDICT_HEIGHT });
@@ -57,7 +58,12 @@ export function drawNodes(canvas, model, area) {
   return top + height + 8 + VERDICT_HEIGHT;
 }
 
-function frame(canvas, { subject }, node, box, note = undefined) {
+/**
+ * Returns the box for its content.
+ *
+ * @type {(canvas: Canvas, model: Model, node: Node, box: Box, note?: string) => Box}
+ */
+function drawFrame(canvas, { subject }, node, box, note) {
   const isChosen = subject?.decision.node === node.name;
   return drawMachine(canvas, node.name, box, {
     note,
@@ -65,11 +71,15 @@ function frame(canvas, { subject }, node, box, note = undefined) {
   });
 }
 
-/** A zone, with the number of its pods of the workload in question. */
+/**
+ * A zone, with the number of its pods of the workload in question.
+ *
+ * @type {(canvas: Canvas, model: Model, zone: string, box: Box) => void}
+ */
 function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
   const isSpread = subject?.decision.rules?.some((rule) => rule.startsWith('maxSkew'));
   const app = isSpread
-    ? subject.pod.app
+    ? subject?.pod.app
     : nodes.flatMap((node) => node.pods).find(([key]) => isInFocus(key))?.[1].app;
   const count = nodes
     .filter((node) => node.zone === zone)
@@ -87,7 +97,8 @@ function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
   canvas.describe(`${text}.`);
 }
 
-function upright(canvas, model, node, room) {
+/** @type {(canvas: Canvas, model: Model, node: Node, room: Box) => void} */
+function drawUprightBins(canvas, model, node, room) {
   const listWidth = clamp(room.width * 0.42, 94, 150);
   const bins = grid({ ...room, y: room.y + OVERFLOW, width: room.width - listWidth - 6 }, 2, {
     height: room.height - OVERFLOW - 52,
@@ -98,8 +109,8 @@ function upright(canvas, model, node, room) {
     const bin = bins[index];
     const [x, y] = [bin.x + bin.width / 2, bottomOf(bin) + 13];
     const key = `scheduler/${resource}/${node.name}`;
-    const free = amountOf(resource, Math.max(node.free[resource], 0));
-    const all = amountOf(resource, node.row[resource]);
+    const free = formatAmount(resource, Math.max(node.free[resource], 0));
+    const all = formatAmount(resource, node.row[resource]);
     const style = /** @type {const} */ ({ ...SOFT, anchor: 'middle', width: bin.width + 5 });
     drawBin(canvas, model, node, resource, bin);
     canvas.shape(key, { x, y, width: 0, height: 0 }, { className: node.theme }, () => [
@@ -112,31 +123,32 @@ function upright(canvas, model, node, room) {
   drawPodGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
 }
 
+/** @type {(canvas: Canvas, model: Model, area: Box, hasZones: boolean) => number} */
 function drawFlat(canvas, model, area, hasZones) {
   const { nodes } = model;
   const columns = columnsFor(area.width, nodes.length, 290);
   let y = area.y;
   for (let first = 0; first < nodes.length; first += columns) {
     const row = nodes.slice(first, first + columns);
-    const chips = Math.max(...row.map((node) => chipsOf(model, node).length)) * CHIP_STEP;
+    const chipsHeight = Math.max(...row.map((node) => chipsOf(model, node).length)) * CHIP_STEP;
     const verdicts = row.map((node) => verdictOf(model, node));
-    const pods = row.some((node) => node.pods.length > 2) ? 58 : 26;
-    const height = 100 + pods + chips + (verdicts.some(Boolean) ? 52 : 0);
+    const podsHeight = row.some((node) => node.pods.length > 2) ? 58 : 26;
+    const height = 100 + podsHeight + chipsHeight + (verdicts.some(Boolean) ? 52 : 0);
     grid({ ...area, y }, row.length, { columns, height }).forEach((box, index) => {
       const [node, verdict] = [row[index], verdicts[index]];
-      const room = frame(canvas, model, node, box, hasZones ? zoneName(node.zone) : undefined);
+      const room = drawFrame(canvas, model, node, box, hasZones ? zoneName(node.zone) : undefined);
       if (node.row)
         RESOURCES.forEach((resource, line) =>
-          flatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
+          drawFlatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
         );
       drawPodGrid(
         canvas,
         node.name,
         node.pods,
-        { ...room, y: room.y + 50, height: pods },
+        { ...room, y: room.y + 50, height: podsHeight },
         { isDimmed: model.isDimmed },
       );
-      drawChips(canvas, model, node, { ...room, y: room.y + 54 + pods });
+      drawChips(canvas, model, node, { ...room, y: room.y + 54 + podsHeight });
       if (verdict) drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
     });
     y += height + 10;
@@ -144,8 +156,9 @@ function drawFlat(canvas, model, area, hasZones) {
   return y - 10;
 }
 
-function flatBin(canvas, model, node, resource, { x, y, width }) {
-  const free = t('{free} free', { free: amountOf(resource, Math.max(node.free[resource], 0)) });
+/** @type {(canvas: Canvas, model: Model, node: Node, resource: Resource, place: OpenBox) => void} */
+function drawFlatBin(canvas, model, node, resource, { x, y, width }) {
+  const free = t('{free} free', { free: formatAmount(resource, Math.max(node.free[resource], 0)) });
   const place = { x, y: y + 10, width: 0, height: 0 };
   canvas.shape(`scheduler/${resource}/${node.name}`, place, { className: node.theme }, () => [
     canvas.text(0, 0, NAMES[resource], { size: 12, bold: true }),
@@ -154,7 +167,12 @@ function flatBin(canvas, model, node, resource, { x, y, width }) {
   drawBin(canvas, model, node, resource, { x: x + 126, y, width: width - 126 - OVERFLOW + 6, height: 19 });
 }
 
-/** The taints and labels of a node. */
+/**
+ * The taints and labels of a node.
+ *
+ * @param {Model} model
+ * @param {Node} node
+ */
 function chipsOf({ subject }, { row }) {
   const taints = (row?.taints ?? []).map((taint) => {
     const isTolerated = subject?.decision.tolerates?.includes(taint);
@@ -169,6 +187,7 @@ function chipsOf({ subject }, { row }) {
   return [...taints, ...labels].slice(0, 3);
 }
 
+/** @type {(canvas: Canvas, model: Model, node: Node, place: OpenBox) => void} */
 function drawChips(canvas, model, node, { x, y, width }) {
   chipsOf(model, node).forEach(({ wordings, ...options }, index) =>
     drawChip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y + index * CHIP_STEP], wordings, {
@@ -179,11 +198,12 @@ function drawChips(canvas, model, node, { x, y, width }) {
   );
 }
 
-function describe(canvas, model, node) {
+/** @type {(canvas: Canvas, model: Model, node: Node) => void} */
+function describeNode(canvas, model, node) {
   if (!node.row) return;
-  const [cpu, memory] = RESOURCES.map((resource) => amountOf(resource, node.free[resource]));
+  const [cpu, memory] = RESOURCES.map((resource) => formatAmount(resource, node.free[resource]));
   const room = t('{cpu} CPUs and {memory} are not requested', { cpu, memory });
-  const marks = chipsOf(model, node).map((each) => each.wordings[0]);
+  const marks = chipsOf(model, node).map((mark) => mark.wordings[0]);
   canvas.describe(
     `${node.name}: ${joinLabel(t('pods: {count}', { count: node.pods.length }), room, ...marks)}.`,
   );

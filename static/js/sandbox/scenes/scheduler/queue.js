@@ -4,38 +4,50 @@ import { t } from '../../i18n.js';
 import { formatInstant, joinLabel } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { grid } from '../kit/boxes.js';
-import { widthOf } from '../kit/canvas.js';
+import { SOFT, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { drawComponent, drawMachine } from '../kit/machines.js';
 import { drawPod, drawPodGroup, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawCard, drawChip } from '../kit/shapes.js';
 import { isManual, requestWords } from './model.js';
 
+/** @import { ComponentRow } from '../../connection/protocol.js' */
+/** @import { Projection } from '../../state/projection.js' */
+/** @import { Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Model } from './model.js' */
 
 export const QUEUE_HEIGHT = 104;
 export const SUBJECT_HEIGHT = 84;
-const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
 
-/** The scheduler to show: the leader, or else one that runs. `works`: it can decide now. */
-export function schedulerOf(projection) {
-  const all = rowsOf(projection, 'components').filter(([, row]) => row.program === 'scheduler');
+/**
+ * The scheduler to show: the leader, or else one that runs. `works`: it can decide now.
+ *
+ * @param {Projection} projection
+ */
+export function findScheduler(projection) {
+  const replicas = rowsOf(projection, 'components').filter(([, row]) => row.program === 'scheduler');
+  /** @param {ComponentRow} row */
   const runs = (row) => row.running && rowOf(projection, 'machines', row.machine)?.power;
   const [address, row] =
-    all.find(([, each]) => runs(each) && each.leads) ?? all.find(([, each]) => runs(each)) ?? all[0] ?? [];
+    replicas.find(([, replica]) => runs(replica) && replica.leads) ??
+    replicas.find(([, replica]) => runs(replica)) ??
+    replicas[0] ??
+    [];
   return {
     address,
     host: row?.machine,
-    others: all.map(([other]) => `components/${other}`).filter((other) => other !== `components/${address}`),
+    others: replicas
+      .map(([other]) => `components/${other}`)
+      .filter((other) => other !== `components/${address}`),
     works: Boolean(row && runs(row) && row.leads && !row.frozen),
   };
 }
 
 /** @type {(canvas: Canvas, model: Model, box: Box) => void} */
 export function drawScheduler(canvas, { waiting }, box) {
-  const { address, host, others, works } = schedulerOf(canvas.input.projection);
+  const { address, host, others, works } = findScheduler(canvas.input.projection);
   if (!address || !host) return;
   const detail = !works
     ? [t('waits for the Lease'), t('stands by')]
@@ -46,7 +58,7 @@ export function drawScheduler(canvas, { waiting }, box) {
     detail,
     detailColor: works ? 'soft' : 'wait',
     active: works && waiting.length > 0,
-    ...(others.length && { aliases: others }),
+    aliases: others.length ? others : undefined,
   });
   canvas.describe(works ? t('The scheduler on {host} leads.', { host }) : t('No scheduler is working.'));
 }
@@ -71,7 +83,12 @@ export function drawQueue(canvas, { waiting, requestsOf }, box) {
   canvas.describe(count ? `${title}.` : t('Every pod has a node.'));
 }
 
-/** The result of a pod's scheduling so far. */
+/**
+ * The result of a pod's scheduling so far.
+ *
+ * @param {Input} input
+ * @param {NonNullable<Model['subject']>} subject
+ */
 function outcomeOf({ projection, tables }, { pod: row, decision }) {
   const node = row.node || decision.node;
   if (node) {
@@ -87,7 +104,7 @@ function outcomeOf({ projection, tables }, { pod: row, decision }) {
     };
   if (decision.unschedulable) return { ...waits, tone: 'fail', icon: Ban, text: t('fits on no node') };
   if (isManual({ tables })) return { ...waits, text: t('waits for you'), note: '' };
-  if (schedulerOf(projection).works) return { ...waits, text: t('waits for a decision'), note: '' };
+  if (findScheduler(projection).works) return { ...waits, text: t('waits for a decision'), note: '' };
   return { ...waits, text: t('waits for the scheduler'), note: t('Nobody chooses its node.') };
 }
 
@@ -136,7 +153,7 @@ export function drawSubject(canvas, { subject }, box) {
     canvas.text(
       42,
       top,
-      [name, row.app, t('The pod')].map((each) => `${each} ${outcome.text}`),
+      [name, row.app, t('The pod')].map((who) => `${who} ${outcome.text}`),
       { size: 16, bold: true, width },
     ),
     canvas.text(42, top + 21, [[asked, outcome.note].filter(Boolean).join(' · '), asked], {

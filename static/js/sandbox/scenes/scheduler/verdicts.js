@@ -4,12 +4,13 @@ import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { icon } from '../kit/icons.js';
 import { drawCard } from '../kit/shapes.js';
-import { amountOf, inCpus } from './model.js';
+import { formatAmount, inCpus } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Model, Node } from './model.js' */
 
+/** @type {Record<string, string>} */
 const FILTERS = {
   NodeName: t('the pod names another node'),
   NodeUnschedulable: t('the node is cordoned'),
@@ -24,6 +25,7 @@ const FILTERS = {
   PodTopologySpread: t('the spread would be uneven'),
   InterPodAffinity: t('a rule about other pods fails'),
 };
+/** @type {Record<string, string>} */
 const SCORERS = {
   NodeResourcesFit: t('free room'),
   NodeResourcesBalancedAllocation: t('balance'),
@@ -49,21 +51,22 @@ export function verdictOf({ subject }, { name, free }) {
         reason.includes(resource) && !subject.pod.node && subject.requests[resource] > free[resource],
     );
     const amounts = lacking && {
-      asked: lacking === 'cpu' ? inCpus(subject.requests.cpu) : amountOf(lacking, subject.requests[lacking]),
-      free: amountOf(lacking, Math.max(free[lacking], 0)),
+      asked:
+        lacking === 'cpu' ? inCpus(subject.requests.cpu) : formatAmount(lacking, subject.requests[lacking]),
+      free: formatAmount(lacking, Math.max(free[lacking], 0)),
     };
-    const first = reason.split(', ')[0];
+    const firstReason = reason.split(', ')[0];
     const why = amounts
-      ? [t('needs {asked}, {free} free', amounts), first]
+      ? [t('needs {asked}, {free} free', amounts), firstReason]
       : [FILTERS[plugin] ?? t('too little was free')];
-    const title = plugin === 'NodeResourcesFit' ? [first, t('Filtered out')] : [t('Filtered out')];
+    const title = plugin === 'NodeResourcesFit' ? [firstReason, t('Filtered out')] : [t('Filtered out')];
     return { tone: 'fail', icon: Ban, title, lines: [why, [t('filter {plugin}', { plugin }), plugin]] };
   }
   if (!scores[name]) return null;
   const { total, parts } = scores[name];
-  const all = Object.values(scores);
+  const allScores = Object.values(scores);
   const winner = { tone: 'scheduler', icon: Trophy };
-  if (all.length === 1)
+  if (allScores.length === 1)
     return {
       ...winner,
       title: [name === chosen ? t('Chosen') : t('Fits')],
@@ -71,8 +74,8 @@ export function verdictOf({ subject }, { name, free }) {
     };
   const points = parts.map(([plugin, value]) => `${SCORERS[plugin] ?? plugin} ${value}`);
   const detail = points.map((_, index) => points.slice(0, points.length - index).join(' · '));
-  const behind = Math.max(...all.map((each) => each.total)) - total;
-  const isTie = all.filter((each) => each.total === total).length > 1;
+  const behind = Math.max(...allScores.map((score) => score.total)) - total;
+  const isTie = allScores.filter((score) => score.total === total).length > 1;
   // Only a learner chooses a node that is behind.
   if (name !== chosen || behind) {
     const rank = behind

@@ -1,6 +1,6 @@
 """Compares what a sandbox really sends with the types in `k8sarch/sandbox/protocol/`."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from types import UnionType
 from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is_typeddict
 
@@ -23,7 +23,7 @@ def mismatches(value: Any, expected: Any, path: str = "") -> Iterator[str]:
             yield from mismatches(value[key], fields[key], f"{path}.{key}")
     elif origin in (Union, UnionType):
         yield from min((list(mismatches(value, each, path)) for each in arguments), key=len)
-    elif origin is dict and isinstance(value, dict):
+    elif origin in (dict, Mapping) and isinstance(value, dict):
         for each in value.values():
             yield from mismatches(each, arguments[1], f"{path}.*")
     elif origin is list and isinstance(value, list):

@@ -83,7 +83,7 @@ def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, An
             if of.startswith(REFERENCE)
             else "No message has passed here yet."
         )
-        return {"title": "Bytes", "facts": [], "absent": why}
+        return {"title": "Bytes", "absent": why}
     text, fields = written(lines_of(found.content))
     shown = text.encode()[:BYTES_MAX].decode(errors="ignore")
     return {

@@ -28,9 +28,9 @@ def answer_to(sandbox: Readable, request: Read) -> dict[str, Any]:
     RequestError."""
     cluster = sandbox.cluster
     if sandbox.hides and request.what not in OBJECTS:
-        view: dict[str, Any] = {"title": request.of, "timers": [], "absent": UNTIL}
+        view: dict[str, Any] = {"title": request.of, "absent": UNTIL}
     elif request.what == "timers":
-        view = {"timers": routine_rows(cluster, sandbox.projection)}
+        view = {"title": "Timers", "timers": routine_rows(cluster, sandbox.projection)}
     else:
         try:
             view = records.read(cluster, request.what, request.of, request.before)

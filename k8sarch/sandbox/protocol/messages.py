@@ -1,265 +1,313 @@
-"""The messages that a sandbox sends to a page. Instants and durations are microseconds."""
+"""The messages that a sandbox sends to a page. Instants and durations are microseconds.
 
-from typing import Any, Literal, NotRequired, TypedDict
+The docstrings and the comments of the fields become `docs/reference/protocol.md`.
+"""
 
-from k8sarch.sandbox.protocol.rows import Tables, TurningPointRow
+from typing import Literal, NotRequired, TypedDict
 
+from k8sarch.explain.replies import (
+    AbsentView,
+    BytesView,
+    Consequences,
+    Explanation,
+    ManifestProblem,
+    ManifestSuggestions,
+    Record,
+    SequenceView,
+)
+from k8sarch.sandbox.protocol.rows import BandRow, RowPatch, Tables, TimerRow, TurningPointRow
 
-class Fault(TypedDict):
-    name: str
-    label: str
-    preview: str
-    needs: list[str]
-    hidden: bool
-
-
-class PartState(TypedDict):
-    state: Literal["todo", "working", "done", "missed"]
-    message: str
-    at: int | None
-    restart: bool
-
-
-class Verdict(TypedDict):
-    passed: bool
-    parts: list[PartState]
-    measured: dict[str, Any]
-    begun: int | None
-    undecided: int
-    explained: bool
-    scene: NotRequired[tuple[str, str]]
-
-
+Right = Literal["drive", "travel", "watch"]
+ShownMessage = tuple[str, str, str, int, int, str, str]  # shape, from, to, sent, arrives, outcome, label
+# What a page that reconnects has missed: so many changes, after the one with the number `from`.
 Resumed = TypedDict("Resumed", {"changes": int, "from": int})
 
 
-class Patch(TypedDict):
-    rows: list[tuple[str, str, dict[str, Any] | None]]
+# Parts of messages
+
+
+class Fault(TypedDict):
+    """A fault in the menus."""
+
+    name: str
+    label: str
+    preview: str
+    needs: list[str]  # its settings; a fault without `machine` affects all machines
+    hidden: bool  # whether the menu must not tell if a machine has the fault
+
+
+class PartState(TypedDict):
+    """Where one part of a lesson's task stands."""
+
+    state: Literal["todo", "working", "done", "missed"]
+    message: str
+    at: int | None  # when it was done, or else the instant to go back to
+    restart: bool  # whether that instant is the start of the part, and not a command
+
+
+class Measurement(TypedDict):
+    """The result against which a prediction is scored."""
+
+    value: float | str | bool  # seconds, a reference, or whether the right choice is what happened
+    begun: int
     at: int
-    number: int
+    message: str
+
+
+class Verdict(TypedDict):
+    """The state of a lesson's task."""
+
+    passed: bool
+    parts: list[PartState]  # those that are done, and the next one
+    measured: dict[str, Measurement]  # by the kind of question: number, shape or choice
+    begun: int | None  # the instant from which the predicted number counts
+    undecided: int  # the instant of the last turning point at which that number was not decided
+    explained: bool  # whether the question about causes can be asked
+    scene: NotRequired[tuple[str, str]]  # name and focus, for the last of `parts`
+
+
+class Patch(TypedDict):
+    """Changes of a projection."""
+
+    rows: list[RowPatch]  # table, key, and the changed fields or null for a removed row
+    at: int  # the instant that is shown
+    number: int  # of the last change
 
 
 class BranchPatch(Patch):
+    """Changes of the compared branch."""
+
     branch: str
 
 
+class VisitorsBand(TypedDict):
+    segments: list[tuple[int, int, int, int]]  # start, end, served, failed
+
+
 class Branch(TypedDict):
+    """A line of history."""
+
     letter: str
     parent: str | None
     forked_at: int
     end: int
-    first: str
-    bands: dict[str, Any]
-    instructors: bool
-    turning_points: NotRequired[dict[str, TurningPointRow]]
-
-
-class ChangeSummary(TypedDict):
-    number: int
-    at: int
-    message: str
-    detail: str
-    glyph: str
-    fact: str
-
-
-class ChainLink(ChangeSummary):
-    decided: dict[str, int] | None
-    beside: list[ChangeSummary]
-    evidence: list[dict[str, Any]]
-
-
-class ManifestField(TypedDict):
-    name: str
-    type: str
-    help: str
-    needed: bool
+    first: str  # its first command, in words
+    bands: dict[str, BandRow | VisitorsBand]  # the tracks of the timeline, up to `end`
+    instructors: bool  # whether an instructor made it, so that it does not count for the lesson
+    turning_points: NotRequired[dict[str, TurningPointRow]]  # only of the shown branch, in its past
 
 
 class Difference(TypedDict):
+    """How a history differs from the one that another release saved."""
+
     branch: str
-    after: int
-    by: int | None
+    after: int  # the history is the same up to this instant
+    by: int | None  # it differs at this instant; none if no later digest was saved
 
 
 class ClockState(TypedDict, total=False):
-    speed: float
+    """The state of a sandbox's clock."""
+
+    speed: float  # cluster seconds per real second
     paused: bool
-    searching: bool
-    approaching: bool
-    over: bool
-    past: bool
-    held: bool
-    read_only: bool
-    undone: str
-    stopped: str
+    searching: bool  # whether the cluster runs as fast as possible until a condition holds
+    approaching: bool  # whether it runs to the next turning point
+    over: bool  # whether it is paused because no turning point follows
+    past: bool  # whether the instant is before the end of the branch
+    held: bool  # whether an instructor controls the clock
+    read_only: bool  # whether an instructor holds the class, so that commands may only read
+    undone: str  # a sentence if a command was undone because the server could not finish it, else empty
+    stopped: str  # a sentence if the cluster has stopped because of an error
 
 
-# Messages of the server. `k8sarch/sandbox/web/messages.py` describes their keys.
+class TimersRecord(TypedDict):
+    """The routine timers, soonest first."""
+
+    title: str
+    timers: list[TimerRow]
+
+
+# Messages
 
 
 class ProjectionMessage(ClockState):
+    """The whole projection. It is sent after `hello`, after every jump in time, and to a page that was too
+    slow and has caught up."""
+
     kind: Literal["projection"]
     tables: Tables
-    at: int
-    number: int
-    spec: dict[str, Any]
+    at: int  # the instant that is shown
+    number: int  # of the last change
+    # The specification of the cluster. With `hidden`, pages get only what somebody in the cluster can know,
+    # until the lesson's task is done.
+    spec: dict[str, object]
     faults: list[Fault]
-    reading: list[str]
-    digest: str
+    reading: list[str]  # the ways in which a line of kubectl that changes nothing can begin
+    digest: str  # equal histories have equal digests; empty while something is hidden
     differs: Difference | None
     verdict: Verdict | None
-    end: int
-    branch: str
-    jumped: NotRequired[bool]
-    rights: NotRequired[Literal["drive", "travel", "watch"]]
-    sandbox: NotRequired[str]
-    server: NotRequired[str]
-    resumed: NotRequired[Resumed | None]
-    stream: NotRequired[str]
-    print: NotRequired[int]
+    end: int  # of the branch
+    branch: str  # its letter
+    jumped: NotRequired[bool]  # true after a jump in time
+    rights: NotRequired[Right]  # only after `hello`, like the next three
+    sandbox: NotRequired[str]  # its ID
+    server: NotRequired[str]  # the name of the process that has it; empty if the site has only one
+    resumed: NotRequired[Resumed | None]  # what a page that reconnects has missed
+    stream: NotRequired[str]  # the stream that the next frames belong to
+    print: NotRequired[int]  # the number of the last `printed`
 
 
 class FrameMessage(Patch, ClockState):
+    """What has changed since the last frame or projection. `speed` to `stopped` are missing if unchanged."""
+
     kind: Literal["frame"]
-    after: int
-    messages: NotRequired[list[tuple[str, str, str, int, int, str, str]]]
+    after: int  # the number that the page must have reached before it applies the frame
+    messages: NotRequired[list[ShownMessage]]  # shape, from, to, sent, arrives, outcome, label
     verdict: NotRequired[Verdict]
     beside: NotRequired[BranchPatch]
-    sent: float
-    resumed: NotRequired[Resumed]
+    sent: float  # real milliseconds since the stream began; from it the page computes its delay
+    resumed: NotRequired[Resumed]  # what a page that reconnects has missed
 
 
 class BranchesMessage(TypedDict):
+    """All branches, after every jump and whenever they change."""
+
     kind: Literal["branches"]
-    current: str
+    current: str  # the letter of the branch that is shown
     branches: list[Branch]
 
 
 class BesideMessage(TypedDict):
+    """The whole branch that is compared."""
+
     kind: Literal["beside"]
-    branch: str | None
+    branch: str | None  # its letter; null if none is compared, and then the other keys are missing
     tables: NotRequired[Tables]
     at: NotRequired[int]
     number: NotRequired[int]
 
 
 class SeekMessage(TypedDict):
+    """The server has started to compute another instant. No frame follows until the `projection` of it."""
+
     kind: Literal["seek"]
     at: int
 
 
 class PrintedMessage(TypedDict):
+    """The output of a line in the terminal, or what it has printed so far."""
+
     kind: Literal["printed"]
-    id: str
+    id: str  # of the request, or empty
     line: str
-    text: str
-    more: NotRequired[bool]
-    failed: NotRequired[bool]
-    directory: NotRequired[str]
-    print: int
+    text: str  # the whole output; with `more`, only what is new
+    more: NotRequired[bool]  # whether the line still runs
+    failed: NotRequired[bool]  # whether the line failed and changed nothing; missing while it runs
+    directory: NotRequired[str]  # the current one of an ssh session; empty if the connection is lost
+    print: int  # numbers the outputs of this sandbox
 
 
-class BecauseMessage(TypedDict):
+class BecauseMessage(Explanation):
+    """The answer to `why`."""
+
     kind: Literal["because"]
-    of: str
-    title: str
-    message: str
-    tables: list[dict[str, Any]]
-    waits: list[dict[str, Any]]
-    absent: list[Any]
-    links: list[ChainLink]
-    missing: str | None
-    kept_from: int | None
-    command: int
 
 
-class CausedMessage(TypedDict):
+class CausedMessage(Consequences):
+    """The answer to `caused`."""
+
     kind: Literal["caused"]
-    of: str
-    title: str
-    message: str
-    total: int
-    counts: list[tuple[str, int]]
-    tree: dict[str, Any] | None
-    missing: str | None
 
 
 class SceneMessage(TypedDict):
+    """The rows of a scene, from `explain/scenes/`: all of them after the request, then those that change."""
+
     kind: Literal["scene"]
     name: str
     focus: str
-    rows: list[tuple[str, str, dict[str, Any] | None]]
-    whole: bool
-    tables: NotRequired[list[str] | None]
+    rows: list[RowPatch]  # table, key, and the whole row or null for a removed one
+    whole: bool  # whether these are all rows
+    tables: NotRequired[list[str] | None]  # with `whole`, all names; null if the rows could not be computed
 
 
 class ComponentViewMessage(TypedDict):
+    """A view of messages or bytes. It is sent whole whenever it has changed."""
+
     kind: Literal["component_view"]
     level: Literal["map", "messages", "bytes"]
     of: str
-    at: int
-    view: dict[str, Any]
+    at: int  # the instant that is shown
+    view: SequenceView | BytesView | AbsentView
 
 
 class ReadMessage(TypedDict):
+    """The answer to `read`."""
+
     kind: Literal["read"]
     what: str
     of: str
     before: int
-    at: int
-    view: dict[str, Any]
+    at: int  # the instant that is shown
+    view: Record | TimersRecord
 
 
 class CompletionsMessage(TypedDict):
+    """The answer to `complete`."""
+
     kind: Literal["completions"]
     line: str
     words: list[str]
 
 
-class FieldsMessage(TypedDict):
+class FieldsMessage(ManifestSuggestions):
+    """The answer to `fields`."""
+
     kind: Literal["fields"]
-    place: str
-    fields: list[ManifestField]
-    is_value: bool
-    about: ManifestField | None
-
-
-class ManifestProblem(TypedDict):
-    start: int
-    message: str
 
 
 class ProblemsMessage(TypedDict):
+    """The answer to `check`."""
+
     kind: Literal["problems"]
     problems: list[ManifestProblem]
 
 
 class MomentMessage(TypedDict):
+    """The link that `moment` created."""
+
     kind: Literal["moment"]
-    url: str
-    embed: str
-    tape: str
+    url: str  # the page of the moment
+    embed: str  # the same page, for a frame in another page
+    tape: str  # the tape as a text file
     at: int
 
 
 class QueueMessage(TypedDict):
+    """The server is full, and the page waits for a place."""
+
     kind: Literal["queue"]
-    place: int
+    place: int  # in the queue; 0 asks the page to send `hello` again
 
 
 class StoppedMessage(TypedDict):
+    """The sandbox was deleted."""
+
     kind: Literal["stopped"]
     message: str
 
 
 class ErrorMessage(TypedDict):
+    """A request was refused, and nothing was changed."""
+
     kind: Literal["error"]
-    message: str
-    id: NotRequired[str]
+    message: str  # the reason
+    id: NotRequired[str]  # of the refused `kubectl` or `apply`
 
 
 class BeatMessage(TypedDict):
+    """Sent after a few seconds of silence if the address of the socket has `?beat=1`. A longer silence means
+    that the connection is lost."""
+
     kind: Literal["beat"]
 
 

@@ -3,7 +3,10 @@
 Instants and durations are microseconds. `change` is the number of the change that last gave a row its state.
 """
 
+from collections.abc import Mapping
 from typing import Literal, NotRequired, TypedDict
+
+RowPatch = tuple[str, str, Mapping[str, object] | None]  # table, key, and fields or None for a removed row
 
 
 class MachineRow(TypedDict):

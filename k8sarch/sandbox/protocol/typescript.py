@@ -25,7 +25,7 @@ PRIMITIVES = {
     bool: "boolean",
     NoneType: "null",
     object: "unknown",
-    Any: "any",
+    Any: "unknown",
 }
 
 

@@ -69,7 +69,7 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
 
 def absent(of: str, why: str) -> View:
     """An empty view with the reason why there is nothing to show."""
-    return {"title": of.partition("/")[2], "facts": [], "absent": why}
+    return {"title": of.partition("/")[2], "absent": why}
 
 
 def _with_pod_names(value: Any, called: Callable[[str], str], key: str = "") -> Any:

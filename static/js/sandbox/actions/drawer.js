@@ -26,8 +26,9 @@ export const drawerActions = {
     drawer.record = { ...drawer.record, before: Number(number), answer: null, requestedAt: 0 };
   },
   async 'copy-yaml'(page) {
+    const view = page.drawer.record.answer?.view;
     try {
-      await navigator.clipboard.writeText(page.drawer.record.answer?.view.text ?? ''); // missing on plain HTTP
+      await navigator.clipboard.writeText(view && 'text' in view ? view.text : ''); // missing on plain HTTP
       showToast(page, t('Copied.'));
     } catch {
       showToast(page, t('This browser does not let the page copy. Select the text and copy it.'));

@@ -170,7 +170,8 @@ const focusedMessage = () =>
  * @param {string} address
  */
 export function toggleLine(page, address) {
-  const shown = (page.depths.componentView?.view.lifelines ?? []).map((line) => line.address);
+  const view = page.depths.componentView?.view;
+  const shown = view && 'lifelines' in view ? view.lifelines.map((line) => line.address) : [];
   const between = shown.includes(address) ? shown.filter((other) => other !== address) : [...shown, address];
   if (between.length) updateDepth(page, { between });
 }
@@ -182,7 +183,8 @@ export function toggleLine(page, address) {
  * @param {string} kind
  */
 export function toggleKind(page, kind) {
-  const all = Object.keys(page.depths.componentView?.view.kinds ?? {}),
+  const view = page.depths.componentView?.view;
+  const all = view && 'kinds' in view ? Object.keys(view.kinds) : [],
     shown = page.depths.current.kinds?.length ? page.depths.current.kinds : all;
   const kinds = shown.includes(kind) ? shown.filter((other) => other !== kind) : [...shown, kind];
   updateDepth(page, { kinds: kinds.length === all.length ? [] : kinds });

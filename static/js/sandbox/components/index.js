@@ -17,13 +17,14 @@ const LEVELS = { messages, bytes };
  */
 export function listen(page) {
   const light = (/** @type {any} */ event) => {
-    if (page.depths.current.level !== 'bytes' || !page.depths.componentView?.view.fields) return;
+    const view = page.depths.componentView?.view;
+    if (page.depths.current.level !== 'bytes' || !view || !('fields' in view)) return;
     const field = event.target.closest?.('[data-bytes]')?.getAttribute('data-bytes');
     const offset = field || event.type === 'focusin' ? -1 : bytes.byteAt(event.target, event.clientX);
     const lit = field
       ? field.split('-').map(Number)
       : offset >= 0
-        ? bytes.fieldAt(page.depths.componentView.view.fields, offset)
+        ? bytes.fieldAt(view.fields, offset)
         : null;
     if (String(lit) === String(page.depths.highlightedBytes) || (!lit && event.type === 'focusin')) return;
     page.depths.highlightedBytes = lit;
@@ -56,11 +57,11 @@ export function trees(page, now, width, height) {
   const { view, of, level, at } = page.depths.componentView;
   const drawing = LEVELS[level];
   return [
-    head(view, crumbsOf({ level, of }), !view.absent && drawing.aside?.(view)),
+    head(view, crumbsOf({ level, of }), !('absent' in view) && drawing.aside?.(view)),
     tag(
       'div',
       { key: `${level}:${of}`, class: `depth-body ${level}` },
-      view.absent
+      'absent' in view
         ? tag('p', { key: 'absent', class: 'absent' }, view.absent)
         : drawing.draw(view, { now: at, time: now, width, height, page }),
     ),

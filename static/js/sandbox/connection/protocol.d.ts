@@ -195,6 +195,196 @@ export interface Tables {
   turning_points?: Record<string, TurningPointRow>;
 }
 
+export interface AbsentView {
+  title: string;
+  absent: string;
+  of?: string;
+  choices?: Array<string>;
+  selection?: string;
+}
+
+export interface BytesView {
+  title: string;
+  facts: Array<[string, string, string]>;
+  row: SequenceMessage;
+  previous: string;
+  next: string;
+  text: string;
+  size: number;
+  fields: Array<BytesField>;
+  upstream: string;
+}
+
+export interface SequenceMessage {
+  id: string;
+  sent: number;
+  arrives: number;
+  from: string;
+  to: string;
+  kind: string;
+  outcome: string;
+  message: string;
+  because: number;
+}
+
+export interface BytesField {
+  name: string;
+  value: string;
+  at: number;
+  from: number;
+  to: number;
+  depth: number;
+}
+
+export interface Consequences {
+  of: string;
+  title: string;
+  message: string;
+  total: number;
+  counts: Array<[string, number]>;
+  tree: ConsequenceNode | null;
+  missing: string | null;
+}
+
+export interface ConsequenceNode {
+  number: number;
+  at: number;
+  message: string;
+  detail: string;
+  glyph: string;
+  fact: string;
+  children: Array<ConsequenceNode>;
+  groups: Array<[string, number, number, number]>;
+  more: number;
+}
+
+export interface Explanation {
+  of: string;
+  title: string;
+  message: string;
+  tables: Array<EvidenceTable>;
+  waits: Array<RunningTimer>;
+  absent: Array<AbsentProcess>;
+  links: Array<ChainLink>;
+  missing: string | null;
+  kept_from: number | null;
+  command: number;
+}
+
+export interface EvidenceTable {
+  kind: string;
+  title: string;
+  head: Array<string>;
+  rows: Array<Array<string>>;
+  notes: Array<string>;
+  mark: number | null;
+}
+
+export interface RunningTimer {
+  owner: string;
+  timer: string;
+  about: string;
+  since: number;
+  due: number;
+  then: string;
+  number: number;
+  yours: boolean;
+  routine: boolean;
+}
+
+export interface AbsentProcess {
+  process: string;
+  so: string;
+  believed: string;
+  since: number | null;
+  number: number;
+}
+
+export interface ChainLink {
+  number: number;
+  at: number;
+  message: string;
+  detail: string;
+  glyph: string;
+  fact: string;
+  decided: ChangePosition | null;
+  beside: Array<ChangeSummary>;
+  evidence: Array<EvidenceTable>;
+}
+
+export interface ChangePosition {
+  number: number;
+  at: number;
+}
+
+export interface ChangeSummary {
+  number: number;
+  at: number;
+  message: string;
+  detail: string;
+  glyph: string;
+  fact: string;
+}
+
+export interface ManifestProblem {
+  start: number;
+  message: string;
+}
+
+export interface ManifestSuggestions {
+  place: string;
+  fields: Array<ManifestField>;
+  is_value: boolean;
+  about: ManifestField | null;
+}
+
+export interface ManifestField {
+  name: string;
+  type: string;
+  help: string;
+  needed: boolean;
+}
+
+export interface SequenceView {
+  title: string;
+  facts: Array<[string, string, string]>;
+  choices: Array<string>;
+  kinds: Record<string, number>;
+  lifelines: Array<Lifeline>;
+  rows: Array<SequenceMessage | SequenceMark>;
+  bands: Array<SequenceBand>;
+  since: number;
+}
+
+export interface Lifeline {
+  address: string;
+  name: string;
+  program: string;
+  here: boolean;
+}
+
+export interface SequenceMark {
+  at: number;
+  on: string;
+  message: string;
+  change: number;
+  you: boolean;
+  kind: string;
+}
+
+export interface SequenceBand {
+  on: string;
+  from: number;
+  to: number | null;
+  kind: "leads" | "cut";
+  term: number;
+}
+
+export interface Resumed {
+  changes: number;
+  from: number;
+}
+
 export interface Fault {
   name: string;
   label: string;
@@ -210,32 +400,38 @@ export interface PartState {
   restart: boolean;
 }
 
+export interface Measurement {
+  value: number | string | boolean;
+  begun: number;
+  at: number;
+  message: string;
+}
+
 export interface Verdict {
   passed: boolean;
   parts: Array<PartState>;
-  measured: Record<string, any>;
+  measured: Record<string, Measurement>;
   begun: number | null;
   undecided: number;
   explained: boolean;
   scene?: [string, string];
 }
 
-export interface Resumed {
-  changes: number;
-  from: number;
-}
-
 export interface Patch {
-  rows: Array<[string, string, Record<string, any> | null]>;
+  rows: Array<[string, string, Record<string, unknown> | null]>;
   at: number;
   number: number;
 }
 
 export interface BranchPatch {
-  rows: Array<[string, string, Record<string, any> | null]>;
+  rows: Array<[string, string, Record<string, unknown> | null]>;
   at: number;
   number: number;
   branch: string;
+}
+
+export interface VisitorsBand {
+  segments: Array<[number, number, number, number]>;
 }
 
 export interface Branch {
@@ -244,37 +440,9 @@ export interface Branch {
   forked_at: number;
   end: number;
   first: string;
-  bands: Record<string, any>;
+  bands: Record<string, BandRow | VisitorsBand>;
   instructors: boolean;
   turning_points?: Record<string, TurningPointRow>;
-}
-
-export interface ChangeSummary {
-  number: number;
-  at: number;
-  message: string;
-  detail: string;
-  glyph: string;
-  fact: string;
-}
-
-export interface ChainLink {
-  number: number;
-  at: number;
-  message: string;
-  detail: string;
-  glyph: string;
-  fact: string;
-  decided: Record<string, number> | null;
-  beside: Array<ChangeSummary>;
-  evidence: Array<Record<string, any>>;
-}
-
-export interface ManifestField {
-  name: string;
-  type: string;
-  help: string;
-  needed: boolean;
 }
 
 export interface Difference {
@@ -296,6 +464,11 @@ export interface ClockState {
   stopped?: string;
 }
 
+export interface TimersRecord {
+  title: string;
+  timers: Array<TimerRow>;
+}
+
 export interface ProjectionMessage {
   speed?: number;
   paused?: boolean;
@@ -311,7 +484,7 @@ export interface ProjectionMessage {
   tables: Tables;
   at: number;
   number: number;
-  spec: Record<string, any>;
+  spec: Record<string, unknown>;
   faults: Array<Fault>;
   reading: Array<string>;
   digest: string;
@@ -329,7 +502,7 @@ export interface ProjectionMessage {
 }
 
 export interface FrameMessage {
-  rows: Array<[string, string, Record<string, any> | null]>;
+  rows: Array<[string, string, Record<string, unknown> | null]>;
   at: number;
   number: number;
   speed?: number;
@@ -382,35 +555,35 @@ export interface PrintedMessage {
 }
 
 export interface BecauseMessage {
-  kind: "because";
   of: string;
   title: string;
   message: string;
-  tables: Array<Record<string, any>>;
-  waits: Array<Record<string, any>>;
-  absent: Array<any>;
+  tables: Array<EvidenceTable>;
+  waits: Array<RunningTimer>;
+  absent: Array<AbsentProcess>;
   links: Array<ChainLink>;
   missing: string | null;
   kept_from: number | null;
   command: number;
+  kind: "because";
 }
 
 export interface CausedMessage {
-  kind: "caused";
   of: string;
   title: string;
   message: string;
   total: number;
   counts: Array<[string, number]>;
-  tree: Record<string, any> | null;
+  tree: ConsequenceNode | null;
   missing: string | null;
+  kind: "caused";
 }
 
 export interface SceneMessage {
   kind: "scene";
   name: string;
   focus: string;
-  rows: Array<[string, string, Record<string, any> | null]>;
+  rows: Array<[string, string, Record<string, unknown> | null]>;
   whole: boolean;
   tables?: Array<string> | null;
 }
@@ -420,7 +593,7 @@ export interface ComponentViewMessage {
   level: "map" | "messages" | "bytes";
   of: string;
   at: number;
-  view: Record<string, any>;
+  view: SequenceView | BytesView | AbsentView;
 }
 
 export interface ReadMessage {
@@ -429,7 +602,76 @@ export interface ReadMessage {
   of: string;
   before: number;
   at: number;
-  view: Record<string, any>;
+  view: AbsentView | DocumentRecord | RevisionsRecord | WatchRecord | RaftRecord | TimersRecord;
+}
+
+export interface DocumentRecord {
+  title: string;
+  note: string;
+  text: string;
+  revision: number;
+}
+
+export interface RevisionsRecord {
+  title: string;
+  note: string;
+  revisions: Array<RevisionEntry>;
+  count: number;
+  more: boolean;
+  compacted: number;
+}
+
+export interface RevisionEntry {
+  revision: number;
+  verb: string;
+  by: string;
+  at: number | null;
+  change: number | null;
+  kept: boolean;
+  whole: boolean;
+  fields: Array<[string, string | null, string | null]>;
+  more: number;
+}
+
+export interface WatchRecord {
+  title: string;
+  of: string;
+  choices: Array<string>;
+  selection: string;
+  events: Array<WatchStreamEvent>;
+  version: number;
+  newest: number;
+  server: string;
+  more: boolean;
+  behind: number;
+}
+
+export interface WatchStreamEvent {
+  revision: number;
+  type: string;
+  key: string;
+  at: number | null;
+  change: number | null;
+  seen: boolean;
+}
+
+export interface RaftRecord {
+  title: string;
+  of: string;
+  choices: Array<string>;
+  facts: string;
+  entries: Array<RaftLogEntry>;
+  more: boolean;
+  offset: number;
+}
+
+export interface RaftLogEntry {
+  index: number;
+  term: number;
+  what: string;
+  by: string;
+  state: "applied" | "committed" | "appended";
+  change: number | null;
 }
 
 export interface CompletionsMessage {
@@ -439,16 +681,11 @@ export interface CompletionsMessage {
 }
 
 export interface FieldsMessage {
-  kind: "fields";
   place: string;
   fields: Array<ManifestField>;
   is_value: boolean;
   about: ManifestField | null;
-}
-
-export interface ManifestProblem {
-  start: number;
-  message: string;
+  kind: "fields";
 }
 
 export interface ProblemsMessage {

@@ -62,7 +62,8 @@ export function receive(page, message, effects) {
     case 'component_view':
       return effects.showComponentView(message);
     case 'read':
-      if (message.what === 'timers') page.timers.routine = message.view.timers;
+      if (message.what === 'timers')
+        page.timers.routine = 'timers' in message.view ? message.view.timers : [];
       else page.drawer.receiveRecord(message);
       return;
     case 'printed':

@@ -27,23 +27,23 @@ export function trees(page, tab) {
     ];
   const view = record.answer?.view;
   if (!view) return [tag('p', { key: 'empty', class: 'empty', 'aria-busy': 'true' }, t('Loading.'))];
-  const { head = [], body = [] } = view.absent ? {} : DRAWN[tab].draw(view, page);
+  const { head = [], body = [] } = 'absent' in view ? {} : DRAWN[tab].draw(view, page);
   return [
     tag(
       'header',
       { key: 'head', class: 'record-head' },
       tag('b', null, view.title),
       tag('span', { class: 'instant' }, t('as of {time}', { time: formatInstant(record.answer.at) })),
-      view.choices && chooser(tab, view),
+      'choices' in view && chooser(tab, view),
       head,
       record.before > 0 &&
         tag('button', { type: 'button', class: 'link-button', 'data-act': 'read-before:0' }, t('Newest')),
     ),
-    view.note && tag('p', { key: 'note', class: 'record-note' }, view.note),
+    'note' in view && view.note && tag('p', { key: 'note', class: 'record-note' }, view.note),
     tag(
       'div',
       { key: `${record.what} ${record.of} ${record.before}`, class: 'record' },
-      view.absent ? tag('p', { class: 'empty' }, view.absent) : body,
+      'absent' in view ? tag('p', { class: 'empty' }, view.absent) : body,
     ),
   ];
 }

@@ -1,13 +1,13 @@
-// Generated from tests/sandbox/protocol_types.py by `pytest tests/sandbox/test_protocol_types.py --rewrite`.
+// Generated from k8sarch/sandbox/protocol/ by `python3 manage.py lint --fix protocol`.
 // docs/reference/protocol.md describes the messages. Instants and durations are microseconds.
 
 export interface MachineRow {
-  role: 'control-plane' | 'worker' | 'outside';
+  role: "control-plane" | "worker" | "outside";
   zone: string;
   power: boolean;
   cable: boolean;
   slow: boolean;
-  impairments?: string[];
+  impairments?: Array<string>;
   since: number;
   change: number;
 }
@@ -22,13 +22,13 @@ export interface ComponentRow {
   word: string;
   change: number;
   left_out?: boolean;
-  why?: '' | 'stopped' | 'starting' | 'failed' | 'gone' | 'invalid' | 'image' | 'exited' | 'unhealthy';
+  why?: "" | "stopped" | "starting" | "failed" | "gone" | "invalid" | "image" | "exited" | "unhealthy";
   error?: string;
 }
 
 export interface NodeRow {
-  ready: 'True' | 'False' | 'Unknown';
-  taints: string[];
+  ready: "True" | "False" | "Unknown";
+  taints: Array<string>;
   unschedulable: boolean;
   revision: number;
   since: number;
@@ -73,13 +73,13 @@ export interface WorkloadRow {
 
 export interface ServiceRow {
   cluster_ip: string;
-  ready: string[];
-  not_ready: string[];
+  ready: Array<string>;
+  not_ready: Array<string>;
   change: number;
 }
 
 export interface ProxyRow {
-  rules: Record<string, string[]>;
+  rules: Record<string, Array<string>>;
   change: number;
 }
 
@@ -118,11 +118,11 @@ export interface EventRow {
   text: string;
   kind: string;
   subject: string;
-  type: 'Normal' | 'Warning';
+  type: "Normal" | "Warning";
 }
 
 export interface BandRow {
-  segments: [number, number | null, string, string][];
+  segments: Array<[number, number | null, string, string]>;
 }
 
 export interface TallyRow {
@@ -172,7 +172,7 @@ export interface TurningPointRow {
   wait?: string;
   scene?: string;
   focus?: string;
-  names?: string[];
+  names?: Array<string>;
   pod?: string;
 }
 
@@ -195,58 +195,126 @@ export interface Tables {
   turning_points?: Record<string, TurningPointRow>;
 }
 
-export interface Fault {
-  name: string;
-  label: string;
-  preview: string;
-  needs: string[];
-  hidden: boolean;
+export interface AbsentView {
+  title: string;
+  absent: string;
+  of?: string;
+  choices?: Array<string>;
+  selection?: string;
 }
 
-export interface PartState {
-  state: 'todo' | 'working' | 'done' | 'missed';
+export interface BytesView {
+  title: string;
+  facts: Array<[string, string, string]>;
+  row: SequenceMessage;
+  previous: string;
+  next: string;
+  text: string;
+  size: number;
+  fields: Array<BytesField>;
+  upstream: string;
+}
+
+export interface SequenceMessage {
+  id: string;
+  sent: number;
+  arrives: number;
+  from: string;
+  to: string;
+  kind: string;
+  outcome: string;
   message: string;
-  at: number | null;
-  restart: boolean;
+  because: number;
 }
 
-export interface Verdict {
-  passed: boolean;
-  parts: PartState[];
-  measured: Record<string, any>;
-  begun: number | null;
-  undecided: number;
-  explained: boolean;
-  scene?: [string, string];
-}
-
-export interface Resumed {
-  changes: number;
+export interface BytesField {
+  name: string;
+  value: string;
+  at: number;
   from: number;
+  to: number;
+  depth: number;
 }
 
-export interface Patch {
-  rows: [string, string, Record<string, any> | null][];
+export interface Consequences {
+  of: string;
+  title: string;
+  message: string;
+  total: number;
+  counts: Array<[string, number]>;
+  tree: ConsequenceNode | null;
+  missing: string | null;
+}
+
+export interface ConsequenceNode {
+  number: number;
   at: number;
+  message: string;
+  detail: string;
+  glyph: string;
+  fact: string;
+  children: Array<ConsequenceNode>;
+  groups: Array<[string, number, number, number]>;
+  more: number;
+}
+
+export interface Explanation {
+  of: string;
+  title: string;
+  message: string;
+  tables: Array<EvidenceTable>;
+  waits: Array<RunningTimer>;
+  absent: Array<AbsentProcess>;
+  links: Array<ChainLink>;
+  missing: string | null;
+  kept_from: number | null;
+  command: number;
+}
+
+export interface EvidenceTable {
+  kind: string;
+  title: string;
+  head: Array<string>;
+  rows: Array<Array<string>>;
+  notes: Array<string>;
+  mark: number | null;
+}
+
+export interface RunningTimer {
+  owner: string;
+  timer: string;
+  about: string;
+  since: number;
+  due: number;
+  then: string;
+  number: number;
+  yours: boolean;
+  routine: boolean;
+}
+
+export interface AbsentProcess {
+  process: string;
+  so: string;
+  believed: string;
+  since: number | null;
   number: number;
 }
 
-export interface BranchPatch {
-  rows: [string, string, Record<string, any> | null][];
-  at: number;
+export interface ChainLink {
   number: number;
-  branch: string;
+  at: number;
+  message: string;
+  detail: string;
+  glyph: string;
+  fact: string;
+  decided: ChangePosition | null;
+  beside: Array<ChangeSummary>;
+  evidence: Array<EvidenceTable>;
 }
 
-export interface Branch {
-  letter: string;
-  parent: string | null;
-  forked_at: number;
-  end: number;
-  first: string;
-  bands: Record<string, any>;
-  instructors: boolean;
-  turning_points?: Record<string, TurningPointRow>;
+export interface ChangePosition {
+  number: number;
+  at: number;
 }
 
 export interface ChangeSummary {
@@ -258,16 +326,16 @@ export interface ChangeSummary {
   fact: string;
 }
 
-export interface ChainLink {
-  number: number;
-  at: number;
+export interface ManifestProblem {
+  start: number;
   message: string;
-  detail: string;
-  glyph: string;
-  fact: string;
-  decided: Record<string, number> | null;
-  beside: ChangeSummary[];
-  evidence: Record<string, any>[];
+}
+
+export interface ManifestSuggestions {
+  place: string;
+  fields: Array<ManifestField>;
+  is_value: boolean;
+  about: ManifestField | null;
 }
 
 export interface ManifestField {
@@ -275,6 +343,106 @@ export interface ManifestField {
   type: string;
   help: string;
   needed: boolean;
+}
+
+export interface SequenceView {
+  title: string;
+  facts: Array<[string, string, string]>;
+  choices: Array<string>;
+  kinds: Record<string, number>;
+  lifelines: Array<Lifeline>;
+  rows: Array<SequenceMessage | SequenceMark>;
+  bands: Array<SequenceBand>;
+  since: number;
+}
+
+export interface Lifeline {
+  address: string;
+  name: string;
+  program: string;
+  here: boolean;
+}
+
+export interface SequenceMark {
+  at: number;
+  on: string;
+  message: string;
+  change: number;
+  you: boolean;
+  kind: string;
+}
+
+export interface SequenceBand {
+  on: string;
+  from: number;
+  to: number | null;
+  kind: "leads" | "cut";
+  term: number;
+}
+
+export interface Resumed {
+  changes: number;
+  from: number;
+}
+
+export interface Fault {
+  name: string;
+  label: string;
+  preview: string;
+  needs: Array<string>;
+  hidden: boolean;
+}
+
+export interface PartState {
+  state: "todo" | "working" | "done" | "missed";
+  message: string;
+  at: number | null;
+  restart: boolean;
+}
+
+export interface Measurement {
+  value: number | string | boolean;
+  begun: number;
+  at: number;
+  message: string;
+}
+
+export interface Verdict {
+  passed: boolean;
+  parts: Array<PartState>;
+  measured: Record<string, Measurement>;
+  begun: number | null;
+  undecided: number;
+  explained: boolean;
+  scene?: [string, string];
+}
+
+export interface Patch {
+  rows: Array<[string, string, Record<string, unknown> | null]>;
+  at: number;
+  number: number;
+}
+
+export interface BranchPatch {
+  rows: Array<[string, string, Record<string, unknown> | null]>;
+  at: number;
+  number: number;
+  branch: string;
+}
+
+export interface VisitorsBand {
+  segments: Array<[number, number, number, number]>;
+}
+
+export interface Branch {
+  letter: string;
+  parent: string | null;
+  forked_at: number;
+  end: number;
+  first: string;
+  bands: Record<string, BandRow | VisitorsBand>;
+  instructors: boolean;
+  turning_points?: Record<string, TurningPointRow>;
 }
 
 export interface Difference {
@@ -296,6 +464,11 @@ export interface ClockState {
   stopped?: string;
 }
 
+export interface TimersRecord {
+  title: string;
+  timers: Array<TimerRow>;
+}
+
 export interface ProjectionMessage {
   speed?: number;
   paused?: boolean;
@@ -307,20 +480,20 @@ export interface ProjectionMessage {
   read_only?: boolean;
   undone?: string;
   stopped?: string;
-  kind: 'projection';
+  kind: "projection";
   tables: Tables;
   at: number;
   number: number;
-  spec: Record<string, any>;
-  faults: Fault[];
-  reading: string[];
+  spec: Record<string, unknown>;
+  faults: Array<Fault>;
+  reading: Array<string>;
   digest: string;
   differs: Difference | null;
   verdict: Verdict | null;
   end: number;
   branch: string;
   jumped?: boolean;
-  rights?: 'drive' | 'travel' | 'watch';
+  rights?: "drive" | "travel" | "watch";
   sandbox?: string;
   server?: string;
   resumed?: Resumed | null;
@@ -329,7 +502,7 @@ export interface ProjectionMessage {
 }
 
 export interface FrameMessage {
-  rows: [string, string, Record<string, any> | null][];
+  rows: Array<[string, string, Record<string, unknown> | null]>;
   at: number;
   number: number;
   speed?: number;
@@ -342,9 +515,9 @@ export interface FrameMessage {
   read_only?: boolean;
   undone?: string;
   stopped?: string;
-  kind: 'frame';
+  kind: "frame";
   after: number;
-  messages?: [string, string, string, number, number, string, string][];
+  messages?: Array<[string, string, string, number, number, string, string]>;
   verdict?: Verdict;
   beside?: BranchPatch;
   sent: number;
@@ -352,13 +525,13 @@ export interface FrameMessage {
 }
 
 export interface BranchesMessage {
-  kind: 'branches';
+  kind: "branches";
   current: string;
-  branches: Branch[];
+  branches: Array<Branch>;
 }
 
 export interface BesideMessage {
-  kind: 'beside';
+  kind: "beside";
   branch: string | null;
   tables?: Tables;
   at?: number;
@@ -366,12 +539,12 @@ export interface BesideMessage {
 }
 
 export interface SeekMessage {
-  kind: 'seek';
+  kind: "seek";
   at: number;
 }
 
 export interface PrintedMessage {
-  kind: 'printed';
+  kind: "printed";
   id: string;
   line: string;
   text: string;
@@ -382,82 +555,146 @@ export interface PrintedMessage {
 }
 
 export interface BecauseMessage {
-  kind: 'because';
   of: string;
   title: string;
   message: string;
-  tables: Record<string, any>[];
-  waits: Record<string, any>[];
-  absent: any[];
-  links: ChainLink[];
+  tables: Array<EvidenceTable>;
+  waits: Array<RunningTimer>;
+  absent: Array<AbsentProcess>;
+  links: Array<ChainLink>;
   missing: string | null;
   kept_from: number | null;
   command: number;
+  kind: "because";
 }
 
 export interface CausedMessage {
-  kind: 'caused';
   of: string;
   title: string;
   message: string;
   total: number;
-  counts: [string, number][];
-  tree: Record<string, any> | null;
+  counts: Array<[string, number]>;
+  tree: ConsequenceNode | null;
   missing: string | null;
+  kind: "caused";
 }
 
 export interface SceneMessage {
-  kind: 'scene';
+  kind: "scene";
   name: string;
   focus: string;
-  rows: [string, string, Record<string, any> | null][];
+  rows: Array<[string, string, Record<string, unknown> | null]>;
   whole: boolean;
-  tables?: string[] | null;
+  tables?: Array<string> | null;
 }
 
 export interface ComponentViewMessage {
-  kind: 'component_view';
-  level: 'map' | 'messages' | 'bytes';
+  kind: "component_view";
+  level: "map" | "messages" | "bytes";
   of: string;
   at: number;
-  view: Record<string, any>;
+  view: SequenceView | BytesView | AbsentView;
 }
 
 export interface ReadMessage {
-  kind: 'read';
+  kind: "read";
   what: string;
   of: string;
   before: number;
   at: number;
-  view: Record<string, any>;
+  view: AbsentView | DocumentRecord | RevisionsRecord | WatchRecord | RaftRecord | TimersRecord;
+}
+
+export interface DocumentRecord {
+  title: string;
+  note: string;
+  text: string;
+  revision: number;
+}
+
+export interface RevisionsRecord {
+  title: string;
+  note: string;
+  revisions: Array<RevisionEntry>;
+  count: number;
+  more: boolean;
+  compacted: number;
+}
+
+export interface RevisionEntry {
+  revision: number;
+  verb: string;
+  by: string;
+  at: number | null;
+  change: number | null;
+  kept: boolean;
+  whole: boolean;
+  fields: Array<[string, string | null, string | null]>;
+  more: number;
+}
+
+export interface WatchRecord {
+  title: string;
+  of: string;
+  choices: Array<string>;
+  selection: string;
+  events: Array<WatchStreamEvent>;
+  version: number;
+  newest: number;
+  server: string;
+  more: boolean;
+  behind: number;
+}
+
+export interface WatchStreamEvent {
+  revision: number;
+  type: string;
+  key: string;
+  at: number | null;
+  change: number | null;
+  seen: boolean;
+}
+
+export interface RaftRecord {
+  title: string;
+  of: string;
+  choices: Array<string>;
+  facts: string;
+  entries: Array<RaftLogEntry>;
+  more: boolean;
+  offset: number;
+}
+
+export interface RaftLogEntry {
+  index: number;
+  term: number;
+  what: string;
+  by: string;
+  state: "applied" | "committed" | "appended";
+  change: number | null;
 }
 
 export interface CompletionsMessage {
-  kind: 'completions';
+  kind: "completions";
   line: string;
-  words: string[];
+  words: Array<string>;
 }
 
 export interface FieldsMessage {
-  kind: 'fields';
   place: string;
-  fields: ManifestField[];
+  fields: Array<ManifestField>;
   is_value: boolean;
   about: ManifestField | null;
-}
-
-export interface ManifestProblem {
-  start: number;
-  message: string;
+  kind: "fields";
 }
 
 export interface ProblemsMessage {
-  kind: 'problems';
-  problems: ManifestProblem[];
+  kind: "problems";
+  problems: Array<ManifestProblem>;
 }
 
 export interface MomentMessage {
-  kind: 'moment';
+  kind: "moment";
   url: string;
   embed: string;
   tape: string;
@@ -465,23 +702,23 @@ export interface MomentMessage {
 }
 
 export interface QueueMessage {
-  kind: 'queue';
+  kind: "queue";
   place: number;
 }
 
 export interface StoppedMessage {
-  kind: 'stopped';
+  kind: "stopped";
   message: string;
 }
 
 export interface ErrorMessage {
-  kind: 'error';
+  kind: "error";
   message: string;
   id?: string;
 }
 
 export interface BeatMessage {
-  kind: 'beat';
+  kind: "beat";
 }
 
 export type ServerMessage =
@@ -505,41 +742,40 @@ export type ServerMessage =
   | ErrorMessage
   | BeatMessage;
 
-// prettier-ignore
 export type Request =
-  | { do: 'hello'; since: number | null; stream?: string | null; printed?: number | null }
-  | { do: 'seen'; number: number }
-  | { do: 'attend'; level: 'closer' | 'map' | 'hidden' }
-  | { do: 'inject'; fault: string; machine?: string; process?: string; controller?: string }
-  | { do: 'heal'; fault: string; machine?: string; process?: string; controller?: string }
-  | { do: 'kubectl'; id: string; line: string }
-  | { do: 'apply'; id: string; manifest: string }
-  | { do: 'interrupt'; line: string }
-  | { do: 'say'; line: string }
-  | { do: 'move'; line: string }
-  | { do: 'add_worker'; zone: string }
-  | { do: 'remove_worker'; machine: string }
-  | { do: 'start_over' }
-  | { do: 'play' }
-  | { do: 'pause' }
-  | { do: 'pace'; speed: number }
-  | { do: 'go'; at: number }
-  | { do: 'undo'; at: number }
-  | { do: 'live' }
-  | { do: 'step'; what: 'cause' | 'event'; back: boolean }
-  | { do: 'run_until'; what: string; at?: number; of?: string }
-  | { do: 'approach'; seconds: number; slower: boolean }
-  | { do: 'branch'; branch: string }
-  | { do: 'compare'; with: string | null }
-  | { do: 'drop_branch'; branch: string }
-  | { do: 'why'; of: string; unasked?: boolean }
-  | { do: 'caused'; of: string }
-  | { do: 'scene'; name: string; focus: string; system?: boolean }
-  | { do: 'component_view'; level: 'map' | 'messages' | 'bytes'; of: string; between?: string[]; kinds?: string[] }
-  | { do: 'read'; what: string; of: string; before?: number }
-  | { do: 'complete'; line: string }
-  | { do: 'fields'; text: string }
-  | { do: 'check'; text: string }
-  | { do: 'moment'; of: string | null; scene?: string; system?: boolean; focus?: string; picture?: string | null }
-  | { do: 'predict'; number?: number; choice?: string; shape?: string }
-  | { do: 'looked'; of: string };
+  | { do: "hello"; since: number | null; stream?: string | null; printed?: number | null }
+  | { do: "seen"; number: number }
+  | { do: "attend"; level: "closer" | "map" | "hidden" }
+  | { do: "inject"; fault: string; machine?: string; process?: string; controller?: string }
+  | { do: "heal"; fault: string; machine?: string; process?: string; controller?: string }
+  | { do: "kubectl"; id: string; line: string }
+  | { do: "apply"; id: string; manifest: string }
+  | { do: "interrupt"; line: string }
+  | { do: "say"; line: string }
+  | { do: "move"; line: string }
+  | { do: "add_worker"; zone: string }
+  | { do: "remove_worker"; machine: string }
+  | { do: "start_over" }
+  | { do: "play" }
+  | { do: "pause" }
+  | { do: "pace"; speed: number }
+  | { do: "go"; at: number }
+  | { do: "undo"; at: number }
+  | { do: "live" }
+  | { do: "step"; what: "cause" | "event"; back: boolean }
+  | { do: "run_until"; what: string; at?: number; of?: string }
+  | { do: "approach"; seconds: number; slower: boolean }
+  | { do: "branch"; branch: string }
+  | { do: "compare"; with: string | null }
+  | { do: "drop_branch"; branch: string }
+  | { do: "why"; of: string; unasked?: boolean }
+  | { do: "caused"; of: string }
+  | { do: "scene"; name: string; focus: string; system?: boolean }
+  | { do: "component_view"; level: "map" | "messages" | "bytes"; of: string; between?: Array<string>; kinds?: Array<string> }
+  | { do: "read"; what: string; of: string; before?: number }
+  | { do: "complete"; line: string }
+  | { do: "fields"; text: string }
+  | { do: "check"; text: string }
+  | { do: "moment"; of: string | null; scene?: string; system?: boolean; focus?: string; picture?: string | null }
+  | { do: "predict"; number?: number; choice?: string; shape?: string }
+  | { do: "looked"; of: string };

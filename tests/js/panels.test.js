@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import { rows } from '../../static/js/sandbox/compare/numbers.js';
+import { computeDifferences } from '../../static/js/sandbox/compare/numbers.js';
 import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
@@ -13,22 +13,22 @@ const withMetrics = (shop) => ({ tables: { metrics: { shop } }, at: 1, number: 1
 
 describe('counter', () => {
   test('is empty before the first projection', () => {
-    assert.deepEqual(counter.trees({ tables: {}, at: 0, number: 0 }, 0), []);
+    assert.deepEqual(counter.draw({ tables: {}, at: 0, number: 0 }, 0), []);
   });
 
   test('counts errors from the first visitor after a command', () => {
     const shop = { act: 1, did: 'You cut the power of worker-2', failed: 0, before: [9, 0] };
-    const keys = (answered) => keysOf(counter.trees(withMetrics({ ...shop, answered }), 1));
+    const keys = (answered) => keysOf(counter.draw(withMetrics({ ...shop, answered }), 1));
 
     assert.deepEqual(keys(9), ['figure', 'of']);
     assert.deepEqual(keys(10), ['figure', 'of', 'errors']);
-    assert.match(JSON.stringify(counter.trees(withMetrics({ ...shop, answered: 10 }), 1)), /"1 visitor"/);
+    assert.match(JSON.stringify(counter.draw(withMetrics({ ...shop, answered: 10 }), 1)), /"1 visitor"/);
   });
 });
 
 describe('metrics', () => {
   const draw = (fields, variant) =>
-    metrics.trees(withMetrics({ writable: true, servers: 1, voters: 1, members: 1, ...fields }), [], variant);
+    metrics.draw(withMetrics({ writable: true, servers: 1, voters: 1, members: 1, ...fields }), [], variant);
 
   for (const [fields, reason] of [
     [{ servers: 0, full: false }, 'no API server'],
@@ -62,7 +62,7 @@ test('the fault menu does not reveal a hidden fault', () => {
   const machines = { 'worker-1': { role: 'worker', power: false, cable: true } };
   const actionsOf = (hidden) => {
     const fault = { name: 'power_off', label: 'Cut the power', preview: '', needs: ['machine'], hidden };
-    const [, items] = faultmenu.trees({ tables: { machines } }, [fault], 'worker-1');
+    const [, items] = faultmenu.draw({ tables: { machines } }, [fault], 'worker-1');
     return items.children.map((item) => item.attributes['data-act']);
   };
 
@@ -82,7 +82,8 @@ test('a comparison has no total difference while an outage continues', () => {
     [60e6, null, 'waiting', ''],
   ];
   const difference = (segments) =>
-    rows(half('A', ended), half('B', segments), 90e6).find(({ key }) => key === 'in-all').difference;
+    computeDifferences(half('A', ended), half('B', segments), 90e6).find(({ key }) => key === 'in-all')
+      .difference;
 
   assert.equal(difference(ended), 'none');
   assert.equal(difference(ongoing), 'not known yet');

@@ -4,7 +4,7 @@ import { describe, test } from 'node:test';
 import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
-import { freeRoomNear } from '../../static/js/sandbox/stage/free_room.js';
+import { findFreeRoom } from '../../static/js/sandbox/stage/free_room.js';
 import { podState } from '../../static/js/sandbox/stage/states.js';
 import { tag } from '../../static/js/sandbox/stage/tag.js';
 import { HEALTHY, NODE_LOST, readJson } from './support.js';
@@ -37,7 +37,7 @@ describe('a caption', () => {
 
   test('stands next to its subject and covers nothing', () => {
     const occupied = [subject, { x: 300, y: 0, width: 300, height: 250 }];
-    const place = freeRoomNear(occupied, subject, [size], room);
+    const place = findFreeRoom(occupied, subject, [size], room);
 
     assert.ok(!occupied.some((each) => overlaps(each, place)));
     assert.ok(subject.x - place.x - place.width < 24);
@@ -45,7 +45,7 @@ describe('a caption', () => {
 
   test('gets no place in a full picture', () => {
     assert.equal(
-      freeRoomNear([subject, { x: 100, y: 0, width: 500, height: 400 }], subject, [size], room),
+      findFreeRoom([subject, { x: 100, y: 0, width: 500, height: 400 }], subject, [size], room),
       null,
     );
   });

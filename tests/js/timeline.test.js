@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import { timelinePrediction } from '../../static/js/lesson/prediction.js';
-import { instantAt, instantForKey, placeOf, span } from '../../static/js/sandbox/panels/axis.js';
-import { resultLine } from '../../static/js/sandbox/panels/result.js';
+import { instantAt, instantForKey, positionOf, computeSpan } from '../../static/js/sandbox/panels/axis.js';
+import { drawResultLine } from '../../static/js/sandbox/panels/result.js';
 import * as timeline from '../../static/js/sandbox/panels/timeline.js';
-import { visitorMarks } from '../../static/js/sandbox/panels/tracks.js';
+import { drawVisitorMarks } from '../../static/js/sandbox/panels/tracks.js';
 import { elementsOf, NODE_LOST, textsOf, withTables } from './support.js';
 
 describe('axis', () => {
   test('converts between instants and positions, within its span', () => {
     const axis = { from: 40e6, to: 140e6, left: 98, right: 1098 };
 
-    for (const at of [40e6, 41.5e6, 90e6, 140e6]) assert.equal(instantAt(axis, placeOf(axis, at)), at);
+    for (const at of [40e6, 41.5e6, 90e6, 140e6]) assert.equal(instantAt(axis, positionOf(axis, at)), at);
     assert.deepEqual([instantAt(axis, -50), instantAt(axis, 5000)], [40e6, 140e6]);
   });
 
@@ -27,7 +27,7 @@ describe('axis', () => {
     [{ acts: [100e6], now: 455e6, whole: true }, [0, 900e6]],
   ])
     test(`begins at the last command and grows in steps: ${JSON.stringify(given)}`, () => {
-      assert.deepEqual(span({ end: given.now, whole: false, ...given }), expected);
+      assert.deepEqual(computeSpan({ end: given.now, whole: false, ...given }), expected);
     });
 
   for (const [key, shiftKey, expected] of [
@@ -46,7 +46,7 @@ describe('axis', () => {
 
 describe('visitors', () => {
   function countMarks(runs, seconds) {
-    const paths = visitorMarks(runs, { from: 0, to: seconds * 1e6, left: 0, right: 900 }, 0, 20).filter(
+    const paths = drawVisitorMarks(runs, { from: 0, to: seconds * 1e6, left: 0, right: 900 }, 0, 20).filter(
       Boolean,
     );
     return Object.fromEntries(paths.map(({ key, attributes }) => [key, attributes.d.split('M').length - 1]));
@@ -86,7 +86,7 @@ test('the recorded future and the branches are drawn and labelled', () => {
     { letter: 'B', parent: 'A', forked_at: 90e6, end: 120e6, first: 'You healed worker-2', bands: {} },
   ];
   const options = { branch: 'A', branches, past: true, end: 200e6, mayAct: true };
-  const [svg, rows] = timeline.trees(NODE_LOST, 100e6, 1208, 140, false, options);
+  const [svg, rows] = timeline.draw(NODE_LOST, 100e6, 1208, 140, false, options);
   const elements = elementsOf([svg, rows]);
   const withClass = (name) => elements.filter(({ attributes }) => attributes.class === name);
 
@@ -114,7 +114,7 @@ describe('result', () => {
       },
     });
     const result = { begun: 60e6, at: 111.6e6, until: 112e6, after: 30, later: null };
-    const draw = (fields, width = 840) => resultLine(projection, { ...result, ...fields }, width);
+    const draw = (fields, width = 840) => drawResultLine(projection, { ...result, ...fields }, width);
     const rest = ['50 s to be sure', '1.6 s to start', '48 visitors got an error.'];
 
     assert.deepEqual(textsOf(draw({})), ['you said 30 s', 'All are ready', ...rest]);
@@ -130,7 +130,7 @@ describe('result', () => {
     });
     const result = { begun: 60e6, at: 90e6, until: 95e6, after: null, later: null };
 
-    assert.equal(textsOf(resultLine(projection, result, 840)).at(-1), '6 visitors got an error.');
+    assert.equal(textsOf(drawResultLine(projection, result, 840)).at(-1), '6 visitors got an error.');
   });
 
   test('counts no errors from before the command', () => {
@@ -139,7 +139,7 @@ describe('result', () => {
       2: { start: 71e6, end: 120e6, served: 50, failed: 0 },
     };
     const result = { begun: 60e6, at: 120e6, until: 120e6, after: null, later: null };
-    const texts = textsOf(resultLine(withTables(NODE_LOST, { visitors }), result, 840));
+    const texts = textsOf(drawResultLine(withTables(NODE_LOST, { visitors }), result, 840));
 
     assert.equal(texts.at(-1), '10 visitors got an error, all of them in the first 10 s.');
   });

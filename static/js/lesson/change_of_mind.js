@@ -9,7 +9,7 @@ import { t } from '../sandbox/i18n.js';
 /** @import { Verdict } from '../sandbox/connection/protocol.js' */
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 
-const answered = /** @type {Set<string>} */ (new Set()); // turning points at which the learner has answered
+const answeredPoints = /** @type {Set<string>} */ (new Set()); // turning points at which the learner has answered
 
 /**
  * Show the first form that such a turning point speaks against, and hide it later, unless the learner is
@@ -22,16 +22,16 @@ const answered = /** @type {Set<string>} */ (new Set()); // turning points at wh
  */
 export function offerChange(forms, verdict, points, now) {
   if (forms.some((form) => form.querySelector('details')?.open)) return;
-  const point = points.findLast((each) => isAt(each, now)),
-    isPoint = point && point.event !== 'command' && !answered.has(point.number),
-    offered = isPoint && verdict ? forms.find((form) => speaksAgainst(form, point, verdict)) : undefined;
+  const point = points.findLast((candidate) => isAt(candidate, now)),
+    isUnanswered = point && point.event !== 'command' && !answeredPoints.has(point.number),
+    offered = isUnanswered && verdict ? forms.find((form) => speaksAgainst(form, point, verdict)) : undefined;
   for (const form of forms) form.hidden = form !== offered;
   if (!offered || !point) return;
   offered.dataset.point = point.number;
   const { seconds, yet } = offered.dataset,
-    place = offered.querySelector('[data-so-far]'),
+    progressNote = offered.querySelector('[data-so-far]'),
     time = inMinutes((point.at - (verdict?.begun ?? 0)) / 1e6);
-  if (place && seconds) place.textContent = t('It is {time} now, and {yet}.', { time, yet });
+  if (progressNote && seconds) progressNote.textContent = t('It is {time} now, and {yet}.', { time, yet });
 }
 
 /**
@@ -40,7 +40,7 @@ export function offerChange(forms, verdict, points, now) {
  * @param {HTMLElement} form
  */
 export function keepAnswer(form) {
-  answered.add(form.dataset.point ?? '');
+  answeredPoints.add(form.dataset.point ?? '');
   form.querySelector('details')?.removeAttribute('open');
   form.hidden = true;
 }
@@ -55,8 +55,9 @@ export function keepAnswer(form) {
  */
 function speaksAgainst(form, point, { begun, measured, undecided }) {
   const { seconds, against } = form.dataset;
-  const isSaid = (sentence) => sentence.split('{pod}').every((piece) => point.message.includes(piece));
-  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').some(isSaid);
+  /** @param {string} sentence */
+  const isInMessage = (sentence) => sentence.split('{pod}').every((piece) => point.message.includes(piece));
+  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').some(isInMessage);
   return (
     begun !== null && !measured.number && undecided >= point.at && point.at - begun > Number(seconds) * 1e6
   );

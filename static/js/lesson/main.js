@@ -16,7 +16,7 @@ import { isPointing, paintOpenQuestion, setUpPoints } from './point.js';
 import { paintResult } from './result.js';
 import { paintChallenge } from './challenge.js';
 import { setUpSliders } from './slider.js';
-import { newsOf, paintParts } from './parts.js';
+import { describeProgress, paintParts } from './parts.js';
 import { keepAnswer, offerChange } from './change_of_mind.js';
 import { t } from '../sandbox/i18n.js';
 
@@ -386,7 +386,7 @@ function paint() {
   shownPrediction = '';
   paintPrediction();
   const saved = savedPrediction();
-  const right = verdict?.measured?.shape ? [verdict.measured.shape.value] : [];
+  const right = verdict?.measured?.shape ? [String(verdict.measured.shape.value)] : [];
   if (!isPointing())
     stage?.showPicks(saved?.shape ? { among: [], picked: saved.shape, right } : picksOf(predictionStep()));
   clearTimeout(hintTimer);
@@ -450,7 +450,7 @@ function paintTask() {
  */
 function announceProgress(earlier, verdict) {
   const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null),
-    news = list ? newsOf(list, earlier, verdict) : '';
+    news = list ? describeProgress(list, earlier, verdict) : '';
   if (news) liveRegion.textContent = news;
   if (news && !stage?.isHeld && verdict.parts.at(-1)?.state === 'missed') stage?.send({ do: 'pause' });
 }

@@ -16,14 +16,17 @@ import { t } from '../sandbox/i18n.js';
 export function paintParts(list, verdict, { isPassed, hasActed }) {
   for (const [index, part] of [...list.children].entries()) {
     const { state = 'later', message = '', at = null, restart = false } = verdict.parts[index] ?? {},
-      shown = isPassed ? 'done' : state,
-      isOpen = shown === 'working' || shown === 'missed' || (shown === 'todo' && (hasActed || at !== null));
-    part.setAttribute('data-state', shown);
-    if (shown === 'todo' || shown === 'working' || shown === 'missed')
+      shownState = isPassed ? 'done' : state,
+      isOpen =
+        shownState === 'working' ||
+        shownState === 'missed' ||
+        (shownState === 'todo' && (hasActed || at !== null));
+    part.setAttribute('data-state', shownState);
+    if (shownState === 'todo' || shownState === 'working' || shownState === 'missed')
       part.setAttribute('aria-current', 'step');
     else part.removeAttribute('aria-current');
-    write(part.querySelector('[data-stands]'), isOpen ? message : '');
-    paintWayBack(part, isOpen ? at : null, { isNeeded: shown === 'missed', isRestart: restart });
+    writeWithCode(part.querySelector('[data-stands]'), isOpen ? message : '');
+    paintUndoButton(part, isOpen ? at : null, { isNeeded: shownState === 'missed', isRestart: restart });
   }
 }
 
@@ -34,17 +37,22 @@ export function paintParts(list, verdict, { isPassed, hasActed }) {
  * @param {Verdict | null} before
  * @param {Verdict} verdict
  */
-export function newsOf(list, before, verdict) {
-  const count = (each) => each?.parts.filter(({ state }) => state === 'done').length ?? 0,
-    next = verdict.parts.at(-1),
-    instructionOf = (index) => list.children[index]?.querySelector('[data-say]')?.textContent ?? '';
-  const last = before?.parts.at(-1),
-    isNew = last?.at !== next?.at || last?.state !== next?.state;
-  if (before && next && next.state !== 'done' && next.at !== null && isNew) return plain(next.message);
-  if (!before || count(verdict) <= count(before)) return '';
-  const done = verdict.parts[count(verdict) - 1];
-  return [t('Done.'), plain(done.message), instructionOf(count(verdict))].filter(Boolean).join(' ');
+export function describeProgress(list, before, verdict) {
+  const next = verdict.parts.at(-1);
+  const previous = before?.parts.at(-1);
+  const isNew = previous?.at !== next?.at || previous?.state !== next?.state;
+  if (before && next && next.state !== 'done' && next.at !== null && isNew)
+    return stripBackticks(next.message);
+  const doneCount = countDoneParts(verdict);
+  if (!before || doneCount <= countDoneParts(before)) return '';
+  const nextInstruction = list.children[doneCount]?.querySelector('[data-say]')?.textContent;
+  return [t('Done.'), stripBackticks(verdict.parts[doneCount - 1].message), nextInstruction]
+    .filter(Boolean)
+    .join(' ');
 }
+
+/** @param {Verdict} verdict */
+const countDoneParts = ({ parts }) => parts.filter(({ state }) => state === 'done').length;
 
 /**
  * Offer to go back, below the status line. The button stays the same element while the status changes, so
@@ -55,27 +63,27 @@ export function newsOf(list, before, verdict) {
  * @param {{isNeeded: boolean, isRestart: boolean}} kind Whether the part is impossible without it, and
  *   whether `at` is the start of the part.
  */
-function paintWayBack(part, at, { isNeeded, isRestart }) {
-  const shown = /** @type {HTMLButtonElement | null} */ (part.querySelector('[data-undo]'));
-  if (at === null) return shown?.remove();
-  const button = shown ?? document.createElement('button'),
+function paintUndoButton(part, at, { isNeeded, isRestart }) {
+  const existingButton = /** @type {HTMLButtonElement | null} */ (part.querySelector('[data-undo]'));
+  if (at === null) return existingButton?.remove();
+  const button = existingButton ?? document.createElement('button'),
     label = isRestart ? t('Go back to the start of this step') : t('Go back to before it');
   button.type = 'button';
   button.className = isNeeded ? 'button primary' : 'button';
   button.dataset.undo = String(at);
   if (button.textContent !== label) button.textContent = label;
-  if (!shown) part.querySelector('[data-stands]')?.after(button);
+  if (!existingButton) part.querySelector('[data-stands]')?.after(button);
 }
 
 /**
  * Write a text in which `code` stands in backticks.
  *
- * @param {Element | null} place
+ * @param {Element | null} element
  * @param {string} text
  */
-function write(place, text) {
-  if (!place || place.textContent === plain(text)) return;
-  place.replaceChildren(
+function writeWithCode(element, text) {
+  if (!element || element.textContent === stripBackticks(text)) return;
+  element.replaceChildren(
     ...text.split('`').map((piece, index) => {
       if (index % 2 === 0) return piece;
       const code = document.createElement('code');
@@ -85,4 +93,5 @@ function write(place, text) {
   );
 }
 
-const plain = (text) => text.replaceAll('`', '');
+/** @param {string} text */
+const stripBackticks = (text) => text.replaceAll('`', '');

@@ -3,7 +3,7 @@
  * is only a strip.
  */
 import { requireElement } from '../sandbox/dom.js';
-import { resultLine } from '../sandbox/panels/result.js';
+import { drawResultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
 
 /** @import { Stage } from '../sandbox/api.js' */
@@ -26,7 +26,7 @@ export function paintResult({ root, isPast, projection }, storyBox, { isInStory 
     : line.clientWidth || requireElement('.timeline', root).clientWidth;
   const tree =
     storyBox && !isPast && width > 0
-      ? resultLine(projection, JSON.parse(storyBox.dataset.result ?? ''), width)
+      ? drawResultLine(projection, JSON.parse(storyBox.dataset.result ?? ''), width)
       : null;
   if (target && tree) render(target, [tree]);
   const isOnStage = !isInStory && tree !== null;

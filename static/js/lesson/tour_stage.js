@@ -1,4 +1,5 @@
 /** Draws the recorded frames of a tour (k8sarch/sandbox/web/tour_recording.py). */
+import { requireElement } from '../sandbox/dom.js';
 import { t } from '../sandbox/i18n.js';
 import { drawOverview } from '../sandbox/scenes/cluster/overview.js';
 import { SCENES } from '../sandbox/scenes/index.js';
@@ -37,13 +38,14 @@ export class TourStage {
 
   /** @param {string} name */
   part(name) {
-    return /** @type {HTMLElement} */ (this.root.querySelector(`[data-part="${name}"]`));
+    return requireElement(`[data-part="${name}"]`, this.root);
   }
 
   /** Fetch the recording and the code of its scenes. After that, the tour needs no network. */
   async load() {
-    const response = await fetch(this.root.dataset.recording);
+    const response = await fetch(this.root.dataset.recording ?? '');
     if (!response.ok) throw new Error(response.statusText);
+    /** @type {RecordedStep[]} */
     const steps = await response.json();
     for (const { frames } of steps) this.#scenes[frames[0].scene] ??= await SCENES[frames[0].scene].load();
     await document.fonts.load('1em Inter').catch(() => {});
@@ -53,21 +55,23 @@ export class TourStage {
 
   /**
    * @param {number} index Of a step.
-   * @param {boolean} plays Whether to show all its frames in turn, or only the last.
+   * @param {{plays: boolean}} options Whether to show all its frames in turn, or only the last.
    */
-  show(index, plays) {
+  show(index, { plays }) {
     clearTimeout(this.#timer);
     if (!this.steps[index]) return;
     const frames = this.steps[index].frames.slice(plays && !isQuiet() ? 0 : -1);
-    const before = this.steps[index - 1]?.frames.at(-1).now ?? Infinity;
+    const previousInstant = this.steps[index - 1]?.frames.at(-1)?.now ?? Infinity;
     const advance = () => {
-      this.#frame = frames.shift();
-      const passed = this.#frame.now - before;
-      const isOnlyTyping = this.steps[index].terminal.length && passed < 1e6;
-      this.part('time').textContent = isOnlyTyping ? '' : later(passed);
+      const frame = frames.shift();
+      if (!frame) return;
+      this.#frame = frame;
+      const elapsed = frame.now - previousInstant;
+      const isOnlyTyping = this.steps[index].terminal.length && elapsed < 1e6;
+      this.part('time').textContent = isOnlyTyping ? '' : formatElapsed(elapsed);
       const drawing = this.draw({ isMoving: !isQuiet() });
       const subject =
-        drawing && (boxAround(drawing, this.viewer.named) ?? boxAround(drawing, [this.#frame.focus]));
+        drawing && (boxAround(drawing, this.viewer.named ?? []) ?? boxAround(drawing, [frame.focus]));
       bringIntoView(this.part('scroller'), subject);
       this.#timer = frames.length
         ? setTimeout(advance, FRAME_SHOWN)
@@ -100,12 +104,12 @@ export class TourStage {
   }
 }
 
-/** @param {number} passed Microseconds since the step before. */
-function later(passed) {
-  if (passed < 1000) return '';
+/** @param {number} elapsed Microseconds since the step before. */
+function formatElapsed(elapsed) {
+  if (elapsed < 1000) return '';
   const duration =
-    passed < 1e6
-      ? t('{count} ms', { count: Math.round(passed / 1000) })
-      : inMinutes(Math.round(passed / 1e6));
+    elapsed < 1e6
+      ? t('{count} ms', { count: Math.round(elapsed / 1000) })
+      : inMinutes(Math.round(elapsed / 1e6));
   return t('{duration} later', { duration });
 }

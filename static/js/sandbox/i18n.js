@@ -7,21 +7,29 @@
 const gettext = globalThis.django?.gettext ?? ((sentence) => sentence);
 
 /**
- * Translate a sentence and replace {name} by its value. Pass a literal, because `makemessages` finds no
- * others.
+ * The names in braces in a sentence.
  *
- * @param {string} sentence
- * @param {object} [values]
+ * @template {string} Sentence
+ * @typedef {Sentence extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never} Placeholders
+ */
+
+/**
+ * Translate a sentence and replace {name} by its value. Pass a literal, because `makemessages` finds no
+ * others. tsc checks that `values` has every name.
+ *
+ * @template {string} Sentence
+ * @template {object} Values
+ * @param {Sentence} sentence
+ * @param {Placeholders<Sentence> extends keyof Values ? Values : never} [values]
  * @returns {string}
  */
-export const t = (sentence, values) => {
+export function t(sentence, values) {
   const translated = gettext(sentence);
-  return values
-    ? translated.replace(/\{(\w+)\}/g, (placeholder, name) =>
-        name in values ? String(Reflect.get(values, name)) : placeholder,
-      )
-    : translated;
-};
+  if (!values) return translated;
+  return translated.replace(/\{(\w+)\}/g, (placeholder, name) =>
+    name in values ? String(Reflect.get(values, name)) : placeholder,
+  );
+}
 
 const language = globalThis.document?.documentElement.lang || 'en';
 
@@ -32,7 +40,7 @@ const language = globalThis.document?.documentElement.lang || 'en';
  * @param {number} digits
  */
 export const decimal = (value, digits) =>
-  language === 'en' ? value.toFixed(digits) : (decimals[digits] ??= formatWith(digits))(value);
+  language === 'en' ? value.toFixed(digits) : (formatsByDigits[digits] ??= createFormat(digits))(value);
 
 // toLocaleString would make a new format for each number, which takes longer than drawing it.
 /**
@@ -50,9 +58,9 @@ export const plain = new Intl.NumberFormat(language, { useGrouping: false }).for
 export const whole = new Intl.NumberFormat(language).format;
 
 /** @type {Record<number, (value: number) => string>} */
-const decimals = {};
+const formatsByDigits = {};
 /** @param {number} digits */
-const formatWith = (digits) =>
+const createFormat = (digits) =>
   new Intl.NumberFormat(language, {
     minimumFractionDigits: digits,
     maximumFractionDigits: digits,

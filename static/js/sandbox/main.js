@@ -221,7 +221,7 @@ function drawPage(page, wall, sizes) {
   if (page.hasProjection) ensureTabStop(root);
   root.classList.toggle('is-held', playback.isHeld);
   root.classList.toggle('is-read-only', playback.isReadOnly);
-  drawDepth(page, now);
+  drawDepth(page);
   sendDetailLevel(page);
   drawPanels(page, wall, now, sizes);
   restoreFocus(root);

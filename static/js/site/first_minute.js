@@ -1,7 +1,7 @@
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
 import { stage } from '../sandbox/main.js';
 import { readStored, store } from '../sandbox/state/storage.js';
-import { resultLine } from '../sandbox/panels/result.js';
+import { drawResultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
 import { clock, inMinutes, withWholeQuantities } from '../sandbox/stage/tag.js';
 import { t } from '../sandbox/i18n.js';
@@ -38,7 +38,7 @@ function paint(points) {
   const answer = section.querySelector('[data-answer]');
   if (answer) answer.textContent = end ? withWholeQuantities(formatAnswer(end.after / 1e6)) : '';
   const resultBox = section.querySelector('[data-run]');
-  if (resultBox) render(resultBox, end ? [drawResultLine(end, resultBox.clientWidth)] : []);
+  if (resultBox) render(resultBox, end ? [drawRun(end, resultBox.clientWidth)] : []);
   if (hasJustEnded) answer?.parentElement?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the picture
 }
 
@@ -48,10 +48,10 @@ function paint(points) {
  * @param {TurningPoint} end
  * @param {number} width
  */
-function drawResultLine({ at, after }, width) {
+function drawRun({ at, after }, width) {
   if (!stage) return null;
   const guess = readStored(GUESS_KEY); // empty if the visitor made none
-  return resultLine(
+  return drawResultLine(
     stage.projection,
     { begun: at - after, at, until: at, after: guess ? Number(guess) : null, later: null },
     width,

@@ -1,5 +1,5 @@
 /** Actions of the Because panel. */
-import { rowByReference } from '../state/projection.js';
+import { findLastChange } from '../state/projection.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
@@ -37,7 +37,7 @@ export function requestCauses(page, reference, { unasked = false } = {}) {
   causes.consequences = null;
   causes.of = reference;
   causes.requestedAt = performance.now();
-  causes.change = rowByReference(page.projection, reference)?.change ?? 0;
+  causes.change = findLastChange(page.projection, reference);
   page.send({ do: 'why', of: reference, unasked });
   page.redraw();
 }
@@ -61,7 +61,7 @@ function showConsequences(page, number) {
  * @param {Page} page
  */
 export function toggleConsequences(page) {
-  const first = page.causes.answer?.links[0];
+  const firstLink = page.causes.answer?.links[0];
   if (page.causes.consequences) page.causes.consequences = null;
-  else if (first && !page.isStill) showConsequences(page, first.number);
+  else if (firstLink && !page.isStill) showConsequences(page, firstLink.number);
 }

@@ -2,7 +2,7 @@
  * Actions that open dialogs, and that show and close notices. The code of a dialog is loaded when it is first
  * opened.
  */
-import { recentEvents } from '../panels/narration.js';
+import { describeRecentEvents } from '../panels/narration.js';
 import { showToast } from '../panels/notices.js';
 import { instantAt } from '../state/playhead.js';
 import { select } from './selection.js';
@@ -33,7 +33,10 @@ export const dialogActions = {
   },
   recent(page) {
     // Screen readers read a toast at once.
-    showToast(page, recentEvents(page.projection, instantAt(page.playback.playhead, performance.now())));
+    showToast(
+      page,
+      describeRecentEvents(page.projection, instantAt(page.playback.playhead, performance.now())),
+    );
   },
   'close-toast'(page) {
     page.toastUntil = 0;

@@ -23,7 +23,7 @@ export function openMenu(page, machine, origin = null) {
       origin?.closest('[data-see]') ?? page.root.querySelector(`[data-see="machines/${machine}"]`);
   selection.menu = machine;
   page.redraw();
-  render(menu, faultmenu.trees(page.projection, page.faults, machine, 'mayBuild' in page.root.dataset));
+  render(menu, faultmenu.draw(page.projection, page.faults, machine, { mayBuild: page.mayBuild }));
   menu.hidden = false;
   placeMenu(
     menu,

@@ -2,7 +2,8 @@
  * Moves in time when the user drags on the timeline or presses keys. The timeline follows the pointer at
  * once; the server is asked at most ten times per second, always for the newest position.
  */
-import { instantAt, instantForKey, placeOf } from '../panels/axis.js';
+import { closestToTarget } from '../dom.js';
+import { instantAt, instantForKey, positionOf } from '../panels/axis.js';
 import * as playhead from '../state/playhead.js';
 import { goTo } from './playback.js';
 
@@ -10,63 +11,65 @@ import { goTo } from './playback.js';
 /** @import { Page } from '../state/page.js' */
 
 const REQUEST_PERIOD = 100; // milliseconds
-const NEAR = 12; // px; a click so near a turning point goes to it
+const SNAP_DISTANCE = 12; // px; a click so near a turning point goes to it
 
 /** @param {Page} page */
 export function listenForScrubbing(page) {
   let requestedAt = 0,
     timer = 0;
 
-  const request = (isLast) => {
+  const requestNow = () => {
     clearTimeout(timer);
-    timer = 0;
     if (page.timeline.dragAt === null) return;
-    const wait = requestedAt + REQUEST_PERIOD - performance.now();
-    if (!isLast && wait > 0) {
-      timer = window.setTimeout(() => request(false), wait);
-      return;
-    }
     requestedAt = performance.now();
     goTo(page, page.timeline.dragAt);
     page.redraw();
   };
+  const requestSoon = () => {
+    clearTimeout(timer);
+    const delay = requestedAt + REQUEST_PERIOD - performance.now();
+    if (delay > 0) timer = window.setTimeout(requestSoon, delay);
+    else requestNow();
+  };
 
   page.root.addEventListener('pointerdown', (event) => {
-    const timeline = /** @type {Element} */ (event.target).closest?.('[data-scrub]');
+    const timeline = closestToTarget(event, '[data-scrub]');
     if (!timeline || event.button !== 0 || !page.mayTravel || !page.hasProjection) return;
-    const axis = axisOf(timeline);
+    const axis = readAxis(timeline);
     let isDragged = false;
-    const at = (moved) => {
-      const x = moved.clientX - timeline.getBoundingClientRect().left;
-      isDragged ||= Math.abs(moved.clientX - event.clientX) > NEAR / 3;
-      return Math.min(
-        Math.max((!isDragged && markedNear(timeline, axis, x)) || instantAt(axis, x), 0),
-        endOf(page),
-      );
+    const drag = new AbortController();
+    /** @param {PointerEvent} pointer */
+    const instantUnder = ({ clientX }) => {
+      const x = clientX - timeline.getBoundingClientRect().left;
+      isDragged ||= Math.abs(clientX - event.clientX) > SNAP_DISTANCE / 3;
+      const at = (!isDragged && findMarkNear(timeline, axis, x)) || instantAt(axis, x);
+      return Math.min(Math.max(at, 0), getLatestInstant(page));
     };
-    const move = (moved) => {
-      page.timeline.dragAt = at(moved);
+    /** @param {PointerEvent} pointer */
+    const onMove = (pointer) => {
+      page.timeline.dragAt = instantUnder(pointer);
       page.redraw();
-      request(false);
+      requestSoon();
     };
-    const stop = (ended) => {
-      timeline.removeEventListener('pointermove', move);
-      timeline.removeEventListener('pointerup', stop);
-      timeline.removeEventListener('pointercancel', stop);
-      page.timeline.dragAt = ended.type === 'pointerup' ? at(ended) : page.timeline.dragAt;
-      request(true);
+    /** @param {PointerEvent} pointer */
+    const onEnd = (pointer) => {
+      drag.abort();
+      if (pointer.type === 'pointerup') page.timeline.dragAt = instantUnder(pointer);
+      requestNow();
       page.playback.seekTarget = page.timeline.dragAt;
-      page.timeline.dragAt = page.timeline.dragSpan = null;
+      page.timeline.dragAt = null;
+      page.timeline.dragSpan = null;
       page.redraw();
     };
     page.timeline.dragSpan = [axis.from, axis.to];
     timeline.setPointerCapture(event.pointerId);
-    timeline.addEventListener('pointermove', move);
-    timeline.addEventListener('pointerup', stop);
-    timeline.addEventListener('pointercancel', stop);
+    // The timeline has captured the pointer, and its events bubble.
+    page.root.addEventListener('pointermove', onMove, { signal: drag.signal });
+    page.root.addEventListener('pointerup', onEnd, { signal: drag.signal });
+    page.root.addEventListener('pointercancel', onEnd, { signal: drag.signal });
     event.preventDefault();
-    /** @type {HTMLElement} */ (/** @type {unknown} */ (timeline)).focus({ preventScroll: true });
-    move(event);
+    timeline.focus({ preventScroll: true });
+    onMove(event);
   });
 }
 
@@ -80,7 +83,7 @@ export function listenForScrubbing(page) {
 export function scrubWithKey(page, event) {
   if (!page.mayTravel || !page.hasProjection) return false;
   const { playback } = page;
-  const end = endOf(page);
+  const end = getLatestInstant(page);
   const now = playback.seekTarget ?? Math.min(playhead.instantAt(playback.playhead, performance.now()), end);
   const at = instantForKey(event, now, end);
   if (at === null) return false;
@@ -95,7 +98,7 @@ export function scrubWithKey(page, event) {
  *
  * @param {Page} page
  */
-const endOf = (page) =>
+const getLatestInstant = (page) =>
   page.playback.isPast ? page.playback.end : Math.max(page.projection.at, page.playback.playhead.at);
 
 /**
@@ -105,12 +108,17 @@ const endOf = (page) =>
  * @param {Axis} axis
  * @param {number} x
  */
-function markedNear(timeline, axis, x) {
-  const far = (at) => Math.abs(placeOf(axis, at) - x);
-  const marked = [...timeline.querySelectorAll('[data-at]')].map((mark) =>
+function findMarkNear(timeline, axis, x) {
+  /** @param {number} at */
+  const distanceTo = (at) => Math.abs(positionOf(axis, at) - x);
+  const markedInstants = [...timeline.querySelectorAll('[data-at]')].map((mark) =>
     Number(mark.getAttribute('data-at')),
   );
-  return marked.filter((at) => far(at) <= NEAR).sort((one, other) => far(one) - far(other))[0] ?? null;
+  return (
+    markedInstants
+      .filter((at) => distanceTo(at) <= SNAP_DISTANCE)
+      .sort((one, other) => distanceTo(one) - distanceTo(other))[0] ?? null
+  );
 }
 
 /**
@@ -118,7 +126,7 @@ function markedNear(timeline, axis, x) {
  *
  * @param {Element} timeline
  */
-function axisOf(timeline) {
+function readAxis(timeline) {
   const [from, to, left, right] = (timeline.getAttribute('data-axis') ?? '0 1 0 1').split(' ').map(Number);
   return { from, to, left, right };
 }

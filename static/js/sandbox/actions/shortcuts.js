@@ -5,7 +5,7 @@ import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { SPEEDS } from '../panels/transport.js';
 import { pointNow } from '../state/turning_points.js';
-import { rowByReference } from '../state/projection.js';
+import { rowOf } from '../state/projection.js';
 import { closePanel, openTab } from './drawer.js';
 import { closeMenu, openMenu } from './fault_menu.js';
 import { act } from './index.js';
@@ -28,7 +28,7 @@ export function runShortcut(page, name) {
       return reference && select(page, reference);
     case 'faults': {
       const machine = reference.startsWith('pods/')
-        ? rowByReference(page.projection, reference)?.node
+        ? rowOf(page.projection, 'pods', reference.slice('pods/'.length))?.node
         : reference.split('/')[1];
       return machine && openMenu(page, machine, focused);
     }

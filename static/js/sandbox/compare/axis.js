@@ -2,16 +2,19 @@
  * The time axis of a comparison: running pods and answered requests of both branches, with actions above.
  * What is recorded after the playhead is dotted. Pure.
  */
+import { instantAt, positionOf } from '../panels/axis.js';
 import { truncate, inSeconds, tag, textWidth } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { upOf } from './numbers.js';
-import { unknownInBoth } from './sentences.js';
+import { getSegments } from './numbers.js';
+import { findUnknownInBoth } from './sentences.js';
 
 /** @import { Half } from './numbers.js' */
 
-const STEPS = [5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600].map((step) => step * 1e6);
-const BEFORE = 20e6; // cluster time shown before the first action
-const ROW = { up: 24, answered: 18 }; // px between the tops of two tracks
+/** @typedef {ReturnType<typeof computeScale>} Scale */
+
+const TICK_STEPS = [5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600].map((step) => step * 1e6);
+const LEAD_TIME = 20e6; // cluster time shown before the first action
+const TRACK_HEIGHT = { up: 24, answered: 18 }; // px between the tops of two tracks
 
 /**
  * The visible time span, and functions that convert between instants and px.
@@ -19,22 +22,20 @@ const ROW = { up: 24, answered: 18 }; // px between the tops of two tracks
  * @param {Half[]} halves
  * @param {number} now
  * @param {number} width
- * @param {boolean} phone
+ * @param {boolean} isPhone
  */
-export function scaleOf(halves, now, width, phone) {
-  const left = phone ? 84 : 140,
-    right = width - (phone ? 12 : 40);
-  const acts = halves.flatMap((half) => actsOf(half).map(([at]) => at));
-  const from = Math.max(Math.floor((Math.min(...acts, now) - BEFORE) / 10e6) * 10e6, 0);
+export function computeScale(halves, now, width, isPhone) {
+  const left = isPhone ? 84 : 140,
+    right = width - (isPhone ? 12 : 40);
+  const acts = halves.flatMap((half) => listActions(half).map(([at]) => at));
+  const from = Math.max(Math.floor((Math.min(...acts, now) - LEAD_TIME) / 10e6) * 10e6, 0);
   const end = Math.max(now, ...halves.map(({ branch }) => branch?.end ?? 0));
   const to = Math.max(from + 60e6, Math.ceil((end + (end - from) * 0.05) / 10e6) * 10e6);
+  const axis = { left, right, from, to };
   return {
-    left,
-    right,
-    from,
-    to,
-    x: (at) => left + ((Math.min(Math.max(at, from), to) - from) / (to - from)) * (right - left),
-    at: (x) => Math.round(from + Math.min(Math.max((x - left) / (right - left), 0), 1) * (to - from)),
+    ...axis,
+    x: (/** @type {number} */ at) => positionOf(axis, at),
+    at: (/** @type {number} */ x) => instantAt(axis, x),
   };
 }
 
@@ -42,46 +43,42 @@ export function scaleOf(halves, now, width, phone) {
  * The user's recorded actions.
  *
  * @param {Half} half
- * @returns {any[]}
  */
-const actsOf = ({ branch, projection }) =>
-  ((branch?.end ?? 0) > projection.at && branch.bands?.acts
-    ? branch.bands.acts
-    : projection.tables.bands?.acts
-  )?.segments.filter(([, , state]) => state === 'act') ?? [];
+const listActions = (half) =>
+  getSegments(half, 'acts', half.projection.at).filter(([, , state]) => state === 'act');
 
 /**
  * @param {[Half, Half]} halves
  * @param {number} now
  * @param {number} width
  * @param {number} height
- * @param {boolean} phone
+ * @param {boolean} isPhone
  */
-export function trees(halves, now, width, height, phone) {
-  const scale = scaleOf(halves, now, width, phone),
+export function draw(halves, now, width, height, isPhone) {
+  const scale = computeScale(halves, now, width, isPhone),
     { x, left, right, from, to } = scale;
-  const foot = height - 24,
-    top = phone ? 26 : 36,
-    pitch = Math.min((foot - top) / 2, 66);
+  const bottom = height - 24,
+    top = isPhone ? 26 : 36,
+    branchHeight = Math.min((bottom - top) / 2, 66);
   const step =
-    STEPS.find((each) => (to - from) / each <= Math.max(Math.floor((right - left) / 60), 2)) ??
-    STEPS[STEPS.length - 1];
+    TICK_STEPS.find((candidate) => (to - from) / candidate <= Math.max(Math.floor((right - left) / 60), 2)) ??
+    TICK_STEPS[TICK_STEPS.length - 1];
   const ticks = [];
   for (let at = Math.ceil(from / step) * step; at <= to; at += step) ticks.push(at);
   return [
     tag(
       'svg',
-      { width, height, class: 'axis-picture', role: 'img', 'aria-label': description(halves, now) },
-      actMarks(halves, now, scale, top, foot),
-      unknownInBoth(halves[0], halves[1]).map(({ node, at }) =>
+      { width, height, class: 'axis-picture', role: 'img', 'aria-label': describeAxis(halves, now) },
+      drawActions(halves, now, scale, top, bottom),
+      findUnknownInBoth(halves[0], halves[1]).map(({ node, at }) =>
         tag(
           'g',
           { key: `unknown/${node}`, class: 'belief' },
-          tag('path', { d: `M${x(at)} ${top - 8}V${foot}` }),
+          tag('path', { d: `M${x(at)} ${top - 8}V${bottom}` }),
           tag('title', null, t('{node} becomes Ready=Unknown at {at} in both.', { node, at: inSeconds(at) })),
         ),
       ),
-      halves.map((half, index) => branch(half, now, scale, top + index * pitch, phone)),
+      halves.map((half, index) => drawTracks(half, now, scale, top + index * branchHeight, isPhone)),
       tag(
         'g',
         { key: 'ruler', class: 'ruler' },
@@ -89,91 +86,99 @@ export function trees(halves, now, width, height, phone) {
           tag(
             'g',
             { key: String(at) },
-            tag('path', { d: `M${x(at)} ${foot}v5` }),
-            tag('text', { x: x(at), y: foot + 17, 'text-anchor': 'middle' }, `${at / 1e6} s`),
+            tag('path', { d: `M${x(at)} ${bottom}v5` }),
+            tag('text', { x: x(at), y: bottom + 17, 'text-anchor': 'middle' }, `${at / 1e6} s`),
           ),
         ),
       ),
       tag(
         'g',
         { key: 'head', class: 'playhead' },
-        tag('path', { class: 'line', d: `M${x(now)} 10V${foot}` }),
+        tag('path', { class: 'line', d: `M${x(now)} 10V${bottom}` }),
         tag('path', { class: 'head', d: `M${x(now) - 6} 6h12v5l-6 5-6-5z` }),
       ),
     ),
   ];
 }
 
-function branch(half, now, { x, left, right }, y, phone) {
-  const up = upOf(half, now);
-  const bandsOf = (name) =>
-    ((half.branch?.end ?? 0) > now && half.branch.bands?.[name]
-      ? half.branch.bands[name]
-      : half.projection.tables.bands?.[name]
-    )?.segments ?? [];
+/**
+ * @param {Half} half
+ * @param {number} now
+ * @param {Scale} scale
+ * @param {number} y
+ * @param {boolean} isPhone
+ */
+function drawTracks(half, now, { x, left, right }, y, isPhone) {
+  const upSegments = getSegments(half, 'up', now);
+
   const end = Math.max(half.branch?.end ?? 0, now);
   return tag(
     'g',
     { key: half.letter, class: 'axis-branch', 'data-axis': half.letter },
-    tag('text', { class: 'letter', x: phone ? 8 : 16, y: y + 16 }, half.letter),
+    tag('text', { class: 'letter', x: isPhone ? 8 : 16, y: y + 16 }, half.letter),
     tag(
       'text',
       { class: 'row', x: left - 10, y: y + 12, 'text-anchor': 'end' },
-      phone ? t('up') : t('pods running'),
+      isPhone ? t('up') : t('pods running'),
     ),
-    tag('text', { class: 'row', x: left - 10, y: y + ROW.up + 14, 'text-anchor': 'end' }, t('answered')),
+    tag(
+      'text',
+      { class: 'row', x: left - 10, y: y + TRACK_HEIGHT.up + 14, 'text-anchor': 'end' },
+      t('answered'),
+    ),
     tag('path', {
       class: 'rule',
-      d: `M${left} ${y + ROW.up}H${right}M${left} ${y + ROW.up + ROW.answered + 4}H${right}`,
+      d: `M${left} ${y + TRACK_HEIGHT.up}H${right}M${left} ${y + TRACK_HEIGHT.up + TRACK_HEIGHT.answered + 4}H${right}`,
     }),
-    up.map(([start, stop, state, text], index) =>
-      piece(`up/${index}`, state === 'ok' ? 'whole' : 'short', start, stop ?? end, text, now, x, y + 3, 13),
+    upSegments.map(([start, stop, state, text], index) =>
+      drawSegment(
+        { key: `up/${index}`, kind: state === 'ok' ? 'whole' : 'short', start, stop: stop ?? end, text },
+        { now, x, y: y + 3, height: 13 },
+      ),
     ),
-    bandsOf('answered').map(([start, stop, state], index) =>
-      piece(
-        `answered/${index}`,
-        state === 'ok' ? 'whole' : 'failing',
-        start,
-        stop ?? end,
-        '',
-        now,
-        x,
-        y + ROW.up + 5,
-        9,
+    getSegments(half, 'answered', now).map(([start, stop, state], index) =>
+      drawSegment(
+        { key: `answered/${index}`, kind: state === 'ok' ? 'whole' : 'failing', start, stop: stop ?? end },
+        { now, x, y: y + TRACK_HEIGHT.up + 5, height: 9 },
       ),
     ),
   );
 }
 
-/** One segment of a track: solid up to the playhead, dotted after it. */
-function piece(key, kind, start, stop, text, now, x, y, tall) {
+/**
+ * One segment of a track: solid up to the playhead, dotted after it.
+ *
+ * @param {{key: string, kind: string, start: number, stop: number, text?: string}} segment
+ * @param {{now: number, x: Scale['x'], y: number, height: number}} layout
+ */
+function drawSegment({ key, kind, start, stop, text }, { now, x, y, height }) {
   const parts = [
-    [start, Math.min(stop, now), ''],
-    [Math.max(start, now), stop, ' yet'],
-  ].filter(([from, to]) => to > from);
+    { from: start, to: Math.min(stop, now), suffix: '' },
+    { from: Math.max(start, now), to: stop, suffix: ' yet' },
+  ].filter(({ from, to }) => to > from);
   return tag(
     'g',
     { key, class: kind, 'data-piece': kind },
-    parts.map(([from, to, yet]) =>
+    parts.map(({ from, to, suffix }) =>
       kind === 'whole'
-        ? tag('path', { key: `${yet}`, class: `flat${yet}`, d: `M${x(from)} ${y}H${x(to)}` })
+        ? tag('path', { key: suffix, class: `flat${suffix}`, d: `M${x(from)} ${y}H${x(to)}` })
         : [
             tag('rect', {
-              key: `${yet}`,
-              class: `gap${yet}`,
+              key: suffix,
+              class: `gap${suffix}`,
               x: x(from),
               y,
               width: Math.max(x(to) - x(from), 1),
-              height: tall,
+              height,
             }),
             kind === 'short' &&
-              !yet &&
+              !suffix &&
               tag('rect', {
                 key: 'dots',
                 x: x(from),
                 y,
                 width: Math.max(x(to) - x(from), 1),
-                height: tall,
+                height,
                 fill: 'url(#dots)',
               }),
           ],
@@ -186,50 +191,66 @@ function piece(key, kind, start, stop, text, now, x, y, tall) {
 /**
  * Actions above the tracks. An action taken in both branches at the same time appears once; the others have
  * the letter of their branch.
+ *
+ * @param {Half[]} halves
+ * @param {number} now
+ * @param {Scale} scale
+ * @param {number} top
+ * @param {number} bottom
  */
-function actMarks(halves, now, { x, right }, top, foot) {
-  const known = new Map();
+function drawActions(halves, now, { x, right }, top, bottom) {
+  /** @type {Map<string, {at: number, text: string, branches: string[]}>} */
+  const actionsByKey = new Map();
   for (const half of halves)
-    for (const [at, , , text] of actsOf(half)) {
+    for (const [at, , , text] of listActions(half)) {
       const key = `${at}/${text}`;
-      known.set(key, { at, text, branches: [...(known.get(key)?.branches ?? []), half.letter] });
+      actionsByKey.set(key, {
+        at,
+        text,
+        branches: [...(actionsByKey.get(key)?.branches ?? []), half.letter],
+      });
     }
-  let free = -Infinity;
-  return [...known.values()]
+  let freeFromX = -Infinity;
+  return [...actionsByKey.values()]
     .sort((one, other) => one.at - other.at)
-    .map(({ at, text, branches }, index, all) => {
-      const next = all[index + 1] ? x(all[index + 1].at) : right;
-      const words =
+    .map(({ at, text, branches }, index, actions) => {
+      const nextX = actions[index + 1] ? x(actions[index + 1].at) : right;
+      const sentence =
         branches.length > 1
           ? t('At {at}: {act}, in both', { at: inSeconds(at), act: text })
           : t('At {at}, {branch}: {act}', { at: inSeconds(at), branch: branches[0], act: text });
-      const head = x(now) > x(at) + 2 ? x(now) - 8 : right; // no text under the playhead
-      const room = Math.min(next, head) - x(at) - 14;
-      const brief = `${inSeconds(at)}${branches.length > 1 ? '' : `, ${branches[0]}`}`;
-      const shows = room >= textWidth(brief, 11, true) && x(at) >= free;
-      const fits = !shows
+      const rightLimit = x(now) > x(at) + 2 ? x(now) - 8 : right; // no text under the playhead
+      const room = Math.min(nextX, rightLimit) - x(at) - 14;
+      const shortLabel = `${inSeconds(at)}${branches.length > 1 ? '' : `, ${branches[0]}`}`;
+      const isLabelled = room >= textWidth(shortLabel, 11, true) && x(at) >= freeFromX;
+      const label = !isLabelled
         ? ''
-        : room > 140 || textWidth(words, 11, true) <= room
-          ? truncate(words, room, 11, true)
-          : brief;
-      if (shows) free = x(at) + 12 + textWidth(fits, 11, true);
+        : room > 140 || textWidth(sentence, 11, true) <= room
+          ? truncate(sentence, room, 11, true)
+          : shortLabel;
+      if (isLabelled) freeFromX = x(at) + 12 + textWidth(label, 11, true);
       return tag(
         'g',
         { key: `${at}/${text}`, class: 'act you', 'data-act-at': at },
-        tag('path', { class: 'drop', d: `M${x(at)} ${top - 22}V${foot}` }),
+        tag('path', { class: 'drop', d: `M${x(at)} ${top - 22}V${bottom}` }),
         tag('circle', { cx: x(at), cy: top - 22, r: 4.5 }),
-        fits !== '' && tag('text', { x: x(at) + 9, y: top - 18 }, fits),
-        tag('title', null, words),
+        label !== '' && tag('text', { x: x(at) + 9, y: top - 18 }, label),
+        tag('title', null, sentence),
       );
     });
 }
 
-/** The whole axis as text, for screen readers. */
-function description(halves, now) {
+/**
+ * The whole axis as text, for screen readers.
+ *
+ * @param {Half[]} halves
+ * @param {number} now
+ */
+function describeAxis(halves, now) {
   return [
     t('Both branches on one axis, now at {now}.', { now: inSeconds(now) }),
     ...halves.map((half) => {
-      const gaps = upOf(half, now)
+      const gaps = getSegments(half, 'up', now)
         .filter(([, , state]) => state !== 'ok')
         .map(([from, to, , text]) =>
           t('{up} pods from {from} to {to}', {

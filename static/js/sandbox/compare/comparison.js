@@ -6,10 +6,10 @@ import { loadStylesheet } from '../stylesheets.js';
 
 /** @import { Page } from '../state/page.js' */
 
-let drawing = /** @type {typeof import('./index.js') | null} */ (null);
+let drawingModule = /** @type {typeof import('./index.js') | null} */ (null);
 let isLoading = false;
 // Reference of the thing that had the focus before the stages were replaced.
-let lostFocus = /** @type {string | null} */ (null);
+let referenceToRefocus = /** @type {string | null} */ (null);
 
 /** @param {Page} page */
 export const areBothShown = (page) =>
@@ -17,16 +17,16 @@ export const areBothShown = (page) =>
   page.branches.compared.letter !== page.branches.current &&
   page.branches.isSideBySide &&
   !page.depths.isOpen &&
-  drawing !== null;
+  drawingModule !== null;
 
 /**
  * Load the drawing code and its stylesheet, once.
  *
  * @param {Page} page
  */
-async function load(page) {
+async function loadDrawingModule(page) {
   isLoading = true;
-  [drawing] = await Promise.all([import('./index.js'), loadStylesheet(page.root.dataset.compareSheet)]);
+  [drawingModule] = await Promise.all([import('./index.js'), loadStylesheet(page.root.dataset.compareSheet)]);
   page.redraw();
 }
 
@@ -38,24 +38,24 @@ async function load(page) {
  * @returns {boolean} Whether the one stage is covered.
  */
 export function drawComparison(page, now) {
-  if (page.branches.compared && !isLoading) load(page);
-  const shows = areBothShown(page);
-  if (shows !== page.root.classList.contains('comparing')) {
-    const here = document.activeElement;
-    lostFocus =
-      here?.closest('.stage') && page.root.contains(here)
-        ? (here.closest('[data-see]')?.getAttribute('data-see') ?? '')
+  if (page.branches.compared && !isLoading) loadDrawingModule(page);
+  const isComparing = areBothShown(page);
+  if (isComparing !== page.root.classList.contains('comparing')) {
+    const focused = document.activeElement;
+    referenceToRefocus =
+      focused?.closest('.stage') && page.root.contains(focused)
+        ? (focused.closest('[data-see]')?.getAttribute('data-see') ?? '')
         : null;
   }
-  page.root.classList.toggle('comparing', shows);
-  page.part('compare').hidden = page.part('axis').hidden = !shows;
-  drawing?.drawHead(page);
-  if (shows) drawing?.draw(page, now);
-  else if (drawing) drawing.clear(page);
-  if (lostFocus !== null) refocus(page, shows);
+  page.root.classList.toggle('comparing', isComparing);
+  page.part('compare').hidden = page.part('axis').hidden = !isComparing;
+  drawingModule?.drawHead(page);
+  if (isComparing) drawingModule?.draw(page, now);
+  else if (drawingModule) drawingModule.clear(page);
+  if (referenceToRefocus !== null) refocus(page);
   // Receives key presses until the thing is drawn.
-  if (lostFocus !== null && shows) page.part('compare').focus({ preventScroll: true });
-  return shows;
+  if (referenceToRefocus !== null && isComparing) page.part('compare').focus({ preventScroll: true });
+  return isComparing;
 }
 
 /**
@@ -63,17 +63,17 @@ export function drawComparison(page, now) {
  *
  * @param {Page} page
  */
-function refocus(page, areBoth) {
-  const container = areBoth
+function refocus(page) {
+  const container = areBothShown(page)
     ? page.part('compare').querySelector(`[data-branch="${page.branches.current}"]`)
     : page.part('things');
   const thing =
-    container?.querySelector(`[data-see="${CSS.escape(lostFocus ?? '')}"]`) ??
+    container?.querySelector(`[data-see="${CSS.escape(referenceToRefocus ?? '')}"]`) ??
     container?.querySelector('[data-see]');
   if (!(thing instanceof SVGElement)) {
     page.redraw();
     return;
   }
-  lostFocus = null;
+  referenceToRefocus = null;
   thing.focus({ preventScroll: true });
 }

@@ -5,14 +5,17 @@ import { render } from '../stage/svg.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import * as axis from './axis.js';
-import { rows } from './numbers.js';
-import { forkOf, sentences } from './sentences.js';
+import { computeDifferences } from './numbers.js';
+import { findFork, summarise } from './sentences.js';
 
+/** @import { Size } from '../stage/stage.js' */
+/** @import { Tree } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { Half } from './numbers.js' */
+/** @import { Fork } from './sentences.js' */
 
-const order = new Intl.Collator('en', { numeric: true });
-const STAGE_LEAST = 300; // px
+const collator = new Intl.Collator('en', { numeric: true });
+const MIN_SCENE_HEIGHT = 300; // px
 const SCALES = [1, 0.9, 0.8, 0.7];
 
 /**
@@ -21,15 +24,11 @@ const SCALES = [1, 0.9, 0.8, 0.7];
  * @param {Page} page
  * @returns {[Half, Half]}
  */
-function halvesOf({ branches, projection }) {
+function getHalves({ branches, projection }) {
   const { current, compared } = branches;
-  const half = (letter, shown) => ({
-    letter,
-    branch: branches.find(letter),
-    projection: shown,
-  });
-  const both = [half(current, projection), half(compared?.letter ?? '', compared?.projection)];
-  return /** @type {[Half, Half]} */ (both.sort((one, other) => order.compare(one.letter, other.letter)));
+  const shown = { letter: current, branch: branches.find(current), projection };
+  const other = compared ? { ...compared, branch: branches.find(compared.letter) } : shown;
+  return collator.compare(shown.letter, other.letter) <= 0 ? [shown, other] : [other, shown];
 }
 
 /**
@@ -38,22 +37,27 @@ function halvesOf({ branches, projection }) {
  * @param {Page} page
  */
 export function drawHead(page) {
-  for (const box of /** @type {NodeListOf<HTMLElement>} */ (
+  for (const container of /** @type {NodeListOf<HTMLElement>} */ (
     document.querySelectorAll('[data-compare-head]')
   )) {
-    box.hidden = page.branches.compared === null;
-    if (box.hidden) continue;
-    const [left, right] = halvesOf(page);
-    const choice = (act, words, isOn) =>
-      tag('button', { key: act, type: 'button', 'data-act': act, 'aria-pressed': String(isOn) }, words);
-    render(box, [
-      choice(
+    container.hidden = page.branches.compared === null;
+    if (container.hidden) continue;
+    const [left, right] = getHalves(page);
+    /** @type {(action: string, label: string, isPressed: boolean) => Tree} */
+    const choiceButton = (action, label, isPressed) =>
+      tag(
+        'button',
+        { key: action, type: 'button', 'data-act': action, 'aria-pressed': String(isPressed) },
+        label,
+      );
+    render(container, [
+      choiceButton(
         `only:${left.letter}`,
         t('Only {branch}', { branch: left.letter }),
         !page.branches.isSideBySide && page.branches.current === left.letter,
       ),
-      choice('side-by-side', t('Side by side'), page.branches.isSideBySide),
-      choice(
+      choiceButton('side-by-side', t('Side by side'), page.branches.isSideBySide),
+      choiceButton(
         `only:${right.letter}`,
         t('Only {branch}', { branch: right.letter }),
         !page.branches.isSideBySide && page.branches.current === right.letter,
@@ -67,23 +71,30 @@ export function drawHead(page) {
  * @param {number} now
  */
 export function draw(page, now) {
-  const box = page.part('compare'),
-    halves = halvesOf(page),
+  const container = page.part('compare'),
+    halves = getHalves(page),
     isPhone = page.isPhone();
   const stages = halves.map((half) => {
-    const room = box.querySelector(`[data-branch="${half.letter}"] .half-scroller`);
-    return stage(page, half, now, room?.clientWidth ?? 0, room?.clientHeight ?? 0, forkOf(...halves));
+    const scroller = container.querySelector(`[data-branch="${half.letter}"] .half-scroller`);
+    return drawHalf(
+      page,
+      half,
+      now,
+      { width: scroller?.clientWidth ?? 0, height: scroller?.clientHeight ?? 0 },
+      findFork(...halves),
+    );
   });
-  render(box, [
+  render(container, [
     tag('h2', { key: 'title', class: 'visually-hidden' }, t('Two branches side by side')),
     tag('div', { key: 'stages', class: 'halves' }, stages),
-    tag('div', { key: 'below', class: 'below' }, table(halves, now), findings(halves, now)),
+    tag('div', { key: 'below', class: 'below' }, drawDifferences(halves, now), drawSummary(halves, now)),
   ]);
-  const bar = page.part('axis');
-  if (bar.clientWidth > 0) render(bar, axis.trees(halves, now, bar.clientWidth, bar.clientHeight, isPhone));
-  if (!bar.dataset.listening) listenToAxis(page, bar);
+  const axisElement = page.part('axis');
+  if (axisElement.clientWidth > 0)
+    render(axisElement, axis.draw(halves, now, axisElement.clientWidth, axisElement.clientHeight, isPhone));
+  if (!('listening' in axisElement.dataset)) listenToAxis(page, axisElement);
   // The elements now have a size.
-  if (halves.some(({ letter }) => !box.querySelector(`[data-branch="${letter}"] svg`))) page.redraw();
+  if (halves.some(({ letter }) => !container.querySelector(`[data-branch="${letter}"] svg`))) page.redraw();
 }
 
 /**
@@ -95,10 +106,16 @@ export function clear(page) {
   for (const part of [page.part('compare'), page.part('axis')]) if (part.firstChild) render(part, []);
 }
 
-/** @param {Page} page */
-function stage(page, half, now, width, height, fork) {
+/**
+ * @param {Page} page
+ * @param {Half} half
+ * @param {number} now
+ * @param {Size} size
+ * @param {Fork | null} fork
+ */
+function drawHalf(page, half, now, { width, height }, fork) {
   const metrics = rowOf(half.projection, 'metrics', 'shop');
-  const isWhole = (metrics?.ready ?? 0) >= (metrics?.desired ?? 0);
+  const areAllReady = (metrics?.ready ?? 0) >= (metrics?.desired ?? 0);
   return tag(
     'section',
     {
@@ -111,11 +128,11 @@ function stage(page, half, now, width, height, fork) {
       'h3',
       { key: 'head' },
       tag('b', null, half.letter),
-      tag('span', { class: 'origin' }, whichOf(half, fork)),
+      tag('span', { class: 'origin' }, describeOrigin(half, fork)),
       metrics?.desired
         ? tag(
             'strong',
-            { class: isWhole ? '' : 'wait', 'data-ready': '' },
+            { class: areAllReady ? '' : 'wait', 'data-ready': '' },
             t('{ready} of {desired} ready', { ready: metrics.ready, desired: metrics.desired }),
           )
         : null,
@@ -123,13 +140,18 @@ function stage(page, half, now, width, height, fork) {
     tag(
       'div',
       { key: 'scroller', class: 'half-scroller', tabindex: 0 },
-      width > 0 ? [drawScene(page, half, now, width, Math.max(height, STAGE_LEAST))] : [],
+      width > 0 ? [drawScene(page, half, now, width, Math.max(height, MIN_SCENE_HEIGHT))] : [],
     ),
   );
 }
 
-/** What distinguishes this branch: the action that created it. */
-function whichOf({ letter, branch }, fork) {
+/**
+ * What distinguishes this branch: the action that created it.
+ *
+ * @param {Half} half
+ * @param {Fork | null} fork
+ */
+function describeOrigin({ letter, branch }, fork) {
   if (fork?.letter === letter) return fork.first || t('your fork at {at}', { at: inSeconds(fork.at) });
   if (branch?.parent) return t('your fork at {at}', { at: inSeconds(branch.forked_at) });
   return t('your first branch');
@@ -139,9 +161,14 @@ function whichOf({ letter, branch }, fork) {
  * The Cluster scene of a branch. On a wide screen it is scaled down until all machines are in view.
  *
  * @param {Page} page
+ * @param {Half} half
+ * @param {number} now
+ * @param {number} width
+ * @param {number} height
  */
 function drawScene(page, { projection, letter }, now, width, height) {
   const viewer = { highlighted: page.selection.highlighted };
+  /** @param {number} scale */
   const drawAt = (scale) =>
     drawCluster({
       projection,
@@ -154,7 +181,7 @@ function drawScene(page, { projection, letter }, now, width, height) {
     });
   const scale = page.isPhone()
     ? 1
-    : (SCALES.find((each) => drawAt(each).height * each <= height) ?? SCALES.at(-1));
+    : (SCALES.find((candidate) => drawAt(candidate).height * candidate <= height) ?? Math.min(...SCALES));
   const drawing = drawAt(scale);
   return tag(
     'svg',
@@ -170,9 +197,14 @@ function drawScene(page, { projection, letter }, now, width, height) {
   );
 }
 
-function table(halves, now) {
+/**
+ * @param {Half[]} halves
+ * @param {number} now
+ */
+function drawDifferences(halves, now) {
   const [left, right] = halves;
-  const cell = (value, note, index) =>
+  /** @type {(value: string, note: string | undefined, index: number) => Tree} */
+  const drawCell = (value, note, index) =>
     tag('td', { key: String(index) }, value, note ? tag('span', { class: 'note' }, ` ${note}`) : null);
   return tag(
     'section',
@@ -196,12 +228,12 @@ function table(halves, now) {
       tag(
         'tbody',
         null,
-        rows(left, right, now).map((row) =>
+        computeDifferences(left, right, now).map((row) =>
           tag(
             'tr',
             { key: row.key, 'data-row': row.key },
             tag('th', { scope: 'row' }, row.title),
-            row.values.map((value, index) => cell(value, row.notes[index], index)),
+            row.values.map((value, index) => drawCell(value, row.notes?.[index], index)),
             tag('td', { key: 'difference', class: 'difference' }, row.difference),
           ),
         ),
@@ -210,12 +242,13 @@ function table(halves, now) {
   );
 }
 
-const findings = ([left, right], now) =>
+/** @type {(halves: Half[], now: number) => Tree} */
+const drawSummary = ([left, right], now) =>
   tag(
     'section',
     { key: 'seen', class: 'seen', 'aria-live': 'off' },
     tag('h3', null, t('Summary')),
-    sentences(left, right, now).map((sentence, index) => tag('p', { key: String(index) }, sentence)),
+    summarise(left, right, now).map((sentence, index) => tag('p', { key: String(index) }, sentence)),
     tag(
       'p',
       { key: 'how', class: 'quiet' },
@@ -227,26 +260,29 @@ const findings = ([left, right], now) =>
  * Clicking or dragging on the axis moves in time.
  *
  * @param {Page} page
+ * @param {HTMLElement} axisElement
  */
-function listenToAxis(page, bar) {
-  bar.dataset.listening = '';
+function listenToAxis(page, axisElement) {
+  axisElement.dataset.listening = '';
   let isDragging = false;
-  const go = (event) => {
-    const { left, at } = axis.scaleOf(
-      halvesOf(page),
+  /** @param {PointerEvent} event */
+  const goToPointer = (event) => {
+    const { left, at } = axis.computeScale(
+      getHalves(page),
       page.playback.playhead.at,
-      bar.clientWidth,
+      axisElement.clientWidth,
       page.isPhone(),
     );
-    const place = event.clientX - bar.getBoundingClientRect().left;
-    if (place >= left - 8 && page.mayTravel) page.send({ do: 'go', at: at(place) });
+    const x = event.clientX - axisElement.getBoundingClientRect().left;
+    if (x >= left - 8 && page.mayTravel) page.send({ do: 'go', at: at(x) });
   };
-  bar.addEventListener('pointerdown', (event) => {
+  axisElement.addEventListener('pointerdown', (event) => {
     if (!page.branches.compared) return;
     isDragging = true;
-    bar.setPointerCapture(event.pointerId);
-    go(event);
+    axisElement.setPointerCapture(event.pointerId);
+    goToPointer(event);
   });
-  bar.addEventListener('pointermove', (event) => isDragging && go(event));
-  for (const end of ['pointerup', 'pointercancel']) bar.addEventListener(end, () => (isDragging = false));
+  axisElement.addEventListener('pointermove', (event) => isDragging && goToPointer(event));
+  for (const end of ['pointerup', 'pointercancel'])
+    axisElement.addEventListener(end, () => (isDragging = false));
 }

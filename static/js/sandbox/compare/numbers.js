@@ -1,14 +1,15 @@
 /** Computes the table of differences between two branches at one instant, from recorded facts. Pure. */
+import { getTracks } from '../state/branches.js';
 import { rowOf } from '../state/projection.js';
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { BandRow, Branch, TallyRow } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 /**
- * @typedef {{letter: string, branch: any, projection: Projection}} Half One of the two: its letter, what the
- *   server tells of the branch, its projection.
- * @typedef {{key: string, title: string, values: string[], notes: string[], difference: string}} Row
+ * @typedef {{letter: string, branch?: Branch, projection: Projection}} Half One of the compared branches.
+ * @typedef {{key: string, title: string, values: string[], notes?: string[], difference: string}} Row
  */
 
 /**
@@ -17,21 +18,23 @@ import { t } from '../i18n.js';
  * @param {Half} half
  * @param {number} now
  */
-function shortSoFar({ projection }, now) {
-  const run = rowOf(projection, 'tally', 'run');
-  return (run?.below ?? 0) + (run?.below_since == null ? 0 : Math.max(now - run.below_since, 0));
+function measureShortageSoFar({ projection }, now) {
+  const tally = rowOf(projection, 'tally', 'run');
+  return (tally?.below ?? 0) + (tally?.below_since == null ? 0 : Math.max(now - tally.below_since, 0));
 }
 
 /**
- * The track of running pods, over everything recorded in the branch.
+ * The segments of a track, including what is recorded after `now`.
  *
  * @param {Half} half
+ * @param {string} track
  * @param {number} now
- * @returns {any[]}
+ * @returns {BandRow['segments']}
  */
-export const upOf = ({ branch, projection }, now) =>
-  ((branch?.end ?? 0) > now && branch.bands?.up ? branch.bands.up : projection.tables.bands?.up)?.segments ??
-  [];
+export function getSegments({ branch, projection }, track, now) {
+  const recorded = (branch?.end ?? 0) > now ? getTracks(branch)[track] : undefined;
+  return (recorded ?? projection.tables.bands?.[track])?.segments ?? [];
+}
 
 /**
  * Total recorded time with too few pods, and whether the shortage has ended.
@@ -39,13 +42,17 @@ export const upOf = ({ branch, projection }, now) =>
  * @param {Half} half
  * @param {number} now
  */
-export function shortInAll(half, now) {
-  const segments = upOf(half, now),
+export function measureShortage(half, now) {
+  const segments = getSegments(half, 'up', now),
     end = Math.max(half.branch?.end ?? 0, now);
-  const ahead = segments
+  const laterShortage = segments
     .filter(([, to, state]) => state !== 'ok' && (to ?? end) > now)
     .reduce((sum, [from, to]) => sum + (to ?? end) - Math.max(from, now), 0);
-  return { lasts: shortSoFar(half, now) + ahead, isOver: segments.at(-1)?.[2] !== 'waiting', end };
+  return {
+    lasts: measureShortageSoFar(half, now) + laterShortage,
+    isOver: segments.at(-1)?.[2] !== 'waiting',
+    end,
+  };
 }
 
 /**
@@ -53,13 +60,13 @@ export function shortInAll(half, now) {
  *
  * @param {Half} half
  */
-function leftBehind({ projection }) {
+function countStrandedPods({ projection }) {
   const dead = Object.entries(projection.tables.machines ?? {})
     .filter(([, row]) => !row.power && row.role === 'worker')
     .map(([name]) => name);
   const pods = Object.values(projection.tables.pods ?? {}).filter((pod) => dead.includes(pod.node));
-  const going = pods.filter((pod) => pod.deleting !== null).length;
-  return { dead, count: pods.length, going };
+  const terminating = pods.filter((pod) => pod.deleting !== null).length;
+  return { dead, count: pods.length, terminating };
 }
 
 /**
@@ -68,92 +75,95 @@ function leftBehind({ projection }) {
  * @param {number} now
  * @returns {Row[]}
  */
-export function rows(left, right, now) {
+export function computeDifferences(left, right, now) {
   const halves = [left, right];
   const desired = halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.desired ?? 0);
   const pods =
     desired[0] === desired[1]
       ? t('Fewer than {desired} pods running', { desired: desired[0] })
       : t('Fewer pods running than desired');
-  const tally = (name) => halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.[name] ?? 0);
+  /** @param {keyof TallyRow} field */
+  const readTallies = (field) =>
+    halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.[field] ?? 0);
   const failed = halves.map(({ projection }) => rowOf(projection, 'metrics', 'shop')?.failed ?? 0);
-  const so = halves.map((half) => shortSoFar(half, now));
-  const all = halves.map((half) => shortInAll(half, now));
-  const left_ = halves.map(leftBehind);
-  const dead = [...new Set(left_.flatMap((each) => each.dead))].sort();
-  const names = /** @type {[string, string]} */ ([left.letter, right.letter]);
-  const count = (key, title, values, notes = ['', '']) => ({
-    key,
-    title,
-    values: values.map(grouped),
-    notes,
-    difference: moreOrFewer(values, names),
-  });
-  const time = (key, title, values, notes = ['', '']) => ({
-    key,
-    title,
-    values: values.map((value) => inSeconds(value)),
-    notes,
-    difference: moreOrLess(values.map(tenths), names, (tenth) => inSeconds(tenth * 1e5)),
-  });
-  return /** @type {Row[]} */ (
-    [
-      time('so-far', t('{pods}, so far', { pods }), so),
-      inAll(
-        time(
-          'in-all',
-          t('{pods}, in total', { pods }),
-          all.map(({ lasts }) => lasts),
-          all.map(({ isOver, end }) =>
-            isOver ? '' : t('still ongoing at {end}, the end of the record', { end: inSeconds(end) }),
-          ),
-        ),
-        all.every(({ isOver }) => isOver),
+  const shortagesSoFar = halves.map((half) => measureShortageSoFar(half, now));
+  const shortages = halves.map((half) => measureShortage(half, now));
+  const strandedPods = halves.map(countStrandedPods);
+  const deadMachines = [...new Set(strandedPods.flatMap(({ dead }) => dead))].sort();
+
+  const totalRow = {
+    key: 'in-all',
+    title: t('{pods}, in total', { pods }),
+    ...compareDurations(
+      shortages.map(({ lasts }) => lasts),
+      right,
+    ),
+    notes: shortages.map(({ isOver, end }) =>
+      isOver ? '' : t('still ongoing at {end}, the end of the record', { end: inSeconds(end) }),
+    ),
+  };
+  if (shortages.some(({ isOver }) => !isOver)) totalRow.difference = t('not known yet');
+  /** @type {Row[]} */
+  const tableRows = [
+    { key: 'so-far', title: t('{pods}, so far', { pods }), ...compareDurations(shortagesSoFar, right) },
+    totalRow,
+    { key: 'failed', title: t('Requests failed'), ...compareCounts(failed, right) },
+    { key: 'anew', title: t('Pods recreated'), ...compareCounts(readTallies('anew'), right) },
+    { key: 'refused', title: t('Writes refused'), ...compareCounts(readTallies('refused'), right) },
+  ];
+  if (deadMachines.length)
+    tableRows.push({
+      key: 'left',
+      title: t('Pod objects left on {machines}', { machines: deadMachines.join(', ') }),
+      ...compareCounts(
+        strandedPods.map(({ count }) => count),
+        right,
       ),
-      count('failed', t('Requests failed'), failed),
-      count('anew', t('Pods recreated'), tally('anew')),
-      count('refused', t('Writes refused'), tally('refused')),
-      dead.length > 0 &&
-        count(
-          'left',
-          t('Pod objects left on {machines}', { machines: dead.join(', ') }),
-          left_.map((each) => each.count),
-          left_.map(({ count: there, going }) =>
-            !there
-              ? ''
-              : going === there
-                ? t('Terminating')
-                : going
-                  ? t('{going} Terminating', { going })
-                  : t('believed Running'),
-          ),
-        ),
-    ].filter(Boolean)
-  );
+      notes: strandedPods.map(describeStrandedPods),
+    });
+  return tableRows;
+}
+
+/** @param {{count: number, terminating: number}} pods */
+function describeStrandedPods({ count, terminating }) {
+  if (!count) return '';
+  if (terminating === count) return t('Terminating');
+  return terminating ? t('{going} Terminating', { going: terminating }) : t('believed Running');
+}
+
+/** @param {number} number */
+const groupDigits = (number) => String(number).replace(/\B(?=(\d{3})+$)/g, '\u202f');
+
+/**
+ * @param {number[]} counts Of the left and the right branch.
+ * @param {Half} right
+ */
+function compareCounts(counts, { letter: branch }) {
+  const excess = counts[1] - counts[0];
+  const much = groupDigits(Math.abs(excess));
+  const difference =
+    excess > 0
+      ? t('{much} more in {branch}', { much, branch })
+      : t('{much} fewer in {branch}', { much, branch });
+  return { values: counts.map(groupDigits), difference: excess ? difference : t('none') };
 }
 
 /**
- * The difference is unknown while the shortage lasts in one of the branches.
+ * Compare two durations as they are shown: rounded to tenths of a second.
  *
- * @param {Row} row
- * @param {boolean} areOver
+ * @param {number[]} durations Of the left and the right branch, in microseconds.
+ * @param {Half} right
  */
-const inAll = (row, areOver) => (areOver ? row : { ...row, difference: t('not known yet') });
-
-const tenths = (duration) => Math.round(duration / 1e5);
-const grouped = (number) => String(number).replace(/\B(?=(\d{3})+$)/g, '\u202f');
-
-function moreOrFewer([one, other], [, name]) {
-  if (one === other) return t('none');
-  const much = grouped(Math.abs(other - one));
-  return other > one
-    ? t('{much} more in {branch}', { much, branch: name })
-    : t('{much} fewer in {branch}', { much, branch: name });
-}
-
-function moreOrLess([one, other], [, name], format) {
-  if (one === other) return t('none');
-  return other > one
-    ? t('{much} more in {branch}', { much: format(other - one), branch: name })
-    : t('{much} less in {branch}', { much: format(one - other), branch: name });
+function compareDurations(durations, { letter: branch }) {
+  const [leftTenths, rightTenths] = durations.map((duration) => Math.round(duration / 1e5));
+  const excess = rightTenths - leftTenths;
+  const much = inSeconds(Math.abs(excess) * 1e5);
+  const difference =
+    excess > 0
+      ? t('{much} more in {branch}', { much, branch })
+      : t('{much} less in {branch}', { much, branch });
+  return {
+    values: durations.map((duration) => inSeconds(duration)),
+    difference: excess ? difference : t('none'),
+  };
 }

@@ -3,12 +3,21 @@
  */
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { shortInAll, upOf } from './numbers.js';
+import { getSegments, measureShortage } from './numbers.js';
 
+/** @import { BandRow } from '../connection/protocol.js' */
+/** @import { Projection } from '../state/projection.js' */
 /** @import { Half } from './numbers.js' */
 
-const ACT_LETTERS = 60;
-const SAME = 1e5; // microseconds; smaller differences disappear when rounded to one decimal
+/**
+ * Where two branches parted: the new branch, its parent, the instant, and the first action after it. The
+ * texts are empty if both are branches of a third one.
+ *
+ * @typedef {{letter: string, from: string, at: number, first: string}} Fork
+ */
+
+const ACTION_LENGTH_MAX = 60;
+const RESOLUTION = 1e5; // microseconds; smaller differences disappear when rounded to one decimal
 
 /**
  * @param {Half} left
@@ -16,8 +25,8 @@ const SAME = 1e5; // microseconds; smaller differences disappear when rounded to
  * @param {number} now
  * @returns {string[]}
  */
-export function sentences(left, right, now) {
-  const fork = forkOf(left, right);
+export function summarise(left, right, now) {
+  const fork = findFork(left, right);
   if (fork && now < fork.at)
     return [
       t('This is before the fork at {at}. Until then, both branches have the same history.', {
@@ -25,39 +34,36 @@ export function sentences(left, right, now) {
       }),
     ];
   return [
-    fork && forked(fork),
-    capacity(left, right, now),
-    requests(left, right),
-    ...beliefs(left, right),
-  ].filter(Boolean);
+    ...(fork ? [describeFork(fork)] : []),
+    describeShortages(left, right, now),
+    describeFailedRequests(left, right),
+    ...describeUnknownNodes(left, right),
+  ];
 }
 
 /**
- * Where the branches parted, and the first action after that.
- *
  * @param {Half} left
  * @param {Half} right
+ * @returns {Fork | null}
  */
-export function forkOf(left, right) {
-  const child = [right, left].find(
-    (half) => half.branch?.parent && half.branch.parent === (half === right ? left : right).letter,
-  );
-  if (child)
-    return {
-      letter: child.letter,
-      from: child.branch.parent,
-      at: child.branch.forked_at,
-      first: child.branch.first,
-    };
-  const forks = [left, right].filter((half) => half.branch?.parent).map((half) => half.branch.forked_at);
-  // Both are branches of a third one.
+export function findFork(left, right) {
+  for (const [{ letter, branch }, other] of [
+    [right, left],
+    [left, right],
+  ])
+    if (branch?.parent === other.letter)
+      return { letter, from: other.letter, at: branch.forked_at, first: branch.first };
+  const forks = [left, right].flatMap(({ branch }) => (branch?.parent ? [branch.forked_at] : []));
   return forks.length ? { letter: '', from: '', at: Math.min(...forks), first: '' } : null;
 }
 
-function forked({ letter, from, at, first }) {
+/** @param {Fork} fork */
+function describeFork({ letter, from, at, first }) {
   if (!letter) return t('The two branches diverged at {at}.', { at: inSeconds(at) });
   const act =
-    first.length > ACT_LETTERS ? `${first.slice(0, ACT_LETTERS).trimEnd()}…` : first.replace(/\.$/, '');
+    first.length > ACTION_LENGTH_MAX
+      ? `${first.slice(0, ACTION_LENGTH_MAX).trimEnd()}…`
+      : first.replace(/\.$/, '');
   return first
     ? t('{branch} forked from {other} at {at}. {act}.', {
         branch: letter,
@@ -68,71 +74,97 @@ function forked({ letter, from, at, first }) {
     : t('{branch} forked from {other} at {at}.', { branch: letter, other: from, at: inSeconds(at) });
 }
 
-/** How long each branch had too few pods, and when all were running again. */
-function capacity(left, right, now) {
-  const ends = [left, right].map((half) => ({
+/**
+ * How long each branch had too few pods, and when all were running again.
+ *
+ * @param {Half} left
+ * @param {Half} right
+ * @param {number} now
+ */
+function describeShortages(left, right, now) {
+  const outcomes = [left, right].map((half) => ({
     letter: half.letter,
-    ...shortInAll(half, now),
-    up: wholeAgain(upOf(half, now)),
+    ...measureShortage(half, now),
+    up: findRecovery(getSegments(half, 'up', now)),
   }));
-  const [one, other] = ends;
+  const [one, other] = outcomes;
   if (!one.lasts && !other.lasts)
     return t('In both branches, all desired pods have been running the whole time.');
-  const describe = ({ letter, isOver, up }) =>
-    isOver && up !== null
-      ? t('in {branch} all pods are running again at {at}', { branch: letter, at: inSeconds(up) })
-      : isOver
-        ? t('in {branch} all pods were running the whole time', { branch: letter })
-        : t('in {branch} some are still missing', { branch: letter });
+  /** @param {typeof one} outcome */
+  const describe = ({ letter: branch, isOver, up }) => {
+    if (!isOver) return t('in {branch} some are still missing', { branch });
+    if (up === null) return t('in {branch} all pods were running the whole time', { branch });
+    return t('in {branch} all pods are running again at {at}', { branch, at: inSeconds(up) });
+  };
   const message = `${describe(one)}; ${describe(other)}`;
   // Compare the rounded values, as in the table.
-  const much = Math.abs(Math.round(one.lasts / SAME) - Math.round(other.lasts / SAME)) * SAME;
+  const gap =
+    Math.abs(Math.round(one.lasts / RESOLUTION) - Math.round(other.lasts / RESOLUTION)) * RESOLUTION;
   const difference =
-    one.isOver && other.isOver && much >= SAME
+    one.isOver && other.isOver && gap >= RESOLUTION
       ? t(' In {branch}, the shortage of pods is {much} shorter.', {
           branch: one.lasts < other.lasts ? one.letter : other.letter,
-          much: inSeconds(much),
+          much: inSeconds(gap),
         })
       : '';
   return `${message[0].toUpperCase()}${message.slice(1)}.${difference}`;
 }
 
-/** When the last shortage ended, or null. */
-function wholeAgain(segments) {
+/**
+ * When the last shortage ended, or null.
+ *
+ * @param {BandRow['segments']} segments
+ */
+function findRecovery(segments) {
   const last = segments.at(-1);
   return last && last[2] === 'ok' && segments.length > 1 ? last[0] : null;
 }
 
-/** Which branch lost fewer requests, and when the last request failed. */
-function requests(left, right) {
+/**
+ * Which branch lost fewer requests, and when the last request failed.
+ *
+ * @param {Half} left
+ * @param {Half} right
+ */
+function describeFailedRequests(left, right) {
   const [one, other] = [left, right].map((half) => half.projection.tables.metrics?.shop?.failed ?? 0);
-  const [lastOne, lastOther] = [left, right].map(({ projection }) => lastFailing(projection));
-  const until =
-    lastOne !== null && lastOther !== null && Math.abs(lastOne - lastOther) < SAME
+  const [lastOne, lastOther] = [left, right].map(({ projection }) => findLastFailure(projection));
+  const lastFailureNote =
+    lastOne !== null && lastOther !== null && Math.abs(lastOne - lastOther) < RESOLUTION
       ? t(' In both, the last failure is at {at}.', { at: inSeconds(lastOne) })
       : '';
   if (!one && !other) return t('No request failed in either branch.');
   if (one === other)
-    return t('The same number of requests failed in both branches: {count}.', { count: one }) + until;
+    return (
+      t('The same number of requests failed in both branches: {count}.', { count: one }) + lastFailureNote
+    );
   const branch = one < other ? left.letter : right.letter,
     count = Math.abs(one - other);
   return (
     (count === 1
       ? t('One fewer request failed in {branch}.', { branch })
-      : t('{count} fewer requests failed in {branch}.', { count, branch })) + until
+      : t('{count} fewer requests failed in {branch}.', { count, branch })) + lastFailureNote
   );
 }
 
-/** The end of the last period with failing requests, or null if there was none or it still lasts. */
-function lastFailing(projection) {
+/**
+ * The end of the last period with failing requests, or null if there was none or it still lasts.
+ *
+ * @param {Projection} projection
+ */
+function findLastFailure(projection) {
   const failing = (projection.tables.bands?.answered?.segments ?? []).filter(
     ([, , state]) => state === 'failing',
   );
   return failing.at(-1)?.[1] ?? null;
 }
 
-function beliefs(left, right) {
-  return unknownInBoth(left, right).map(({ node, at }) =>
+/**
+ * @param {Half} left
+ * @param {Half} right
+ */
+function describeUnknownNodes(left, right) {
+  return findUnknownInBoth(left, right).map(({ node, at }) =>
     t('{node} becomes Ready=Unknown at {at} in both.', { node, at: inSeconds(at) }),
   );
 }
@@ -143,14 +175,15 @@ function beliefs(left, right) {
  * @param {Half} left
  * @param {Half} right
  */
-export function unknownInBoth(left, right) {
-  const first = ({ projection }, track) =>
+export function findUnknownInBoth(left, right) {
+  /** @type {(half: Half, track: string) => number | undefined} */
+  const findFirstUnknown = ({ projection }, track) =>
     (projection.tables.bands?.[track]?.segments ?? []).find(([, , state]) => state === 'unknown')?.[0];
   return Object.keys(left.projection.tables.bands ?? {})
     .filter((track) => track.endsWith(' believed'))
     .flatMap((track) => {
-      const [one, other] = [first(left, track), first(right, track)];
-      return one !== undefined && other !== undefined && Math.abs(one - other) < SAME
+      const [one, other] = [findFirstUnknown(left, track), findFirstUnknown(right, track)];
+      return one !== undefined && other !== undefined && Math.abs(one - other) < RESOLUTION
         ? [{ node: track.slice(0, -' believed'.length), at: one }]
         : [];
     });

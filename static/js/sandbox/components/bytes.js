@@ -5,27 +5,31 @@
 import { classes, formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @import { Page } from '../state/page.js' */
+/** @import { BytesField, BytesView } from '../connection/protocol.js' */
+/** @import { Tree } from '../stage/tag.js' */
+
+/** @typedef {number[] | null} Highlight The first highlighted byte, and the first one after them. */
 
 const COLUMNS = 16;
+/** @type {Record<string, string>} */
+const OUTCOMES = { way: t('on its way'), lost: t('lost'), refused: t('refused') };
 
 /**
- * @param {any} view
- * @param {{page: Page}} eye
+ * @param {BytesView} view
+ * @param {Highlight} highlight
  */
-export const draw = (view, { page }) => {
-  const bytes = new TextEncoder().encode(view.text),
-    lit = page.depths.highlightedBytes;
+export const draw = (view, highlight) => {
+  const bytes = new TextEncoder().encode(view.text);
   return [
     tag(
       'div',
       { key: 'which', class: 'which' },
-      step('previous', view.previous, t('Previous message')),
+      stepButton('previous', view.previous, t('Previous message')),
       tag('span', null, formatInstant(view.row.sent, 4)),
       tag('b', null, view.row.message),
       view.row.outcome !== 'done' &&
-        tag('span', { class: `outcome is-${view.row.outcome}` }, outcomes()[view.row.outcome]),
-      step('next', view.next, t('Next message')),
+        tag('span', { class: `outcome is-${view.row.outcome}` }, OUTCOMES[view.row.outcome]),
+      stepButton('next', view.next, t('Next message')),
       tag(
         'button',
         { key: 'go', type: 'button', class: 'link-button', 'data-act': `go:${view.row.sent}` },
@@ -50,12 +54,12 @@ export const draw = (view, { page }) => {
           role: 'img',
           'aria-label': t('{size} bytes, in hexadecimal and as text', view),
         },
-        ...rows(bytes, lit),
+        ...drawHexDump(bytes, highlight),
       ),
       tag(
         'ol',
         { key: 'fields', class: 'fields', 'aria-label': t('Decoded fields') },
-        ...view.fields.map((field) => fieldOf(field, lit)),
+        ...view.fields.map((field) => drawField(field, highlight)),
       ),
     ),
     tag(
@@ -70,9 +74,8 @@ export const draw = (view, { page }) => {
   ];
 };
 
-const outcomes = () => ({ way: t('on its way'), lost: t('lost'), refused: t('refused') });
-
-const step = (key, id, words) =>
+/** @type {(key: 'previous' | 'next', id: string, label: string) => Tree} */
+const stepButton = (key, id, label) =>
   tag(
     'button',
     {
@@ -81,19 +84,23 @@ const step = (key, id, words) =>
       class: 'step',
       'data-act': id ? `depth:bytes:message/${id}` : null,
       disabled: !id,
-      'aria-label': words,
-      title: words,
+      'aria-label': label,
+      title: label,
     },
     key === 'next' ? '›' : '‹',
   );
 
-function fieldOf(field, lit) {
-  const isLit = lit && lit[0] === field.from && lit[1] === field.to;
+/**
+ * @param {BytesField} field
+ * @param {Highlight} highlight
+ */
+function drawField(field, highlight) {
+  const isHighlighted = highlight && highlight[0] === field.from && highlight[1] === field.to;
   return tag(
     'li',
     {
       key: String(field.from),
-      class: classes(isLit && 'lit'),
+      class: classes(isHighlighted && 'lit'),
       style: { '--depth': field.depth },
       'data-bytes': `${field.from}-${field.to}`,
       'data-walk': '',
@@ -107,13 +114,18 @@ function fieldOf(field, lit) {
   );
 }
 
-/** Hex dump: offset, sixteen bytes, and their characters. */
-function rows(bytes, lit) {
+/**
+ * Hex dump: offset, sixteen bytes, and their characters.
+ *
+ * @param {Uint8Array} bytes
+ * @param {Highlight} highlight
+ */
+function drawHexDump(bytes, highlight) {
   const lines = [];
   for (let first = 0; first < bytes.length; first += COLUMNS) {
-    const part = [...bytes.slice(first, first + COLUMNS)];
-    const from = lit ? Math.min(Math.max(lit[0] - first, 0), part.length) : 0,
-      to = lit ? Math.min(Math.max(lit[1] - first, 0), part.length) : 0;
+    const lineBytes = [...bytes.slice(first, first + COLUMNS)];
+    const from = highlight ? Math.min(Math.max(highlight[0] - first, 0), lineBytes.length) : 0,
+      to = highlight ? Math.min(Math.max(highlight[1] - first, 0), lineBytes.length) : 0;
     lines.push(
       tag(
         'div',
@@ -122,12 +134,12 @@ function rows(bytes, lit) {
         tag(
           'span',
           { key: 'codes', class: 'codes', 'data-first': first },
-          ...pieces(part.map(code), from, to, ' '),
+          ...splitAtHighlight(lineBytes.map(formatAsHex), from, to, ' '),
         ),
         tag(
           'span',
           { key: 'letters', class: 'letters', 'data-first': first },
-          ...pieces(part.map(letter), from, to, ''),
+          ...splitAtHighlight(lineBytes.map(formatAsLetter), from, to, ''),
         ),
       ),
     );
@@ -135,49 +147,57 @@ function rows(bytes, lit) {
   return lines;
 }
 
-const code = (byte) => byte.toString(16).padStart(2, '0');
-const letter = (byte) => (byte > 31 && byte < 127 ? String.fromCharCode(byte) : '·');
+/** @param {number} byte */
+const formatAsHex = (byte) => byte.toString(16).padStart(2, '0');
+/** @param {number} byte */
+const formatAsLetter = (byte) => (byte > 31 && byte < 127 ? String.fromCharCode(byte) : '·');
 
-/** The text before, inside and after the highlighted part. */
-function pieces(words, from, to, between) {
-  const joined = (start, end) => words.slice(start, end).join(between);
-  if (to <= from) return [tag('span', { key: 'plain' }, joined(0, words.length))];
-  const gap = (before, after) => (before > 0 && after < words.length ? between : '');
+/**
+ * The text before, inside and after the highlighted part.
+ *
+ * @param {string[]} cells
+ * @param {number} from
+ * @param {number} to
+ * @param {string} separator
+ */
+function splitAtHighlight(cells, from, to, separator) {
+  /** @type {(start: number, end: number) => string} */
+  const joinCells = (start, end) => cells.slice(start, end).join(separator);
+  if (to <= from) return [tag('span', { key: 'plain' }, joinCells(0, cells.length))];
+
   return [
-    tag('span', { key: 'before' }, joined(0, from) + (from > 0 ? between : '')),
-    tag('mark', { key: 'lit' }, joined(from, to)),
-    tag('span', { key: 'after' }, gap(to, to) + joined(to, words.length)),
+    tag('span', { key: 'before' }, joinCells(0, from) + (from > 0 ? separator : '')),
+    tag('mark', { key: 'lit' }, joinCells(from, to)),
+    tag('span', { key: 'after' }, (to < cells.length ? separator : '') + joinCells(to, cells.length)),
   ];
 }
 
 /**
  * The smallest field that contains a byte.
  *
- * @param {any[]} fields
+ * @param {BytesField[]} fields
  * @param {number} offset
  * @returns {[number, number] | null}
  */
 export function fieldAt(fields, offset) {
-  const holding = fields
+  const containingFields = fields
     .filter(({ at, to }) => at <= offset && offset < to)
     .sort((one, other) => one.to - one.at - (other.to - other.at));
-  return holding.length ? [holding[0].from, holding[0].to] : null;
+  return containingFields.length ? [containingFields[0].from, containingFields[0].to] : null;
 }
 
 /**
- * The offset of the byte at a position on the page, or -1.
+ * The offset of the byte at a horizontal position in a line of the dump.
  *
- * @param {Element} element What is pointed at.
+ * @param {Element} line Its codes or its letters.
  * @param {number} x
  */
-export function byteAt(element, x) {
-  const line = element.closest('[data-first]');
-  if (!line) return -1;
+export function byteAt(line, x) {
   const { left, width } = line.getBoundingClientRect(),
     count = line.textContent?.length ?? 1;
-  const letter = Math.floor(((x - left) / width) * count);
+  const column = Math.floor(((x - left) / width) * count);
   return (
     Number(line.getAttribute('data-first')) +
-    (line.classList.contains('codes') ? Math.floor(letter / 3) : letter)
+    (line.classList.contains('codes') ? Math.floor(column / 3) : column)
   );
 }

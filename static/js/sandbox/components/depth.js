@@ -12,28 +12,31 @@ import { hasView, MAP } from '../state/depths.js';
 import { loadStylesheet } from '../stylesheets.js';
 import { crumbsOf } from './crumbs.js';
 
+/** @import { ComponentViewMessage } from '../connection/protocol.js' */
 /** @import { Depth } from '../state/depths.js' */
 /** @import { Page } from '../state/page.js' */
 
 const SCROLLBAR = 16; // px left free, so that one scrollbar does not cause a second one
-const TRAIL_MOST = 20,
-  AT_END = 30; // px from the end within which the view keeps scrolling with new content
+const TRAIL_MAX = 20,
+  END_TOLERANCE = 30; // px from the end within which the view keeps scrolling with new content
 
-let drawing = /** @type {typeof import('./index.js') | null} */ (null);
+let drawingModule = /** @type {typeof import('./index.js') | null} */ (null);
+let isLoadStarted = false;
 
 /**
  * Load the drawing code and its stylesheets, once.
  *
  * @param {Page} page
  */
-async function load(page) {
+async function loadDrawingModule(page) {
+  isLoadStarted = true;
   const [module] = await Promise.all([
     import('./index.js'),
     loadStylesheet(page.root.dataset.componentsSheet),
   ]);
-  drawing = module;
+  drawingModule = module;
   page.redraw();
-  module.listen(page);
+  module.listenForHighlights(page);
 }
 
 /**
@@ -43,20 +46,20 @@ async function load(page) {
  */
 export function openDepth(page, level, of) {
   if (!['map', 'messages', 'bytes'].includes(level)) return;
-  const wanted =
+  const depth =
     level === 'map'
       ? MAP
       : /** @type {Depth} */ ({
           level,
-          of: of || (level === 'bytes' && focusedMessage()) || placeOf(page),
+          of: of || (level === 'bytes' && getFocusedMessage()) || chooseDefaultSubject(page),
         });
-  if (wanted.level === page.depths.current.level && wanted.of === page.depths.current.of) return;
-  if (level === 'map') return goBack(page, stepsDown());
+  if (depth.level === page.depths.current.level && depth.of === page.depths.current.of) return;
+  if (level === 'map') return goBack(page, countHistorySteps());
   if (!page.depths.isOpen)
     page.depths.openedFrom = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
-  page.depths.trail = [...page.depths.trail, page.depths.current].slice(-TRAIL_MOST);
-  history.pushState({ depth: wanted, trail: page.depths.trail, steps: stepsDown() + 1 }, '');
-  showDepth(page, wanted);
+  page.depths.trail = [...page.depths.trail, page.depths.current].slice(-TRAIL_MAX);
+  history.pushState({ depth, trail: page.depths.trail, steps: countHistorySteps() + 1 }, '');
+  showDepth(page, depth);
 }
 
 /**
@@ -67,7 +70,7 @@ export function openDepth(page, level, of) {
 export const leaveDepth = (page) => goBack(page, 1);
 
 /** Number of history entries between the map and this depth. */
-const stepsDown = () => history.state?.steps ?? 0;
+const countHistorySteps = () => history.state?.steps ?? 0;
 
 /**
  * Go back in the browser's history. `followHistory` updates the page; page.depths.returning is a promise
@@ -104,36 +107,42 @@ export function followHistory(page) {
  *
  * @param {Page} page
  */
-const remember = (page) => history.replaceState({ ...history.state, depth: page.depths.current }, '');
+const saveDepthInHistory = (page) =>
+  history.replaceState({ ...history.state, depth: page.depths.current }, '');
 
-/** @param {Page} page */
-function showDepth(page, wanted, trail = page.depths.trail) {
+/**
+ * @param {Page} page
+ * @param {Depth} depth
+ */
+function showDepth(page, depth, trail = page.depths.trail) {
   const wasOpen = page.depths.isOpen;
-  page.depths.current = wanted;
+  page.depths.current = depth;
   page.depths.trail = trail;
   page.depths.componentView = page.depths.highlightedBytes = null;
   page.redraw();
   page.send(page.depths.request);
-  if (wanted.level !== 'map' && !drawing && !page.root.dataset.loadingDepths) {
-    page.root.dataset.loadingDepths = '';
-    load(page);
-  }
-  drawDepth(page, page.projection.at);
-  if (wanted.level !== 'map') page.part('depth').focus({ preventScroll: true });
+  if (depth.level !== 'map' && !isLoadStarted) loadDrawingModule(page);
+  drawDepth(page);
+  if (depth.level !== 'map') page.part('depth').focus({ preventScroll: true });
   else if (wasOpen) focusOpener(page);
-  showCrumbs(page, crumbsOf(wanted));
-  page.events.emit('depth', wanted);
+  showCrumbs(page, crumbsOf(depth));
+  page.events.emit('depth', depth);
 }
 
-/** Show the component or message after the sandbox's name in the header. */
+/**
+ * Show the component or message after the sandbox's name in the header.
+ *
+ * @param {Page} page
+ * @param {string[]} crumbs
+ */
 function showCrumbs({ variant }, crumbs) {
   const list = variant === 'full' && document.querySelector('ol.crumbs');
   if (!list) return;
   for (const old of list.querySelectorAll('[data-crumb]')) old.remove();
-  for (const words of crumbs) {
+  for (const crumb of crumbs) {
     const item = document.createElement('li');
     item.dataset.crumb = '';
-    item.textContent = words;
+    item.textContent = crumb;
     list.append(item);
   }
 }
@@ -153,7 +162,7 @@ function focusOpener(page) {
 }
 
 /** Reference of the focused message, or an empty string. */
-const focusedMessage = () =>
+const getFocusedMessage = () =>
   document.activeElement
     ?.closest('[data-act^="depth:bytes:"]')
     ?.getAttribute('data-act')
@@ -180,16 +189,19 @@ export function toggleLine(page, address) {
  */
 export function toggleKind(page, kind) {
   const view = page.depths.componentView?.view;
-  const all = view && 'kinds' in view ? Object.keys(view.kinds) : [],
-    shown = page.depths.current.kinds?.length ? page.depths.current.kinds : all;
+  const allKinds = view && 'kinds' in view ? Object.keys(view.kinds) : [],
+    shown = page.depths.current.kinds?.length ? page.depths.current.kinds : allKinds;
   const kinds = shown.includes(kind) ? shown.filter((other) => other !== kind) : [...shown, kind];
-  updateDepth(page, { kinds: kinds.length === all.length ? [] : kinds });
+  updateDepth(page, { kinds: kinds.length === allKinds.length ? [] : kinds });
 }
 
-/** @param {Page} page */
-function updateDepth(page, what) {
-  page.depths.current = { ...page.depths.current, ...what };
-  remember(page);
+/**
+ * @param {Page} page
+ * @param {Partial<Depth>} changes
+ */
+function updateDepth(page, changes) {
+  page.depths.current = { ...page.depths.current, ...changes };
+  saveDepthInHistory(page);
   page.send(page.depths.request);
   page.redraw();
 }
@@ -199,15 +211,15 @@ function updateDepth(page, what) {
  *
  * @param {Page} page
  */
-function placeOf(page) {
+function chooseDefaultSubject(page) {
   const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
-  const known = [
+  const reference = [
     focused,
     page.depths.current.of,
     page.depths.trail.findLast(({ of }) => hasView(of))?.of ?? '',
     page.selection.reference ?? '',
   ].find(hasView);
-  if (known) return known;
+  if (reference) return reference;
   const components = Object.entries(page.projection.tables.components ?? {});
   const [key] = components.find(([, row]) => row.program === 'etcd' && row.leads) ??
     components.find(([, row]) => row.program === 'etcd') ?? ['cp-1/etcd'];
@@ -218,48 +230,45 @@ function placeOf(page) {
  * Store a view from the server, unless another depth was opened meanwhile.
  *
  * @param {Page} page
- * @param {any} message
+ * @param {ComponentViewMessage} message
  */
 export function receiveView(page, message) {
   const depth = page.depths.current;
   if (message.level !== depth.level || message.of !== depth.of) return;
   page.depths.componentView = message;
-  if (depth.level !== 'bytes' || depth.of.startsWith('message/') || !message.view.row) return;
+  if (depth.level !== 'bytes' || depth.of.startsWith('message/') || !('row' in message.view)) return;
   // Keep the newest message, otherwise it would change before anyone could read it.
   page.depths.current = { level: 'bytes', of: `message/${message.view.row.id}` };
   page.depths.componentView = { ...message, of: page.depths.current.of };
-  remember(page);
+  saveDepthInHistory(page);
   page.send(page.depths.request);
   showCrumbs(page, crumbsOf(page.depths.current));
 }
 
-/**
- * @param {Page} page
- * @param {number} now
- */
-export function drawDepth(page, now) {
-  const box = page.part('depth'),
+/** @param {Page} page */
+export function drawDepth(page) {
+  const container = page.part('depth'),
     isOpen = page.depths.isOpen;
   page.root.classList.toggle('deep', isOpen);
-  box.hidden = !isOpen;
-  if (!isOpen) return render(box, []);
-  const words = t('Loading.');
-  const sticks = [...box.querySelectorAll('[data-stick]')].filter(
+  container.hidden = !isOpen;
+  if (!isOpen) return render(container, []);
+
+  const scrolledToEnd = [...container.querySelectorAll('[data-stick]')].filter(
     (part) =>
       !part.contains(document.activeElement) &&
-      part.scrollHeight - part.scrollTop - part.clientHeight < AT_END,
+      part.scrollHeight - part.scrollTop - part.clientHeight < END_TOLERANCE,
   );
-  const were = new Set(box.querySelectorAll('[data-stick], [data-newest-right]'));
-  const keepFocus = drawing?.focusKeeper(box);
+  const existingParts = new Set(container.querySelectorAll('[data-stick], [data-newest-right]'));
+  const restoreFocus = drawingModule?.rememberFocus(container);
   render(
-    box,
-    drawing && page.depths.componentView
-      ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight)
-      : [tag('p', { key: 'waiting', class: 'waiting', 'aria-busy': 'true' }, words)],
+    container,
+    drawingModule && page.depths.componentView
+      ? drawingModule.draw(page, page.depths.componentView, container.clientWidth - SCROLLBAR)
+      : [tag('p', { key: 'waiting', class: 'waiting', 'aria-busy': 'true' }, t('Loading.'))],
   );
-  keepFocus?.();
-  for (const part of box.querySelectorAll('[data-stick]'))
-    if (sticks.includes(part) || !were.has(part)) part.scrollTop = part.scrollHeight; // the newest entry
-  for (const part of box.querySelectorAll('[data-newest-right]'))
-    if (!were.has(part)) part.scrollLeft = part.scrollWidth;
+  restoreFocus?.();
+  for (const part of container.querySelectorAll('[data-stick]'))
+    if (scrolledToEnd.includes(part) || !existingParts.has(part)) part.scrollTop = part.scrollHeight; // the newest entry
+  for (const part of container.querySelectorAll('[data-newest-right]'))
+    if (!existingParts.has(part)) part.scrollLeft = part.scrollWidth;
 }

@@ -1,36 +1,60 @@
-/** Draws the current depth. Each level has a file that exports `draw(view, {now, width, height, page})`. */
+/** Draws the current depth. messages.js and bytes.js draw the two levels. */
+import { closestToTarget, focusElement } from '../dom.js';
 import { tag } from '../stage/tag.js';
 import * as bytes from './bytes.js';
 import { crumbsOf } from './crumbs.js';
 import * as messages from './messages.js';
-import { head } from './parts.js';
+import { drawHeader } from './parts.js';
 
+/** @import { ComponentViewMessage } from '../connection/protocol.js' */
 /** @import { Page } from '../state/page.js' */
-
-/** @type {Record<string, {draw: (view: any, input: any) => any[], aside?: (view: any) => any}>} */
-const LEVELS = { messages, bytes };
 
 /**
  * Highlight the bytes of the field under the pointer, and the field of the byte under it.
  *
  * @param {Page} page
  */
-export function listen(page) {
-  const light = (/** @type {any} */ event) => {
-    const view = page.depths.componentView?.view;
-    if (page.depths.current.level !== 'bytes' || !view || !('fields' in view)) return;
-    const field = event.target.closest?.('[data-bytes]')?.getAttribute('data-bytes');
-    const offset = field || event.type === 'focusin' ? -1 : bytes.byteAt(event.target, event.clientX);
-    const lit = field
-      ? field.split('-').map(Number)
-      : offset >= 0
-        ? bytes.fieldAt(view.fields, offset)
-        : null;
-    if (String(lit) === String(page.depths.highlightedBytes) || (!lit && event.type === 'focusin')) return;
-    page.depths.highlightedBytes = lit;
-    page.redraw();
-  };
-  for (const kind of ['pointermove', 'focusin']) page.part('depth').addEventListener(kind, light);
+export function listenForHighlights(page) {
+  const container = page.part('depth');
+  container.addEventListener('pointermove', (event) =>
+    highlightBytes(page, readFieldRange(event) ?? findRangeUnderPointer(page, event)),
+  );
+  container.addEventListener('focusin', (event) => {
+    const range = readFieldRange(event);
+    if (range) highlightBytes(page, range);
+  });
+}
+
+/**
+ * The range of bytes of the field that is the target of an event, if it is one.
+ *
+ * @param {Event} event
+ */
+const readFieldRange = (event) =>
+  closestToTarget(event, '[data-bytes]')?.dataset.bytes?.split('-').map(Number);
+
+/**
+ * The range of the field that contains the byte under the pointer, or null.
+ *
+ * @param {Page} page
+ * @param {PointerEvent} event
+ */
+function findRangeUnderPointer(page, event) {
+  const view = page.depths.componentView?.view;
+  const line = closestToTarget(event, '[data-first]');
+  return line && view && 'fields' in view
+    ? bytes.fieldAt(view.fields, bytes.byteAt(line, event.clientX))
+    : null;
+}
+
+/**
+ * @param {Page} page
+ * @param {number[] | null} range
+ */
+function highlightBytes(page, range) {
+  if (String(range) === String(page.depths.highlightedBytes)) return;
+  page.depths.highlightedBytes = range;
+  page.redraw();
 }
 
 /**
@@ -39,31 +63,30 @@ export function listen(page) {
  *
  * @param {Element} box
  */
-export function focusKeeper(box) {
+export function rememberFocus(box) {
   const focused = document.activeElement;
   if (!focused?.matches('.depth [data-walk]')) return null;
-  const all = /** @type {HTMLElement[]} */ ([...box.querySelectorAll('[data-walk]')]);
-  const later = all.slice(all.findIndex((each) => each === focused));
-  return () => later.find((each) => each.isConnected)?.focus({ preventScroll: true });
+  const entries = [...box.querySelectorAll('[data-walk]')];
+  const candidates = entries.slice(entries.indexOf(focused));
+  return () =>
+    focusElement(
+      candidates.find((entry) => entry.isConnected),
+      { preventScroll: true },
+    );
 }
 
 /**
  * @param {Page} page
- * @param {number} now
+ * @param {ComponentViewMessage} message
  * @param {number} width
- * @param {number} height
  */
-export function trees(page, now, width, height) {
-  const { view, of, level, at } = page.depths.componentView;
-  const drawing = LEVELS[level];
+export function draw({ depths }, { view, of, level, at }, width) {
+  let body;
+  if ('absent' in view) body = tag('p', { key: 'absent', class: 'absent' }, view.absent);
+  else if ('fields' in view) body = bytes.draw(view, depths.highlightedBytes);
+  else body = messages.draw(view, { now: at, width, chosenKinds: depths.current.kinds ?? [] });
   return [
-    head(view, crumbsOf({ level, of }), !('absent' in view) && drawing.aside?.(view)),
-    tag(
-      'div',
-      { key: `${level}:${of}`, class: `depth-body ${level}` },
-      'absent' in view
-        ? tag('p', { key: 'absent', class: 'absent' }, view.absent)
-        : drawing.draw(view, { now: at, time: now, width, height, page }),
-    ),
+    drawHeader(view, crumbsOf({ level, of })),
+    tag('div', { key: `${level}:${of}`, class: `depth-body ${level}` }, body),
   ];
 }

@@ -1,25 +1,23 @@
 /** A sequence diagram of the messages between selected components. Pure. */
-import { message as glyph } from '../stage/glyphs.js';
+import { messageGlyph } from '../stage/glyphs.js';
 import { tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';
-import { sequence, programName } from './sequence.js';
+import { drawSequence, formatAddress } from './sequence.js';
 
-/** @import { Page } from '../state/page.js' */
+/** @import { SequenceView } from '../connection/protocol.js' */
 
-const APART = 200, // px between lifelines
-  DIGITS = 3;
-const LINES_MOST = 8;
+const LIFELINES_MAX = 8;
 
 /**
- * @param {any} view
- * @param {{now: number, width: number, page: Page}} eye
+ * @param {SequenceView} view
+ * @param {{now: number, width: number, chosenKinds: string[]}} options
  */
-export const draw = (view, eye) => [
+export const draw = (view, { now, width, chosenKinds }) => [
   tag(
     'div',
     { key: 'choice', class: 'choice' },
-    kinds(view, eye.page.depths.current.kinds ?? []),
-    lines(view),
+    drawKindFilter(view, chosenKinds),
+    drawLifelineChooser(view),
   ),
   tag(
     'section',
@@ -32,22 +30,27 @@ export const draw = (view, eye) => [
           at: decimal(view.since / 1e6, 1),
         }),
       ),
-    sequence(view, { now: eye.now, width: eye.width, apart: APART, digits: DIGITS, named: 'program' }),
+    drawSequence(view, { now, width }),
   ),
 ];
 
-const named = () => ({
+/** @type {Record<string, string>} */
+const KIND_LABELS = {
   raft: t('Raft'),
   request: t('Requests'),
   response: t('Responses'),
   watch: t('Watch events'),
   probe: t('Probes'),
   traffic: t('App traffic'),
-});
+};
 
-/** Buttons that filter by kind. If none is selected, all kinds are shown. */
-function kinds(view, chosen) {
-  const names = named();
+/**
+ * Buttons that filter by kind. If none is selected, all kinds are shown.
+ *
+ * @param {SequenceView} view
+ * @param {string[]} chosen
+ */
+function drawKindFilter(view, chosen) {
   return tag(
     'div',
     { key: 'kinds', class: 'kinds', role: 'group', 'aria-label': t('Kinds of messages') },
@@ -60,21 +63,25 @@ function kinds(view, chosen) {
           'data-act': `depth-kind:${kind}`,
           'aria-pressed': String(chosen.length === 0 || chosen.includes(kind)),
         },
-        tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, glyph(kind, 'done')),
-        `${names[kind]} ${count}`,
+        tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, messageGlyph(kind, 'done')),
+        `${KIND_LABELS[kind]} ${count}`,
       ),
     ),
   );
 }
 
-/** Buttons that add and remove lifelines. */
-function lines(view) {
-  const present = view.lifelines.map(({ address }) => address),
-    others = view.choices.filter((address) => !present.includes(address));
+/**
+ * Buttons that add and remove lifelines.
+ *
+ * @param {SequenceView} view
+ */
+function drawLifelineChooser(view) {
+  const shownAddresses = view.lifelines.map(({ address }) => address),
+    otherAddresses = view.choices.filter((address) => !shownAddresses.includes(address));
   return tag(
     'div',
     { key: 'lines', class: 'lines', role: 'group', 'aria-label': t('Lifelines') },
-    ...present.map((address) =>
+    ...shownAddresses.map((address) =>
       tag(
         'button',
         {
@@ -82,13 +89,13 @@ function lines(view) {
           type: 'button',
           class: 'chip',
           'data-act': `depth-line:${address}`,
-          'aria-label': t('Remove {program}', { program: programName(address) }),
+          'aria-label': t('Remove {program}', { program: formatAddress(address) }),
         },
-        programName(address),
+        formatAddress(address),
         tag('span', { 'aria-hidden': 'true' }, ' ×'),
       ),
     ),
-    present.length < LINES_MOST &&
+    shownAddresses.length < LIFELINES_MAX &&
       tag(
         'details',
         { key: 'add', class: 'add' },
@@ -96,11 +103,11 @@ function lines(view) {
         tag(
           'div',
           null,
-          ...others.map((address) =>
+          ...otherAddresses.map((address) =>
             tag(
               'button',
               { key: address, type: 'button', class: 'link-button', 'data-act': `depth-line:${address}` },
-              programName(address),
+              formatAddress(address),
             ),
           ),
         ),

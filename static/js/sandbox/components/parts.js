@@ -2,21 +2,22 @@
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { AbsentView, BytesView, SequenceView } from '../connection/protocol.js' */
+
 /**
  * CSS class for the colour of a Raft term.
  *
  * @param {number} term
  */
-export const termOf = (term) => (term > 0 ? `term${((term - 1) % 6) + 1}` : '');
+export const termClass = (term) => (term > 0 ? `term${((term - 1) % 6) + 1}` : '');
 
 /**
- * The top line: location, facts as [word, value, note], and an optional element on the right.
+ * The top line: the location, and the facts of the view.
  *
- * @param {any} view
+ * @param {SequenceView | BytesView | AbsentView} view
  * @param {string[]} crumbs
- * @param {any} [aside]
  */
-export const head = (view, crumbs, aside) =>
+export const drawHeader = (view, crumbs) =>
   tag(
     'div',
     { key: 'head', class: 'depth-head' },
@@ -28,22 +29,21 @@ export const head = (view, crumbs, aside) =>
         { type: 'button', class: 'link-button', 'data-act': 'depth:map' },
         t('Back to the scene'),
       ),
-      ...(crumbs.length ? crumbs : [view.title]).map((crumb, index, all) =>
-        tag(index === all.length - 1 ? 'b' : 'span', { key: `crumb${index}` }, crumb),
+      ...(crumbs.length ? crumbs : [view.title]).map((crumb, index, shownCrumbs) =>
+        tag(index === shownCrumbs.length - 1 ? 'b' : 'span', { key: `crumb${index}` }, crumb),
       ),
     ),
     tag(
       'dl',
       { key: 'facts', lang: 'en' }, // the server's text is English
-      (view.facts ?? []).map(([word, value, note]) =>
+      ('facts' in view ? view.facts : []).map(([name, value, note]) =>
         tag(
           'div',
-          { key: word },
-          tag('dt', null, word),
+          { key: name },
+          tag('dt', null, name),
           tag('dd', null, value),
           note && tag('dd', { class: 'note' }, note),
         ),
       ),
     ),
-    aside && tag('div', { key: 'aside', class: 'aside' }, ...[aside].flat()),
   );

@@ -1,42 +1,56 @@
 /** A sequence diagram, from top to bottom: one lifeline per component, one row per message or event. Pure. */
-import { message as glyph } from '../stage/glyphs.js';
-import { classes, formatInstant, tag, textLine, truncate } from '../stage/tag.js';
+import { messageGlyph } from '../stage/glyphs.js';
+import { classes, formatInstant, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { termOf } from './parts.js';
+import { termClass } from './parts.js';
 
-const ROW = 23,
-  HEAD = 36, // height of the header, which stays while the rows scroll
-  TOP = 18, // y of the first row
-  FOOT = 26,
-  TIMES = 150, // width of the column of times
-  TIMES_NARROW = 66, // the same on narrow screens
-  NARROW = 500,
-  BOX = [92, 24],
-  LOST_AT = 0.42; // how far a lost message is drawn, as a fraction
+/** @import { Lifeline, SequenceBand, SequenceMark, SequenceMessage, SequenceView } from '../connection/protocol.js' */
 
 /**
- * @param {{lifelines: any[], rows: any[], bands: any[]}} given
- * @param {{
- *   now: number,
- *   width: number,
- *   apart?: number,
- *   digits?: number,
- *   focused?: string,
- *   named?: 'machine' | 'program',
- * }} eye `apart`: px between lifelines; without it they share the width.
- * @returns {any[]} The boxes and the rows, two <svg>.
+ * @typedef {object} Layout
+ * @property {number} now The shown instant.
+ * @property {number} timesRight The right edge of the column of times.
+ * @property {Record<string, number>} xByAddress The position of each lifeline.
  */
-export function sequence({ lifelines, rows, bands }, eye) {
-  const xs = places(lifelines.length, eye),
-    at = Object.fromEntries(lifelines.map(({ address }, index) => [address, xs[index]]));
-  const width = Math.max(eye.width, (xs.at(-1) ?? 0) + 120),
-    bottom = TOP + rows.length * ROW + 4,
-    height = bottom + FOOT;
-  const y = (index) => TOP + index * ROW;
-  const whenY = (instant) => {
+
+// In px.
+const ROW_HEIGHT = 23;
+const HEADER_HEIGHT = 36; // the header stays while the rows scroll
+const FIRST_ROW_Y = 18;
+const FOOTER_HEIGHT = 26;
+const LIFELINE_SPACING = 200;
+const NARROW_WIDTH = 500;
+const BOX = { width: 92, height: 24 };
+
+const LOST_AT = 0.42; // how far a lost message is drawn, as a fraction
+const TIME_DECIMALS = 3;
+/** @type {Record<string, string>} */
+const OUTCOME_SUFFIXES = { lost: t(', lost'), refused: t(', refused') };
+/** @type {Record<string, string>} */
+const PROGRAM_LABELS = { 'api-server': 'API server', 'controller-manager': 'ctrl-manager' };
+
+/**
+ * Return two <svg>: the boxes of the lifelines, and the rows.
+ *
+ * @param {SequenceView} view
+ * @param {{now: number, width: number}} options
+ */
+export function drawSequence({ lifelines, rows, bands }, { now, width: availableWidth }) {
+  const [timesRight, margin] = availableWidth < NARROW_WIDTH ? [66, 58] : [150, 100];
+  const firstX = timesRight + margin;
+  const xByAddress = Object.fromEntries(
+    lifelines.map(({ address }, index) => [address, firstX + index * LIFELINE_SPACING]),
+  );
+  const layout = { now, timesRight, xByAddress };
+  const width = Math.max(availableWidth, ...Object.values(xByAddress).map((x) => x + 120));
+  const bottom = rowY(rows.length) + 4;
+  const height = bottom + FOOTER_HEIGHT;
+  /** @param {number | null} instant Null for the present. */
+  const instantY = (instant) => {
     if (instant === null) return bottom;
-    const index = rows.findIndex((row) => (row.sent ?? row.at) >= instant);
-    return index < 0 ? bottom : index === 0 ? 0 : y(index) - 5;
+    const index = rows.findIndex((row) => ('sent' in row ? row.sent : row.at) >= instant);
+    if (index < 0) return bottom;
+    return index === 0 ? 0 : rowY(index) - 5;
   };
   const boxes = tag(
     'svg',
@@ -44,11 +58,11 @@ export function sequence({ lifelines, rows, bands }, eye) {
       key: 'boxes',
       class: 'sequence boxes',
       width,
-      height: HEAD,
+      height: HEADER_HEIGHT,
       role: 'group',
       'aria-label': t('Lifelines'),
     },
-    ...lifelines.map((one) => boxOf(one, at[one.address], eye)),
+    ...lifelines.map((lifeline) => drawLifelineBox(lifeline, xByAddress[lifeline.address])),
   );
   const body = tag(
     'svg',
@@ -63,50 +77,38 @@ export function sequence({ lifelines, rows, bands }, eye) {
         'Messages, from top to bottom. Arrow keys move the focus, Enter shows the bytes, B shows the causes.',
       ),
     },
-    ...lifelines.map((one) =>
-      lifelineOf(
-        one,
-        at[one.address],
+    ...lifelines.map((lifeline) =>
+      drawLifeline(
+        lifeline,
+        xByAddress[lifeline.address],
         bottom,
-        bands.filter((band) => band.on === one.address),
-        whenY,
+        bands.filter((band) => band.on === lifeline.address),
+        instantY,
       ),
     ),
     ...rows.map((row, index) =>
-      row.from ? messageOf(row, y(index), at, eye) : markOf(row, y(index), at, xs[0], eye),
+      'sent' in row ? drawMessage(row, rowY(index), layout) : drawMark(row, rowY(index), layout),
     ),
     tag('path', { key: 'now', class: 'nowline', d: `M16 ${bottom}H${width - 16}` }),
     tag(
       'text',
       { key: 'nowwords', class: 'nowwords', x: 16, y: bottom + 16 },
-      t('now, {at}', { at: instant(eye.now, eye) }),
+      t('now, {at}', { at: formatInstant(now, TIME_DECIMALS) }),
     ),
   );
   return [boxes, body];
 }
 
-/** @param {{width: number}} eye */
-const timesOf = ({ width }) => (width < NARROW ? TIMES_NARROW : TIMES);
+/** @param {number} index */
+const rowY = (index) => FIRST_ROW_Y + index * ROW_HEIGHT;
 
-/** The x positions of the lifelines. */
-function places(count, { width, apart = 0 }) {
-  const times = timesOf({ width }),
-    margin = width < NARROW ? 58 : 100;
-  if (apart) return Array.from({ length: count }, (_, index) => times + margin + index * apart);
-  const left = times + margin + (width < NARROW ? 0 : 20),
-    right = Math.max(width - 120, left + 120 * (count - 1));
-  return count < 2
-    ? [left]
-    : Array.from({ length: count }, (_, index) => Math.round(left + ((right - left) * index) / (count - 1)));
-}
-
-const instant = (at, { digits = 2 }) => formatInstant(at, digits);
-
-const PROGRAMS = { 'api-server': 'API server', 'controller-manager': 'ctrl-manager' };
-
-function boxOf({ address, name, program, here }, x, { named = 'machine' }) {
-  const [width, height] = BOX;
-  const called = PROGRAMS[program] ?? program;
+/**
+ * @param {Lifeline} lifeline
+ * @param {number} x
+ */
+function drawLifelineBox({ address, name, program, here }, x) {
+  const { width, height } = BOX;
+  const label = PROGRAM_LABELS[program] ?? program;
   return tag(
     'g',
     {
@@ -116,26 +118,29 @@ function boxOf({ address, name, program, here }, x, { named = 'machine' }) {
       'data-walk': '',
       tabindex: -1,
       role: 'button',
-      'aria-label': programName(address),
+      'aria-label': formatAddress(address),
     },
-    tag('path', { class: 'stem', d: `M${x} ${6 + height}V${HEAD}` }),
+    tag('path', { class: 'stem', d: `M${x} ${6 + height}V${HEADER_HEIGHT}` }),
     tag('rect', { class: 'frame', x: x - width / 2, y: 6, width, height, rx: 4 }),
-    named === 'program'
-      ? [
-          tag('text', { key: 'p', class: 'name small', x, y: 17 }, truncate(called, width - 8, 11, true)),
-          tag('text', { key: 'm', class: 'machine', x, y: 27 }, name),
-        ]
-      : tag('text', { key: 'm', class: 'name', x, y: 22 }, name),
+    tag('text', { class: 'name small', x, y: 17 }, truncate(label, width - 8, 11, true)),
+    tag('text', { class: 'machine', x, y: 27 }, name),
   );
 }
 
-function lifelineOf({ address }, x, bottom, bands, whenY) {
+/**
+ * @param {Lifeline} lifeline
+ * @param {number} x
+ * @param {number} bottom
+ * @param {SequenceBand[]} bands
+ * @param {(instant: number | null) => number} instantY
+ */
+function drawLifeline({ address }, x, bottom, bands, instantY) {
   const cuts = bands.filter(({ kind }) => kind === 'cut');
   let from = 0;
   const pieces = [];
   for (const cut of cuts) {
-    pieces.push([from, whenY(cut.from)]);
-    from = whenY(cut.to);
+    pieces.push([from, instantY(cut.from)]);
+    from = instantY(cut.to);
   }
   pieces.push([from, bottom]);
   return tag(
@@ -145,91 +150,113 @@ function lifelineOf({ address }, x, bottom, bands, whenY) {
       tag('path', { key: `piece${index}`, class: 'stem', d: `M${x} ${top}V${end}` }),
     ),
     ...cuts.map((cut, index) =>
-      tag('path', { key: `cut${index}`, class: 'stem cut', d: `M${x} ${whenY(cut.from)}V${whenY(cut.to)}` }),
+      tag('path', {
+        key: `cut${index}`,
+        class: 'stem cut',
+        d: `M${x} ${instantY(cut.from)}V${instantY(cut.to)}`,
+      }),
     ),
     ...bands
       .filter(({ kind }) => kind === 'leads')
       .map((band, index) =>
         tag('rect', {
           key: `leads${index}`,
-          class: `leads ${termOf(band.term)}`,
+          class: `leads ${termClass(band.term)}`,
           x: x - 3,
-          y: whenY(band.from),
+          y: instantY(band.from),
           width: 6,
-          height: Math.max(whenY(band.to) - whenY(band.from), 0),
+          height: Math.max(instantY(band.to) - instantY(band.from), 0),
         }),
       ),
   );
 }
 
-function messageOf(row, y, at, eye) {
-  const a = at[row.from],
-    b = at[row.to],
-    forward = b > a ? 1 : -1,
-    same = a === b;
-  const lost = row.outcome === 'lost',
-    under = row.outcome === 'way',
-    part = lost ? LOST_AT : under ? progress(row, eye.now) : 1;
-  const start = a + 6 * forward,
-    whole = b - 9 * forward - start,
-    end = start + whole * part;
-  const words = `${row.message}${lost ? t(', lost') : row.outcome === 'refused' ? t(', refused') : ''}`;
-  const room = Math.max(Math.abs(whole) - 26, 60);
-  const label = under
-    ? {
-        x: end + 12 * forward,
-        anchor: forward > 0 ? 'start' : 'end',
-        words: truncate(words, Math.max(Math.abs(b - end) - 24, 90), 11, true),
-      }
-    : lost
-      ? {
-          x: end + 18 * forward,
-          anchor: forward > 0 ? 'start' : 'end',
-          words: truncate(words, Math.max(Math.abs(b - end) - 26, 120), 11),
-        }
-      : { x: (start + b - 9 * forward) / 2, anchor: 'middle', words: truncate(words, room, 11) };
+/**
+ * @param {SequenceMessage} row
+ * @param {number} y
+ * @param {Layout} layout
+ */
+function drawMessage(row, y, { now, timesRight, xByAddress }) {
+  const fromX = xByAddress[row.from];
+  const toX = xByAddress[row.to];
+  const direction = toX > fromX ? 1 : -1;
+  const isToItself = fromX === toX;
+  const progress = measureProgress(row, now);
+  const start = fromX + 6 * direction;
+  const length = toX - 9 * direction - start;
+  const end = start + length * progress;
+  const description = row.message + (OUTCOME_SUFFIXES[row.outcome] ?? '');
+  const placeLabel = () => {
+    const anchor = direction > 0 ? 'start' : 'end';
+    const rest = Math.abs(toX - end);
+    if (isToItself) return { x: fromX + 28, anchor: 'start', text: truncate(description, 160, 11) };
+    if (row.outcome === 'way')
+      return {
+        x: end + 12 * direction,
+        anchor,
+        text: truncate(description, Math.max(rest - 24, 90), 11, true),
+      };
+    if (row.outcome === 'lost')
+      return { x: end + 18 * direction, anchor, text: truncate(description, Math.max(rest - 26, 120), 11) };
+    return {
+      x: start + length / 2,
+      anchor: 'middle',
+      text: truncate(description, Math.max(Math.abs(length) - 26, 60), 11),
+    };
+  };
+  const label = placeLabel();
   return tag(
     'g',
     {
       key: row.id,
-      class: classes('row', `is-${row.outcome}`, row.kind, eye.focused === row.id && 'focused'),
+      class: classes('row', `is-${row.outcome}`, row.kind),
       'data-act': `depth:bytes:message/${row.id}`,
       'data-see': row.because ? `change/${row.because}` : null,
       'data-walk': '',
       tabindex: -1,
       role: 'button',
-      'aria-label': `${formatInstant(row.sent, 4)}, ${programName(row.from)} ${t('to')} ${programName(row.to)}: ${words}`,
+      'aria-label': `${formatInstant(row.sent, 4)}, ${formatAddress(row.from)} ${t('to')} ${formatAddress(row.to)}: ${description}`,
     },
     tag('rect', {
       class: 'hit',
-      x: timesOf(eye) + 8,
+      x: timesRight + 8,
       y: y - 15,
-      width: Math.max(...Object.values(at)) - timesOf(eye) + 60,
-      height: ROW,
+      width: Math.max(...Object.values(xByAddress)) - timesRight + 60,
+      height: ROW_HEIGHT,
     }),
-    timeOf(row.sent, y, eye),
-    same
-      ? tag('path', { class: 'wire', d: `M${a + 4} ${y - 8}h18v8h-12` })
-      : tag('path', { class: 'wire', d: `M${start} ${y - 8}L${end} ${y - 8 + 5 * part}` }),
+    drawTime(row.sent, y, timesRight),
+    isToItself
+      ? tag('path', { class: 'wire', d: `M${fromX + 4} ${y - 8}h18v8h-12` })
+      : tag('path', { class: 'wire', d: `M${start} ${y - 8}L${end} ${y - 8 + 5 * progress}` }),
     tag(
       'g',
-      { transform: `translate(${same ? a + 8 : end} ${y - 8 + 5 * part}) scale(.85)` },
-      glyph(row.kind, row.outcome, forward > 0 ? 0 : 180),
+      { transform: `translate(${isToItself ? fromX + 8 : end} ${y - 8 + 5 * progress}) scale(.85)` },
+      messageGlyph(row.kind, row.outcome, direction > 0 ? 0 : 180),
     ),
-    tag(
-      'text',
-      { class: 'label', x: same ? a + 28 : label.x, y: y - 2, 'text-anchor': same ? 'start' : label.anchor },
-      same ? truncate(words, 160, 11) : label.words,
-    ),
+    tag('text', { class: 'label', x: label.x, y: y - 2, 'text-anchor': label.anchor }, label.text),
   );
 }
 
-const progress = (row, now) =>
-  Math.min(Math.max((now - row.sent) / Math.max(row.arrives - row.sent, 1), 0.12), 0.9);
+/**
+ * How far along its way a message is drawn, from 0 to 1.
+ *
+ * @param {SequenceMessage} message
+ * @param {number} now
+ */
+function measureProgress({ outcome, sent, arrives }, now) {
+  if (outcome === 'lost') return LOST_AT;
+  if (outcome !== 'way') return 1;
+  return Math.min(Math.max((now - sent) / Math.max(arrives - sent, 1), 0.12), 0.9);
+}
 
-function markOf(mark, y, at, first, eye) {
-  const x = at[mark.on],
-    isRight = x === first;
+/**
+ * @param {SequenceMark} mark
+ * @param {number} y
+ * @param {Layout} layout
+ */
+function drawMark(mark, y, { timesRight, xByAddress }) {
+  const x = xByAddress[mark.on];
+  const isLabelOnRight = x === Math.min(...Object.values(xByAddress));
   return tag(
     'g',
     {
@@ -239,26 +266,43 @@ function markOf(mark, y, at, first, eye) {
       'data-walk': '',
       tabindex: -1,
       role: 'button',
-      'aria-label': `${formatInstant(mark.at, 4)}, ${programName(mark.on)}: ${mark.message}`,
+      'aria-label': `${formatInstant(mark.at, 4)}, ${formatAddress(mark.on)}: ${mark.message}`,
     },
-    tag('rect', { class: 'hit', x: isRight ? x - 8 : x - 190, y: y - 15, width: 198, height: ROW }),
-    timeOf(mark.at, y, eye),
+    tag('rect', {
+      class: 'hit',
+      x: isLabelOnRight ? x - 8 : x - 190,
+      y: y - 15,
+      width: 198,
+      height: ROW_HEIGHT,
+    }),
+    drawTime(mark.at, y, timesRight),
     tag('circle', { class: 'dot', cx: x, cy: y - 5, r: 5 }),
     tag(
       'text',
-      { class: 'label', x: x + (isRight ? 12 : -12), y: y - 1, 'text-anchor': isRight ? 'start' : 'end' },
+      {
+        class: 'label',
+        x: x + (isLabelOnRight ? 12 : -12),
+        y: y - 1,
+        'text-anchor': isLabelOnRight ? 'start' : 'end',
+      },
       mark.message,
     ),
   );
 }
 
-/** The time of a row. Clicking it moves the timeline there. */
-const timeOf = (at, y, eye) =>
+/**
+ * The time of a row. Clicking it moves the timeline there.
+ *
+ * @param {number} at
+ * @param {number} y
+ * @param {number} timesRight
+ */
+const drawTime = (at, y, timesRight) =>
   tag(
     'g',
     { class: 'when', 'data-act': `go:${at}` },
     tag('title', null, t('Go to this instant')),
-    textLine(timesOf(eye), y - 1, instant(at, eye), ''),
+    tag('text', { x: timesRight, y: y - 1 }, formatInstant(at, TIME_DECIMALS)),
   );
 
 /**
@@ -266,7 +310,7 @@ const timeOf = (at, y, eye) =>
  *
  * @param {string} address
  */
-export function programName(address) {
+export function formatAddress(address) {
   const [machine, program] = address.split('/');
-  return t('{program} on {machine}', { program: PROGRAMS[program] ?? program, machine });
+  return t('{program} on {machine}', { program: PROGRAM_LABELS[program] ?? program, machine });
 }

@@ -2,9 +2,11 @@
  * Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page.
  */
 import { t } from '../i18n.js';
+import { listRows } from '../state/projection.js';
 import { Recording } from './recording.js';
 import { CONNECTED } from './socket.js';
 
+/** @import { SceneTables } from '../scenes/index.js' */
 /** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, SceneMessage, ServerMessage } from './protocol.js' */
 /** @import { Connect } from './socket.js' */
 
@@ -18,23 +20,24 @@ import { CONNECTED } from './socket.js';
  * }} because Many chains share links, so an answer holds indexes into `links`.
  * @property {Record<string, CausedMessage>} [caused]
  * @property {[string, string]} [scene] Its name and focus.
- * @property {Record<string, Record<string, Record<string, any>>>} [scenes] The tables of each scene.
+ * @property {Record<string, SceneTables>} [scenes] The tables of each scene.
  */
 
 const NO_CAUSES = { links: [], answers: {} };
 
-const notSaved = () => t('This was not saved with the moment. Continue from it to ask a live cluster.');
+const explainNotSaved = () =>
+  t('This was not saved with the moment. Continue from it to ask a live cluster.');
 
 /**
  * @param {SavedMoment['because']} because
  * @param {string} of
  * @returns {BecauseMessage}
  */
-function savedCauses(because, of) {
+function readSavedCauses(because, of) {
   const saved = because.answers[of];
   if (saved) return { ...saved, links: saved.links.map((index) => because.links[index]) };
   const empty = { title: '', message: '', tables: [], waits: [], absent: [], links: [], command: 0 };
-  return { kind: 'because', of, ...empty, kept_from: null, missing: notSaved() };
+  return { kind: 'because', of, ...empty, kept_from: null, missing: explainNotSaved() };
 }
 
 /**
@@ -42,7 +45,7 @@ function savedCauses(because, of) {
  * @param {string} of
  * @returns {CausedMessage}
  */
-const savedConsequences = (moment, of) =>
+const readSavedConsequences = (moment, of) =>
   moment.caused?.[of] ?? {
     kind: 'caused',
     of,
@@ -51,7 +54,7 @@ const savedConsequences = (moment, of) =>
     total: 0,
     counts: [],
     tree: null,
-    missing: notSaved(),
+    missing: explainNotSaved(),
   };
 
 /**
@@ -61,11 +64,9 @@ const savedConsequences = (moment, of) =>
  * @param {{name: string, focus: string}} request
  * @returns {SceneMessage}
  */
-function savedScene({ scenes }, { name, focus }) {
+function readSavedScene({ scenes }, { name, focus }) {
   const tables = scenes?.[name];
-  const rows = Object.entries(tables ?? {}).flatMap(([table, all]) =>
-    Object.entries(all).map(([key, row]) => /** @type {SceneMessage['rows'][number]} */ ([table, key, row])),
-  );
+  const rows = listRows({ ...tables });
   return { kind: 'scene', name, focus, rows, whole: true, tables: tables ? Object.keys(tables) : null };
 }
 
@@ -88,9 +89,10 @@ export const connect = (id, { onMessage, onStatus }) => {
   return (request) => {
     const frame = recording?.frame ?? moment;
     recording?.handle(request);
-    if (request.do === 'why') respond(savedCauses(frame === moment ? moment.because : NO_CAUSES, request.of));
-    if (request.do === 'caused') respond(savedConsequences(moment, request.of));
-    if (request.do === 'scene') respond(savedScene(frame, request));
+    if (request.do === 'why')
+      respond(readSavedCauses(frame === moment ? moment.because : NO_CAUSES, request.of));
+    if (request.do === 'caused') respond(readSavedConsequences(moment, request.of));
+    if (request.do === 'scene') respond(readSavedScene(frame, request));
     return true;
   };
 };

@@ -6,16 +6,16 @@ import * as revisions from './revisions.js';
 import * as watch from './watch.js';
 import * as yaml from './yaml.js';
 
+/** @import { ReadMessage } from '../connection/protocol.js' */
+/** @import { Children, Content } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
-
-const DRAWN = { yaml, revisions, watch, raft };
 
 /**
  * @param {Page} page
  * @param {string} tab
- * @returns {any[]}
+ * @returns {Content[]}
  */
-export function trees(page, tab) {
+export function draw(page, tab) {
   const { record } = page.drawer;
   if (!record.of)
     return [
@@ -25,40 +25,55 @@ export function trees(page, tab) {
         t('Select a pod, a node or a component to see its stored record.'),
       ),
     ];
-  const view = record.answer?.view;
-  if (!view) return [tag('p', { key: 'empty', class: 'empty', 'aria-busy': 'true' }, t('Loading.'))];
-  const { head = [], body = [] } = 'absent' in view ? {} : DRAWN[tab].draw(view, page);
+  if (!record.answer) return [tag('p', { key: 'empty', class: 'empty', 'aria-busy': 'true' }, t('Loading.'))];
+  const { view, at } = record.answer;
+  const { head, body } = drawView(view, page);
   return [
     tag(
       'header',
       { key: 'head', class: 'record-head' },
       tag('b', null, view.title),
-      tag('span', { class: 'instant' }, t('as of {time}', { time: formatInstant(record.answer.at) })),
-      'choices' in view && chooser(tab, view),
+      tag('span', { class: 'instant' }, t('as of {time}', { time: formatInstant(at) })),
+      'choices' in view && view.choices && drawChooser(tab, view.choices, view.of),
       head,
       record.before > 0 &&
         tag('button', { type: 'button', class: 'link-button', 'data-act': 'read-before:0' }, t('Newest')),
     ),
     'note' in view && view.note && tag('p', { key: 'note', class: 'record-note' }, view.note),
-    tag(
-      'div',
-      { key: `${record.what} ${record.of} ${record.before}`, class: 'record' },
-      'absent' in view ? tag('p', { class: 'empty' }, view.absent) : body,
-    ),
+    tag('div', { key: `${record.what} ${record.of} ${record.before}`, class: 'record' }, body),
   ];
 }
 
-/** A drop-down list of the watchers or etcd members. */
-const chooser = (tab, view) =>
+/**
+ * @param {ReadMessage['view']} view
+ * @param {Page} page
+ * @returns {{head?: Content[], body?: Children}}
+ */
+function drawView(view, page) {
+  if ('absent' in view) return { body: tag('p', { class: 'empty' }, view.absent) };
+  if ('text' in view) return yaml.draw(view);
+  if ('revisions' in view) return revisions.draw(view);
+  if ('events' in view) return watch.draw(view, page);
+  return 'entries' in view ? raft.draw(view) : {};
+}
+
+/**
+ * A drop-down list of the watchers or etcd members.
+ *
+ * @param {string} tab
+ * @param {string[]} choices
+ * @param {string | undefined} chosen
+ */
+const drawChooser = (tab, choices, chosen) =>
   tag(
     'label',
     { class: 'chooser' },
     tag('span', { class: 'visually-hidden' }, tab === 'raft' ? t('Member') : t('Watcher')),
     tag(
       'select',
-      { 'data-choose': tab, value: view.of },
-      view.choices.map((choice) =>
-        tag('option', { key: choice, value: choice, selected: choice === view.of }, named(choice)),
+      { 'data-choose': tab, value: chosen },
+      choices.map((choice) =>
+        tag('option', { key: choice, value: choice, selected: choice === chosen }, formatChoice(choice)),
       ),
     ),
   );
@@ -68,7 +83,7 @@ const chooser = (tab, view) =>
  *
  * @param {string} choice
  */
-function named(choice) {
+function formatChoice(choice) {
   const [, machine, program, resource] = choice.split('/');
   return resource
     ? t('{program} of {machine}: {resource}', { program, machine, resource })

@@ -2,7 +2,11 @@
 import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** Readable names of Kubernetes users. */
+/**
+ * Readable names of Kubernetes users.
+ *
+ * @type {Record<string, string>}
+ */
 const WRITERS = {
   'system:kube-scheduler': 'the scheduler',
   'system:kube-controller-manager': 'the controller-manager',
@@ -12,14 +16,18 @@ const WRITERS = {
 };
 
 /** @param {string} user */
-export const writer = (user) =>
+export const formatWriter = (user) =>
   user.startsWith('system:node:')
     ? t('the kubelet of {machine}', { machine: user.slice(12) })
     : (WRITERS[user] ?? user.replace(/^system:(serviceaccount:kube-system:|addon:)?/, ''));
 
-/** A time as a button that moves the timeline there. */
-export const when = (at) =>
-  at === null || at === undefined
+/**
+ * A time as a button that moves the timeline there.
+ *
+ * @param {number | null} at
+ */
+export const instantButton = (at) =>
+  at === null
     ? tag('span', { class: 'at' }, '–')
     : tag(
         'button',
@@ -27,7 +35,11 @@ export const when = (at) =>
         formatInstant(at, 3),
       );
 
-export const why = (change) =>
+/**
+ * A button that asks for the causes of a change, if it is known.
+ *
+ * @param {number | null} change
+ */
+export const whyButton = (change) =>
   change !== null &&
-  change !== undefined &&
   tag('button', { type: 'button', class: 'why', 'data-act': `why:change/${change}` }, t('why'));

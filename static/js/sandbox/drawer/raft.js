@@ -1,12 +1,14 @@
 /** The Raft log of an etcd member, newest entry first. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { why, writer } from './links.js';
+import { whyButton, formatWriter } from './links.js';
 
-/** @param {any} view */
+/** @import { RaftRecord } from '../connection/protocol.js' */
+
+/** @param {RaftRecord} view */
 export function draw(view) {
-  const last = view.entries.at(-1)?.index;
-  const words = { applied: t('applied'), committed: t('committed'), appended: t('not committed') };
+  const oldestIndex = view.entries.at(-1)?.index;
+  const stateLabels = { applied: t('applied'), committed: t('committed'), appended: t('not committed') };
   return {
     head: [tag('span', { key: 'facts' }, view.facts)],
     body: [
@@ -38,9 +40,9 @@ export function draw(view) {
                 tag('span', { class: `term term-${((entry.term - 1) % 6) + 1}` }, t('term {term}', entry)),
               ),
               tag('td', { class: 'what' }, entry.what),
-              tag('td', null, entry.by ? writer(entry.by) : ''),
-              tag('td', { class: 'state' }, words[entry.state]),
-              tag('td', null, why(entry.change) || ''),
+              tag('td', null, entry.by ? formatWriter(entry.by) : ''),
+              tag('td', { class: 'state' }, stateLabels[entry.state]),
+              tag('td', null, whyButton(entry.change) || ''),
             ),
           ),
         ),
@@ -48,7 +50,7 @@ export function draw(view) {
       view.more &&
         tag(
           'button',
-          { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` },
+          { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${oldestIndex}` },
           t('Older entries'),
         ),
       !view.more &&

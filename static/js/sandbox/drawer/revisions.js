@@ -1,11 +1,13 @@
 /** The stored revisions of an object, newest first: author, time, and changed fields as a diff. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { when, why, writer } from './links.js';
+import { instantButton, whyButton, formatWriter } from './links.js';
 
-/** @param {any} view */
+/** @import { RevisionEntry, RevisionsRecord } from '../connection/protocol.js' */
+
+/** @param {RevisionsRecord} view */
 export function draw(view) {
-  const last = view.revisions.at(-1)?.revision;
+  const oldestRevision = view.revisions.at(-1)?.revision;
   return {
     head: [
       tag(
@@ -21,56 +23,61 @@ export function draw(view) {
         ),
     ],
     body: [
-      tag('ol', { key: 'list', class: 'revisions' }, view.revisions.map(revision)),
+      tag('ol', { key: 'list', class: 'revisions' }, view.revisions.map(drawRevision)),
       view.more &&
         tag(
           'button',
-          { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` },
+          { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${oldestRevision}` },
           t('Older revisions'),
         ),
     ],
   };
 }
 
-function revision(each) {
+/** @param {RevisionEntry} entry */
+function drawRevision(entry) {
   const verb =
-    { created: t('created'), updated: t('changed'), deleted: t('deleted') }[each.verb] ?? each.verb;
-  const by = each.by ? t('{verb} by {writer}', { verb, writer: writer(each.by) }) : verb;
-  const isLong = each.verb === 'created' || each.whole || each.fields.length > 12;
-  const list = tag('ul', { key: 'fields', class: 'fieldlist' }, each.fields.map(field));
+    { created: t('created'), updated: t('changed'), deleted: t('deleted') }[entry.verb] ?? entry.verb;
+  const authorship = entry.by ? t('{verb} by {writer}', { verb, writer: formatWriter(entry.by) }) : verb;
+  const isLong = entry.verb === 'created' || entry.whole || entry.fields.length > 12;
+  const fieldList = tag('ul', { key: 'fields', class: 'fieldlist' }, entry.fields.map(drawField));
   return tag(
     'li',
-    { key: String(each.revision), class: each.verb },
+    { key: String(entry.revision), class: entry.verb },
     tag(
       'div',
       { class: 'revision-head' },
-      tag('b', null, t('rev {revision}', { revision: each.revision })),
-      tag('span', { class: 'by' }, by),
-      when(each.at),
-      why(each.change),
-      !each.kept && tag('span', { class: 'gone' }, t('compacted in etcd')),
+      tag('b', null, t('rev {revision}', { revision: entry.revision })),
+      tag('span', { class: 'by' }, authorship),
+      instantButton(entry.at),
+      whyButton(entry.change),
+      !entry.kept && tag('span', { class: 'gone' }, t('compacted in etcd')),
     ),
-    isLong && each.fields.length > 0
+    isLong && entry.fields.length > 0
       ? tag(
           'details',
           null,
-          tag('summary', null, t('{count} fields', { count: each.fields.length + each.more })),
-          list,
+          tag('summary', null, t('{count} fields', { count: entry.fields.length + entry.more })),
+          fieldList,
         )
-      : each.fields.length > 0 && list,
-    each.fields.length === 0 &&
-      each.verb === 'updated' &&
+      : entry.fields.length > 0 && fieldList,
+    entry.fields.length === 0 &&
+      entry.verb === 'updated' &&
       tag('p', { class: 'empty' }, t('Only the revision changed.')),
-    each.more > 0 && tag('p', { class: 'empty' }, t('and {count} more fields', { count: each.more })),
+    entry.more > 0 && tag('p', { class: 'empty' }, t('and {count} more fields', { count: entry.more })),
   );
 }
 
-/** The sign tells removed lines from added ones, so colour is not needed. */
-const field = ([path, before, now]) =>
+/**
+ * The sign tells removed lines from added ones, so colour is not needed.
+ *
+ * @param {RevisionEntry['fields'][number]} field
+ */
+const drawField = ([path, before, after]) =>
   tag(
     'li',
     { key: path },
     tag('code', { class: 'path' }, path),
     before !== null && tag('del', null, `- ${before}`),
-    now !== null && tag('ins', null, `+ ${now}`),
+    after !== null && tag('ins', null, `+ ${after}`),
   );

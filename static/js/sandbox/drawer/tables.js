@@ -1,10 +1,15 @@
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
+import { listTimers } from '../panels/timers.js';
 import { latestEvents, rowsOf } from '../state/projection.js';
 import { componentState, podState, machineState } from '../stage/states.js';
 import { formatInstant, inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { MachineRow } from '../connection/protocol.js' */
+/** @import { Content, Tree } from '../stage/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
+
+/** @typedef {[key: string, cells: Content[]]} TableRow */
 
 const EVENTS_SHOWN = 20;
 
@@ -13,10 +18,10 @@ const EVENTS_SHOWN = 20;
  *
  * @param {string} key
  * @param {string} caption
- * @param {string[]} heads
- * @param {[string, any[]][]} rows
+ * @param {string[]} headings
+ * @param {TableRow[]} rows
  */
-const table = (key, caption, heads, rows) =>
+const drawTable = (key, caption, headings, rows) =>
   tag(
     'table',
     { key, 'data-twin': key },
@@ -28,7 +33,7 @@ const table = (key, caption, heads, rows) =>
         tag(
           'tr',
           null,
-          heads.map((head) => tag('th', { key: head, scope: 'col' }, head)),
+          headings.map((heading) => tag('th', { key: heading, scope: 'col' }, heading)),
         ),
       ),
     tag(
@@ -46,29 +51,33 @@ const table = (key, caption, heads, rows) =>
     ),
   );
 
-/** A button that asks for the causes of a thing. */
-const why = (reference, words) =>
-  tag('button', { type: 'button', class: 'link-button', 'data-act': `why:${reference}` }, words);
-const english = (words) => tag('span', { lang: 'en' }, words);
+/**
+ * A button that asks for the causes of a thing.
+ *
+ * @type {(reference: string, text: Content) => Tree}
+ */
+const whyButton = (reference, text) =>
+  tag('button', { type: 'button', class: 'link-button', 'data-act': `why:${reference}` }, text);
+/** @param {string} text */
+const inEnglish = (text) => tag('span', { lang: 'en' }, text);
 
 /**
  * @param {Projection} projection
  * @param {number} now
- * @returns {any[]}
  */
-export function trees(projection, now) {
+export function drawTables(projection, now) {
   const machines = rowsOf(projection, 'machines').filter(([, row]) => row.role !== 'outside');
   return [
     tag(
       'div',
       { key: 'twin', class: 'twin' },
-      table(
+      drawTable(
         'machines',
         t('Machines'),
         [t('Machine'), t('Zone'), t('Actual state'), t('The cluster believes'), t('Taints')],
-        machines.map((each) => machine(projection, ...each)),
+        machines.map(([name, row]) => describeMachine(projection, name, row)),
       ),
-      table(
+      drawTable(
         'pods',
         t('Pods'),
         [t('Pod'), t('App'), t('Node'), t('Actual state'), t('The cluster believes')],
@@ -77,7 +86,7 @@ export function trees(projection, now) {
           return [
             key,
             [
-              why(`pods/${key}`, key.split('/').pop()),
+              whyButton(`pods/${key}`, key.split('/').pop()),
               row.app,
               row.node || t('no node yet'),
               word,
@@ -86,39 +95,46 @@ export function trees(projection, now) {
           ];
         }),
       ),
-      table(
+      drawTable(
         'components',
         t('Components'),
         [t('Component'), t('Machine'), t('Actual state'), t('Leads')],
         rowsOf(projection, 'components').map(([key, row]) => [
           key,
           [
-            why(`components/${key}`, row.program),
+            whyButton(`components/${key}`, row.program),
             row.machine,
             componentState(projection, now, row).word,
             row.leads ? t('yes') : t('no'),
           ],
         ]),
       ),
-      table(
+      drawTable(
         'services',
         t('Services'),
         [t('Service'), t('Address'), t('Ready pods'), t('Pods not ready')],
         rowsOf(projection, 'services').map(([key, row]) => [
           key,
-          [why(`services/${key}`, key), row.cluster_ip ?? '', named(row.ready), named(row.not_ready)],
+          [
+            whyButton(`services/${key}`, key),
+            row.cluster_ip ?? '',
+            formatPodNames(row.ready),
+            formatPodNames(row.not_ready),
+          ],
         ]),
       ),
-      table(
+      drawTable(
         'timers',
         t('Running timers'),
         [t('Timer'), t('Time left'), t('What happens then')],
-        rowsOf(projection, 'timers')
-          .filter(([, row]) => row.due > now)
+        listTimers(projection, now)
           .sort(([, one], [, other]) => one.due - other.due)
-          .map(([key, row]) => [key, [english(row.text), inSeconds(row.due - now), english(row.then ?? '')]]),
+          .map(([key, row]) => [
+            key,
+            [inEnglish(row.text), inSeconds(row.due - now), inEnglish(row.then ?? '')],
+          ]),
       ),
-      table(
+      drawTable(
         'events',
         t('The latest events'),
         [t('Time'), t('What happened')],
@@ -145,13 +161,18 @@ export function trees(projection, now) {
   ];
 }
 
-/** @returns {[string, any[]]} */
-function machine(projection, name, row) {
+/**
+ * @param {Projection} projection
+ * @param {string} name
+ * @param {MachineRow} row
+ * @returns {TableRow}
+ */
+function describeMachine(projection, name, row) {
   const node = projection.tables.nodes?.[name];
   return [
     name,
     [
-      why(`machines/${name}`, name),
+      whyButton(`machines/${name}`, name),
       row.zone ? row.zone.toUpperCase() : '',
       machineState(projection, name, row).word,
       node ? `Ready=${node.ready}` : row.role === 'worker' ? t('no Node yet') : t('it has no Node'),
@@ -160,5 +181,9 @@ function machine(projection, name, row) {
   ];
 }
 
-/** The names of a Service's pods. */
-const named = (keys) => (keys ?? []).map((key) => key.split('/').pop()).join(', ') || t('none');
+/**
+ * The names of a Service's pods.
+ *
+ * @param {string[] | undefined} keys
+ */
+const formatPodNames = (keys) => (keys ?? []).map((key) => key.split('/').pop()).join(', ') || t('none');

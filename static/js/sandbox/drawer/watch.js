@@ -3,54 +3,58 @@
  */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { when, why } from './links.js';
+import { instantButton, whyButton } from './links.js';
 
+/** @import { WatchRecord, WatchStreamEvent } from '../connection/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**
- * @param {any} view
+ * @param {WatchRecord} view
  * @param {Page} page
  */
 export function draw(view, page) {
-  const late = view.events.filter((event) => !event.seen),
-    seen = view.events.filter((event) => event.seen);
+  const pendingEvents = view.events.filter((event) => !event.seen),
+    receivedEvents = view.events.filter((event) => event.seen);
   return {
     head: [
       tag('span', { key: 'selection' }, view.selection),
       tag(
         'span',
-        { key: 'version', class: late.length ? 'behind' : '' },
-        late.length
+        { key: 'version', class: pendingEvents.length ? 'behind' : '' },
+        pendingEvents.length
           ? t('has seen rev {version}, newest is {newest}', view)
           : t('has seen rev {version}', view),
       ),
     ],
     body: [
-      late.length > 0 &&
+      pendingEvents.length > 0 &&
         tag(
           'ol',
           { key: 'late', class: 'stream late', 'aria-label': t('Not received yet') },
-          late.map((event) => row(event, page)),
+          pendingEvents.map((event) => drawEvent(event, page)),
         ),
-      late.length > 0 &&
+      pendingEvents.length > 0 &&
         tag(
           'p',
           { key: 'line', class: 'seen-line' },
           t('It has not received the events above. It acts on those below.'),
         ),
-      seen.length + late.length === 0 &&
+      receivedEvents.length + pendingEvents.length === 0 &&
         tag('p', { key: 'none', class: 'empty' }, t('The watch cache has no event for this watcher.')),
       tag(
         'ol',
         { key: 'seen', class: 'stream' },
-        seen.map((event) => row(event, page)),
+        receivedEvents.map((event) => drawEvent(event, page)),
       ),
     ],
   };
 }
 
-/** @param {Page} page */
-function row(event, page) {
+/**
+ * @param {WatchStreamEvent} event
+ * @param {Page} page
+ */
+function drawEvent(event, page) {
   const pod = page.projection.tables.pods?.[event.key];
   return tag(
     'li',
@@ -63,7 +67,7 @@ function row(event, page) {
     tag('code', { class: 'type' }, event.type),
     tag('span', { class: 'key' }, pod ? event.key.split('/').pop() : event.key),
     tag('span', { class: 'rev' }, t('rev {revision}', event)),
-    when(event.at),
-    why(event.change) || tag('span', null, ''),
+    instantButton(event.at),
+    whyButton(event.change) || tag('span', null, ''),
   );
 }

@@ -2,9 +2,11 @@
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { DocumentRecord } from '../connection/protocol.js' */
+
 const LINE = /^(\s*(?:- )*)([^\s:#"][^:]*|"(?:[^"\\]|\\.)*")(:)(?: (.*))?$/;
 
-/** @param {any} view */
+/** @param {DocumentRecord} view */
 export const draw = (view) => ({
   head: [
     tag('span', { key: 'rev' }, t('rev {revision}', { revision: view.revision })),
@@ -13,7 +15,7 @@ export const draw = (view) => ({
   body: tag(
     'pre',
     { class: 'yaml', 'data-yaml': '', tabindex: 0, 'aria-label': view.title },
-    view.text.split('\n').map(painted),
+    view.text.split('\n').map(drawLine),
   ),
 });
 
@@ -23,17 +25,17 @@ export const draw = (view) => ({
  * @param {string} text
  * @param {number} index
  */
-function painted(text, index) {
-  const found = LINE.exec(text);
-  const parts = found
+function drawLine(text, index) {
+  const match = LINE.exec(text);
+  const parts = match
     ? [
-        found[1],
-        tag('span', { class: 'key' }, found[2]),
-        found[3],
-        found[4] === undefined ? '' : ' ',
-        found[4] === undefined ? '' : value(found[4]),
+        match[1],
+        tag('span', { class: 'key' }, match[2]),
+        match[3],
+        match[4] === undefined ? '' : ' ',
+        match[4] === undefined ? '' : drawValue(match[4]),
       ]
-    : [text.replace(/^(\s*- )?.*$/, '$1'), value(text.replace(/^\s*- /, ''))];
+    : [text.replace(/^(\s*- )?.*$/, '$1'), drawValue(text.replace(/^\s*- /, ''))];
   return tag(
     'span',
     { key: String(index), class: 'line' },
@@ -41,6 +43,6 @@ function painted(text, index) {
   );
 }
 
-/** @param {string} words */
-const value = (words) =>
-  tag('span', { class: /^(true|false|null|~|-?[\d.]+)$/.test(words) ? 'literal' : 'value' }, words);
+/** @param {string} text */
+const drawValue = (text) =>
+  tag('span', { class: /^(true|false|null|~|-?[\d.]+)$/.test(text) ? 'literal' : 'value' }, text);

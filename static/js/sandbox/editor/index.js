@@ -14,6 +14,8 @@ import { lineOfError } from './error_lines.js';
 import { completion, problemsIn } from './schema.js';
 import { theme } from './theme.js';
 
+/** @import { Transaction } from '@codemirror/state' */
+/** @import { Tree } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 /**
@@ -29,8 +31,8 @@ import { theme } from './theme.js';
  * @property {(text: string) => void} [onChange]
  */
 
-const VIM = 'k8sarch-vim';
-const TAB_LEAVES = 2000; // milliseconds after Escape
+const VIM_SETTING = 'k8sarch-vim';
+const TAB_FOCUS_DURATION = 2000; // milliseconds after Escape
 
 export class Editor {
   #page;
@@ -53,23 +55,24 @@ export class Editor {
 
   /**
    * @param {Page} page
-   * @param {HTMLElement} place
+   * @param {HTMLElement} container
    * @param {Document} edited
    */
-  constructor(page, place, edited) {
+  constructor(page, container, edited) {
     this.#page = page;
     this.#document = edited;
     this.#saved = edited.text;
-    place.replaceChildren(this.#bar, this.#host, this.#status);
+    container.replaceChildren(this.#bar, this.#host, this.#status);
     // In a shadow root CodeMirror uses constructed style sheets, which the content security policy allows.
     const root = this.#host.attachShadow({ mode: 'open' });
     this.#view = new EditorView({ doc: edited.text, root, parent: root, extensions: this.#extensions() });
-    const onKey = ({ key }) => key === 'Escape' && this.#view.setTabFocusMode(TAB_LEAVES);
+    /** @param {KeyboardEvent} event */
+    const onKey = ({ key }) => key === 'Escape' && this.#view.setTabFocusMode(TAB_FOCUS_DURATION);
     this.#host.addEventListener('keydown', onKey, { capture: true });
     // Outside the shadow root these keys seem to come from a <div>, and would count as shortcuts.
     this.#host.addEventListener('keydown', (event) => event.stopPropagation());
     this.#bar.addEventListener('click', ({ target }) => this.#onClick(/** @type {HTMLElement} */ (target)));
-    const wantsVim = edited.keys ? edited.keys === 'vim' : readStored(VIM) === 'on';
+    const wantsVim = edited.keys ? edited.keys === 'vim' : readStored(VIM_SETTING) === 'on';
     /** Resolves when the editor accepts input. */
     this.ready = this.#useVim(wantsVim && !page.isPhone());
   }
@@ -113,21 +116,21 @@ export class Editor {
     if (await this.save()) this.#document.close?.();
   }
 
-  /** @param {boolean} isForced Whether unsaved changes may be discarded. */
-  close(isForced) {
-    if (isForced || this.text === this.#saved) this.#document.close?.();
+  /** Close the editor. With unsaved changes it stays open, unless `force` is set. */
+  close({ force = false } = {}) {
+    if (force || this.text === this.#saved) this.#document.close?.();
     else this.#report({ isSaved: false, message: t('You have unsaved changes. Save or discard them.') });
   }
 
   #extensions() {
     const { isManifest, keys, close, onChange } = this.#document;
-    const bind = (key, action) => ({ key, run: () => (action(), true) });
-    const nano = [bind('Ctrl-o', () => this.save()), bind('Ctrl-x', () => this.close(false))];
+
+    const nano = [bindKey('Ctrl-o', () => this.save()), bindKey('Ctrl-x', () => this.close())];
     return [
       this.#vimKeys.of([]),
       keymap.of([
-        bind('Mod-Enter', () => this.saveAndClose()),
-        bind('Mod-s', () => this.save()),
+        bindKey('Mod-Enter', () => this.saveAndClose()),
+        bindKey('Mod-s', () => this.save()),
         ...(keys === 'nano' ? nano : []),
         { key: 'Tab', run: acceptCompletion },
         indentWithTab,
@@ -199,15 +202,16 @@ export class Editor {
   /** @param {HTMLElement} control */
   #onClick(control) {
     if (control.dataset.editor === 'save') this.saveAndClose();
-    else if (control.dataset.editor === 'close') this.close(true);
+    else if (control.dataset.editor === 'close') this.close({ force: true });
     else if (control.dataset.editor === 'vim') {
-      store(VIM, this.#hasVim ? 'off' : 'on');
+      store(VIM_SETTING, this.#hasVim ? 'off' : 'on');
       this.#useVim(!this.#hasVim);
     }
   }
 
   #draw() {
     const { name, close } = this.#document;
+    /** @type {(action: string, label: string) => Tree} */
     const button = (action, label) =>
       tag('button', { key: action, type: 'button', 'data-editor': action }, label);
     render(this.#bar, [
@@ -253,6 +257,19 @@ function replaceSelection({ inputType, data }, view) {
   return true;
 }
 
+/**
+ * @param {string} key
+ * @param {() => unknown} action
+ */
+const bindKey = (key, action) => ({
+  key,
+  run() {
+    action();
+    return true;
+  },
+});
+
 /** Marks the transaction after which the answer to saving is shown among the errors. */
 const REPORT = 'report';
+/** @param {Transaction} transaction */
 const isReport = (transaction) => transaction.isUserEvent(REPORT);

@@ -5,6 +5,7 @@ import { readStored, store } from '../state/storage.js';
 import { Editor } from './index.js';
 
 /** @import { Page } from '../state/page.js' */
+/** @import { Document } from './index.js' */
 
 const KEPT = 'k8sarch-manifest';
 const REFUSED = /^(?!Warning: |\S+ (created|configured|unchanged)$)./m;
@@ -55,12 +56,12 @@ export class ManifestTab {
     this.#editor.focus();
   }
 
-  /** @param {string} text */
+  /** @type {Document['save']} */
   #apply(text) {
     const entry = applyManifest(this.#page, text);
     return new Promise((resolve) => {
       this.#poll = () => {
-        if (entry.isDone) resolve({ isSaved: !REFUSED.test(entry.text ?? ''), message: entry.text });
+        if (entry.isDone) resolve({ isSaved: !REFUSED.test(entry.text ?? ''), message: entry.text ?? '' });
       };
     });
   }

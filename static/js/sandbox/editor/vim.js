@@ -6,13 +6,17 @@ import { Vim, vim } from '@replit/codemirror-vim';
 
 /** @type {WeakMap<EditorView, Editor>} */
 const editors = new WeakMap();
-const editorOf = (cm) => editors.get(cm.cm6);
-const saveAndClose = (cm) => void editorOf(cm)?.saveAndClose();
+/** @param {{cm6: EditorView}} adapter */
+const findEditor = (adapter) => editors.get(adapter.cm6);
+/** @param {{cm6: EditorView}} adapter */
+const saveAndClose = (adapter) => void findEditor(adapter)?.saveAndClose();
 
-Vim.defineEx('write', 'w', (cm) => void editorOf(cm)?.save());
+Vim.defineEx('write', 'w', (adapter) => void findEditor(adapter)?.save());
 Vim.defineEx('wq', 'wq', saveAndClose);
 Vim.defineEx('xit', 'x', saveAndClose);
-Vim.defineEx('quit', 'q', (cm, { argString }) => editorOf(cm)?.close(argString?.trim() === '!'));
+Vim.defineEx('quit', 'q', (adapter, { argString }) =>
+  findEditor(adapter)?.close({ force: argString?.trim() === '!' }),
+);
 Vim.map('ZZ', ':x<CR>', 'normal');
 
 /**

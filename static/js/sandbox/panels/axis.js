@@ -15,7 +15,7 @@ const STEPS = [5, 10, 15, 30, 60, 120, 180, 300, 600, 900, 1800, 3600].map((seco
  * @param {Axis} axis
  * @param {number} at
  */
-export const placeOf = ({ from, to, left, right }, at) =>
+export const positionOf = ({ from, to, left, right }, at) =>
   left + ((Math.min(Math.max(at, from), to) - from) / (to - from)) * (right - left);
 
 /**
@@ -31,26 +31,28 @@ export const instantAt = ({ from, to, left, right }, x) =>
  * The visible span. It begins at the last command, and grows in steps. Before the first command, it is the
  * last 40 s.
  *
- * @param {{acts: number[], now: number, end: number, whole: boolean}} given `acts`: the commands; end: of the
- *   record; whole: show all of it.
+ * @param {{acts: number[], now: number, end: number, whole: boolean}} history The instants of the commands,
+ *   the shown instant, the end of the record, and whether to show all of it.
+ * @returns {[number, number]}
  */
-export function span({ acts, now, end, whole }) {
+export function computeSpan({ acts, now, end, whole }) {
   const begun = whole ? 0 : (acts.filter((at) => at <= now).pop() ?? (end > now ? 0 : null));
   if (begun === null) return [now - RECENT, now];
-  const lasts = Math.max(now, end) - begun;
-  return [begun, begun + (SCALES.find((scale) => scale >= lasts) ?? Math.ceil(lasts / DAY) * DAY)];
+  const duration = Math.max(now, end) - begun;
+  return [begun, begun + (SCALES.find((scale) => scale >= duration) ?? Math.ceil(duration / DAY) * DAY)];
 }
 
 /**
  * The instants of the ticks, counted from `start` and far enough apart for their labels.
  *
  * @param {Axis} axis
- * @param {number} room px a tick.
+ * @param {number} tickSpacing The least distance between two ticks, in px.
  */
-export function ticksOf({ from, to, left, right }, room, start = from) {
-  const most = Math.max(Math.floor((right - left) / room), 1);
+export function computeTicks({ from, to, left, right }, tickSpacing, start = from) {
+  const maxCount = Math.max(Math.floor((right - left) / tickSpacing), 1);
   const step =
-    STEPS.find((each) => (to - from) / each <= most) ?? Math.ceil((to - from) / most / STEPS[11]) * STEPS[11];
+    STEPS.find((candidate) => (to - from) / candidate <= maxCount) ??
+    Math.ceil((to - from) / maxCount / STEPS[11]) * STEPS[11];
   const before = start + Math.floor((from - start) / step) * step;
   return Array.from({ length: Math.floor((to - before) / step) }, (_, index) => before + (index + 1) * step);
 }
@@ -63,7 +65,7 @@ export function ticksOf({ from, to, left, right }, room, start = from) {
  * @param {number} end
  */
 export function instantForKey({ key, shiftKey }, now, end) {
-  const far = shiftKey ? 10e6 : 1e6;
-  const at = { ArrowLeft: now - far, ArrowRight: now + far, Home: 0, End: end }[key];
+  const distance = shiftKey ? 10e6 : 1e6;
+  const at = { ArrowLeft: now - distance, ArrowRight: now + distance, Home: 0, End: end }[key];
   return at === undefined ? null : Math.round(Math.min(Math.max(at, 0), end));
 }

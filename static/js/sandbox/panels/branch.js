@@ -10,7 +10,7 @@ import { t } from '../i18n.js';
  * @param {Branches} branches
  * @param {boolean} mayTravel
  */
-export function trees(branches, mayTravel) {
+export function draw(branches, mayTravel) {
   const { current } = branches;
   if (!branches.find(current)?.instructors) return [];
   // The latest one: an undone fault is still in force in older branches.

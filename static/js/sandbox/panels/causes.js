@@ -3,14 +3,19 @@
  * sentence asks for its own causes, clicking a time moves the timeline there. evidence.js draws evidence and
  * consequences. Pure.
  */
-import { link } from '../stage/glyphs.js';
+import { linkGlyph } from '../stage/glyphs.js';
 import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { BecauseMessage, ChainLink } from '../connection/protocol.js' */
 /** @import { Causes } from '../state/causes.js' */
-/** @import { Projection } from '../state/projection.js' */
 
-/** @typedef {typeof import('./evidence.js')} Drawing */
+/**
+ * @typedef {object} Options
+ * @property {boolean} mayGo Whether the timeline may be moved.
+ * @property {boolean} isStill Whether this is a saved moment.
+ * @property {typeof import('./evidence.js') | null} evidence That module, once it is loaded.
+ */
 
 /** Things that may be waiting for something. */
 const MAY_WAIT = /^(pods|nodes|machines|components)\//;
@@ -19,16 +24,14 @@ const HAS_OWNERS = /^(pods|nodes|services|object|machines\/worker-)/;
 
 /**
  * @param {Causes} causes
- * @param {Projection} projection
- * @param {boolean} mayGo Whether the timeline may be moved.
- * @param {boolean} isStill A kept moment.
- * @param {Drawing | null} drawing
+ * @param {Options} options
  */
-export function trees(causes, projection, mayGo, isStill, drawing) {
-  const { answer: because, consequences: tree } = causes;
+export function draw(causes, options) {
+  const { mayGo, isStill, evidence } = options;
+  const { answer: because, consequences } = causes;
   if (!because) {
     return [
-      heading(0),
+      drawHeading({ hasTrail: false }),
       tag(
         'p',
         { class: 'empty', 'data-because': '' },
@@ -40,33 +43,39 @@ export function trees(causes, projection, mayGo, isStill, drawing) {
       ),
     ];
   }
-  const first = because.links[0];
+  const change = isStill ? 0 : because.links[0]?.number;
   return [
-    heading(causes.trail.length, first && !isStill ? first.number : 0, tree !== null),
+    drawHeading({ hasTrail: causes.trail.length > 0, change, isTree: consequences !== null }),
     tag(
       'p',
       { key: 'announcement', class: 'visually-hidden', role: 'status', lang: 'en' },
-      tree ? (tree.answer?.title ?? '') : announcement(because),
+      consequences ? (consequences.answer?.title ?? '') : summarise(because),
     ),
-    ...(tree
-      ? (drawing?.caused(tree.answer, mayGo) ?? [
+    ...(consequences
+      ? (evidence?.drawConsequences(consequences.answer, mayGo) ?? [
           tag('p', { key: 'wait', class: 'empty' }, t('Looking for the causes…')),
         ])
-      : explanation(causes, projection, mayGo, isStill, drawing)),
+      : drawExplanation(because, causes.openEvidence, options)),
   ];
 }
 
-/** The question, the summary and the chain. */
-function explanation(causes, projection, mayGo, isStill, drawing) {
-  const { answer: because, openEvidence: opened } = causes;
+/**
+ * The question, the summary and the chain.
+ *
+ * @param {BecauseMessage} because
+ * @param {number} openEvidence The number of the link whose evidence is shown, or 0.
+ * @param {Options} options
+ */
+function drawExplanation(because, openEvidence, options) {
+  const { mayGo, isStill, evidence } = options;
   return [
-    question(because),
-    ...(drawing?.before(because, mayGo) ?? []),
+    drawQuestion(because),
+    ...(evidence?.drawAnswer(because, mayGo) ?? []),
     tag(
       'ol',
       { key: 'chain', class: 'chain', lang: 'en', 'data-because': because.of },
-      because.links.map((each) =>
-        chainLink(each, because.of, opened === each.number, mayGo, isStill, drawing),
+      because.links.map((link) =>
+        drawChainLink(link, { ...options, asked: because.of, isOpen: openEvidence === link.number }),
       ),
     ),
     because.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, because.missing),
@@ -98,7 +107,8 @@ function explanation(causes, projection, mayGo, isStill, drawing) {
   ];
 }
 
-function question(because) {
+/** @param {BecauseMessage} because */
+function drawQuestion(because) {
   return tag(
     'div',
     { key: 'question', class: 'question' },
@@ -117,55 +127,60 @@ function question(because) {
   );
 }
 
-/** One link of the chain: symbol, sentence, time, and a button for its evidence. */
-function chainLink(each, asked, isOpen, mayGo, isStill, drawing) {
-  const tables = each.evidence ?? [],
-    beside = each.beside ?? [];
-  const more = tables.length + beside.length > 0 && drawing;
+/**
+ * One link of the chain: symbol, sentence, time, and a button for its evidence.
+ *
+ * @param {ChainLink} link
+ * @param {Options & {asked: string, isOpen: boolean}} options
+ */
+function drawChainLink(link, { asked, isOpen, mayGo, isStill, evidence }) {
+  const tables = link.evidence ?? [];
+  const otherCauses = link.beside ?? [];
+  const hasEvidence = evidence !== null && tables.length + otherCauses.length > 0;
   return tag(
     'li',
-    { key: String(each.number), class: each.glyph },
+    { key: String(link.number), class: link.glyph },
     tag(
       'button',
       {
         type: 'button',
         class: 'sentence',
-        'data-act': `why:change/${each.number}`,
-        'data-link': each.number,
-        'aria-current': asked === `change/${each.number}` && 'true',
+        'data-act': `why:change/${link.number}`,
+        'data-link': link.number,
+        'aria-current': asked === `change/${link.number}` && 'true',
       },
-      tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each)),
-      tag('span', { class: 'message-text' }, each.message),
-      each.detail && tag('span', { class: 'detail' }, each.detail),
+      tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, linkGlyph(link)),
+      tag('span', { class: 'message-text' }, link.message),
+      link.detail && tag('span', { class: 'detail' }, link.detail),
     ),
-    instantButton(each.at, mayGo),
-    more &&
+    instantButton(link.at, mayGo),
+    hasEvidence &&
       tag(
         'button',
         {
           type: 'button',
           class: 'more',
-          'data-act': `evidence:${each.number}`,
+          'data-act': `evidence:${link.number}`,
           'aria-expanded': String(isOpen),
-          'data-evidence': each.number,
+          'data-evidence': link.number,
         },
-        drawing.label(tables, beside),
+        evidence.labelEvidence(tables, otherCauses),
       ),
-    each.glyph === 'you' &&
+    link.glyph === 'you' &&
       mayGo &&
       tag(
         'button',
-        { type: 'button', class: 'more undo', 'data-act': `go:${Math.max(each.at - 1, 0)}`, 'data-undo': '' },
+        { type: 'button', class: 'more undo', 'data-act': `go:${Math.max(link.at - 1, 0)}`, 'data-undo': '' },
         t('Undo: go back to just before it'),
       ),
-    each.glyph === 'you' &&
+    link.glyph === 'you' &&
       !isStill &&
       tag(
         'button',
-        { type: 'button', class: 'more', 'data-act': `caused:${each.number}`, 'data-caused': each.number },
+        { type: 'button', class: 'more', 'data-act': `caused:${link.number}`, 'data-caused': link.number },
         t('What did this cause?'),
       ),
-    isOpen && more && drawing.behind(tables, beside, mayGo),
+    isOpen && hasEvidence && evidence.drawEvidence(tables, otherCauses, mayGo),
   );
 }
 
@@ -190,14 +205,19 @@ export const instantButton = (at, mayGo) =>
       )
     : tag('span', { class: 'at' }, formatInstant(at));
 
-/** The answer for screen readers: the question, the length of the chain, and its first cause. */
-function announcement({ title, message, links, missing }) {
-  const last = links.at(-1);
-  if (!last) return `${title} ${missing ?? ''}`;
-  return `${title} ${message ?? ''} ${t('{count} steps. The first cause: {end}', { count: links.length, end: last.message })}`;
+/**
+ * The answer for screen readers: the question, the length of the chain, and its first cause.
+ *
+ * @param {BecauseMessage} because
+ */
+function summarise({ title, message, links, missing }) {
+  const firstCause = links.at(-1);
+  if (!firstCause) return `${title} ${missing ?? ''}`;
+  return `${title} ${message ?? ''} ${t('{count} steps. The first cause: {end}', { count: links.length, end: firstCause.message })}`;
 }
 
-const heading = (depth, number = 0, isTree = false) =>
+/** @param {{hasTrail: boolean, change?: number, isTree?: boolean}} state `change` is the first link's. */
+const drawHeading = ({ hasTrail, change = 0, isTree = false }) =>
   tag(
     'h2',
     { key: 'heading' },
@@ -205,19 +225,19 @@ const heading = (depth, number = 0, isTree = false) =>
     tag(
       'span',
       { key: 'ways', class: 'ways' },
-      number > 0 &&
+      change > 0 &&
         tag(
           'button',
           {
             type: 'button',
             class: 'link-button',
-            'data-act': isTree ? 'chain' : `caused:${number}`,
+            'data-act': isTree ? 'chain' : `caused:${change}`,
             title: 'Shift+B',
             'data-turn': '',
           },
           isTree ? t('Because') : t('What it caused'),
         ),
-      depth > 0 &&
+      hasTrail &&
         !isTree &&
         tag('button', { type: 'button', class: 'link-button', 'data-act': 'back' }, t('Back')),
     ),

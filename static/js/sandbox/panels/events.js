@@ -3,20 +3,21 @@ import { latestEvents } from '../state/projection.js';
 import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { EventRow } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
 const SHOWN_MAX = 60;
 
 /**
  * @param {Projection} projection
- * @param {string} filter Words of which each must stand in the line.
+ * @param {string} filter Words that an event must all contain.
  */
-export function trees(projection, filter = '') {
+export function draw(projection, filter = '') {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
-  const all = latestEvents(projection),
-    found = all.filter((event) => words.every((word) => lineOf(event).includes(word))),
-    events = found.slice(0, SHOWN_MAX);
-  if (!all.length) return [tag('p', { class: 'empty' }, t('Nothing has happened yet.'))];
+  const allEvents = latestEvents(projection),
+    matches = allEvents.filter((event) => words.every((word) => getSearchableText(event).includes(word))),
+    events = matches.slice(0, SHOWN_MAX);
+  if (!allEvents.length) return [tag('p', { class: 'empty' }, t('Nothing has happened yet.'))];
   return [
     tag(
       'div',
@@ -36,7 +37,7 @@ export function trees(projection, filter = '') {
       tag(
         'span',
         { class: 'empty', role: 'status' },
-        t('{found} of {all} events', { found: found.length, all: all.length }),
+        t('{found} of {all} events', { found: matches.length, all: allEvents.length }),
       ),
     ),
     tag(
@@ -64,6 +65,10 @@ export function trees(projection, filter = '') {
   ];
 }
 
-/** The text that the filter searches. */
-const lineOf = (event) =>
+/**
+ * The text that the filter searches.
+ *
+ * @param {EventRow} event
+ */
+const getSearchableText = (event) =>
   `${event.kind === 'act' ? 'you' : event.kind} ${event.type} #${event.number} ${event.text}`.toLowerCase();

@@ -2,46 +2,62 @@
  * Evidence behind the links of a chain, running timers, missing processes, and the tree of consequences.
  * Loaded with its stylesheet when an answer first arrives. Pure.
  */
-import { link } from '../stage/glyphs.js';
+import { linkGlyph } from '../stage/glyphs.js';
 import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { instantButton } from './causes.js';
 
-/** Labels of the buttons that open a table. */
-const NAMES = {
-  scores: () => t('Scores'),
-  refusals: () => t('Refusals'),
-  plan: () => t('Plan'),
-  round: () => t('Raft round'),
-  request: () => t('Request'),
-  votes: () => t('Votes'),
-  diff: () => t('Fields'),
+/** @import { AbsentProcess, BecauseMessage, CausedMessage, ChangeSummary, ConsequenceNode, EvidenceTable, RunningTimer } from '../connection/protocol.js' */
+/** @import { Tree } from '../stage/tag.js' */
+
+/**
+ * Labels of the buttons that open a table.
+ *
+ * @type {Record<string, string>}
+ */
+const TABLE_LABELS = {
+  scores: t('Scores'),
+  refusals: t('Refusals'),
+  plan: t('Plan'),
+  round: t('Raft round'),
+  request: t('Request'),
+  votes: t('Votes'),
+  diff: t('Fields'),
 };
 
 /**
- * @param {any[]} tables
- * @param {any[]} beside
+ * The label of the button that shows the evidence of a link.
+ *
+ * @param {EvidenceTable[]} tables
+ * @param {ChangeSummary[]} otherCauses
  * @returns {string}
  */
-export function label(tables, beside) {
-  const names = [...new Set(tables.map(({ kind }) => NAMES[kind]?.() ?? kind))];
-  if (beside.length)
+export function labelEvidence(tables, otherCauses) {
+  const names = [...new Set(tables.map(({ kind }) => TABLE_LABELS[kind] ?? kind))];
+  if (otherCauses.length)
     names.push(
-      beside.length === 1 ? t('1 other cause') : t('{count} other causes', { count: beside.length }),
+      otherCauses.length === 1
+        ? t('1 other cause')
+        : t('{count} other causes', { count: otherCauses.length }),
     );
   return names.join(', ');
 }
 
-/** The evidence of a link: its other causes, and tables. */
-export const behind = (tables, beside, mayGo) =>
+/**
+ * The evidence of a link: its other causes, and tables.
+ *
+ * @type {(tables: EvidenceTable[], otherCauses: ChangeSummary[], mayGo: boolean) => Tree}
+ */
+export const drawEvidence = (tables, otherCauses, mayGo) =>
   tag(
     'div',
     { key: 'behind', class: 'behind', 'data-behind': '' },
-    beside.length > 0 && otherCauses(beside, mayGo),
-    tables.map(table),
+    otherCauses.length > 0 && drawOtherCauses(otherCauses, mayGo),
+    tables.map(drawTable),
   );
 
-const otherCauses = (beside, mayGo) =>
+/** @type {(otherCauses: ChangeSummary[], mayGo: boolean) => Tree} */
+const drawOtherCauses = (otherCauses, mayGo) =>
   tag(
     'div',
     { key: 'beside' },
@@ -49,35 +65,39 @@ const otherCauses = (beside, mayGo) =>
     tag(
       'ul',
       { class: 'beside' },
-      beside.map((each) =>
-        tag('li', { key: String(each.number) }, sentence(each), instantButton(each.at, mayGo)),
+      otherCauses.map((change) =>
+        tag('li', { key: String(change.number) }, drawSentence(change), instantButton(change.at, mayGo)),
       ),
     ),
   );
 
-/** A change as a button that asks for its causes. */
-const sentence = (each, hasDetail = true) =>
+/**
+ * A change as a button that asks for its causes.
+ *
+ * @param {ChangeSummary} change
+ */
+const drawSentence = (change) =>
   tag(
     'button',
-    { type: 'button', class: 'sentence', 'data-act': `why:change/${each.number}` },
-    tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each)),
-    tag('span', { class: 'message-text' }, each.message),
-    hasDetail && each.detail && tag('span', { class: 'detail' }, each.detail),
+    { type: 'button', class: 'sentence', 'data-act': `why:change/${change.number}` },
+    tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, linkGlyph(change)),
+    tag('span', { class: 'message-text' }, change.message),
+    change.detail && tag('span', { class: 'detail' }, change.detail),
   );
 
 /**
- * @param {any} each
- * @param {number} place
+ * @param {EvidenceTable} table
+ * @param {number} index
  */
-function table(each, place) {
+function drawTable(table, index) {
   return tag(
     'div',
-    { key: `table-${place}`, class: `evidence ${each.kind}`, 'data-table': each.kind },
-    tag('h4', null, each.title),
-    each.rows.length > 0 &&
+    { key: `table-${index}`, class: `evidence ${table.kind}`, 'data-table': table.kind },
+    tag('h4', null, table.title),
+    table.rows.length > 0 &&
       tag(
         'div',
-        { class: 'rows', tabindex: 0, role: 'region', 'aria-label': each.title },
+        { class: 'rows', tabindex: 0, role: 'region', 'aria-label': table.title },
         tag(
           'table',
           null,
@@ -87,16 +107,16 @@ function table(each, place) {
             tag(
               'tr',
               null,
-              each.head.map((cell, column) => tag('th', { key: String(column), scope: 'col' }, cell)),
+              table.head.map((cell, column) => tag('th', { key: String(column), scope: 'col' }, cell)),
             ),
           ),
           tag(
             'tbody',
             null,
-            each.rows.map((row, number) =>
+            table.rows.map((row, number) =>
               tag(
                 'tr',
-                { key: String(number), class: number === each.mark ? 'marked' : null },
+                { key: String(number), class: number === table.mark ? 'marked' : null },
                 row.map((cell, column) =>
                   tag(column ? 'td' : 'th', { key: String(column), scope: column ? null : 'row' }, cell),
                 ),
@@ -105,20 +125,25 @@ function table(each, place) {
           ),
         ),
       ),
-    each.notes.map((note, number) => tag('p', { key: `note-${number}` }, note)),
+    table.notes.map((note, number) => tag('p', { key: `note-${number}` }, note)),
   );
 }
 
-/** Shown before the chain: the answer as text, its tables, missing processes and running timers. */
-export function before(because, mayGo) {
-  const waits = because.waits ?? [],
+/**
+ * Shown before the chain: the answer as text, its tables, missing processes and running timers.
+ *
+ * @param {BecauseMessage} because
+ * @param {boolean} mayGo
+ */
+export function drawAnswer(because, mayGo) {
+  const timers = because.waits ?? [],
     absent = because.absent ?? [];
   return [
     because.message &&
       tag('p', { key: 'message', class: 'answer', lang: 'en', 'data-message': '' }, because.message),
     because.tables?.length > 0 &&
-      tag('div', { key: 'tables', class: 'behind', lang: 'en' }, because.tables.map(table)),
-    absent.length + waits.length > 0 &&
+      tag('div', { key: 'tables', class: 'behind', lang: 'en' }, because.tables.map(drawTable)),
+    absent.length + timers.length > 0 &&
       tag(
         'details',
         {
@@ -131,49 +156,53 @@ export function before(because, mayGo) {
         tag(
           'summary',
           null,
-          [absent.length > 0 && missingText(absent), waits.length > 0 && timersText(waits)]
+          [absent.length > 0 && countAbsentProcesses(absent), timers.length > 0 && countTimers(timers)]
             .filter(Boolean)
             .join(', '),
         ),
-        absent.length > 0 && processes(absent, mayGo),
-        waits.length > 0 && timers(waits),
+        absent.length > 0 && drawAbsentProcesses(absent, mayGo),
+        timers.length > 0 && drawTimers(timers),
       ),
   ];
 }
 
-const missingText = ({ length }) =>
+/** @param {AbsentProcess[]} processes */
+const countAbsentProcesses = ({ length }) =>
   length === 1 ? t('1 process is missing') : t('{count} processes are missing', { count: length });
-const timersText = ({ length }) =>
+/** @param {RunningTimer[]} timers */
+const countTimers = ({ length }) =>
   length === 1 ? t('1 timer is running') : t('{count} timers are running', { count: length });
 
-const processes = (absent, mayGo) =>
+/** @type {(absent: AbsentProcess[], mayGo: boolean) => Tree} */
+const drawAbsentProcesses = (absent, mayGo) =>
   tag(
     'ul',
     { key: 'absent', class: 'absent', 'data-absent': '' },
-    absent.map((each) =>
+    absent.map((process) =>
       tag(
         'li',
-        { key: each.process },
-        tag('b', null, each.process),
-        tag('span', null, each.so),
-        tag('small', null, t('believed: {what}', { what: each.believed })),
-        each.since !== null && instantButton(each.since, mayGo),
+        { key: process.process },
+        tag('b', null, process.process),
+        tag('span', null, process.so),
+        tag('small', null, t('believed: {what}', { what: process.believed })),
+        process.since !== null && instantButton(process.since, mayGo),
       ),
     ),
   );
 
-const timers = (waits) =>
+/** @param {RunningTimer[]} timers */
+const drawTimers = (timers) =>
   tag(
     'ul',
     { key: 'timers', 'data-timers': '' },
-    waits.map((each) =>
+    timers.map((timer) =>
       tag(
         'li',
-        { key: `${each.owner} ${each.timer}`, class: each.yours ? 'yours' : null },
-        tag('b', null, each.timer),
-        tag('span', { class: 'at' }, t('ends at {instant}', { instant: formatInstant(each.due) })),
-        tag('span', { class: 'then' }, each.then),
-        tag('small', null, each.owner),
+        { key: `${timer.owner} ${timer.timer}`, class: timer.yours ? 'yours' : null },
+        tag('b', null, timer.timer),
+        tag('span', { class: 'at' }, t('ends at {instant}', { instant: formatInstant(timer.due) })),
+        tag('span', { class: 'then' }, timer.then),
+        tag('small', null, timer.owner),
       ),
     ),
   );
@@ -181,10 +210,10 @@ const timers = (waits) =>
 /**
  * The tree of consequences.
  *
- * @param {any} answer
+ * @param {CausedMessage | null} answer
  * @param {boolean} mayGo
  */
-export function caused(answer, mayGo) {
+export function drawConsequences(answer, mayGo) {
   if (!answer) return null;
   if (!answer.tree) return [tag('p', { key: 'none', class: 'empty', lang: 'en' }, answer.missing)];
   return [
@@ -200,22 +229,29 @@ export function caused(answer, mayGo) {
         { key: 'counts', class: 'counts', lang: 'en' },
         answer.counts.map(([kind, count]) => tag('li', { key: kind }, tag('b', null, count), ` ${kind}`)),
       ),
-    tag('ul', { key: 'tree', class: 'tree', lang: 'en', 'data-tree': '' }, [treeNode(answer.tree, mayGo)]),
+    tag('ul', { key: 'tree', class: 'tree', lang: 'en', 'data-tree': '' }, [
+      drawConsequence(answer.tree, mayGo),
+    ]),
   ];
 }
 
-function treeNode(each, mayGo) {
-  const hasMore = each.children.length + each.groups.length + each.more > 0;
+/**
+ * @param {ConsequenceNode} node
+ * @param {boolean} mayGo
+ * @returns {Tree}
+ */
+function drawConsequence(node, mayGo) {
+  const hasMore = node.children.length + node.groups.length + node.more > 0;
   return tag(
     'li',
-    { key: String(each.number), class: each.glyph, 'data-node': each.number },
-    sentence(each, false),
-    instantButton(each.at, mayGo),
+    { key: String(node.number), class: node.glyph, 'data-node': node.number },
+    drawSentence({ ...node, detail: '' }),
+    instantButton(node.at, mayGo),
     hasMore &&
       tag(
         'ul',
         null,
-        each.groups.map(([kind, count, first, last]) =>
+        node.groups.map(([kind, count, first, last]) =>
           tag(
             'li',
             { key: kind, class: 'folded' },
@@ -225,12 +261,12 @@ function treeNode(each, mayGo) {
               tag('span', { class: 'until' }, t('last at {instant}', { instant: formatInstant(last) })),
           ),
         ),
-        each.children.map((child) => treeNode(child, mayGo)),
-        each.more > 0 &&
+        node.children.map((child) => drawConsequence(child, mayGo)),
+        node.more > 0 &&
           tag(
             'li',
             { key: 'more', class: 'folded' },
-            tag('span', { class: 'message-text' }, t('and {count} more', { count: each.more })),
+            tag('span', { class: 'message-text' }, t('and {count} more', { count: node.more })),
           ),
       ),
   );

@@ -7,109 +7,150 @@ import { COMPONENTS } from '../scenes/kit/icons.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { ComponentRow, Fault, MachineRow } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
+/**
+ * @typedef {object} MenuItem
+ * @property {string} key
+ * @property {string} act Its data-act.
+ * @property {boolean} heals Whether it ends a fault.
+ * @property {string} program Empty if it is about the whole machine.
+ * @property {string} group The heading above the items for programs.
+ * @property {string} label
+ * @property {string} shortLabel Shown in a group.
+ * @property {string} preview Its immediate effect.
+ */
+
 const PROGRAMS = Object.keys(COMPONENTS);
+/** Reasons for which a component does not run that no action of the menu can remove. */
+const UNSTARTABLE = ['gone', 'invalid', 'image'];
 
 /**
  * Tells from a machine's state whether a fault is active. Fault names come from the server.
  *
- * @type {[RegExp, (machine: any) => boolean][]}
+ * @type {[RegExp, (machine: MachineRow) => boolean][]}
  */
-const SIGNS = [
+const MACHINE_SYMPTOMS = [
   [/power/, (machine) => !machine.power],
   [/isolat|cable|cut|partition/, (machine) => !machine.cable],
   [/slow/, (machine) => machine.slow],
 ];
-/** @type {Record<string, (process: any) => boolean>} A crash is missing, because nobody has to end it. */
-const PROCESS_SIGNS = {
+/** @type {Record<string, (process: ComponentRow) => boolean>} A crash is missing, because nobody has to end it. */
+const PROCESS_SYMPTOMS = {
   freeze: (process) => process.frozen,
   kill_process: (process) => !process.running,
 };
 
 /**
- * The faults that apply to a machine, as {label, preview, act, heals}.
+ * @param {Projection} projection
+ * @param {string} name Of a machine.
+ */
+const listComponents = (projection, name) =>
+  rowsOf(projection, 'components')
+    .map(([, component]) => component)
+    .filter((component) => component.machine === name)
+    .sort((one, other) => PROGRAMS.indexOf(one.program) - PROGRAMS.indexOf(other.program));
+
+/**
+ * The items for the faults that apply to a machine and to its processes.
  *
  * @param {Projection} projection
- * @param {any[]} faults
+ * @param {Fault[]} faults
  * @param {string} name
  */
-function linesFor(projection, faults, name) {
+function listFaultItems(projection, faults, name) {
   const machine = projection.tables.machines?.[name];
   if (!machine) return [];
-  const processes = rowsOf(projection, 'components')
-    .filter(([, row]) => row.machine === name && !projection.tables.switches?.[row.program])
-    .filter(([, row]) => row.running || (row.word && !['gone', 'invalid', 'image'].includes(row.why))) // nothing could start these
-    .sort(([, one], [, other]) => PROGRAMS.indexOf(one.program) - PROGRAMS.indexOf(other.program));
-  return faults.filter(isOfAMachine).flatMap((fault) => {
-    if (!/process|component|program/.test(String(fault.needs ?? ''))) {
-      if (/worker|node/.test(String(fault.needs ?? '')) && machine.role !== 'worker') return [];
-      const isInForce =
-        SIGNS.find(([pattern]) => pattern.test(fault.name))?.[1](machine) ??
-        machine.impairments?.includes(fault.name) ??
-        false;
-      return linesOf(fault, name, '', isInForce);
-    }
-    if (!machine.power) return [];
-    return processes
-      .flatMap(([, row]) =>
-        fault.name in PROCESS_SIGNS
-          ? linesOf(fault, name, row.program, PROCESS_SIGNS[fault.name](row))
-          : [menuLine(fault, name, row.program, false)],
-      )
-      .filter((line) => line.heals || projection.tables.components[`${name}/${line.program}`].running);
+  const processes = listComponents(projection, name)
+    .filter(({ program }) => !projection.tables.switches?.[program])
+    .filter(({ running, word, why = '' }) => running || (word && !UNSTARTABLE.includes(why)));
+  return faults.filter(targetsMachine).flatMap((fault) => {
+    if (!/process|component|program/.test(fault.needs.join())) return listMachineItems(fault, name, machine);
+    return machine.power ? processes.flatMap((process) => listProcessItems(fault, process)) : [];
   });
+}
+
+/** @param {Fault} fault */
+const targetsMachine = ({ needs }) => !needs.length || needs.join().includes('machine');
+
+/**
+ * @param {Fault} fault
+ * @param {string} name
+ * @param {MachineRow} machine
+ */
+function listMachineItems(fault, name, machine) {
+  if (/worker|node/.test(fault.needs.join()) && machine.role !== 'worker') return [];
+  const [, hasSymptom] = MACHINE_SYMPTOMS.find(([pattern]) => pattern.test(fault.name)) ?? [];
+  const isActive = hasSymptom?.(machine) ?? machine.impairments?.includes(fault.name) ?? false;
+  return possibleStates(fault, isActive).map((heals) => createItem(fault, { machine: name, heals }));
+}
+
+/**
+ * @param {Fault} fault
+ * @param {ComponentRow} process
+ */
+function listProcessItems(fault, process) {
+  const { machine, program, running } = process;
+  const hasSymptom = PROCESS_SYMPTOMS[fault.name];
+  const states = hasSymptom ? possibleStates(fault, hasSymptom(process)) : [false];
+  return states
+    .filter((heals) => heals || running)
+    .map((heals) => createItem(fault, { machine, program, heals }));
 }
 
 /**
  * Whether a fault is active. Both answers if the lesson hides that: the menu then offers to start and to end
  * it.
+ *
+ * @type {(fault: Fault, isActive: boolean) => boolean[]}
  */
-const statesOf = (fault, isInForce) => (fault.hidden ? [false, true] : [isInForce]);
+const possibleStates = (fault, isActive) => (fault.hidden ? [false, true] : [isActive]);
 
-const linesOf = (fault, name, program, isInForce) =>
-  statesOf(fault, isInForce).map((each) => menuLine(fault, name, program, each));
-
-const isOfAMachine = (fault) =>
-  String(fault.needs ?? 'machine').includes('machine') || !String(fault.needs).length;
-
-/** Switches that turn a component off on every machine, or on again. */
-function switches(projection, faults, name) {
-  const fault = faults.find((each) => each.name === 'switch_off');
+/**
+ * The items that turn a component off on every machine, or on again.
+ *
+ * @param {Projection} projection
+ * @param {Fault[]} faults
+ * @param {string} name
+ * @returns {MenuItem[]}
+ */
+function listSwitchItems(projection, faults, name) {
+  const fault = faults.find((candidate) => candidate.name === 'switch_off');
   if (!fault) return [];
-  return rowsOf(projection, 'components')
-    .filter(([, row]) => row.machine === name)
-    .sort(([, one], [, other]) => PROGRAMS.indexOf(one.program) - PROGRAMS.indexOf(other.program))
-    .flatMap(([, { program }]) =>
-      statesOf(fault, Boolean(projection.tables.switches?.[program])).map((isOff) => ({
-        key: `switch:${fault.hidden ? isOff : ''}:${program}`,
-        heals: isOff,
-        program,
-        group: fault.label,
-        preview: fault.preview,
-        act: `switch:${isOff ? 'on' : 'off'}:${program}`,
-        words: isOff ? t('Switch on') : fault.label,
-        message: isOff ? t('Switch on {program}', { program }) : program,
-      })),
-    );
+  return listComponents(projection, name).flatMap(({ program }) =>
+    possibleStates(fault, Boolean(projection.tables.switches?.[program])).map((isOff) => ({
+      key: `switch:${fault.hidden ? isOff : ''}:${program}`,
+      act: `switch:${isOff ? 'on' : 'off'}:${program}`,
+      heals: isOff,
+      program,
+      group: fault.label,
+      label: isOff ? t('Switch on') : fault.label,
+      shortLabel: isOff ? t('Switch on {program}', { program }) : program,
+      preview: fault.preview,
+    })),
+  );
 }
 
-function menuLine(fault, name, program, isInForce) {
-  const target = `${fault.name}:${name}${program ? `:${program}` : ''}`;
+/**
+ * @param {Fault} fault
+ * @param {{machine: string, program?: string, heals: boolean}} options
+ * @returns {MenuItem}
+ */
+function createItem(fault, { machine, program = '', heals }) {
+  const target = [fault.name, machine, program].filter(Boolean).join(':');
+  const healingPreview = fault.hidden
+    ? t('Has no effect on a machine without this fault.')
+    : t('Ends the fault. Its consequences remain.');
   return {
-    key: fault.hidden && isInForce ? `end:${target}` : target,
-    heals: isInForce,
+    key: fault.hidden && heals ? `end:${target}` : target,
+    act: `${heals ? 'heal' : 'inject'}:${target}`,
+    heals,
     program,
     group: program ? fault.label : '',
-    label: fault.label,
-    preview: !isInForce
-      ? fault.preview
-      : fault.hidden
-        ? t('Has no effect on a machine without this fault.')
-        : t('Ends the fault. Its consequences remain.'),
-    act: `${isInForce ? 'heal' : 'inject'}:${target}`,
-    words: isInForce ? healLabel(fault, program) : fault.label,
-    message: isInForce ? healLabel(fault, program) : program,
+    label: heals ? healLabel(fault, program) : fault.label,
+    shortLabel: heals ? healLabel(fault, program) : program,
+    preview: heals ? healingPreview : fault.preview,
   };
 }
 
@@ -133,15 +174,17 @@ function healLabel(fault, program) {
 
 /**
  * @param {Projection} projection
- * @param {any[]} faults
- * @param {string} name
+ * @param {Fault[]} faults
+ * @param {string} name Of the machine.
+ * @param {{mayBuild?: boolean}} [options] Whether the user may remove workers.
  */
-export function trees(projection, faults, name, mayBuild = false) {
-  const lines = [...linesFor(projection, faults, name), ...switches(projection, faults, name)];
-  const whole = lines.filter((line) => !line.program),
-    groups = new Map();
-  for (const line of lines.filter((each) => each.program))
-    groups.set(line.group, [...(groups.get(line.group) ?? []), line]);
+export function draw(projection, faults, name, { mayBuild = false } = {}) {
+  const items = [...listFaultItems(projection, faults, name), ...listSwitchItems(projection, faults, name)];
+  const machineItems = items.filter((item) => !item.program);
+  /** @type {Map<string, MenuItem[]>} */
+  const groups = new Map();
+  for (const item of items)
+    if (item.program) groups.set(item.group, [...(groups.get(item.group) ?? []), item]);
   return [
     tag(
       'div',
@@ -152,19 +195,19 @@ export function trees(projection, faults, name, mayBuild = false) {
     tag(
       'div',
       { key: 'lines', role: 'menu', 'aria-labelledby': 'menu-title' },
-      whole.map((line) =>
+      machineItems.map((item) =>
         tag(
           'button',
           {
-            key: line.key,
+            key: item.key,
             type: 'button',
             role: 'menuitem',
             tabindex: -1,
-            class: line.heals ? 'heal' : '',
-            'data-act': line.act,
+            class: item.heals ? 'heal' : '',
+            'data-act': item.act,
           },
-          tag('b', null, line.words),
-          tag('span', null, line.preview),
+          tag('b', null, item.label),
+          tag('span', null, item.preview),
         ),
       ),
       [...groups].map(([label, members]) =>
@@ -172,30 +215,31 @@ export function trees(projection, faults, name, mayBuild = false) {
           'div',
           { key: label, class: 'processes', role: 'group', 'aria-label': label },
           tag('b', null, label),
-          tag('span', { class: 'preview' }, members.find((line) => !line.heals)?.preview ?? ''),
+          tag('span', { class: 'preview' }, members.find((item) => !item.heals)?.preview ?? ''),
           tag(
             'div',
             { class: 'programs' },
-            members.map((line) =>
+            members.map((item) =>
               tag(
                 'button',
                 {
-                  key: line.key,
+                  key: item.key,
                   type: 'button',
                   role: 'menuitem',
                   tabindex: -1,
-                  class: line.heals ? 'heal' : '',
-                  'data-act': line.act,
-                  'aria-label': line.words === line.message ? line.message : `${line.words}: ${line.program}`,
+                  class: item.heals ? 'heal' : '',
+                  'data-act': item.act,
+                  'aria-label':
+                    item.label === item.shortLabel ? item.shortLabel : `${item.label}: ${item.program}`,
                 },
-                line.message,
+                item.shortLabel,
               ),
             ),
           ),
         ),
       ),
       mayBuild &&
-        projection.tables.machines[name]?.role === 'worker' &&
+        projection.tables.machines?.[name]?.role === 'worker' &&
         tag(
           'button',
           {
@@ -208,7 +252,7 @@ export function trees(projection, faults, name, mayBuild = false) {
           tag('b', null, t('Remove the machine')),
           tag('span', null, t('Removes the machine permanently. Its Node object remains.')),
         ),
-      lines.length === 0 && tag('p', { class: 'empty' }, t('No actions are available for this machine.')),
+      items.length === 0 && tag('p', { class: 'empty' }, t('No actions are available for this machine.')),
     ),
     tag(
       'p',

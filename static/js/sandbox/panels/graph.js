@@ -15,25 +15,25 @@ document.head.append(sheet);
 /**
  * @param {string} url The URL of the sandbox's page.
  * @param {string} reference
- * @param {(reference: string) => void} select What a box does.
+ * @param {(reference: string) => void} select Called when a box is clicked.
  */
 export async function open(url, reference, select) {
-  const dialog = box(select);
-  const address = `${url}graph/?of=${encodeURIComponent(reference)}`;
+  const dialog = getDialog(select);
+  const graphUrl = `${url}graph/?of=${encodeURIComponent(reference)}`;
   draw(dialog, t('Owners'), t('Loading…'), '');
   if (!dialog.open) dialog.showModal();
   try {
-    const answer = await fetch(address),
-      text = await answer.text();
-    if (!answer.ok) return draw(dialog, t('Owners'), text, '');
+    const response = await fetch(graphUrl),
+      text = await response.text();
+    if (!response.ok) return draw(dialog, t('Owners'), text, '');
     const drawing = new DOMParser().parseFromString(text, 'image/svg+xml').documentElement;
     const [, , width] = (drawing.getAttribute('viewBox') ?? '').split(' ');
     drawing.setAttribute('width', width);
     draw(
       dialog,
-      textOf(drawing, 'title'),
-      textOf(drawing, 'desc'),
-      `${address}&file=svg`,
+      readText(drawing, 'title'),
+      readText(drawing, 'desc'),
+      `${graphUrl}&file=svg`,
       document.importNode(drawing, true),
     );
   } catch {
@@ -44,22 +44,22 @@ export async function open(url, reference, select) {
       '',
     );
   }
-  return undefined;
 }
 
-const textOf = (drawing, name) => drawing.querySelector(name)?.textContent ?? '';
+/** @type {(drawing: Element, name: string) => string} */
+const readText = (drawing, name) => drawing.querySelector(name)?.textContent ?? '';
 
 /** @param {(reference: string) => void} select */
-const box = (select) =>
-  dialogNamed('graph', (made) =>
-    made.addEventListener('click', (event) => {
+const getDialog = (select) =>
+  dialogNamed('graph', (dialog) =>
+    dialog.addEventListener('click', (event) => {
       const reference = /** @type {Element} */ (event.target)
         .closest('a[href*="#see="]')
         ?.getAttribute('href')
         ?.split('#see=')[1];
       if (!reference) return;
       event.preventDefault();
-      made.close();
+      dialog.close();
       select(reference);
     }),
   );
@@ -68,15 +68,16 @@ const box = (select) =>
  * @param {HTMLDialogElement} dialog
  * @param {string} title
  * @param {string} message
- * @param {string} file
+ * @param {string} downloadUrl
  * @param {Element[]} drawing
  */
-function draw(dialog, title, message, file, ...drawing) {
+function draw(dialog, title, message, downloadUrl, ...drawing) {
   render(dialog, [
     dialogHeader('graph', title),
     tag('p', { key: 'message', role: 'status' }, message),
     tag('div', { key: 'owners', class: 'owners' }),
-    file !== '' && tag('p', { key: 'file' }, tag('a', { href: file, download: '' }, t('Download as SVG'))),
+    downloadUrl !== '' &&
+      tag('p', { key: 'file' }, tag('a', { href: downloadUrl, download: '' }, t('Download as SVG'))),
   ]);
   dialog.querySelector('.owners')?.replaceChildren(...drawing);
 }

@@ -3,7 +3,7 @@ import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @param {boolean} hasShop */
-export const trees = (hasShop) => [
+export const draw = (hasShop) => [
   tag('span', { key: 'title' }, t('Worth trying')),
   ...[
     ['power', t('Switch off a worker')],

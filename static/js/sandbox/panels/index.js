@@ -1,5 +1,5 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
-import { hasNodes, hasShop, rowByReference } from '../state/projection.js';
+import { findLastChange, hasNodes, hasShop } from '../state/projection.js';
 import { isQuiet } from '../stage/motion.js';
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
@@ -20,12 +20,14 @@ import * as transport from './transport.js';
 import * as faultmenu from './faultmenu.js';
 import * as narration from './narration.js';
 import { announce } from './notices.js';
-import { drawConnection, statusLine } from './status.js';
+import { drawConnection, describeStatus } from './status.js';
 
+/** @import { Size } from '../stage/stage.js' */
+/** @import { Content } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
-const WHY_AGAIN = 1000,
-  ROUTINE_AGAIN = 1000; // milliseconds
+const CAUSES_REFRESH_INTERVAL = 1000,
+  TIMERS_REFRESH_INTERVAL = 1000; // milliseconds
 const TIMER_HEIGHT = 47,
   TIMERS_MARGIN = 70; // px
 
@@ -33,53 +35,68 @@ const TIMER_HEIGHT = 47,
  * @param {Page} page
  * @param {number} wall
  * @param {number} now
- * @param {Record<string, {width: number, height: number}>} sizes Of the parts.
+ * @param {Record<string, Size>} sizes Of the parts.
  */
 export function drawPanels(page, wall, now, sizes) {
   const { part, projection, causes, variant } = page,
     isPhone = page.isPhone();
-  const change = causes.of && rowByReference(projection, causes.of)?.change;
-  // Request the causes again if the thing has changed since the answer.
-  if (change && change !== causes.change && page.isDue(causes.requestedAt + WHY_AGAIN, wall))
-    requestCauses(page, causes.of, { unasked: true });
-  render(part('counter'), counter.trees(projection, now, variant === 'lesson'));
+  refreshCauses(page, wall);
+  render(part('counter'), counter.draw(projection, now, { isLesson: variant === 'lesson' }));
   page.root.classList.toggle('detailed', variant === 'lesson' && page.drawer.isOpen);
-  const isNew =
+  const showsIdeas =
     variant === 'full' &&
     page.mayChange &&
     page.hasProjection &&
     hasNodes(projection) &&
     !page.root.classList.contains('acted');
-  part('ideas').hidden = !isNew;
-  if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
-  render(part('metrics'), metrics.trees(projection, page.samples, isPhone ? 'phone' : variant));
-  const room = isPhone
+  part('ideas').hidden = !showsIdeas;
+  if (showsIdeas) render(part('ideas'), ideas.draw(hasShop(projection)));
+  render(part('metrics'), metrics.draw(projection, page.samples, isPhone ? 'phone' : variant));
+  const timerLimit = isPhone
     ? Infinity
     : Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
-  const areOld = page.timers.isExpanded && page.hasProjection && page.timers.at !== now;
-  if (areOld && page.isDue(page.timers.requestedAt + ROUTINE_AGAIN, wall)) {
+  const areTimersStale = page.timers.isExpanded && page.hasProjection && page.timers.at !== now;
+  if (areTimersStale && page.isDue(page.timers.requestedAt + TIMERS_REFRESH_INTERVAL, wall)) {
     Object.assign(page.timers, { requestedAt: wall, at: now });
     page.send({ do: 'read', what: 'timers', of: 'all' });
   }
   render(
     part('timers'),
-    timers.trees(projection, now, room, page.timers.isExpanded, page.timers.routine, page.mayTravel),
+    timers.draw(projection, now, { ...page.timers, limit: timerLimit, mayAct: page.mayTravel }),
   );
   render(
     part('because'),
-    because.trees(causes, projection, page.mayTravel && !page.isStill, page.isStill, evidenceModule(page)),
+    because.draw(causes, {
+      mayGo: page.mayTravel && !page.isStill,
+      isStill: page.isStill,
+      evidence: getOrLoadEvidence(page),
+    }),
   );
-  drawSide(page, wall, now);
-  drawDock(page, wall, now, isPhone, sizes.timeline);
+  drawSidePanel(page, wall, now);
+  drawDock(page, wall, now, sizes.timeline);
   if (page.selection.menu)
     render(
       part('menu'),
-      faultmenu.trees(projection, page.faults, page.selection.menu, 'mayBuild' in page.root.dataset),
+      faultmenu.draw(projection, page.faults, page.selection.menu, { mayBuild: page.mayBuild }),
     );
   drawConnection(page, wall);
-  drawBranch(page);
+  drawBranchNote(page);
   drawMachineCount(page);
   narrate(page, wall);
+}
+
+/**
+ * Request the causes again if the thing has changed since the answer.
+ *
+ * @param {Page} page
+ * @param {number} wall
+ */
+function refreshCauses(page, wall) {
+  const { causes } = page;
+  if (!causes.of) return;
+  const change = findLastChange(page.projection, causes.of);
+  if (change && change !== causes.change && page.isDue(causes.requestedAt + CAUSES_REFRESH_INTERVAL, wall))
+    requestCauses(page, causes.of, { unasked: true });
 }
 
 let evidence = /** @type {typeof import('./evidence.js') | null} */ (null);
@@ -90,7 +107,7 @@ let isLoadingEvidence = false;
  *
  * @param {Page} page
  */
-function evidenceModule(page) {
+function getOrLoadEvidence(page) {
   if (page.causes.answer && !isLoadingEvidence) {
     isLoadingEvidence = true;
     Promise.all([import('./evidence.js'), loadStylesheet(page.root.dataset.reasonsSheet)]).then(
@@ -108,8 +125,12 @@ function evidenceModule(page) {
  * answers.
  *
  * @param {Page} page
+ * @param {number} wall
+ * @param {number} now
+ * @param {Size} timelineSize
  */
-function drawDock(page, wall, now, isPhone, { width, height }) {
+function drawDock(page, wall, now, { width, height }) {
+  const isPhone = page.isPhone();
   const { part, projection, variant } = page,
     target = page.timeline.dragAt ?? page.playback.seekTarget ?? now;
   page.root.classList.toggle('past', page.playback.isPast);
@@ -135,20 +156,20 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       mayAct: page.mayTravel,
       beside: page.branches.compared?.letter ?? null,
     };
-    const { from, to } = timeline.axisOf(projection, target, width, isPhone, options);
+    const { from, to } = timeline.computeAxis(projection, target, width, isPhone, options);
     page.timeline.span = [from, to];
     render(
       part('timeline'),
-      timeline.trees(projection, target, width, height, isPhone, { ...options, held: page.timeline.span }),
+      timeline.draw(projection, target, width, height, isPhone, { ...options, held: page.timeline.span }),
     );
   }
   render(
     part('transport'),
-    transport.trees({
+    transport.draw({
       now: target,
       speed: page.playback.playhead.speed,
       paused: page.playback.playhead.paused,
-      line: statusLine(page, wall, isPhone),
+      line: describeStatus(page, wall, isPhone),
       mayAct: page.mayMove,
       keeps: page.mayMove && !page.mayChange,
       held: page.playback.isHeld,
@@ -168,14 +189,19 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
 }
 
 // Tabs whose code is loaded when first needed.
-const RECORDS = new Set(['table', 'yaml', 'revisions', 'watch', 'raft']);
+const RECORD_TABS = new Set(['table', 'yaml', 'revisions', 'watch', 'raft']);
 let records = /** @type {typeof import('../drawer/records.js') | 'loading' | null} */ (null);
-let recordDrawn = /** @type {any} */ (null); // the record that is drawn
+let renderedRecord = /** @type {Content[] | null} */ (null);
 
-/** @param {Page} page */
-function recordTrees(page, tab, wall, now) {
+/**
+ * @param {Page} page
+ * @param {string} tab
+ * @param {number} wall
+ * @param {number} now
+ */
+function drawRecordTab(page, tab, wall, now) {
   if (records && records !== 'loading')
-    return tab === 'table' ? records.twinTrees(page.projection, now) : records.recordTrees(page, tab, wall);
+    return tab === 'table' ? records.drawTables(page.projection, now) : records.drawRecord(page, tab, wall);
   if (!records) {
     records = 'loading';
     import('../drawer/records.js').then(async (module) => {
@@ -191,23 +217,25 @@ function recordTrees(page, tab, wall, now) {
  * Draw the panel with its tabs, and what the open tab shows.
  *
  * @param {Page} page
+ * @param {number} wall
+ * @param {number} now
  */
-function drawSide(page, wall, now) {
+function drawSidePanel(page, wall, now) {
   const { part } = page,
-    open = page.drawer.tab,
+    openTab = page.drawer.tab,
     body = part('drawer');
-  for (const name of ['kubectl', 'editor', 'because', 'timers']) part(name).hidden = name !== open;
-  if (open === 'kubectl') terminals.load(page);
-  if (open === 'editor') manifestTab.load(page);
-  terminals.of(page)?.draw(open === 'kubectl');
-  manifestTab.of(page)?.draw(open === 'editor');
+  for (const name of ['kubectl', 'editor', 'because', 'timers']) part(name).hidden = name !== openTab;
+  if (openTab === 'kubectl') terminals.load(page);
+  if (openTab === 'editor') manifestTab.load(page);
+  terminals.of(page)?.draw(openTab === 'kubectl');
+  manifestTab.of(page)?.draw(openTab === 'editor');
   page.root.classList.toggle('raised', page.drawer.isLarge);
-  render(part('tabs'), tabs.trees(page));
-  body.hidden = open !== 'events' && !RECORDS.has(open);
-  const trees = RECORDS.has(open) ? recordTrees(page, open, wall, now) : null;
-  if (body.hidden || (trees && trees === recordDrawn)) return;
-  recordDrawn = trees;
-  render(body, trees ?? events.trees(page.projection, page.drawer.eventFilter));
+  render(part('tabs'), tabs.draw(page));
+  body.hidden = openTab !== 'events' && !RECORD_TABS.has(openTab);
+  const trees = RECORD_TABS.has(openTab) ? drawRecordTab(page, openTab, wall, now) : null;
+  if (body.hidden || (trees && trees === renderedRecord)) return;
+  renderedRecord = trees;
+  render(body, trees ?? events.draw(page.projection, page.drawer.eventFilter));
 }
 
 /**
@@ -215,12 +243,12 @@ function drawSide(page, wall, now) {
  *
  * @param {Page} page
  */
-function drawBranch(page) {
-  const place = /** @type {HTMLElement | null} */ (document.querySelector('[data-branch-note]'));
-  if (!place) return;
-  const note = branch.trees(page.branches, page.mayTravel);
-  place.hidden = !note.length;
-  render(place, note);
+function drawBranchNote(page) {
+  const element = /** @type {HTMLElement | null} */ (document.querySelector('[data-branch-note]'));
+  if (!element) return;
+  const note = branch.draw(page.branches, page.mayTravel);
+  element.hidden = !note.length;
+  render(element, note);
 }
 
 /**
@@ -229,23 +257,28 @@ function drawBranch(page) {
  * @param {Page} page
  */
 function drawMachineCount({ projection }) {
-  const place = document.querySelector('[data-machine-count]');
-  if (!place) return;
-  const [planes, workers] = ['control-plane', 'worker'].map(
+  const element = document.querySelector('[data-machine-count]');
+  if (!element) return;
+  const [controlPlanes, workers] = ['control-plane', 'worker'].map(
     (role) => Object.values(projection.tables.machines ?? {}).filter((row) => row.role === role).length,
   );
-  render(place, [
+  render(element, [
     [
-      planes === 1 ? t('1 control-plane machine') : t('{count} control-plane machines', { count: planes }),
+      controlPlanes === 1
+        ? t('1 control-plane machine')
+        : t('{count} control-plane machines', { count: controlPlanes }),
       workers === 1 ? t('1 worker') : t('{count} workers', { count: workers }),
     ].join(', '),
   ]);
 }
 
-/** @param {Page} page */
+/**
+ * @param {Page} page
+ * @param {number} wall
+ */
 function narrate(page, wall) {
-  const news = narration.nextAnnouncement(page.projection, page.announced, wall);
-  if (!news) return;
-  page.announced = news.last;
-  announce(page, news.message);
+  const announcement = narration.nextAnnouncement(page.projection, page.announced, wall);
+  if (!announcement) return;
+  page.announced = announcement.last;
+  announce(page, announcement.message);
 }

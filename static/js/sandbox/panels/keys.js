@@ -10,7 +10,7 @@ import { dialogHeader, dialogNamed } from './dialog.js';
  *
  * @returns {[string[], string, boolean][]}
  */
-const rows = () => [
+const listShortcuts = () => [
   [['Space'], t('play or pause'), false],
   [['Arrows'], t('in the picture: move in that direction'), false],
   [['Page Down', 'Page Up'], t('in the picture: next and previous item'), false],
@@ -41,20 +41,21 @@ const rows = () => [
 
 /** Open or close the dialog. */
 export function toggle() {
-  const dialog = box();
+  const dialog = getDialog();
   if (dialog.open) return dialog.close();
   draw(dialog);
   return dialog.showModal();
 }
 
-const box = () =>
-  dialogNamed('keys', (made) =>
-    made.addEventListener('change', (event) => {
+const getDialog = () =>
+  dialogNamed('keys', (dialog) =>
+    dialog.addEventListener('change', (event) => {
       setLetters(/** @type {HTMLInputElement} */ (event.target).checked);
-      draw(made);
+      draw(dialog);
     }),
   );
 
+/** @param {HTMLDialogElement} dialog */
 function draw(dialog) {
   const isOn = areLettersOn();
   render(dialog, [
@@ -65,7 +66,7 @@ function draw(dialog) {
       tag(
         'dl',
         null,
-        rows().map(([keys, does, isLetter]) =>
+        listShortcuts().map(([keys, effect, isLetter]) =>
           tag(
             'div',
             { class: isLetter && !isOn ? 'off' : '' },
@@ -74,7 +75,7 @@ function draw(dialog) {
               null,
               keys.map((key) => [tag('kbd', null, key), ' ']),
             ),
-            tag('dd', null, does),
+            tag('dd', null, effect),
           ),
         ),
       ),

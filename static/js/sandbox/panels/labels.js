@@ -2,9 +2,11 @@
 import { inMinutes, tag, textWidth, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { PredictionMark } from '../state/timeline.js' */
+
 export const SIZE = 12; // px
-const APART = 10, // px between two labels
-  READABLE = 60; // px; a shorter piece of a sentence is left out
+const LABEL_GAP = 10, // px between two labels
+  MIN_READABLE_WIDTH = 60; // px; a shorter piece of a sentence is left out
 
 /**
  * @typedef {{words: string, x: number, side?: number, kind?: string, isCut?: boolean}} Label `kind`: its
@@ -18,7 +20,7 @@ const APART = 10, // px between two labels
  * @param {number} begun
  * @param {number | null} after
  * @param {number | null} later Both in seconds.
- * @returns {{at: number, message: string}[]}
+ * @returns {PredictionMark[]}
  */
 export const predictionMarks = (begun, after, later) => [
   ...(after === null
@@ -39,21 +41,24 @@ export const predictionMarks = (begun, after, later) => [
  * @param {number} right
  */
 export function placeLabels(labels, lines, left, right) {
-  const taken = lines.map(() => /** @type {[number, number][]} */ ([]));
+  const occupiedSpans = lines.map(() => /** @type {[number, number][]} */ ([]));
   return labels.map((label) => {
     if (!label) return null;
     const { words, x, side = 0, kind = '', isCut } = label,
       isBold = kind !== '';
     for (const [index, y] of lines.entries()) {
       const room = isCut
-        ? Math.min(right, ...taken[index].map(([start]) => start)) - x - APART
+        ? Math.min(right, ...occupiedSpans[index].map(([start]) => start)) - x - LABEL_GAP
         : right - left;
-      if (room < Math.min(textWidth(words, SIZE, isBold), READABLE)) continue;
+      if (room < Math.min(textWidth(words, SIZE, isBold), MIN_READABLE_WIDTH)) continue;
       const message = truncate(words, room, SIZE, isBold),
-        wide = textWidth(message, SIZE, isBold);
-      const start = Math.max(Math.min(x - ((side + 1) / 2) * wide, right - wide), left);
-      if (taken[index].some(([from, to]) => start < to + APART && start + wide > from - APART)) continue;
-      taken[index].push([start, start + wide]);
+        width = textWidth(message, SIZE, isBold);
+      const start = Math.max(Math.min(x - ((side + 1) / 2) * width, right - width), left);
+      if (
+        occupiedSpans[index].some(([from, to]) => start < to + LABEL_GAP && start + width > from - LABEL_GAP)
+      )
+        continue;
+      occupiedSpans[index].push([start, start + width]);
       return tag('text', { key: `${kind} ${words}`, class: kind, x: start, y }, message);
     }
     return null;

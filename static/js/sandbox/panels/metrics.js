@@ -4,72 +4,71 @@ import { SAMPLED_SPAN } from '../state/samples.js';
 import { inSeconds, formatRate, tag } from '../stage/tag.js';
 import { t, whole } from '../i18n.js';
 
+/** @import { MetricsRow, TrafficRow } from '../connection/protocol.js' */
+/** @import { Children } from '../stage/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { Sample } from '../state/samples.js' */
 
-const CURVE_LEAST = 6e6; // shorter charts are not drawn
-const SLOW = 100e3; // the usual latency is 12 ms
+const MIN_CHART_SPAN = 6e6; // shorter charts are not drawn
+const SLOW_LATENCY = 100e3; // the usual latency is 12 ms
 
 /**
  * @param {Projection} projection
  * @param {Sample[]} samples
  * @param {string} variant
  */
-export function trees(projection, samples, variant) {
+export function draw(projection, samples, variant) {
   const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
   if (!row) return [];
   if (row.answered === undefined && !row.desired)
     return [tag('p', { class: 'empty' }, t('No shop runs here, so there are no requests to measure.'))];
-  const rate = Object.entries(projection.tables.traffic ?? {}).find(([key]) => key.startsWith('users>'))?.[1];
-  const none = row.success === null || row.success === undefined;
-  const showsLatency = variant === 'full' || [row, ...samples].some(({ latency }) => latency >= SLOW);
-  const short = row.ready < row.desired;
+  const traffic = Object.entries(projection.tables.traffic ?? {}).find(([key]) =>
+    key.startsWith('users>'),
+  )?.[1];
+  const isPhone = variant === 'phone';
+  const showsLatency =
+    variant === 'full' || [row, ...samples].some(({ latency }) => (latency ?? 0) >= SLOW_LATENCY);
+  const { ready = 0, desired = 0 } = row;
+  const isShort = ready < desired;
+  const maxLatency = Math.max(...samples.map(({ latency }) => latency ?? 0), 50e3);
   return [
-    cell(
-      'success',
-      variant === 'full' ? t('Requests answered') : t('Answered'),
-      percent(row.success),
-      answeredNote(row, rate, variant === 'phone'),
-      !none && row.success < 95 ? 'fail' : '',
-      curve(samples, (sample) => sample.success ?? 100, 0, 100, 'fall'),
-    ),
+    drawMetric('success', {
+      title: variant === 'full' ? t('Requests answered') : t('Answered'),
+      value: formatPercent(row.success),
+      note: describeAnswered(row, traffic, { isBrief: isPhone }),
+      tone: (row.success ?? 100) < 95 ? 'fail' : '',
+      chart: drawChart(samples, (sample) => (sample.success ?? 100) / 100, 'fall'),
+    }),
     showsLatency &&
-      cell(
-        'latency',
-        variant === 'full' ? t('Latency (p95)') : t('Latency'),
-        milliseconds(row.latency),
-        '',
-        '',
-        curve(
-          samples,
-          (sample) => sample.latency,
-          0,
-          Math.max(...samples.map((sample) => sample.latency), 50e3) * 1.15,
-        ),
-      ),
-    cell(
-      'ready',
-      variant === 'full' ? t('Shop pods believed ready') : t('Believed ready'),
-      t('{ready} of {desired}', { ready: row.ready ?? 0, desired: row.desired ?? 0 }),
-      short ? t('{count} missing', { count: row.desired - row.ready }) : t('desired'),
-      short ? 'wait' : '',
-    ),
-    cell(
-      'writable',
-      variant === 'phone' || (variant === 'lesson' && showsLatency)
-        ? t('Writable')
-        : t('Control plane writable'),
-      row.writable ? t('yes') : t('no'),
-      writableNote(row, variant === 'phone'),
-      row.writable ? '' : 'fail',
-    ),
+      drawMetric('latency', {
+        title: variant === 'full' ? t('Latency (p95)') : t('Latency'),
+        value: formatLatency(row.latency),
+        chart: drawChart(samples, (sample) => (sample.latency ?? 0) / (maxLatency * 1.15)),
+      }),
+    drawMetric('ready', {
+      title: variant === 'full' ? t('Shop pods believed ready') : t('Believed ready'),
+      value: t('{ready} of {desired}', { ready, desired }),
+      note: isShort ? t('{count} missing', { count: desired - ready }) : t('desired'),
+      tone: isShort ? 'wait' : '',
+    }),
+    drawMetric('writable', {
+      title: isPhone || (variant === 'lesson' && showsLatency) ? t('Writable') : t('Control plane writable'),
+      value: row.writable ? t('yes') : t('no'),
+      note: describeWritable(row, { isBrief: isPhone }),
+      tone: row.writable ? '' : 'fail',
+    }),
   ];
 }
 
-const percent = (success) =>
+/** @param {MetricsRow['success']} success */
+const formatPercent = (success) =>
   success === null || success === undefined ? t('no requests') : `${Math.round(success)} %`;
 
-const cell = (name, title, figure, note, kind, more) =>
+/**
+ * @param {string} name
+ * @param {{title: string, value: string, note?: string, tone?: string, chart?: Children}} metric
+ */
+const drawMetric = (name, { title, value, note = '', tone = '', chart }) =>
   tag(
     'div',
     { class: 'cell', key: name },
@@ -77,47 +76,62 @@ const cell = (name, title, figure, note, kind, more) =>
     tag(
       'span',
       { class: 'figures' },
-      tag('strong', { 'data-metric': name, class: kind }, figure),
+      tag('strong', { 'data-metric': name, class: tone }, value),
       note && tag('span', { class: 'note', 'data-metric-note': name }, note),
     ),
-    more,
+    chart,
   );
 
-function answeredNote(row, rate, brief) {
-  const low = row.low < 100 ? t('low {percent} %', { percent: Math.round(row.low) }) : '';
-  if (brief) return low;
-  if (row.failed > 0)
-    return [low, t('{count} failed', { count: whole(row.failed) })].filter(Boolean).join('; ');
-  return rate ? formatRate(rate.rate) : '';
+/**
+ * @param {MetricsRow} row
+ * @param {TrafficRow | undefined} traffic
+ * @param {{isBrief: boolean}} options
+ */
+function describeAnswered({ low: lowest, failed = 0 }, traffic, { isBrief }) {
+  const low =
+    typeof lowest === 'number' && lowest < 100 ? t('low {percent} %', { percent: Math.round(lowest) }) : '';
+  if (isBrief) return low;
+  if (failed > 0) return [low, t('{count} failed', { count: whole(failed) })].filter(Boolean).join('; ');
+  return traffic ? formatRate(traffic.rate) : '';
 }
 
-/** Why the control plane is writable or not: votes or space in etcd, or no running API server. */
-function writableNote(row, brief) {
+/**
+ * Why the control plane is writable or not: votes or space in etcd, or no running API server.
+ *
+ * @param {MetricsRow} row
+ * @param {{isBrief: boolean}} options
+ */
+function describeWritable(row, { isBrief }) {
   if (!row.members) return '';
   if (row.servers === 0) return t('no API server');
   if (row.full) return t('etcd is full');
-  return brief ? t('{voters} of {members}', row) : t('{voters} of {members} vote', row);
+  return isBrief ? t('{voters} of {members}', row) : t('{voters} of {members} vote', row);
 }
 
-const milliseconds = (latency) =>
+/** @param {MetricsRow['latency']} latency */
+const formatLatency = (latency) =>
   latency === null || latency === undefined
     ? '–'
     : latency >= 1e6
       ? inSeconds(latency)
       : `${Math.round(latency / 1000)} ms`;
 
-function curve(samples, value, low, high, kind = '') {
-  if (samples.length < 2 || samples[samples.length - 1].at - samples[0].at < CURVE_LEAST) return null;
+/**
+ * @param {Sample[]} samples
+ * @param {(sample: Sample) => number} getLevel From 0 at the bottom to 1 at the top.
+ */
+function drawChart(samples, getLevel, className = '') {
+  if (samples.length < 2 || samples[samples.length - 1].at - samples[0].at < MIN_CHART_SPAN) return null;
   const end = samples[samples.length - 1].at;
   const points = samples.map((sample) => [
     96 - ((end - sample.at) / SAMPLED_SPAN) * 92,
-    3 + (1 - (value(sample) - low) / (high - low)) * 20,
+    3 + (1 - getLevel(sample)) * 20,
   ]);
   return tag(
     'svg',
     {
       key: 'curve',
-      class: `curve ${kind}`,
+      class: `curve ${className}`,
       viewBox: '0 0 100 26',
       preserveAspectRatio: 'none',
       'aria-hidden': 'true',

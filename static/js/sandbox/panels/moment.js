@@ -2,21 +2,27 @@
  * The dialog with the link to a moment. It copies the link if the browser allows it. Loaded when first
  * needed.
  */
+import { closestToTarget } from '../dom.js';
 import { render } from '../stage/svg.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { dialogHeader, dialogNamed } from './dialog.js';
 
+/** @import { MomentMessage } from '../connection/protocol.js' */
+
+/** @typedef {{name: string, done: boolean}} CopyResult Which field was to be copied, and whether it was. */
+
 const FRAME = { width: 960, height: 540 }; // initial size of an embedded frame, in px
 
-/** @param {{url: string, embed: string, tape: string, at: number}} message Paths on this site. */
+/** @param {MomentMessage} message */
 export async function open(message) {
   const link = new URL(message.url, location.href).href;
-  const dialog = box();
+  const dialog = getDialog();
   const at = inSeconds(message.at);
   const title = t('A Kubernetes cluster at {at}', { at });
-  const frame = `<iframe src="${new URL(message.embed, location.href).href}" title="${title}" width="${FRAME.width}" height="${FRAME.height}" style="max-width: 100%; border: 0" loading="lazy"></iframe>`;
-  const draw = (copied) =>
+  const embedCode = `<iframe src="${new URL(message.embed, location.href).href}" title="${title}" width="${FRAME.width}" height="${FRAME.height}" style="max-width: 100%; border: 0" loading="lazy"></iframe>`;
+  /** @param {CopyResult | null} copyResult */
+  const draw = (copyResult) =>
     render(dialog, [
       tag(
         'div',
@@ -30,41 +36,45 @@ export async function open(message) {
             { at },
           ),
         ),
-        field('link', t('Link'), link, copied),
-        field('frame', t('Code to embed it in a page'), frame, copied),
-        tag('p', { class: 'copied', role: 'status' }, copyStatus(copied)),
+        drawField('link', t('Link'), link, copyResult),
+        drawField('frame', t('Code to embed it in a page'), embedCode, copyResult),
+        tag('p', { class: 'copied', role: 'status' }, describeCopy(copyResult)),
         tag('p', null, tag('a', { href: message.tape, download: '' }, t('Download the tape as a text file'))),
       ),
     ]);
   dialog.onclick = async (event) => {
-    const on = /** @type {Element} */ (event.target);
-    const name = on.closest('[data-copy]')?.getAttribute('data-copy');
-    if (name) draw(await copied(dialog, name));
+    const name = closestToTarget(event, '[data-copy]')?.dataset.copy;
+    if (name) draw(await copyField(dialog, name));
   };
   draw(null);
   if (!dialog.open) dialog.showModal();
-  draw(await copied(dialog, 'link'));
+  draw(await copyField(dialog, 'link'));
 }
 
-const copyStatus = (copied) =>
-  copied === null
-    ? ''
-    : !copied.done
-      ? t('This browser does not let pages copy text. The text is selected: copy it by hand.')
-      : copied.name === 'link'
-        ? t('The link is copied.')
-        : t('The code is copied.');
+/** @param {CopyResult | null} copyResult */
+function describeCopy(copyResult) {
+  if (!copyResult) return '';
+  if (!copyResult.done)
+    return t('This browser does not let pages copy text. The text is selected: copy it by hand.');
+  return copyResult.name === 'link' ? t('The link is copied.') : t('The code is copied.');
+}
 
-const field = (name, words, value, copied) =>
+/**
+ * @param {string} name
+ * @param {string} label
+ * @param {string} value
+ * @param {CopyResult | null} copyResult
+ */
+const drawField = (name, label, value, copyResult) =>
   tag(
     'div',
     { class: 'line' },
-    tag('label', { for: `moment-${name}` }, words),
+    tag('label', { for: `moment-${name}` }, label),
     tag('input', { id: `moment-${name}`, 'data-field': name, readonly: true, value, spellcheck: 'false' }),
     tag(
       'button',
       { type: 'button', class: 'button', 'data-copy': name },
-      copied?.done && copied.name === name ? t('Copied') : t('Copy'),
+      copyResult?.done && copyResult.name === name ? t('Copied') : t('Copy'),
     ),
   );
 
@@ -72,9 +82,11 @@ const field = (name, words, value, copied) =>
  * Copy a field: with the clipboard API on secure connections, or else with execCommand. If both fail, the
  * text stays selected.
  *
- * @returns {Promise<{name: string, done: boolean}>}
+ * @param {HTMLDialogElement} dialog
+ * @param {string} name
+ * @returns {Promise<CopyResult>}
  */
-async function copied(dialog, name) {
+async function copyField(dialog, name) {
   const input = /** @type {HTMLInputElement} */ (dialog.querySelector(`[data-field="${name}"]`));
   try {
     await navigator.clipboard.writeText(input.value); // not available on plain HTTP
@@ -86,7 +98,7 @@ async function copied(dialog, name) {
   }
 }
 
-const box = () =>
+const getDialog = () =>
   dialogNamed('moment', () => {
     const sheet = document.createElement('link');
     sheet.rel = 'stylesheet';

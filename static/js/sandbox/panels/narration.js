@@ -6,13 +6,19 @@ import { latestEvents } from '../state/projection.js';
 import { formatInstant } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { EventRow } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
-const EACH = 4000; // milliseconds between two announcements
-const WEIGHT = { leader: 4, node: 4, pod: 2, act: 1 };
+const ANNOUNCEMENT_INTERVAL = 4000; // milliseconds between two announcements
+/** @type {Record<string, number>} */
+const WEIGHT_BY_KIND = { leader: 4, node: 4, pod: 2, act: 1 };
 
-/** Warnings matter more than other events. */
-const weight = (event) => (WEIGHT[event.kind] ?? 2) + (event.type === 'Warning' ? 3 : 0);
+/**
+ * Warnings matter more than other events.
+ *
+ * @param {EventRow} event
+ */
+const weighEvent = (event) => (WEIGHT_BY_KIND[event.kind] ?? 2) + (event.type === 'Warning' ? 3 : 0);
 
 /**
  * The next announcement, or null.
@@ -23,20 +29,20 @@ const weight = (event) => (WEIGHT[event.kind] ?? 2) + (event.type === 'Warning' 
  * @returns {{message: string, last: {number: number, wall: number}} | null}
  */
 export function nextAnnouncement(projection, last, wall) {
-  if (wall - last.wall < EACH) return null;
-  const fresh = latestEvents(projection).filter((event) => event.number > last.number);
-  if (!fresh.length) return null;
+  if (wall - last.wall < ANNOUNCEMENT_INTERVAL) return null;
+  const newEvents = latestEvents(projection).filter((event) => event.number > last.number);
+  if (!newEvents.length) return null;
   // The earliest of equally important events.
-  const { text } = fresh.reduce((best, event) => (weight(event) >= weight(best) ? event : best));
-  const more = fresh.length - 1;
+  const { text } = newEvents.reduce((best, event) => (weighEvent(event) >= weighEvent(best) ? event : best));
+  const otherCount = newEvents.length - 1;
   return {
     message:
-      more === 0
+      otherCount === 0
         ? text
-        : more === 1
+        : otherCount === 1
           ? t('{text}; and one more event', { text })
-          : t('{text}; and {count} more events', { text, count: more }),
-    last: { number: fresh[0].number, wall },
+          : t('{text}; and {count} more events', { text, count: otherCount }),
+    last: { number: newEvents[0].number, wall },
   };
 }
 
@@ -46,7 +52,7 @@ export function nextAnnouncement(projection, last, wall) {
  * @param {Projection} projection
  * @param {number} now
  */
-export function recentEvents(projection, now) {
+export function describeRecentEvents(projection, now) {
   const events = latestEvents(projection)
     .filter((event) => event.at > now - 10e6)
     .slice(0, 8)

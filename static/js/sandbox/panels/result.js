@@ -4,16 +4,16 @@
  */
 import { inMinutes, tag } from '../stage/tag.js';
 import { plain, t } from '../i18n.js';
-import { placeOf } from './axis.js';
+import { positionOf } from './axis.js';
 import { placeLabels, predictionMarks } from './labels.js';
-import { knownOf, visitorMarks } from './tracks.js';
+import { collectHistory, drawVisitorMarks } from './tracks.js';
 
 /** @import { Tree } from '../stage/tag.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { Run } from './tracks.js' */
 
-const NARROW = 560, // px; below, the names of the waits need several lines
-  PITCH = 17; // px between two lines of text
+const NARROW_WIDTH = 560, // px; below, the names of the waits need several lines
+  LINE_HEIGHT = 17; // px between two lines of text
 
 /**
  * @typedef {{begun: number, at: number, until: number, after: number | null, later: number | null}} Result
@@ -26,40 +26,43 @@ const NARROW = 560, // px; below, the names of the waits need several lines
  * @param {number} width
  * @returns {Tree | null} Null if a later command has made the result out of date.
  */
-export function resultLine(projection, { begun, at, until, after, later }, width) {
-  const { acts, points, visitors } = knownOf(projection, null, false);
+export function drawResultLine(projection, { begun, at, until, after, later }, width) {
+  const { acts, points, visitors } = collectHistory(projection);
   if (acts.some((act) => act.at > until)) return null;
   const start = acts.filter((act) => act.at <= begun).pop()?.at ?? begun;
-  const passed = points.filter((point) => point.at > start && point.at <= (after === null ? until : at)),
-    last = passed[passed.length - 1];
+  const passedPoints = points.filter(
+      (point) => point.at > start && point.at <= (after === null ? until : at),
+    ),
+    last = passedPoints[passedPoints.length - 1];
   const end = after === null ? Math.max(last?.at ?? until, at) : at;
-  const yours = predictionMarks(begun, after, later);
+  const predictions = predictionMarks(begun, after, later);
   const axis = {
     from: start,
-    to: Math.max(end, ...yours.map((mark) => mark.at), start + 1),
+    to: Math.max(end, ...predictions.map((mark) => mark.at), start + 1),
     left: 6,
     right: width - 2,
   };
-  const x = (instant) => placeOf(axis, instant);
-  const waits = passed.filter((point) => point.wait);
-  const named = waits.map((point, index) => {
+  /** @param {number} instant */
+  const x = (instant) => positionOf(axis, instant);
+  const waits = passedPoints.filter((point) => point.wait);
+  const waitLabels = waits.map((point, index) => {
     const from = waits[index - 1]?.at ?? start;
-    return { words: `${lasting(point.at - from)} ${point.wait}`, x: (x(from) + x(point.at)) / 2 };
+    return { words: `${formatDuration(point.at - from)} ${point.wait}`, x: (x(from) + x(point.at)) / 2 };
   });
-  const names = placeLabels(
-      named,
-      width < NARROW ? named.map((_, index) => 54 + index * PITCH) : [54],
+  const waitTexts = placeLabels(
+      waitLabels,
+      width < NARROW_WIDTH ? waitLabels.map((_, index) => 54 + index * LINE_HEIGHT) : [54],
       0,
       width,
     ),
-    foot = Math.max(38, ...names.map((name) => name?.attributes.y ?? 0)); // of the lowest line
+    bottom = Math.max(38, ...waitTexts.map((name) => Number(name?.attributes.y ?? 0))); // of the lowest line
   const runs = visitors
       .filter(([first, final]) => final >= start && first <= end)
-      .map((run) => partOf(run, start, end)),
-    errors = errorWords(runs, start, end);
-  const predicted = yours.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
-  const reachedAt = after === null ? last?.at : end;
-  const reached = last && {
+      .map((run) => clipRun(run, start, end)),
+    errors = describeErrors(runs, start, end);
+  const predictionLabels = predictions.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
+  const reachedAt = after === null && last ? last.at : end;
+  const outcomeLabel = last && {
     words: last.message.replace(/\.$/, ''),
     x: x(reachedAt),
     side: reachedAt < axis.to ? 0 : 1,
@@ -70,29 +73,29 @@ export function resultLine(projection, { begun, at, until, after, later }, width
     {
       class: 'result-picture',
       width,
-      height: foot + 42,
+      height: bottom + 42,
       role: 'img',
-      'aria-label': [...named.map(({ words }) => words), errors].join('. '),
+      'aria-label': [...waitLabels.map(({ words }) => words), errors].join('. '),
     },
-    tag('g', { class: 'labels' }, placeLabels([...predicted, reached], [12], 0, width)),
+    tag('g', { class: 'labels' }, placeLabels([...predictionLabels, outcomeLabel], [12], 0, width)),
     [start, ...waits.map((point) => point.at), end].map(
-      (from, index, all) =>
-        all[index + 1] > from &&
+      (from, index, instants) =>
+        instants[index + 1] > from &&
         tag('rect', {
           key: String(from),
           class: 'wait',
           x: x(from),
           y: 20,
-          width: x(all[index + 1]) - x(from),
+          width: x(instants[index + 1]) - x(from),
           height: 16,
         }),
     ),
-    yours.map((mark) => tag('path', { class: 'yours', d: `M${x(mark.at)} 16V40` })),
+    predictions.map((mark) => tag('path', { class: 'yours', d: `M${x(mark.at)} 16V40` })),
     tag('path', { class: 'end', d: `M${x(end)} 16V40` }),
     tag('circle', { class: 'act', cx: x(start), cy: 28, r: 5 }),
-    tag('g', { class: 'labels' }, names),
-    tag('g', { class: 'visitors' }, visitorMarks(runs, axis, foot + 9, 14)),
-    tag('text', { x: 0, y: foot + 38 }, errors),
+    tag('g', { class: 'labels' }, waitTexts),
+    tag('g', { class: 'visitors' }, drawVisitorMarks(runs, axis, bottom + 9, 14)),
+    tag('text', { x: 0, y: bottom + 38 }, errors),
   );
 }
 
@@ -104,7 +107,7 @@ export function resultLine(projection, { begun, at, until, after, later }, width
  * @param {number} end
  * @returns {Run}
  */
-function partOf([first, final, served, failed], start, end) {
+function clipRun([first, final, served, failed], start, end) {
   const from = Math.max(first, start),
     to = Math.min(final, end);
   const share = final > first ? (to - from) / (final - first) : 1;
@@ -116,16 +119,16 @@ function partOf([first, final, served, failed], start, end) {
  * @param {number} start
  * @param {number} end
  */
-function errorWords(runs, start, end) {
+function describeErrors(runs, start, end) {
   const failing = runs.filter(([, , , failed]) => failed),
     count = failing.reduce((sum, [, , , failed]) => sum + failed, 0);
   if (!count) return t('All visitors got their page.');
   if (count === 1) return t('One visitor got an error.');
-  const over = failing[failing.length - 1][1];
-  return over - start < (end - start) / 2
+  const lastErrorAt = failing[failing.length - 1][1];
+  return lastErrorAt - start < (end - start) / 2
     ? t('{count} visitors got an error, all of them in the first {time}.', {
         count,
-        time: inMinutes(Math.ceil((over - start) / 1e6)),
+        time: inMinutes(Math.ceil((lastErrorAt - start) / 1e6)),
       })
     : t('{count} visitors got an error.', { count });
 }
@@ -135,7 +138,7 @@ function errorWords(runs, start, end) {
  *
  * @param {number} duration
  */
-function lasting(duration) {
+function formatDuration(duration) {
   if (duration < 1e6) return t('{number} ms', { number: Math.round(duration / 1e3) });
   return duration < 1e7
     ? t('{seconds} s', { seconds: plain(Math.round(duration / 1e5) / 10) })

@@ -7,10 +7,10 @@ import { instantAt, startPlayhead } from '../state/playhead.js';
 /** @import { Page } from '../state/page.js' */
 
 // Milliseconds.
-const LAG_LEAST = 1500,
-  LAG_EACH = 2000,
-  QUIET_LINK = 1000,
-  QUIET_START = 1000;
+const MIN_SHOWN_LAG = 1500,
+  LAG_UPDATE_INTERVAL = 2000,
+  LOST_NOTICE_DELAY = 1000,
+  WAITING_NOTICE_DELAY = 1000;
 const UNDONE_SHOWN = 80; // characters shown of an undone command
 
 /**
@@ -18,7 +18,7 @@ const UNDONE_SHOWN = 80; // characters shown of an undone command
  * @param {number} wall
  * @param {boolean} isPhone
  */
-export function statusLine({ connection, playback, hasProjection, isStill, root }, wall, isPhone) {
+export function describeStatus({ connection, playback, hasProjection, isStill, root }, wall, isPhone) {
   const { stopped, seekTarget, isOver, isPast } = playback;
   const isRunning = playback.isSearching || playback.isApproaching;
   if (isStill) return { kind: 'still', message: t('This is a saved moment.') };
@@ -41,7 +41,7 @@ export function statusLine({ connection, playback, hasProjection, isStill, root 
     return { kind: 'over', message: t('Paused. Continue with the lesson.') };
   if (isOver) return { kind: 'over', message: t('Nothing more will happen by itself.') };
   if (isPast && !isRunning) return { kind: 'past', message: t('Past. Press L to go live.') };
-  const lag = lagText(connection, wall, isPhone);
+  const lag = describeLag(connection, wall, isPhone);
   if (lag) return { kind: 'away', message: lag };
   return {
     kind: 'live',
@@ -49,12 +49,15 @@ export function statusLine({ connection, playback, hasProjection, isStill, root 
   };
 }
 
-/** @param {Page} page */
+/**
+ * @param {Page} page
+ * @param {number} wall
+ */
 export function drawConnection(page, wall) {
   const { connection, playback, hasProjection } = page,
     banner = page.part('connection'),
     waiting = page.part('waiting');
-  const isLost = !connection.isOpen && hasProjection && wall - connection.lostAt > QUIET_LINK,
+  const isLost = !connection.isOpen && hasProjection && wall - connection.lostAt > LOST_NOTICE_DELAY,
     isBack = connection.isOpen && wall < connection.caughtUp.until;
   const trying =
     connection.retryAt > wall
@@ -63,7 +66,7 @@ export function drawConnection(page, wall) {
   const text =
     playback.stopped ||
     connection.finalError ||
-    (connection.isOpen && connection.queuePosition && waitingText(connection)) ||
+    (connection.isOpen && connection.queuePosition && explainWaiting(connection)) ||
     (isBack
       ? connection.caughtUp.text
       : isLost &&
@@ -93,9 +96,10 @@ export function drawConnection(page, wall) {
   banner.hidden = !text;
   banner.classList.toggle('good', isBack && !playback.stopped);
   if (banner.textContent !== text) banner.textContent = text;
-  drawDifference(page, Boolean(text));
-  waiting.hidden = hasProjection || (connection.isOpen && connection.queuePosition > 0) || wall < QUIET_START;
-  const reason = waitingText(connection);
+  drawDifference(page, { isCovered: Boolean(text) });
+  waiting.hidden =
+    hasProjection || (connection.isOpen && connection.queuePosition > 0) || wall < WAITING_NOTICE_DELAY;
+  const reason = explainWaiting(connection);
   if (waiting.textContent !== reason) waiting.textContent = reason;
   if (wall > page.toastUntil) page.toastUntil = 0;
   page.part('toast').hidden = !page.toastUntil;
@@ -105,23 +109,23 @@ export function drawConnection(page, wall) {
  * Say that an upgrade has changed the history of the cluster.
  *
  * @param {Page} page
- * @param {boolean} isCovered Whether another notice has its place.
+ * @param {{isCovered: boolean}} options Whether another notice has its place.
  */
-function drawDifference(page, isCovered) {
+function drawDifference(page, { isCovered }) {
   const { differs, isDifferenceSeen } = page.playback,
     notice = page.part('differs');
   notice.hidden = !differs || isDifferenceSeen || isCovered;
   if (!differs) return;
   const text = [
     t('This site was upgraded, and your cluster was computed again.'),
-    differenceText(differs),
+    describeDifference(differs),
     t('Pods may have other names. Your commands and your marks are kept.'),
   ].join(' ');
   if (page.part('difference').textContent !== text) page.part('difference').textContent = text;
 }
 
 /** @param {NonNullable<Page['playback']['differs']>} differs */
-function differenceText({ branch, after, by }) {
+function describeDifference({ branch, after, by }) {
   const words = { branch, after: formatInstant(after), by: formatInstant(by ?? 0) };
   if (by === null)
     return after
@@ -138,7 +142,7 @@ function differenceText({ branch, after, by }) {
  *
  * @param {Connection} connection
  */
-function waitingText({ finalError, lastError, queuePosition }) {
+function explainWaiting({ finalError, lastError, queuePosition }) {
   if (finalError || lastError) return finalError || lastError;
   if (queuePosition)
     return t(
@@ -155,9 +159,9 @@ function waitingText({ finalError, lastError, queuePosition }) {
  * @param {number} wall
  * @param {boolean} isPhone
  */
-function lagText(connection, wall, isPhone) {
-  if (wall - connection.lagNotice.at > LAG_EACH) {
-    const isBehind = connection.lag >= LAG_LEAST,
+function describeLag(connection, wall, isPhone) {
+  if (wall - connection.lagNotice.at > LAG_UPDATE_INTERVAL) {
+    const isBehind = connection.lag >= MIN_SHOWN_LAG,
       seconds = decimal(connection.lag / 1000, 1);
     connection.lag = 0;
     if (isBehind) connection.lagNotice.at = wall;

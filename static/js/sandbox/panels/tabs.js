@@ -5,44 +5,52 @@ import { inlineIcon } from '../scenes/kit/icons.js';
 import { tag } from '../stage/tag.js';
 import { TABS_MAX } from '../state/terminal.js';
 
+/** @import { IconNode } from 'lucide' */
+/** @import { Tree } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
 /** @param {Page} page */
-export function trees(page) {
+export function draw(page) {
   const { drawer, variant, isStill } = page;
   const isPhone = page.isPhone();
-  const tab = ([name, label]) => tabButton(name, name, label, drawer.tab === name);
-  const main = [
+  /** @param {string[]} tab Its name and label. */
+  const drawTab = ([name, label]) => tabButton(name, name, label, { isOpen: drawer.tab === name });
+  const mainTabs = [
     ...(page.mayAct && !isStill ? [['editor', t('Editor')]] : []),
     ['because', t('Why?')],
     ['events', t('Events')],
     ['timers', t('Timers')],
   ];
-  const records = [
+  const recordTabs = [
     ['yaml', 'YAML'],
     ['revisions', t('Revisions')],
     ['watch', t('Watch stream')],
     ['raft', t('Raft log')],
   ];
-  const more = [['table', t('Table')], ...(variant === 'full' && !isStill ? records : [])];
+  const moreTabs = [['table', t('Table')], ...(variant === 'full' && !isStill ? recordTabs : [])];
   const fullLink =
     variant === 'lesson' &&
     page.sandboxUrl !== '' &&
     tag('a', { key: 'full', class: 'full-link', href: page.sandboxUrl, 'data-full': '' }, t('Full sandbox'));
   // A moment has no running cluster, and so no terminal.
-  const first = [!isStill && terminalTabs(page), ...main.map(tab)];
-  if (isPhone) return [...first, ...more.map(tab), fullLink];
-  const open = more.find(([name]) => name === drawer.tab);
+  const leadingTabs = [!isStill && drawTerminalTabs(page), ...mainTabs.map(drawTab)];
+  if (isPhone) return [...leadingTabs, ...moreTabs.map(drawTab), fullLink];
+  const openTab = moreTabs.find(([name]) => name === drawer.tab);
   return [
-    ...first,
+    ...leadingTabs,
     tag(
       'details',
       { key: 'more', class: 'more-tabs' },
-      tag('summary', { 'data-open': Boolean(open) }, open?.[1] ?? t('More'), inlineIcon(ChevronDown, 14)),
+      tag(
+        'summary',
+        { 'data-open': Boolean(openTab) },
+        openTab?.[1] ?? t('More'),
+        inlineIcon(ChevronDown, 14),
+      ),
       tag(
         'div',
         null,
-        more.map(tab),
+        moreTabs.map(drawTab),
         !isStill &&
           tag(
             'button',
@@ -62,7 +70,7 @@ export function trees(page) {
 }
 
 /** @param {Page} page */
-function terminalTabs({ terminal: { tabs, current }, drawer, mayAct }) {
+function drawTerminalTabs({ terminal: { tabs, current }, drawer, mayAct }) {
   return tag(
     'div',
     { key: 'terminals', class: 'terminal-tabs' },
@@ -70,7 +78,9 @@ function terminalTabs({ terminal: { tabs, current }, drawer, mayAct }) {
       const name = tabs.length > 1 ? t('Terminal {number}', { number }) : t('Terminal');
       const isOpen = drawer.tab === 'kubectl' && number === current;
       return [
-        tabButton(`terminal${number}`, number === current ? 'kubectl' : `kubectl:${number}`, name, isOpen),
+        tabButton(`terminal${number}`, number === current ? 'kubectl' : `kubectl:${number}`, name, {
+          isOpen,
+        }),
         isOpen &&
           tabs.length > 1 &&
           iconButton(`close${number}`, `close-terminal:${number}`, t('Close {name}', { name }), X),
@@ -80,16 +90,18 @@ function terminalTabs({ terminal: { tabs, current }, drawer, mayAct }) {
   );
 }
 
-const tabButton = (key, name, label, isOpen) =>
+/** @type {(key: string, name: string, label: string, state: {isOpen: boolean}) => Tree} */
+const tabButton = (key, name, label, { isOpen }) =>
   tag(
     'button',
     { key, type: 'button', 'data-act': `tab:${name}`, 'data-tab': name, 'aria-pressed': String(isOpen) },
     label,
   );
 
-const iconButton = (key, act, label, icon) =>
+/** @type {(key: string, action: string, label: string, icon: IconNode) => Tree} */
+const iconButton = (key, action, label, icon) =>
   tag(
     'button',
-    { key, type: 'button', class: 'tab-icon', 'data-act': act, 'aria-label': label, title: label },
+    { key, type: 'button', class: 'tab-icon', 'data-act': action, 'aria-label': label, title: label },
     inlineIcon(icon, 15),
   );

@@ -7,30 +7,32 @@
 import { classes, clock, formatInstant, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { isAt } from '../state/turning_points.js';
-import { placeOf, span, ticksOf } from './axis.js';
+import { positionOf, computeSpan, computeTicks } from './axis.js';
 import { EVENTS } from './event_names.js';
 import { SIZE, placeLabels } from './labels.js';
-import { knownOf, visitorMarks } from './tracks.js';
+import { collectHistory, drawVisitorMarks } from './tracks.js';
 
+/** @import { Branch } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
+/** @import { PredictionMark } from '../state/timeline.js' */
 /** @import { Axis } from './axis.js' */
 /** @import { Run } from './tracks.js' */
 
-const BRANCH_PITCH = 13; // px
+const BRANCH_HEIGHT = 13; // px
 
 /**
  * @typedef {{
  *   branch?: string,
- *   branches?: any[],
+ *   branches?: Branch[],
  *   past?: boolean,
  *   end?: number,
- *   prediction?: {at: number, message: string}[],
+ *   prediction?: PredictionMark[],
  *   clockStart?: number | null,
  *   whole?: boolean,
  *   held?: [number, number] | null,
  *   mayAct?: boolean,
  *   beside?: string | null,
- * }} Branches `held`: the span that stands while a finger drags.
+ * }} Options `held` is the span to keep while the user drags, and `beside` the compared branch.
  */
 
 /**
@@ -38,31 +40,33 @@ const BRANCH_PITCH = 13; // px
  * @param {number} now
  * @param {number} width
  * @param {number} height
- * @param {boolean} phone
- * @param {Branches} [about]
+ * @param {boolean} isPhone
+ * @param {Options} [options]
  */
-export function trees(projection, now, width, height, phone, about = {}) {
-  const { branch = 'A', branches = [], past = false, prediction = [] } = about;
-  const known = knownOf(projection, ownBranch(about), past),
-    axis = axisOf(projection, now, width, phone, about);
-  const x = (at) => placeOf(axis, at);
+export function draw(projection, now, width, height, isPhone, options = {}) {
+  const { branch = 'A', branches = [], past = false, prediction = [] } = options;
+  const history = collectHistory(projection, { branch: findShownBranch(options), isPast: past }),
+    axis = computeAxis(projection, now, width, isPhone, options);
+  /** @param {number} at */
+  const x = (at) => positionOf(axis, at);
   const { from, to, left, right } = axis;
-  const end = past ? Math.max(about.end ?? now, now) : now;
-  const branchRows = branches.length > 1 && !phone ? branches : [];
-  const foot = height - (phone ? 4 : 10), // of the labels below the line
-    line = foot - 18 - branchRows.length * BRANCH_PITCH,
-    tall = Math.max(Math.min(line - 32, 16), 10),
-    top = line - (phone ? 5 : 8) - tall;
-  const acts = known.acts.filter(({ at }) => at >= from && at <= to),
-    begun = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
-  const start = about.clockStart ?? from;
-  const since = (at) => clock(at - start);
-  const isRecent = !begun && !about.whole && !past; // no command was given yet
+  const end = past ? Math.max(options.end ?? now, now) : now;
+  const branchRows = branches.length > 1 && !isPhone ? branches : [];
+  const labelY = height - (isPhone ? 4 : 10), // of the labels below the line
+    lineY = labelY - 18 - branchRows.length * BRANCH_HEIGHT,
+    markHeight = Math.max(Math.min(lineY - 32, 16), 10),
+    top = lineY - (isPhone ? 5 : 8) - markHeight;
+  const acts = history.acts.filter(({ at }) => at >= from && at <= to),
+    openingAct = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
+  const start = options.clockStart ?? from;
+  /** @param {number} at */
+  const formatSinceStart = (at) => clock(at - start);
+  const isRecent = !openingAct && !options.whole && !past; // no command was given yet
   const predicted = prediction
     .filter(({ at }) => at >= from)
     .map(({ at, message }) => ({ words: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
-  const above = isRecent
-    ? [{ words: steadyLabel(known.visitors, from), x: left, side: -1 }]
+  const upperLabels = isRecent
+    ? [{ words: describeVisitorMarks(history.visitors, from), x: left, side: -1 }]
     : [
         ...predicted,
         ...acts.toReversed().map(({ at, message }) => ({
@@ -73,18 +77,18 @@ export function trees(projection, now, width, height, phone, about = {}) {
           isCut: at === from,
         })),
       ];
-  const below = isRecent
+  const lowerLabels = isRecent
     ? [
         { words: t('now'), x: right, side: 1 },
         { words: t('{seconds} s ago', { seconds: Math.round((now - from) / 1e6) }), x: left, side: -1 },
       ]
     : [
-        { words: since(now), x: x(now), kind: 'now' },
-        ...known.points
+        { words: formatSinceStart(now), x: x(now), kind: 'now' },
+        ...history.points
           .filter(({ at, event }) => at >= from && at <= to && event in EVENTS)
           .map(({ at, event }) => ({ words: EVENTS[event].name, x: x(at), kind: 'event' })),
-        { words: since(to), x: right, side: 1 },
-        ...ticksOf(axis, 150, start).map((at) => ({ words: since(at), x: x(at) })),
+        { words: formatSinceStart(to), x: right, side: 1 },
+        ...computeTicks(axis, 150, start).map((at) => ({ words: formatSinceStart(at), x: x(at) })),
       ];
   return [
     tag(
@@ -94,8 +98,8 @@ export function trees(projection, now, width, height, phone, about = {}) {
         height,
         class: past ? 'bands past' : 'bands',
         role: 'slider',
-        tabindex: about.mayAct === false ? null : 0,
-        'aria-disabled': about.mayAct === false ? 'true' : null,
+        tabindex: options.mayAct === false ? null : 0,
+        'aria-disabled': options.mayAct === false ? 'true' : null,
         'data-scrub': '',
         'data-axis': `${from} ${to} ${left} ${right}`,
         'aria-label': t('Timeline'),
@@ -109,10 +113,14 @@ export function trees(projection, now, width, height, phone, about = {}) {
                 end: formatInstant(end),
               })
             : t('At {instant}, live', { instant: formatInstant(now) }),
-          ...known.points.filter((point) => isAt(point, now)).map(({ message }) => message),
+          ...history.points.filter((point) => isAt(point, now)).map(({ message }) => message),
         ].join('. '),
       },
-      tag('g', { key: 'visitors', class: 'visitors' }, visitorMarks(known.visitors, axis, top, tall)),
+      tag(
+        'g',
+        { key: 'visitors', class: 'visitors' },
+        drawVisitorMarks(history.visitors, axis, top, markHeight),
+      ),
       past &&
         tag('rect', {
           key: 'veil',
@@ -120,30 +128,34 @@ export function trees(projection, now, width, height, phone, about = {}) {
           x: x(now),
           y: top - 2,
           width: Math.max(right - x(now), 0),
-          height: tall + 4,
+          height: markHeight + 4,
         }),
-      tag('path', { key: 'rest', class: 'rest', d: `M${left} ${line}H${right}` }),
-      tag('path', { key: 'line', class: 'line', d: `M${left} ${line}H${x(now)}` }),
+      tag('path', { key: 'rest', class: 'rest', d: `M${left} ${lineY}H${right}` }),
+      tag('path', { key: 'line', class: 'line', d: `M${left} ${lineY}H${x(now)}` }),
       prediction
         .filter(({ at }) => at >= from && at <= to)
         .map(({ at }) =>
-          tag('path', { key: `yours ${at}`, class: 'yours', d: `M${x(at)} ${top - 1}V${line + 5}` }),
+          tag('path', { key: `yours ${at}`, class: 'yours', d: `M${x(at)} ${top - 1}V${lineY + 5}` }),
         ),
-      tag('g', { key: 'above', class: 'labels' }, placeLabels(above, [top - (phone ? 4 : 9)], left, right)),
-      tag('g', { key: 'below', class: 'labels' }, placeLabels(below, [foot], left, right)),
+      tag(
+        'g',
+        { key: 'above', class: 'labels' },
+        placeLabels(upperLabels, [top - (isPhone ? 4 : 9)], left, right),
+      ),
+      tag('g', { key: 'below', class: 'labels' }, placeLabels(lowerLabels, [labelY], left, right)),
       tag('path', {
         key: 'head',
         class: 'playhead',
-        d: `M${x(now)} ${line + 6}V${top}`,
+        d: `M${x(now)} ${lineY + 6}V${top}`,
       }),
       acts.map(({ at, message }) =>
         tag(
           'circle',
-          { key: `act ${at}`, class: 'act', cx: x(at), cy: line, r: 5, 'data-at': at },
+          { key: `act ${at}`, class: 'act', cx: x(at), cy: lineY, r: 5, 'data-at': at },
           tag('title', { lang: 'en' }, message),
         ),
       ),
-      known.points
+      history.points
         .filter(({ at }) => at >= from && at <= to)
         .map((point) =>
           tag(
@@ -156,11 +168,11 @@ export function trees(projection, now, width, height, phone, about = {}) {
                 isAt(point, now) && 'here',
               ),
               cx: x(point.at),
-              cy: line,
+              cy: lineY,
               r: 6,
               'data-at': point.at,
             },
-            tag('title', { lang: 'en' }, `${since(point.at)} ${point.message}`),
+            tag('title', { lang: 'en' }, `${formatSinceStart(point.at)} ${point.message}`),
           ),
         ),
     ),
@@ -169,14 +181,15 @@ export function trees(projection, now, width, height, phone, about = {}) {
       tag(
         'svg',
         { key: 'branches', class: 'branches', width, height, role: 'group', 'aria-label': t('Branches') },
-        branchRows.map((each, index) =>
-          branchOf(each, branch, about, line + BRANCH_PITCH * (index + 1), axis, now),
+        branchRows.map((row, index) =>
+          drawBranch(row, branch, options, lineY + BRANCH_HEIGHT * (index + 1), axis, now),
         ),
       ),
   ];
 }
 
-const ownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ letter }) => letter === branch);
+/** @param {Options} options */
+const findShownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ letter }) => letter === branch);
 
 /**
  * The current axis.
@@ -184,23 +197,25 @@ const ownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ letter }
  * @param {Projection} projection
  * @param {number} now
  * @param {number} width
- * @param {boolean} phone
- * @param {Branches} about
+ * @param {boolean} isPhone
+ * @param {Options} options
  * @returns {Axis}
  */
-export function axisOf(projection, now, width, phone, about) {
-  const { past = false, branches = [], whole = false, end = now } = about;
-  const last = whole ? Math.max(now, ...branches.map((each) => each.end)) : past ? end : now;
+export function computeAxis(projection, now, width, isPhone, options) {
+  const { past = false, branches = [], whole = false, end = now } = options;
+  const last = whole ? Math.max(now, ...branches.map((branch) => branch.end)) : past ? end : now;
   const [from, to] =
-    about.held ??
-    span({
-      acts: knownOf(projection, ownBranch(about), past).acts.map(({ at }) => at),
+    options.held ??
+    computeSpan({
+      acts: collectHistory(projection, { branch: findShownBranch(options), isPast: past }).acts.map(
+        ({ at }) => at,
+      ),
       now,
       end: last,
       whole,
     });
-  const margin = phone ? 14 : 12;
-  return { from, to, left: branches.length > 1 && !phone ? 98 : margin, right: width - margin };
+  const margin = isPhone ? 14 : 12;
+  return { from, to, left: branches.length > 1 && !isPhone ? 98 : margin, right: width - margin };
 }
 
 /**
@@ -209,7 +224,7 @@ export function axisOf(projection, now, width, phone, about) {
  * @param {Run[]} visitors
  * @param {number} from
  */
-const steadyLabel = (visitors, from) =>
+const describeVisitorMarks = (visitors, from) =>
   visitors.some(([, end, , failed]) => failed && end >= from)
     ? t('Each mark is a visitor. The tall ones got an error.')
     : visitors.length > 0
@@ -219,14 +234,21 @@ const steadyLabel = (visitors, from) =>
 /**
  * A branch below the line: its letter and a line from its start to its end. Clicking it switches to the
  * branch.
+ *
+ * @param {Branch} branch
+ * @param {string} current The letter of the shown branch.
+ * @param {Options} options
+ * @param {number} y
+ * @param {Axis} axis
+ * @param {number} now
  */
-function branchOf(branch, current, about, y, axis, now) {
+function drawBranch(branch, current, options, y, axis, now) {
   const isShown = branch.letter === current,
-    maySwitch = !isShown && about.mayAct !== false,
-    end = isShown && !about.past ? now : branch.end;
-  const from = placeOf(axis, branch.forked_at),
-    to = Math.max(placeOf(axis, end), from + 2);
-  const words = branch.parent
+    maySwitch = !isShown && options.mayAct !== false,
+    end = isShown && !options.past ? now : branch.end;
+  const from = positionOf(axis, branch.forked_at),
+    to = Math.max(positionOf(axis, end), from + 2);
+  const description = branch.parent
     ? t('branch {letter}, forked from {parent} at {instant}', {
         letter: branch.letter,
         parent: branch.parent,
@@ -243,19 +265,19 @@ function branchOf(branch, current, about, y, axis, now) {
       role: maySwitch ? 'button' : 'img',
       tabindex: maySwitch ? 0 : null,
       'aria-label': isShown
-        ? t('{words}, shown', { words })
+        ? t('{words}, shown', { words: description })
         : maySwitch
-          ? t('{words}: switch to it', { words })
-          : words,
+          ? t('{words}: switch to it', { words: description })
+          : description,
       'data-act': maySwitch ? `branch:${branch.letter}` : null,
     },
-    tag('rect', { class: 'hit', x: 0, y: y - BRANCH_PITCH / 2, width: axis.right, height: BRANCH_PITCH }),
+    tag('rect', { class: 'hit', x: 0, y: y - BRANCH_HEIGHT / 2, width: axis.right, height: BRANCH_HEIGHT }),
     tag(
       'text',
       { class: 'letter', x: axis.left - 10, y: y + 4, 'text-anchor': 'end' },
-      branch.letter === about.beside ? t('{letter}, compared', { letter: branch.letter }) : branch.letter,
+      branch.letter === options.beside ? t('{letter}, compared', { letter: branch.letter }) : branch.letter,
     ),
-    branch.parent && tag('path', { class: 'fork', d: `M${from} ${y - BRANCH_PITCH / 2}V${y}` }),
+    branch.parent && tag('path', { class: 'fork', d: `M${from} ${y - BRANCH_HEIGHT / 2}V${y}` }),
     tag('path', { class: 'line', d: `M${from} ${y}H${to}` }),
     tag('path', { class: 'stop', d: `M${to} ${y - 3}V${y + 3}` }),
     branch.first !== '' &&

@@ -3,51 +3,71 @@ import { rowsOf } from '../state/projection.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { TimerRow } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 
-const KEPT = 60e6; // how long an expired timer stays visible
-const FOLDED = 'routine'; // the row with the number of routine timers
+/** @typedef {TimerRow & Required<Pick<TimerRow, 'text' | 'armed' | 'due'>>} Timer */
+
+const EXPIRED_SHOWN = 60e6; // microseconds for which an expired timer stays visible
+const ROUTINE_KEY = 'routine'; // of the row that only counts the routine timers
+
+/**
+ * @param {TimerRow} row
+ * @returns {row is Timer}
+ */
+const isTimer = (row) => row.due !== undefined;
+
+/**
+ * Return the timers that end after an instant, with their keys.
+ *
+ * @param {Projection} projection
+ * @param {number} after
+ * @returns {[string, Timer][]}
+ */
+export const listTimers = (projection, after) =>
+  rowsOf(projection, 'timers').flatMap(([key, row]) => (isTimer(row) && row.due > after ? [[key, row]] : []));
 
 /**
  * @param {Projection} projection
  * @param {number} now
- * @param {number} room How many are shown folded.
- * @param {boolean} unfolded
- * @param {any[] | null} routine The routine timers, once loaded.
- * @param {boolean} mayAct Whether a click may run the cluster to the timer's end.
+ * @param {object} options
+ * @param {number} options.limit How many timers are shown unless the panel is expanded.
+ * @param {boolean} options.isExpanded
+ * @param {TimerRow[] | null} options.routine The routine timers, once loaded.
+ * @param {boolean} options.mayAct Whether a click may run the cluster to the timer's end.
  */
-export function trees(projection, now, room, unfolded, routine = null, mayAct = true) {
-  const timers = rowsOf(projection, 'timers')
-    .filter(([key, timer]) => key !== FOLDED && timer.due > now - KEPT)
-    .sort(
-      ([key, one], [otherKey, other]) =>
-        rank(one, now) - rank(other, now) || compareTimers(one, other, now) || (key < otherKey ? -1 : 1),
-    );
-  const tied = timers.some(([, timer]) => timer.tied);
-  const count = projection.tables.timers?.[FOLDED]?.count ?? 0;
-  const wheels = unfolded && routine ? routine.map((timer, index) => [`wheel/${index}`, timer]) : [];
-  const shown = unfolded ? timers : timers.slice(0, room),
-    rest = timers.length - shown.length;
+export function draw(projection, now, { limit, isExpanded, routine, mayAct }) {
+  const timers = listTimers(projection, now - EXPIRED_SHOWN).sort(
+    ([key, one], [otherKey, other]) =>
+      rankTimer(one, now) - rankTimer(other, now) ||
+      compareTimers(one, other, now) ||
+      (key < otherKey ? -1 : 1),
+  );
+  const hasCausedTimers = timers.some(([, timer]) => timer.tied);
+  const routineCount = projection.tables.timers?.[ROUTINE_KEY]?.count ?? 0;
+  const routineTimers = isExpanded && routine ? routine.filter(isTimer) : [];
+  const shown = isExpanded ? timers : timers.slice(0, limit);
+  const hiddenCount = timers.length - shown.length;
   return [
     tag(
       'h2',
       { key: 'heading' },
       tag('span', null, t('Running timers')),
-      tag('small', null, tied ? t('those you caused first') : t('ending soonest first')),
+      tag('small', null, hasCausedTimers ? t('those you caused first') : t('ending soonest first')),
     ),
     timers.length === 0 && tag('p', { key: 'none', class: 'empty' }, t('Only routine timers are running.')),
     tag(
       'ul',
       { key: 'list', class: 'timers' },
-      shown.map(([key, timer]) => draw(key, timer, now, mayAct)),
+      shown.map(([key, timer]) => drawTimer(key, timer, now, mayAct)),
     ),
-    wheels.length > 0 &&
+    routineTimers.length > 0 &&
       tag(
         'ul',
         { key: 'wheels', class: 'timers wheels' },
-        wheels.map(([key, timer]) => draw(key, timer, now, mayAct)),
+        routineTimers.map((timer, index) => drawTimer(`wheel/${index}`, timer, now, mayAct)),
       ),
-    (rest > 0 || count > 0 || unfolded) &&
+    (hiddenCount > 0 || routineCount > 0 || isExpanded) &&
       tag(
         'button',
         {
@@ -55,38 +75,48 @@ export function trees(projection, now, room, unfolded, routine = null, mayAct = 
           type: 'button',
           class: 'link-button',
           'data-act': 'unfold-timers',
-          'aria-expanded': String(unfolded),
+          'aria-expanded': String(isExpanded),
         },
-        unfolded ? t('Show fewer') : foldLabel(rest, count),
+        isExpanded ? t('Show fewer') : labelExpandButton(hiddenCount, routineCount),
       ),
   ];
 }
 
-/** The label of the button that expands the list. */
-function foldLabel(rest, count) {
-  const routine = count === 1 ? t('1 routine timer') : t('{count} routine timers', { count });
-  if (rest === 0) return routine;
-  return count > 0 ? t('{rest} more, and {routine}', { rest, routine }) : t('{rest} more', { rest });
+/**
+ * The label of the button that expands the list.
+ *
+ * @param {number} hiddenCount
+ * @param {number} routineCount
+ */
+function labelExpandButton(hiddenCount, routineCount) {
+  const routine =
+    routineCount === 1 ? t('1 routine timer') : t('{count} routine timers', { count: routineCount });
+  if (hiddenCount === 0) return routine;
+  return routineCount > 0
+    ? t('{rest} more, and {routine}', { rest: hiddenCount, routine })
+    : t('{rest} more', { rest: hiddenCount });
 }
 
-/** Order: timers started by an action, then other waits, then node monitoring, which has a fixed order. */
-const rank = (timer, now) => (timer.tied ? (timer.due < now ? 1 : 0) : timer.kind === 'watch' ? 3 : 2);
+/**
+ * Order: timers started by an action, then other waits, then node monitoring, which has a fixed order.
+ *
+ * @type {(timer: Timer, now: number) => number}
+ */
+const rankTimer = (timer, now) => (timer.tied ? (timer.due < now ? 1 : 0) : timer.kind === 'watch' ? 3 : 2);
+/** @type {(one: Timer, other: Timer, now: number) => number} */
 const compareTimers = (one, other, now) =>
-  rank(one, now) === 3 ? (one.text < other.text ? -1 : 1) : one.due - other.due;
+  rankTimer(one, now) === 3 ? (one.text < other.text ? -1 : 1) : one.due - other.due;
 
 /**
- * The number of running timers, for the phone's tab.
- *
- * @param {Projection} projection
+ * @param {string} key
+ * @param {Timer} timer
  * @param {number} now
+ * @param {boolean} mayAct
  */
-export const count = (projection, now) =>
-  rowsOf(projection, 'timers').filter(([key, timer]) => key !== FOLDED && timer.due > now).length;
-
-function draw(key, timer, now, mayAct) {
-  const left = timer.due - now,
-    part = Math.min(Math.max(left / Math.max(timer.due - timer.armed, 1), 0), 1);
-  const why = timer.change ? `why:change/${timer.change}` : timer.about ? `why:${timer.about}` : null;
+function drawTimer(key, timer, now, mayAct) {
+  const timeLeft = timer.due - now,
+    fractionLeft = Math.min(Math.max(timeLeft / Math.max(timer.due - timer.armed, 1), 0), 1);
+  const whyAction = timer.change ? `why:change/${timer.change}` : timer.about ? `why:${timer.about}` : null;
   return tag(
     'li',
     { key, class: timer.tied ? 'tied' : '', 'data-timer': key },
@@ -96,13 +126,13 @@ function draw(key, timer, now, mayAct) {
         type: 'button',
         class: 'owner',
         lang: 'en',
-        'data-act': why,
-        disabled: !why,
-        title: why && t('Why is it running?'),
+        'data-act': whyAction,
+        disabled: !whyAction,
+        title: whyAction && t('Why is it running?'),
       },
       timer.text,
     ),
-    left < 0
+    timeLeft < 0
       ? tag(
           'button',
           {
@@ -112,7 +142,7 @@ function draw(key, timer, now, mayAct) {
             disabled: !mayAct,
             title: t('Go to its end'),
           },
-          t('ended {time} ago', { time: inSeconds(-left) }),
+          t('ended {time} ago', { time: inSeconds(-timeLeft) }),
         )
       : tag(
           'button',
@@ -123,10 +153,14 @@ function draw(key, timer, now, mayAct) {
             disabled: !mayAct,
             title: t('Run to its end'),
           },
-          inSeconds(left),
+          inSeconds(timeLeft),
         ),
-    left >= 0 &&
-      tag('span', { class: 'bar' }, tag('span', { style: { transform: `scaleX(${part.toFixed(4)})` } })),
+    timeLeft >= 0 &&
+      tag(
+        'span',
+        { class: 'bar' },
+        tag('span', { style: { transform: `scaleX(${fractionLeft.toFixed(4)})` } }),
+      ),
     tag('span', { class: 'then', lang: 'en' }, timer.then ?? ''),
   );
 }

@@ -2,10 +2,12 @@
  * What the timeline knows of the past, and of the recorded future: commands, turning points and visitors.
  * Pure.
  */
+import { getTracks } from '../state/branches.js';
 import { turningPointsOf } from '../state/turning_points.js';
 import { tag } from '../stage/tag.js';
-import { placeOf } from './axis.js';
+import { positionOf } from './axis.js';
 
+/** @import { Branch } from '../connection/protocol.js' */
 /** @import { Projection } from '../state/projection.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import { Axis } from './axis.js' */
@@ -15,30 +17,28 @@ const SINGLE_MAX = 120e6; // microseconds; on a longer axis, served visitors are
 /**
  * @typedef {[number, number, number, number]} Run Visitors in a row: instants of the first and the last, how
  *   many were served, how many got an error.
- * @typedef {{acts: {at: number, message: string}[], points: TurningPoint[], visitors: Run[]}} Known
+ * @typedef {{acts: {at: number, message: string}[], points: TurningPoint[], visitors: Run[]}} History
  */
 
 /**
  * @param {Projection} projection
- * @param {any} branch The shown branch, as the server describes it.
- * @param {boolean} past
- * @returns {Known}
+ * @param {{branch?: Branch, isPast?: boolean}} [shown] The shown branch, and whether more of it is recorded.
+ * @returns {History}
  */
-export function knownOf(projection, branch, past) {
+export function collectHistory(projection, { branch, isPast = false } = {}) {
   const { bands = {}, visitors = {} } = projection.tables;
+  const recorded = getTracks(branch);
+  /** @type {Map<string, {at: number, message: string}>} */
   const acts = new Map();
-  for (const [at, , state, message] of [
-    ...(branch?.bands.acts?.segments ?? []),
-    ...(bands.acts?.segments ?? []),
-  ])
+  for (const [at, , state, message] of [...(recorded.acts?.segments ?? []), ...(bands.acts?.segments ?? [])])
     if (state === 'act') acts.set(`${at} ${message}`, { at, message });
   return {
     acts: [...acts.values()].sort((one, other) => one.at - other.at),
-    points: turningPointsOf(projection, past ? branch?.turning_points : {}).filter(
+    points: turningPointsOf(projection, isPast ? branch?.turning_points : {}).filter(
       ({ event }) => event !== 'command',
     ),
     visitors:
-      (past && branch?.bands.visitors?.segments) ||
+      (isPast && recorded.visitors?.segments) ||
       Object.values(visitors).map(({ start, end, served, failed }) => [start, end, served, failed]),
   };
 }
@@ -49,23 +49,25 @@ export function knownOf(projection, branch, past) {
  * @param {Run[]} runs
  * @param {Axis} axis
  * @param {number} y
- * @param {number} tall px.
+ * @param {number} tallHeight px.
  */
-export function visitorMarks(runs, axis, y, tall) {
-  const short = Math.round(tall * 0.6),
+export function drawVisitorMarks(runs, axis, y, tallHeight) {
+  const shortHeight = Math.round(tallHeight * 0.6),
     areSingle = axis.to - axis.from <= SINGLE_MAX;
   const strokes = { band: '', served: '', failed: '' }; // in this order, errors are never hidden
   runs.forEach(([start, end, served, failed], index) => {
     if (end < axis.from || start > axis.to) return;
-    for (const at of instantsOf(start, end, failed, axis))
-      strokes.failed += `M${placeOf(axis, at).toFixed(1)} ${y}v${tall}`;
+    for (const at of spreadInstants(start, end, failed, axis))
+      strokes.failed += `M${positionOf(axis, at).toFixed(1)} ${y}v${tallHeight}`;
     if (areSingle)
-      for (const at of instantsOf(start, end, served, axis))
-        strokes.served += `M${placeOf(axis, at).toFixed(1)} ${y}v${short}`;
+      for (const at of spreadInstants(start, end, served, axis))
+        strokes.served += `M${positionOf(axis, at).toFixed(1)} ${y}v${shortHeight}`;
     else if (served)
-      strokes.band += `M${placeOf(axis, start).toFixed(1)} ${y}H${placeOf(axis, runs[index + 1]?.[0] ?? end).toFixed(1)}v${short}H${placeOf(axis, start).toFixed(1)}z`;
+      strokes.band += `M${positionOf(axis, start).toFixed(1)} ${y}H${positionOf(axis, runs[index + 1]?.[0] ?? end).toFixed(1)}v${shortHeight}H${positionOf(axis, start).toFixed(1)}z`;
   });
-  return Object.entries(strokes).map(([kind, d]) => d !== '' && tag('path', { key: kind, class: kind, d }));
+  return Object.entries(strokes).map(
+    ([kind, pathData]) => pathData !== '' && tag('path', { key: kind, class: kind, d: pathData }),
+  );
 }
 
 /**
@@ -77,16 +79,16 @@ export function visitorMarks(runs, axis, y, tall) {
  * @param {number} count
  * @param {Axis} axis
  */
-function instantsOf(start, end, count, axis) {
+function spreadInstants(start, end, count, axis) {
   if (!count) return [];
-  const pace = (end - start) / Math.max(count - 1, 1) || 1;
-  const first = Math.max(Math.ceil((axis.from - start) / pace), 0),
-    last = Math.min(Math.floor((axis.to - start) / pace), count - 1);
+  const interval = (end - start) / Math.max(count - 1, 1) || 1;
+  const first = Math.max(Math.ceil((axis.from - start) / interval), 0),
+    last = Math.min(Math.floor((axis.to - start) / interval), count - 1);
   const step = Math.max(
-    Math.ceil((last - first) / Math.max(placeOf(axis, end) - placeOf(axis, start), 1)),
+    Math.ceil((last - first) / Math.max(positionOf(axis, end) - positionOf(axis, start), 1)),
     1,
   );
   const instants = [];
-  for (let index = first; index <= last; index += step) instants.push(start + index * pace);
+  for (let index = first; index <= last; index += step) instants.push(start + index * interval);
   return instants;
 }

@@ -4,6 +4,10 @@ import { inlineIcon } from '../scenes/kit/icons.js';
 import { formatInstant, tag } from '../stage/tag.js';
 import { plain, t } from '../i18n.js';
 
+/** @import { IconNode } from 'lucide' */
+/** @import { Branch } from '../connection/protocol.js' */
+/** @import { Attributes, Tree } from '../stage/tag.js' */
+
 export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
 
 /**
@@ -21,7 +25,7 @@ export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
  *   detailed?: boolean | null,
  *   full: string,
  *   keeps?: boolean,
- *   branches?: any[],
+ *   branches?: Branch[],
  *   current?: string,
  *   beside?: string | null,
  *   whole?: boolean,
@@ -31,25 +35,25 @@ export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
  */
 
 /** @param {Transport} transport */
-export function trees(transport) {
-  const { now, paused, held = false, line, mayAct, phone, running, seconds = 4 } = transport;
-  const off = mayAct && !held ? null : true;
+export function draw(transport) {
+  const { now, paused, held = false, line, mayAct, phone } = transport;
+  const disabled = !mayAct || held;
   const kind = paused && line.kind === 'live' ? 'paused' : line.kind;
-  const isHeld = held && mayAct && ['live', 'paused', 'past'].includes(kind);
+
   return [
     tag(
       'div',
       { key: 'buttons', class: 'buttons' },
-      button('previous', SkipBack, t('Previous event (Alt+left)'), off, 'square'),
-      button(
+      iconButton('previous', SkipBack, t('Previous event (Alt+left)'), disabled, 'square'),
+      iconButton(
         paused ? 'play' : 'pause',
         paused ? Play : Pause,
         paused ? t('Play (Space)') : t('Pause (Space)'),
-        off,
+        disabled,
         'round',
         'play',
       ),
-      nextButton(running, seconds, off),
+      drawNextButton(transport, disabled),
     ),
     tag(
       'div',
@@ -66,7 +70,7 @@ export function trees(transport) {
           },
           t('Details'),
         ),
-      moreMenu(transport, off, mayAct ? null : true),
+      drawMoreMenu(transport, disabled),
       transport.hasTerminal &&
         tag(
           'button',
@@ -89,47 +93,56 @@ export function trees(transport) {
       'p',
       { key: 'live', class: `live ${kind}`, 'data-live': kind },
       tag('i', { 'aria-hidden': 'true' }),
-      isHeld
-        ? phone
-          ? t('Clock is locked.')
-          : t('Your instructor controls the clock.')
-        : kind === 'past' && mayAct
-          ? tag(
-              'button',
-              { type: 'button', class: 'link-button', 'data-act': 'live' },
-              phone ? t('Past. Go live') : line.message,
-            )
-          : !mayAct && kind === 'live'
-            ? t('Watching. Only the owner can make changes.')
-            : kind === 'paused'
-              ? phone
-                ? t('Paused')
-                : typeof transport.detailed === 'boolean' // in a lesson, the focus is often elsewhere
-                  ? t('Paused.')
-                  : t('Paused. Press Space to resume.')
-              : phone && kind === 'live'
-                ? t('Live')
-                : line.message,
+      drawStatus(transport, kind),
     ),
   ];
 }
 
-const button = (act, shape, words, off, className, key = act) =>
+/**
+ * @param {Transport} transport
+ * @param {string} kind Of the status.
+ */
+function drawStatus({ held, mayAct, phone, line, detailed }, kind) {
+  if (held && mayAct && ['live', 'paused', 'past'].includes(kind))
+    return phone ? t('Clock is locked.') : t('Your instructor controls the clock.');
+  if (kind === 'past' && mayAct)
+    return tag(
+      'button',
+      { type: 'button', class: 'link-button', 'data-act': 'live' },
+      phone ? t('Past. Go live') : line.message,
+    );
+  if (kind === 'live' && !mayAct) return t('Watching. Only the owner can make changes.');
+  if (kind === 'live' && phone) return t('Live');
+  if (kind !== 'paused') return line.message;
+  if (phone) return t('Paused');
+  // In a lesson, the focus is often elsewhere.
+  return typeof detailed === 'boolean' ? t('Paused.') : t('Paused. Press Space to resume.');
+}
+
+/**
+ * @param {string} action
+ * @param {IconNode} icon
+ * @param {string} label
+ * @param {boolean} disabled
+ * @param {string} className
+ */
+const iconButton = (action, icon, label, disabled, className, key = action) =>
   tag(
     'button',
     {
       key,
       type: 'button',
       class: className,
-      'data-act': act,
-      disabled: off,
-      'aria-label': words,
-      title: words,
+      'data-act': action,
+      disabled,
+      'aria-label': label,
+      title: label,
     },
-    inlineIcon(shape, 18),
+    inlineIcon(icon, 18),
   );
 
-const nextButton = (running, seconds, off) =>
+/** @type {(transport: Transport, disabled: boolean) => Tree} */
+const drawNextButton = ({ running, seconds = 4 }, disabled) =>
   tag(
     'button',
     {
@@ -137,7 +150,7 @@ const nextButton = (running, seconds, off) =>
       type: 'button',
       class: 'next',
       'data-act': 'next',
-      disabled: off,
+      disabled,
       title: seconds
         ? t('Run to the next turning point, and show it slowly (Alt+right)')
         : t('Jump to the next turning point (Alt+right)'),
@@ -146,52 +159,62 @@ const nextButton = (running, seconds, off) =>
     tag('span', null, running ? t('Running…') : t('Next event')),
   );
 
-/** How long the way to the next event takes. */
-const paces = (seconds, off) =>
+/**
+ * How long the way to the next event takes.
+ *
+ * @type {(seconds: number, disabled: boolean) => Tree}
+ */
+const drawPaces = (seconds, disabled) =>
   tag(
     'div',
     { key: 'paces', class: 'speeds', role: 'group', 'aria-label': t('Pace') },
     [
       [4, t('Normal'), t('At most 4 seconds to the next event')],
       [2, t('Fast'), t('At most 2 seconds to the next event')],
-    ].map(([each, words, title]) =>
+    ].map(([paceSeconds, label, title]) =>
       tag(
         'button',
         {
-          key: String(each),
+          key: String(paceSeconds),
           type: 'button',
-          'data-act': `seconds:${each}`,
-          disabled: off,
-          'aria-pressed': String(each === seconds),
+          'data-act': `seconds:${paceSeconds}`,
+          disabled,
+          'aria-pressed': String(paceSeconds === seconds),
           title,
         },
-        words,
+        label,
       ),
     ),
   );
 
-const speeds = (speed, off) =>
+/** @type {(speed: number, disabled: boolean) => Tree} */
+const drawSpeeds = (speed, disabled) =>
   tag(
     'div',
     { key: 'speeds', class: 'speeds', role: 'group', 'aria-label': t('Speed') },
-    SPEEDS.map((each) =>
+    SPEEDS.map((choice) =>
       tag(
         'button',
         {
-          key: String(each),
+          key: String(choice),
           type: 'button',
-          'data-act': `speed:${each}`,
-          disabled: off,
-          'aria-pressed': String(each === speed),
-          title: t('1 s shown = {speed} s in the cluster', { speed: plain(each) }),
+          'data-act': `speed:${choice}`,
+          disabled,
+          'aria-pressed': String(choice === speed),
+          title: t('1 s shown = {speed} s in the cluster', { speed: plain(choice) }),
         },
-        `${plain(each)}×`,
+        `${plain(choice)}×`,
       ),
     ),
   );
 
-/** The menu with less frequent actions: speeds, run until something happens, axis, branches, start over. */
-function moreMenu(
+/**
+ * The menu with less frequent actions: speeds, run until something happens, axis, branches, start over.
+ *
+ * @param {Transport} transport
+ * @param {boolean} disabled
+ */
+function drawMoreMenu(
   {
     speed,
     asking,
@@ -202,13 +225,14 @@ function moreMenu(
     whole = false,
     full = '',
     seconds = 4,
+    mayAct,
   },
-  off,
-  mayNot,
+  disabled,
 ) {
-  const item = (act, words, extra = {}) =>
-    tag('button', { key: act, type: 'button', 'data-act': act, disabled: off, ...extra }, words);
-  const others = branches.filter(({ letter }) => letter !== current);
+  /** @type {(action: string, label: string, attributes?: Attributes) => Tree} */
+  const menuItem = (action, label, attributes = {}) =>
+    tag('button', { key: action, type: 'button', 'data-act': action, disabled, ...attributes }, label);
+  const otherBranches = branches.filter(({ letter }) => letter !== current);
   return tag(
     'details',
     { key: 'more', class: 'more', 'data-more': '' },
@@ -218,39 +242,41 @@ function moreMenu(
       { class: 'sheet' },
       full !== '' && tag('a', { key: 'full', href: full, 'data-full': '' }, t('Open the full sandbox')),
       seconds > 0 && tag('h3', { key: 'pace' }, t('Time to the next event')),
-      seconds > 0 && paces(seconds, off),
+      seconds > 0 && drawPaces(seconds, disabled),
       tag('h3', { key: 'speed' }, t('Clock speed')),
-      speeds(speed, off),
+      drawSpeeds(speed, disabled),
       tag('h3', { key: 'until' }, t('Run as fast as possible until')),
-      item('until:leader', t('the next leader')),
-      item('until:not_ready', t('a node is no longer Ready')),
-      item('until:pod', t('the next pod is created')),
-      item('until:ready', t('all pods of the shop are ready')),
-      item('until:quiet', t('all timers that you caused have ended')),
+      menuItem('until:leader', t('the next leader')),
+      menuItem('until:not_ready', t('a node is no longer Ready')),
+      menuItem('until:pod', t('the next pod is created')),
+      menuItem('until:ready', t('all pods of the shop are ready')),
+      menuItem('until:quiet', t('all timers that you caused have ended')),
       tag('h3', { key: 'axis' }, t('Timeline')),
-      item(
+      menuItem(
         `axis:${whole ? 'near' : 'whole'}`,
         whole ? t('Show the last few minutes') : t('Show the whole history'),
-        { disabled: null },
+        { disabled: false },
       ),
-      others.length > 0 && tag('h3', { key: 'branches' }, t('Branches')),
-      others.map(({ letter }) =>
+      otherBranches.length > 0 && tag('h3', { key: 'branches' }, t('Branches')),
+      otherBranches.map(({ letter }) =>
         letter === beside
-          ? item('compare:', t('Stop comparing with branch {letter}', { letter }), { disabled: mayNot })
-          : item(`compare:${letter}`, t('Compare with branch {letter}', { letter }), { disabled: mayNot }),
+          ? menuItem('compare:', t('Stop comparing with branch {letter}', { letter }), { disabled: !mayAct })
+          : menuItem(`compare:${letter}`, t('Compare with branch {letter}', { letter }), {
+              disabled: !mayAct,
+            }),
       ),
       !keeps &&
-        others.map(({ letter }) =>
-          item(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), { disabled: mayNot }),
+        otherBranches.map(({ letter }) =>
+          menuItem(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), { disabled: !mayAct }),
         ),
       !keeps && tag('h3', { key: 'over' }, t('From the beginning')),
       !keeps &&
-        item(
+        menuItem(
           asking ? 'start-over-yes' : 'start-over',
           asking ? t('Delete all branches and start over?') : t('Start over'),
           {
             class: asking ? 'sure' : null,
-            disabled: mayNot,
+            disabled: !mayAct,
             title: t('Restart the same cluster from the beginning'),
           },
         ),

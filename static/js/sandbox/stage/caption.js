@@ -5,14 +5,17 @@
 import { ArrowRight, RotateCcw, X } from 'lucide';
 import { t } from '../i18n.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
-import { freeRoomNear } from './free_room.js';
+import { findFreeRoom } from './free_room.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 
+/** @import { IconNode } from 'lucide' */
 /** @import { Drawing } from '../scenes/index.js' */
 /** @import { Box } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
+/** @import { Size } from './stage.js' */
+/** @import { Tree } from './tag.js' */
 
 const WIDTHS = [640, 540, 460, 360, 280, 220]; // the widths to try, in px
 const STACKED_BELOW = 300; // px of width; then the buttons are below the sentence
@@ -21,15 +24,23 @@ const BELOW_MARGIN = 12; // px around a caption in its own row
 /**
  * The sizes that each caption can have, and the text for which they were measured.
  *
- * @type {WeakMap<Element, {text: string, sizes: {width: number, height: number, layout: string}[]}>}
+ * @type {WeakMap<Element, {text: string, sizes: (Size & {layout: string})[]}>}
  */
-const measured = new WeakMap();
+const measurements = new WeakMap();
 
-const iconButton = (act, label, shape) =>
+/** @type {(action: string, label: string, icon: IconNode) => Tree} */
+const iconButton = (action, label, icon) =>
   tag(
     'button',
-    { key: act, type: 'button', class: 'icon-button', 'data-act': act, 'aria-label': label, title: label },
-    inlineIcon(shape),
+    {
+      key: action,
+      type: 'button',
+      class: 'icon-button',
+      'data-act': action,
+      'aria-label': label,
+      title: label,
+    },
+    inlineIcon(icon),
   );
 
 /**
@@ -79,32 +90,34 @@ export function showCaption(page, point) {
  * @param {HTMLElement} box
  * @param {Drawing} drawing
  * @param {Box | null} subject
- * @param {{width: number, height: number}} room
+ * @param {Size} room
  */
 export function placeCaption(box, drawing, subject, room) {
   // A style sheet has hidden it, or given it a place outside the picture.
   if (!box.offsetParent) return 0;
   const middle = { x: room.width / 2, y: room.height / 2, width: 0, height: 0 };
-  const place =
-    drawing.height <= room.height && freeRoomNear(drawing.occupied, subject ?? middle, sizesOf(box), room);
-  box.dataset.place = place ? place.layout : 'below';
-  const inPx = (name) => (place ? `${place[name]}px` : '');
+  const placement =
+    drawing.height <= room.height &&
+    findFreeRoom(drawing.occupied, subject ?? middle, measureSizes(box), room);
+  box.dataset.place = placement ? placement.layout : 'below';
+  /** @param {'x' | 'y' | 'width'} name */
+  const inPx = (name) => (placement ? `${placement[name]}px` : '');
   Object.assign(box.style, { left: inPx('x'), top: inPx('y'), width: inPx('width') });
-  return place ? 0 : box.offsetHeight + BELOW_MARGIN;
+  return placement ? 0 : box.offsetHeight + BELOW_MARGIN;
 }
 
 /** @param {HTMLElement} box */
-function sizesOf(box) {
+function measureSizes(box) {
   const text = box.textContent;
-  if (measured.get(box)?.text !== text) {
-    const sizes = WIDTHS.map((most) => {
-      const layout = most < STACKED_BELOW ? 'stacked' : 'beside';
-      box.dataset.place = layout;
-      Object.assign(box.style, { left: '0', width: 'max-content', maxWidth: `${most}px` });
-      return { width: box.offsetWidth + 1, height: box.offsetHeight, layout };
-    });
-    box.style.maxWidth = '';
-    measured.set(box, { text, sizes });
-  }
-  return measured.get(box).sizes;
+  const measurement = measurements.get(box);
+  if (measurement?.text === text) return measurement.sizes;
+  const sizes = WIDTHS.map((maxWidth) => {
+    const layout = maxWidth < STACKED_BELOW ? 'stacked' : 'beside';
+    box.dataset.place = layout;
+    Object.assign(box.style, { left: '0', width: 'max-content', maxWidth: `${maxWidth}px` });
+    return { width: box.offsetWidth + 1, height: box.offsetHeight, layout };
+  });
+  box.style.maxWidth = '';
+  measurements.set(box, { text, sizes });
+  return sizes;
 }

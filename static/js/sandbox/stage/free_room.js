@@ -9,7 +9,7 @@ const CLEARANCE = 5;
 const MARGIN = 12;
 
 /** @type {(one: Box, other: Box) => number} */
-const distance = (one, other) =>
+const measureDistance = (one, other) =>
   Math.hypot(
     Math.max(one.x - rightOf(other), other.x - rightOf(one), 0),
     Math.max(one.y - bottomOf(other), other.y - bottomOf(one), 0),
@@ -26,18 +26,21 @@ const distance = (one, other) =>
  * @param {{width: number, height: number}} room
  * @returns {(Box & Size) | null}
  */
-export function freeRoomNear(occupied, subject, sizes, room) {
-  let [best, least] = [null, Infinity];
+export function findFreeRoom(occupied, subject, sizes, room) {
+  let bestBox = null;
+  let shortestDistance = Infinity;
   for (const size of sizes)
     for (let y = CLEARANCE; y + size.height + CLEARANCE <= room.height; y += STEP) {
       const row = inset({ x: 0, y, width: room.width, height: size.height }, -CLEARANCE);
-      const near = occupied.filter((each) => overlaps(each, row));
+      const obstaclesInRow = occupied.filter((obstacle) => overlaps(obstacle, row));
       for (let x = MARGIN; x + size.width + MARGIN <= room.width; x += 2 * STEP) {
         const box = { x, y, ...size };
-        const far = distance(box, subject);
-        if (far < least && !near.some((each) => overlaps(each, inset(box, -CLEARANCE))))
-          [best, least] = [box, far];
+        const distance = measureDistance(box, subject);
+        if (distance >= shortestDistance) continue;
+        if (obstaclesInRow.some((obstacle) => overlaps(obstacle, inset(box, -CLEARANCE)))) continue;
+        bestBox = box;
+        shortestDistance = distance;
       }
     }
-  return best;
+  return bestBox;
 }

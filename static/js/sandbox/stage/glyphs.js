@@ -3,10 +3,17 @@ import { Box, Clock, Send, Server, User, X } from 'lucide';
 import { COMPONENTS, icon } from '../scenes/kit/icons.js';
 import { tag } from './tag.js';
 
-const cross = (size) => `M${-size}${-size}L${size} ${size}M${size}${-size}L${-size} ${size}`;
+/** @import { IconNode } from 'lucide' */
 
-/** Outlines of messages by kind, 10 px wide, pointing right. */
-const KINDS = {
+/** @param {number} size */
+const crossPath = (size) => `M${-size}${-size}L${size} ${size}M${size}${-size}L${-size} ${size}`;
+
+/**
+ * Outlines of messages by kind, 10 px wide, pointing right.
+ *
+ * @type {Record<string, string>}
+ */
+const MESSAGE_OUTLINES = {
   request: 'M-5-5.5L6 0L-5 5.5Z',
   response: 'M3-5.5A5.5 5.5 0 0 0 3 5.5Z',
   watch: 'M0-6L6 0L0 6L-6 0Z',
@@ -17,22 +24,24 @@ const KINDS = {
 
 /**
  * @param {string} kind
- * @param {string} outcome Way | done | refused | lost.
- * @param {number} turn Degrees, for what points its way.
+ * @param {string} outcome "way" (on its way), "done", "refused" or "lost".
+ * @param {number} rotation In degrees. Only requests and responses have a direction.
  */
-export const message = (kind, outcome, turn = 0) =>
+export const messageGlyph = (kind, outcome, rotation = 0) =>
   tag(
     'g',
     { class: `message ${kind} ${outcome}` },
     tag('path', {
-      d: KINDS[kind] ?? KINDS.request,
-      transform: kind === 'request' || kind === 'response' ? `rotate(${turn})` : null,
+      d: MESSAGE_OUTLINES[kind] ?? MESSAGE_OUTLINES.request,
+      transform: kind === 'request' || kind === 'response' ? `rotate(${rotation})` : null,
     }),
     outcome === 'refused' && tag('path', { class: 'bar', d: 'M-5.5 0H5.5' }),
-    outcome === 'lost' && tag('path', { class: 'lostcross', d: cross(5.5) }),
+    outcome === 'lost' && tag('path', { class: 'lostcross', d: crossPath(5.5) }),
   );
 
+/** @type {Record<string, IconNode>} */
 const LINK_ICONS = { asked: Send, object: Box, clock: Clock, machine: Server, gone: X, you: User };
+/** @type {Record<string, string>} */
 const LINK_TONES = { you: 'you', gone: 'fail' };
 const COMPONENT_WORD = /API server|etcd|scheduler|controller|kubelet|runtime|kube-proxy/i;
 
@@ -42,13 +51,13 @@ const COMPONENT_WORD = /API server|etcd|scheduler|controller|kubelet|runtime|kub
  *
  * @param {{glyph: string, message: string}} change
  */
-export function link({ glyph, message: sentence }) {
+export function linkGlyph({ glyph, message: sentence }) {
   const word = glyph !== 'you' && sentence.match(COMPONENT_WORD)?.[0].toLowerCase().replace(' ', '-');
-  const key = word && Object.keys(COMPONENTS).find((each) => each.startsWith(word));
+  const component = word && Object.keys(COMPONENTS).find((name) => name.startsWith(word));
   return tag(
     'g',
-    { class: `link-symbol tone-${key || (LINK_TONES[glyph] ?? 'plain')}` },
+    { class: `link-symbol tone-${component || (LINK_TONES[glyph] ?? 'plain')}` },
     tag('rect', { x: -8, y: -8, width: 16, height: 16, rx: 4 }),
-    icon(key ? COMPONENTS[key].icon : (LINK_ICONS[glyph] ?? Send), -5.5, -5.5, 11),
+    icon(component ? COMPONENTS[component].icon : (LINK_ICONS[glyph] ?? Send), -5.5, -5.5, 11),
   );
 }

@@ -10,29 +10,38 @@ import { isQuiet } from './motion.js';
 import { render } from './svg.js';
 import { classes, tag, truncate } from './tag.js';
 
+/** @import { FrameMessage } from '../connection/protocol.js' */
+/** @import { Point } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
+
+/** @typedef {NonNullable<FrameMessage['messages']>[number]} TravellingMessage */
 
 const AT_ONCE_MAX = 12;
 const LABEL_MAX = 150; // px
-const FRAMES = 12;
-const TRAVELS = 900; // milliseconds
+const KEYFRAMES = 12;
+const TRAVEL_TIME = 900; // milliseconds
 
 /**
  * @param {Page} page
- * @param {[string, string, string, number, number, string, string][]} messages As in a frame.
+ * @param {TravellingMessage[]} messages
  */
 export function animateMessages(page, messages) {
   if (!page.drawing || document.hidden || isQuiet()) return;
-  const flights = messages
-    .map(([kind, from, to, , , outcome, label]) => {
-      return { kind, from, to, outcome, label, points: routeBetween(page.drawing.routes, from, to) };
-    })
-    .filter(({ points }) => points);
   const layer = page.part('messages');
-  for (const flight of flights) if (layer.childElementCount < AT_ONCE_MAX) travel(layer, flight);
+  for (const message of messages) {
+    if (layer.childElementCount >= AT_ONCE_MAX) return;
+    const [, from, to] = message;
+    const points = routeBetween(page.drawing.routes, from, to);
+    if (points) animateMessage(layer, message, points);
+  }
 }
 
-function travel(layer, { kind, from, to, outcome, label, points }) {
+/**
+ * @param {Element} layer
+ * @param {TravellingMessage} message
+ * @param {Point[]} points Its route.
+ */
+function animateMessage(layer, [kind, from, to, , , outcome, label], points) {
   const program = from.split('/')[1];
   const tone = outcome !== 'done' ? 'fail' : program in COMPONENTS ? program : 'you';
   // One label at a time is readable on a route. Further messages there are dots.
@@ -40,7 +49,7 @@ function travel(layer, { kind, from, to, outcome, label, points }) {
     .map((address) => (/^cp-/.test(address) && kind !== 'raft' ? anyMachine(address) : address))
     .sort()
     .join(' ');
-  const isTaken = [...layer.children].some((each) => each.getAttribute('data-route') === route);
+  const isTaken = [...layer.children].some((flying) => flying.getAttribute('data-route') === route);
   const text =
     isTaken || (kind === 'response' && outcome === 'done')
       ? ''
@@ -61,10 +70,13 @@ function travel(layer, { kind, from, to, outcome, label, points }) {
       : [tag('circle', { r: 5 })],
   );
   const reach = outcome === 'lost' ? 0.85 : 1;
-  const frames = Array.from({ length: FRAMES + 1 }, (_, index) => {
-    const [x, y] = pointAlong(points, (reach * index) / FRAMES);
-    return { transform: `translate(${x}px,${y}px)`, opacity: index % FRAMES ? 1 : 0 };
+  const keyframes = Array.from({ length: KEYFRAMES + 1 }, (_, index) => {
+    const [x, y] = pointAlong(points, (reach * index) / KEYFRAMES);
+    return { transform: `translate(${x}px,${y}px)`, opacity: index % KEYFRAMES ? 1 : 0 };
   });
-  const flight = group.animate(frames, { duration: text ? 1.5 * TRAVELS : TRAVELS, easing: 'ease-in-out' });
-  flight.onfinish = flight.oncancel = () => group.remove();
+  const animation = group.animate(keyframes, {
+    duration: text ? 1.5 * TRAVEL_TIME : TRAVEL_TIME,
+    easing: 'ease-in-out',
+  });
+  animation.onfinish = animation.oncancel = () => group.remove();
 }

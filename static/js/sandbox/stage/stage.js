@@ -12,7 +12,9 @@ import { isQuiet } from './motion.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 
+/** @import { MachineRow } from '../connection/protocol.js' */
 /** @import { Drawing, Scene, Viewer } from '../scenes/index.js' */
+/** @import { Box } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 
 /** @typedef {{width: number, height: number}} Size In px. */
@@ -20,7 +22,7 @@ import { tag } from './tag.js';
 const RETRY_AFTER = 3000; // milliseconds
 
 /** @type {Record<string, Scene | null>} */
-const loaded = {};
+const loadedScenes = {};
 
 /**
  * The code of a scene, or null until it is loaded.
@@ -28,18 +30,18 @@ const loaded = {};
  * @param {Page} page
  * @param {string} name
  */
-function sceneCode(page, name) {
-  if (!(name in loaded)) {
-    loaded[name] = null;
+function getOrLoadScene(page, name) {
+  if (!(name in loadedScenes)) {
+    loadedScenes[name] = null;
     SCENES[name].load().then(
       (scene) => {
-        loaded[name] = scene;
+        loadedScenes[name] = scene;
         page.redraw();
       },
-      () => setTimeout(() => delete loaded[name], RETRY_AFTER),
+      () => setTimeout(() => delete loadedScenes[name], RETRY_AFTER),
     );
   }
-  return loaded[name];
+  return loadedScenes[name];
 }
 
 /**
@@ -51,33 +53,37 @@ export function drawStage(page, now, { width, height }) {
   const { part, playback, selection } = page;
   const { name, focus, tables } = page.scene;
   const projection = withSystemRows(page.projection, tables);
-  render(part('scenes'), tabs(name));
+  render(part('scenes'), drawSceneTabs(name));
   part('system').ariaPressed = String(page.scene.system);
   part('system').hidden =
     page.isStill || page.scene.isSystemFixed || page.variant === 'home' || name === 'etcd';
   if (tables?.role && !page.drawRole && !page.isStill) loadRole(page);
   page.drawRole?.();
-  const scene = sceneCode(page, name);
+  const scene = getOrLoadScene(page, name);
   part('picture').ariaBusy = scene ? null : 'true';
   if (!width || !height || !scene) return; // hidden, or not loaded yet
   const point = page.hasProjection && !selection.menu ? pointNow(page) : null;
   playback.currentPoint = point?.number ?? '';
   if (!point) playback.hiddenPoint = '';
-  const told = point?.number === playback.hiddenPoint ? null : point;
-  const named = told
-    ? (told.names ?? [told.of]).filter(Boolean)
-    : [tables?.role?.now.turn?.subject].filter(Boolean);
-  const input = { projection, tables, focus, now, width, height, viewer: viewerOf(page, named) };
+  const captionedPoint = point?.number === playback.hiddenPoint ? null : point;
+  const subjects = captionedPoint
+    ? (captionedPoint.names ?? [captionedPoint.of])
+    : [tables?.role?.now.turn?.subject ?? ''];
+  const named = subjects.filter(Boolean);
+  const input = { projection, tables, focus, now, width, height, viewer: describeViewer(page, named) };
 
-  const isNew = showCaption(page, told);
+  const isNew = showCaption(page, captionedPoint);
   if (isNew && page.variant === 'lesson') makeRoom(page);
   let drawing = scene.draw(input);
-  const taken = told ? placeCaption(part('turning'), drawing, boxAround(drawing, named), input) : 0;
-  if (taken) drawing = scene.draw({ ...input, height: height - taken });
-  const [scroller, picture] = [part('scroller'), part('picture')];
-  scroller.style.bottom = `${taken}px`;
+  const captionHeight = captionedPoint
+    ? placeCaption(part('turning'), drawing, boxAround(drawing, named), input)
+    : 0;
+  if (captionHeight) drawing = scene.draw({ ...input, height: height - captionHeight });
+  const scroller = part('scroller');
+  const picture = part('picture');
+  scroller.style.bottom = `${captionHeight}px`;
   picture.setAttribute('width', String(width));
-  picture.setAttribute('height', String(Math.max(drawing.height, height - taken)));
+  picture.setAttribute('height', String(Math.max(drawing.height, height - captionHeight)));
   picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
   const subject = `${name} ${focus} ${width} ${tables !== null}`;
   const hasChanged = picture.dataset.subject !== subject;
@@ -125,8 +131,8 @@ export function clearStage(page) {
   showCaption(page, null);
 }
 
-/** @param {string} open */
-const tabs = (open) =>
+/** @param {string} openScene */
+const drawSceneTabs = (openScene) =>
   Object.entries(SCENES).map(([name, { title, icon }]) =>
     tag(
       'button',
@@ -134,7 +140,7 @@ const tabs = (open) =>
         key: name,
         type: 'button',
         'data-act': `scene:${name}`,
-        'aria-pressed': String(name === open),
+        'aria-pressed': String(name === openScene),
         title,
       },
       inlineIcon(icon),
@@ -147,13 +153,13 @@ const tabs = (open) =>
  * @param {string[]} named
  * @returns {Viewer}
  */
-const viewerOf = (page, named) => ({
+const describeViewer = (page, named) => ({
   selected: page.selection.reference,
   highlighted: page.selection.highlighted,
   named,
   picks: playedIn(page.scene) ? null : page.selection.picks, // they would look like hints
   isAsked: Boolean(page.selection.picks?.scene && page.selection.picks.among.length),
-  invitation: invitationOf(page),
+  invitation: chooseInvitation(page),
   mayAct: page.mayChange && page.hasProjection,
   showsSystem: page.scene.system || page.scene.isSystemFixed,
   isMoving: !page.playback.playhead.paused && !isQuiet(),
@@ -172,6 +178,10 @@ export function boxAround({ places }, patterns) {
   return boxes.length ? around(boxes) : null;
 }
 
+/**
+ * @param {Element} scroller
+ * @param {Box | null} box
+ */
 export function bringIntoView(scroller, box) {
   if (!box) return;
   const { scrollTop, clientHeight } = scroller;
@@ -184,21 +194,22 @@ export function bringIntoView(scroller, box) {
  *
  * @param {Page} page
  */
-function invitationOf(page) {
+function chooseInvitation(page) {
   const { projection, root, variant } = page;
-  const isDown = (row) => !row.power && row.role !== 'outside' && row.since > 0;
-  const acted =
+  /** @param {MachineRow} machine */
+  const isDown = (machine) => !machine.power && machine.role !== 'outside' && machine.since > 0;
+  const hasActed =
     page.hasActed ||
     rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
     Object.values(projection.tables.machines ?? {}).some(isDown);
-  root.classList.toggle('acted', acted);
+  root.classList.toggle('acted', hasActed);
   const isLesson = variant === 'lesson';
   const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(
     ':',
   );
   // The home page has a button of its own, and in a lesson the prediction comes first.
   const mustWait = !hasNodes(projection) || variant === 'home' || (isLesson && root.dataset.step === '1');
-  if (acted || mustWait || !fault || !page.hasProjection || !page.mayChange) return null;
+  if (hasActed || mustWait || !fault || !page.hasProjection || !page.mayChange) return null;
   const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
   const message = root.dataset.invitationMessage || t('Cut the power');
   return {

@@ -6,8 +6,12 @@ import { rowOf, rowsOf } from '../state/projection.js';
 import { formatInstant, inSeconds } from './tag.js';
 import { t } from '../i18n.js';
 
-const GRACE = 30e6; // default terminationGracePeriodSeconds of a pod
+/** @import { ComponentRow, MachineRow, NodeRow, PodRow } from '../connection/protocol.js' */
+/** @import { Projection } from '../state/projection.js' */
 
+const DEFAULT_GRACE_PERIOD = 30e6; // default terminationGracePeriodSeconds of a pod
+
+/** @type {Record<string, string>} */
 const IMPAIRMENTS = {
   packet_loss: t('packet loss'),
   full_disk: t('disk full'),
@@ -15,6 +19,9 @@ const IMPAIRMENTS = {
   clock_ahead: t('clock ahead'),
   clock_behind: t('clock behind'),
 };
+
+/** @type {Record<NodeRow['ready'], string>} */
+const NODE_STATUSES = { True: 'Ready', False: 'NotReady', Unknown: 'Unknown' };
 
 /** Why a component does not run (projection/folds/processes.py), longest wording first. */
 const REASONS = {
@@ -28,10 +35,16 @@ const REASONS = {
   failed: [t('crash loop'), t('fails')],
 };
 
-/** The wordings for a component that does not run on a machine with power, and whether that is a failure. */
+/**
+ * The wordings for a component that does not run on a machine with power, and whether that is a failure.
+ *
+ * @param {Projection} projection
+ * @param {ComponentRow} row
+ * @returns {{words: string[], tone: 'fail' | 'wait' | 'plain'}}
+ */
 export function absenceOf(projection, row) {
   if (row.word === 'off') return { words: [t('off')], tone: 'fail' };
-  if (row.why === 'failed' && /kubelet config file.*no such file/.test(row.error))
+  if (row.why === 'failed' && /kubelet config file.*no such file/.test(row.error ?? ''))
     return { words: [t('crash loop: no configuration'), ...REASONS.failed], tone: 'fail' };
   if (row.why === 'failed')
     return { words: [t('crash loop: {error}', row), ...REASONS.failed], tone: 'fail' };
@@ -41,74 +54,92 @@ export function absenceOf(projection, row) {
   return { words: [isExpected ? t('not started') : t('not installed')], tone: 'plain' };
 }
 
-/** The programs that a control plane machine has lost, and that its compact drawing has no tiles for. */
-const lostPrograms = (projection, name) =>
+/**
+ * The programs that a control plane machine has lost, and that its compact drawing has no tiles for.
+ *
+ * @type {(projection: Projection, name: string) => string[]}
+ */
+const listLostPrograms = (projection, name) =>
   Object.entries({ kubelet: t('no kubelet'), runtime: t('no containerd') }).flatMap(([program, words]) => {
     const row = rowOf(projection, 'components', `${name}/${program}`);
     return row && ['stopped', 'frozen'].includes(row.word) ? [words] : [];
   });
 
-/** The real state of a machine. Unknown until the first projection arrives. */
+/**
+ * The real state of a machine. Unknown until the first projection arrives.
+ *
+ * @param {Projection} projection
+ * @param {string} name
+ * @param {MachineRow} row
+ */
 export function machineState(projection, name, row) {
   if (!projection.number) return { word: '', lost: false, faults: [] };
   const lost = !row.power || !row.cable;
-  const node = rowOf(projection, 'nodes', name);
   const faults = [
     ...(row.slow ? [t('slow')] : []),
-    ...(row.impairments ?? []).map((each) => IMPAIRMENTS[each]),
-    ...(row.role === 'control-plane' ? lostPrograms(projection, name) : []),
+    ...(row.impairments ?? []).map((impairment) => IMPAIRMENTS[impairment]),
+    ...(row.role === 'control-plane' ? listLostPrograms(projection, name) : []),
   ];
-  const word = !row.power
-    ? t('no power')
-    : !row.cable
-      ? t('no network')
-      : faults.length
-        ? faults.join(', ')
-        : !node
-          ? row.role === 'worker' || rowOf(projection, 'components', `${name}/api-server`)?.word === ''
-            ? t('no Node yet')
-            : t('runs')
-          : node.ready === 'True'
-            ? 'Ready'
-            : node.ready === 'False'
-              ? 'NotReady'
-              : 'Unknown';
-  return { word, lost, faults };
+  if (!row.power) return { word: t('no power'), lost, faults };
+  if (!row.cable) return { word: t('no network'), lost, faults };
+  return { word: faults.join(', ') || describeHealthyMachine(projection, name, row), lost, faults };
 }
 
-/** A component's status text, whether it runs (`on`), and whether its proxy rules are outdated (`behind`). */
+/**
+ * @param {Projection} projection
+ * @param {string} name
+ * @param {MachineRow} row
+ */
+function describeHealthyMachine(projection, name, row) {
+  const node = rowOf(projection, 'nodes', name);
+  if (node) return NODE_STATUSES[node.ready] ?? 'Unknown';
+  const awaitsNode =
+    row.role === 'worker' || rowOf(projection, 'components', `${name}/api-server`)?.word === '';
+  return awaitsNode ? t('no Node yet') : t('runs');
+}
+
+/**
+ * A component's status text, whether it runs (`on`), and whether its proxy rules are outdated (`behind`).
+ *
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {ComponentRow} row
+ */
 export function componentState(projection, now, row) {
   const machine = rowOf(projection, 'machines', row.machine) ?? { power: true };
   const on = row.running && machine.power;
-  let word = !on
-    ? machine.power
-      ? absenceOf(projection, row).words[0]
-      : t('stopped')
-    : row.frozen
-      ? t('frozen')
-      : (row.word ?? '');
-  let behind = false;
-  if (on && !row.frozen) {
-    if (row.program === 'kubelet') {
-      const renewed = rowOf(projection, 'nodes', row.machine)?.renewed;
-      word = renewed
-        ? t('{duration} ago', { duration: inSeconds(Math.max(now - renewed, 0)) })
-        : word || t('starting');
-    } else if (row.program === 'runtime') {
-      word = t('{count} running', {
-        count: rowsOf(projection, 'pods').filter(
-          ([, pod]) => pod.node === row.machine && !pod.stopped && pod.phase === 'Running',
-        ).length,
-      });
-    } else if (row.program === 'kube-proxy') {
-      behind = !areRulesCurrent(projection, row.machine);
-      word = behind ? t('behind') : row.word && row.word !== 'Running' ? word : t('in step');
-    }
-  }
-  return { word, on, behind };
+  if (!machine.power) return { word: t('stopped'), on, behind: false };
+  if (!on) return { word: absenceOf(projection, row).words[0], on, behind: false };
+  if (row.frozen) return { word: t('frozen'), on, behind: false };
+  const behind = row.program === 'kube-proxy' && !areRulesCurrent(projection, row.machine);
+  return { word: behind ? t('behind') : describeRunningComponent(projection, now, row), on, behind };
 }
 
-/** Whether a node's proxy rules match the ready pods of its Services. */
+/**
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {ComponentRow} row
+ */
+function describeRunningComponent(projection, now, { program, machine, word = '' }) {
+  if (program === 'kubelet') {
+    const renewed = rowOf(projection, 'nodes', machine)?.renewed;
+    if (!renewed) return word || t('starting');
+    return t('{duration} ago', { duration: inSeconds(Math.max(now - renewed, 0)) });
+  }
+  if (program === 'runtime') {
+    const pods = Object.values(projection.tables.pods ?? {});
+    const runningPods = pods.filter((pod) => pod.node === machine && !pod.stopped && pod.phase === 'Running');
+    return t('{count} running', { count: runningPods.length });
+  }
+  return program === 'kube-proxy' && (!word || word === 'Running') ? t('in step') : word;
+}
+
+/**
+ * Whether a node's proxy rules match the ready pods of its Services.
+ *
+ * @param {Projection} projection
+ * @param {string} machine
+ */
 function areRulesCurrent(projection, machine) {
   const rules = rowOf(projection, 'proxies', machine)?.rules;
   if (!rules) return true;
@@ -122,7 +153,13 @@ function areRulesCurrent(projection, machine) {
   });
 }
 
-/** What the cluster believes of a worker, if that is wrong, and the node's taints. */
+/**
+ * What the cluster believes of a worker, if that is wrong, and the node's taints.
+ *
+ * @param {Projection} projection
+ * @param {string} name
+ * @param {MachineRow} row
+ */
 export function beliefAndTaints(projection, name, row) {
   const node = rowOf(projection, 'nodes', name);
   if (!node) return { belief: null, chips: [] };
@@ -133,8 +170,8 @@ export function beliefAndTaints(projection, name, row) {
     : t('no heartbeat yet');
   const { word } = machineState(projection, name, row);
   const believed = `Ready=${node.ready}`;
-  const brief = t('changed at {instant}', { instant: formatInstant(node.since) });
-  const since = [`${brief}; ${heartbeat}`, heartbeat, brief];
+  const changed = t('changed at {instant}', { instant: formatInstant(node.since) });
+  const since = [`${changed}; ${heartbeat}`, heartbeat, changed];
   const belief =
     isHealthy && node.ready === 'True'
       ? null
@@ -152,17 +189,19 @@ export function beliefAndTaints(projection, name, row) {
               : since,
           so: isHealthy ? '' : word, // for headers without room for the state
         };
-  const effects = {};
+  /** @type {Record<string, string[]>} */
+  const effectsByKey = Object.create(null); // users choose the keys
   for (const taint of node.taints ?? []) {
-    const [key, effect] = taint.split(':');
-    (effects[key.replace('node.kubernetes.io/', '')] ??= []).push(effect);
+    const [fullKey, effect] = taint.split(':');
+    const key = fullKey.replace('node.kubernetes.io/', '');
+    effectsByKey[key] = [...(effectsByKey[key] ?? []), effect];
   }
-  const chips = Object.entries(effects).map(([key, list]) => ({
+  const chips = Object.entries(effectsByKey).map(([key, effects]) => ({
     words: [
-      `${key}: ${[...new Set(list)].join(', ')}`,
-      `${key}: ${list[list.length - 1]}`,
+      `${key}: ${[...new Set(effects)].join(', ')}`,
+      `${key}: ${effects[effects.length - 1]}`,
       key,
-      list[list.length - 1],
+      effects[effects.length - 1],
     ],
     kind: 'wait',
   }));
@@ -170,7 +209,7 @@ export function beliefAndTaints(projection, name, row) {
   return { belief, chips };
 }
 
-const WORDS = {
+const POD_STATUSES = {
   ready: 'Running',
   starting: t('starting'),
   notready: t('not ready'),
@@ -184,45 +223,51 @@ const WORDS = {
 /**
  * The state of a pod. `believed` is what the cluster thinks, if that differs; `left` is the part of the ring
  * to draw.
+ *
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {PodRow} row
  */
 export function podState(projection, now, row) {
   const status = row.word || row.phase;
   const machine = row.node ? rowOf(projection, 'machines', row.node) : null;
   if (row.deleting !== null && row.deleting !== undefined) {
-    const grace = row.grace ?? GRACE;
-    const rest = row.deleting + grace - now;
-    const isInGracePeriod = rest > 0 && !row.stopped;
+    const grace = row.grace ?? DEFAULT_GRACE_PERIOD;
+    const timeLeft = row.deleting + grace - now;
+    const isInGracePeriod = timeLeft > 0 && !row.stopped;
     return {
       state: 'ending',
-      word: isInGracePeriod ? t('ends in {seconds} s', { seconds: Math.ceil(rest / 1e6) }) : 'Terminating',
-      left: isInGracePeriod ? rest / grace : 0,
+      word: isInGracePeriod
+        ? t('ends in {seconds} s', { seconds: Math.ceil(timeLeft / 1e6) })
+        : 'Terminating',
+      left: isInGracePeriod ? timeLeft / grace : 0,
       believed: row.stopped ? 'Terminating' : '',
     };
   }
   if (/succeeded|completed/i.test(`${row.phase} ${status}`))
-    return { state: 'completed', word: WORDS.completed, left: 0, believed: '' };
+    return { state: 'completed', word: POD_STATUSES.completed, left: 0, believed: '' };
   if (row.stopped)
     return {
       state: 'stopped',
-      word: WORDS.stopped,
+      word: POD_STATUSES.stopped,
       left: 0,
       believed: row.ready ? 'Running' : status === 'stopped' ? 'Unknown' : status,
     };
   if (/back-?off|error|failed/i.test(status))
     return { state: 'backoff', word: status, left: 0, believed: '' };
-  if (row.phase === 'Unknown') return { state: 'unknown', word: WORDS.unknown, left: 0, believed: '' };
+  if (row.phase === 'Unknown') return { state: 'unknown', word: POD_STATUSES.unknown, left: 0, believed: '' };
   if (row.ready)
     return { state: 'ready', word: status, left: 1, believed: machine && !machine.cable ? 'Running' : '' };
   if (row.phase === 'Running' && !/start/i.test(status))
     return {
       state: 'notready',
-      word: machine && !machine.cable ? t('running, cut off') : WORDS.notready,
+      word: machine && !machine.cable ? t('running, cut off') : POD_STATUSES.notready,
       left: 0,
       believed: machine && !machine.cable ? t('not ready') : '',
     };
   return {
     state: 'starting',
-    word: row.node ? WORDS.starting : 'Pending',
+    word: row.node ? POD_STATUSES.starting : 'Pending',
     left: row.node ? 0.72 : 0,
     believed: '',
   };

@@ -41,8 +41,8 @@ export function tag(name, attributes, ...children) {
 }
 
 /** @type {(tree: Tree | string) => string[]} */
-const textsOf = (tree) =>
-  typeof tree === 'string' ? [tree] : tree.tag === 'title' ? [] : tree.children.flatMap(textsOf);
+const collectTexts = (tree) =>
+  typeof tree === 'string' ? [tree] : tree.tag === 'title' ? [] : tree.children.flatMap(collectTexts);
 
 /**
  * The name of a shape must contain what is written on it, so that people can choose it by voice (WCAG 2.5.3).
@@ -51,7 +51,7 @@ const textsOf = (tree) =>
  * @param {Tree} tree
  */
 function withVisibleText(label, tree) {
-  const texts = textsOf(tree).filter(Boolean);
+  const texts = collectTexts(tree).filter(Boolean);
   const visible = texts.join(' ');
   if (label.includes(visible)) return label;
   // Remove duplicates only for text that is shown in full, so that truncated text stays complete in the name.
@@ -68,27 +68,17 @@ export const withWholeQuantities = (text) =>
   text.replace(/(?<=\d) (?=(?:ms|s|min|h|[kMG]i?B)\b|%)/g, '\u00a0');
 
 /**
- * A line of SVG text.
- *
- * @param {number} x
- * @param {number} y
- * @param {string} words
- * @param {string} className
- */
-export const textLine = (x, y, words, className = '') => tag('text', { x, y, class: className }, words);
-
-/**
  * Truncate a text to a width in px.
  *
- * @param {string} words
+ * @param {string} text
  * @param {number} width
  * @param {number} size
  */
-export function truncate(words, width, size, bold = false) {
-  if (textWidth(words, size, bold) <= width) return words;
-  let letters = words.length - 1;
-  while (letters > 1 && textWidth(`${words.slice(0, letters)}…`, size, bold) > width) letters -= 1;
-  return `${words.slice(0, letters).trimEnd()}…`;
+export function truncate(text, width, size, bold = false) {
+  if (textWidth(text, size, bold) <= width) return text;
+  let letters = text.length - 1;
+  while (letters > 1 && textWidth(`${text.slice(0, letters)}…`, size, bold) > width) letters -= 1;
+  return `${text.slice(0, letters).trimEnd()}…`;
 }
 
 /**
@@ -110,27 +100,23 @@ export const setLetterWidths = (widths) => {
 /**
  * The width of a text in px, computed before it is on the page.
  *
- * @param {string} words
+ * @param {string} text
  * @param {number} size
  */
-export function textWidth(words, size, bold = false) {
-  const known = letterWidths[bold ? 1 : 0];
+export function textWidth(text, size, bold = false) {
+  const widths = letterWidths[bold ? 1 : 0];
   let ems = 0;
-  for (const letter of words) ems += known[letter] ?? guessWidth(letter) * (bold ? 1.04 : 1);
+  for (const letter of text) ems += widths[letter] ?? estimateWidth(letter) * (bold ? 1.04 : 1);
   return ems * size;
 }
 
 /** @param {string} letter */
-const guessWidth = (letter) =>
-  /[ijl.,:;' |!()]/.test(letter)
-    ? 0.27
-    : /[frtI-]/.test(letter)
-      ? 0.38
-      : /[mwMW]/.test(letter)
-        ? 0.86
-        : /[A-Z=]/.test(letter)
-          ? 0.68
-          : 0.6;
+function estimateWidth(letter) {
+  if (/[ijl.,:;' |!()]/.test(letter)) return 0.27;
+  if (/[frtI-]/.test(letter)) return 0.38;
+  if (/[mwMW]/.test(letter)) return 0.86;
+  return /[A-Z=]/.test(letter) ? 0.68 : 0.6;
+}
 
 /**
  * Join class names and skip empty ones.
@@ -197,11 +183,11 @@ export const formatInstant = (at, digits = 1) =>
  * @param {number} seconds
  */
 export function inMinutes(seconds) {
-  const all = Math.floor(seconds),
-    minutes = Math.floor(all / 60);
-  if (!minutes) return t('{seconds} s', { seconds: all });
-  return all % 60
-    ? t('{minutes} min {seconds} s', { minutes, seconds: all % 60 })
+  const wholeSeconds = Math.floor(seconds),
+    minutes = Math.floor(wholeSeconds / 60);
+  if (!minutes) return t('{seconds} s', { seconds: wholeSeconds });
+  return wholeSeconds % 60
+    ? t('{minutes} min {seconds} s', { minutes, seconds: wholeSeconds % 60 })
     : t('{minutes} min', { minutes });
 }
 

@@ -1,7 +1,16 @@
 import { applyFrame, readProjection } from './projection.js';
 
-/** @import { BesideMessage, Branch, BranchPatch } from '../connection/protocol.js' */
+/** @import { BandRow, BesideMessage, Branch, BranchPatch, VisitorsBand } from '../connection/protocol.js' */
 /** @import { Projection } from './projection.js' */
+
+/** @typedef {Record<string, BandRow | undefined> & {visitors?: VisitorsBand}} Tracks */
+
+/**
+ * Return the tracks of the timeline that are recorded for a branch.
+ *
+ * @param {Branch | undefined} branch
+ */
+export const getTracks = (branch) => /** @type {Tracks} */ (branch?.bands ?? {});
 
 /** The branches of the sandbox, and the one that is compared with the current one. */
 export class Branches {

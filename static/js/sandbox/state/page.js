@@ -12,7 +12,8 @@ import { Selection } from './selection.js';
 import { Terminal } from './terminal.js';
 import { Timeline } from './timeline.js';
 
-/** @import { Fault, MachineRow, Request } from '../connection/protocol.js' */
+/** @import { Fault, MachineRow, Request, TimerRow } from '../connection/protocol.js' */
+/** @import { Drawing } from '../scenes/index.js' */
 /** @import { Projection } from './projection.js' */
 /** @import { Sample } from './samples.js' */
 
@@ -54,12 +55,11 @@ export class Page {
   /**
    * The scene as it was drawn last.
    *
-   * @type {{places: Record<string, {x: number, y: number, width: number, height: number}>,
-   *   routes: Record<string, number[][]>} | null}
+   * @type {Drawing | null}
    */
   drawing = null;
   /** The panel of timers. While it is expanded, it loads the routine ones of the instant `at`. */
-  timers = { isExpanded: false, routine: /** @type {object[] | null} */ (null), requestedAt: 0, at: -1 };
+  timers = { isExpanded: false, routine: /** @type {TimerRow[] | null} */ (null), requestedAt: 0, at: -1 };
   /** The last event that was announced to screen readers, and when. */
   announced = { number: 0, wall: 0 };
   /** When the toast disappears, or 0. */
@@ -105,12 +105,14 @@ export class Page {
     /** Whether this is a saved moment, without a running cluster. */
     this.isStill = 'still' in root.dataset;
     this.isWatching = root.dataset.rights === 'watch';
+    /** Whether the user may add and remove workers. */
+    this.mayBuild = 'mayBuild' in root.dataset;
     /** Whether the user may give commands. */
     this.mayAct = !this.isWatching;
     /** Whether the user has the right to move in time, which a read-only copy also gives. */
     this.mayMove = !this.isWatching;
     this.scene.set(root.dataset.lessonScene ?? 'cluster', root.dataset.lessonFocus ?? '');
-    this.projection = placeholderProjection(root.dataset);
+    this.projection = createPlaceholderProjection(root.dataset);
   }
 
   /** Whether the user can move in time now: they have the right, and no instructor controls the clock. */
@@ -152,16 +154,16 @@ export class Page {
 /**
  * A projection with only the machines that the page announces.
  *
- * @param {DOMStringMap} hints
+ * @param {DOMStringMap} dataset
  * @returns {Projection}
  */
-function placeholderProjection(hints) {
-  const zones = Number(hints.zones) || 2;
-  const workers = Number(hints.workers) || 4;
+function createPlaceholderProjection(dataset) {
+  const zones = Number(dataset.zones) || 2;
+  const workers = Number(dataset.workers) || 4;
   /** @type {Record<string, MachineRow>} */
   const machines = {};
   const healthy = { power: true, cable: true, slow: false, since: 0, change: 0 };
-  for (let number = 1; number <= (Number(hints.controlPlanes) || 3); number += 1)
+  for (let number = 1; number <= (Number(dataset.controlPlanes) || 3); number += 1)
     machines[`cp-${number}`] = { role: 'control-plane', zone: 'a', ...healthy };
   for (let number = 1; number <= workers; number += 1) {
     const zone = 'abc'[Math.floor(((number - 1) * zones) / workers)];

@@ -1,88 +1,110 @@
-/** The browser's copy of the cluster's state: tables of rows by key. Only `applyFrame` changes it. */
+/**
+ * The browser's copy of the cluster's state: tables of rows by key. A projection is never modified. Applying a
+ * frame returns a new one, which shares the unchanged tables.
+ */
 
 /** @import { Patch, Tables } from '../connection/protocol.js' */
 
-/** @typedef {{tables: Tables, at: number, number: number}} Projection `at` is in microseconds. */
+/**
+ * @typedef {object} Projection
+ * @property {Tables} tables
+ * @property {number} at The instant, in microseconds.
+ * @property {number} number The number of the last change that it contains.
+ */
 /**
  * @template {keyof Tables} Table
  * @typedef {NonNullable<Tables[Table]>[string]} Row
  */
-/** @typedef {Record<string, Record<string, object>>} UntypedTables */
+/** @typedef {Patch['rows'][number]} RowChange A table, a key, and the changed fields. Null deletes the row. */
+/** @typedef {Record<string, Record<string, object> | undefined>} TablesByName For code that treats all alike. */
 
 /** @type {Projection} */
 export const EMPTY = { tables: {}, at: 0, number: 0 };
 
-/** Names with a special meaning in JavaScript. Rows that contain one are ignored. */
-const FORBIDDEN = new Set(['__proto__', 'constructor', 'prototype']);
+/** Names with a special meaning in JavaScript. Users choose keys, so rows that contain one are ignored. */
+const RESERVED_NAMES = new Set(['__proto__', 'constructor', 'prototype']);
+/** The tables whose system rows arrive with a scene, as "system_pods" and so on. */
+const TABLES_WITH_SYSTEM_ROWS = ['pods', 'nodes', 'components', 'workloads', 'services'];
 
-/** @param {Patch['rows'][number]} row */
-const isSafeRow = ([table, key, fields]) =>
-  !FORBIDDEN.has(table) &&
-  !FORBIDDEN.has(key) &&
-  !(fields && Object.keys(fields).some((name) => FORBIDDEN.has(name)));
+/** @param {RowChange} change */
+function isSafe([table, key, fields]) {
+  const names = [table, key, ...Object.keys(fields ?? {})];
+  return !names.some((name) => RESERVED_NAMES.has(name));
+}
 
 /**
- * Read the complete projection that a new page receives.
+ * Return all rows of some tables, in the form that a frame has.
+ *
+ * @param {TablesByName} tables
+ * @returns {RowChange[]}
+ */
+export const listRows = (tables) =>
+  Object.entries(tables).flatMap(([table, rows = {}]) =>
+    Object.entries(rows).map(([key, row]) => /** @type {RowChange} */ ([table, key, row])),
+  );
+
+/**
+ * Read the complete projection of a message, without the unsafe rows.
  *
  * @param {Projection} message
  * @returns {Projection}
  */
 export function readProjection({ tables, at, number }) {
-  /** @type {Patch['rows']} */
-  const rows = Object.entries(/** @type {UntypedTables} */ (tables)).flatMap(([table, all]) =>
-    Object.entries(all).map(([key, fields]) => /** @type {Patch['rows'][number]} */ ([table, key, fields])),
-  );
-  if (rows.every(isSafeRow)) return { tables, at, number };
-  const names = Object.keys(tables).filter((table) => !FORBIDDEN.has(table));
-  const empty = Object.fromEntries(names.map((table) => [table, {}]));
-  return applyFrame({ tables: empty, at, number }, { rows, at, number });
+  const rows = listRows({ ...tables });
+  if (rows.every(isSafe)) return { tables, at, number };
+  const safeNames = Object.keys(tables).filter((table) => !RESERVED_NAMES.has(table));
+  const emptyTables = Object.fromEntries(safeNames.map((table) => [table, {}]));
+  return applyFrame({ tables: emptyTables, at, number }, { rows, at, number });
 }
 
 /**
+ * Return the projection after a frame. Fields that the frame omits keep their values.
+ *
  * @param {Projection} projection
  * @param {Patch} frame
  * @returns {Projection}
  */
 export function applyFrame(projection, frame) {
-  const tables = /** @type {UntypedTables} */ ({ ...projection.tables });
-  const copied = new Set(); // copy each table only once per frame
-  for (const [table, key, fields] of frame.rows.filter(isSafeRow)) {
-    if (!copied.has(table)) {
-      tables[table] = { ...tables[table] };
-      copied.add(table);
-    }
-    if (fields === null) delete tables[table][key];
-    else tables[table][key] = { ...tables[table][key], ...fields };
+  /** @type {TablesByName} */
+  const oldTables = { ...projection.tables };
+  /** @type {Record<string, Record<string, object>>} */
+  const changedTables = {};
+  for (const [table, key, fields] of frame.rows.filter(isSafe)) {
+    changedTables[table] ??= { ...oldTables[table] };
+    const rows = changedTables[table];
+    if (fields === null) delete rows[key];
+    else rows[key] = { ...rows[key], ...fields };
   }
-  return { tables, at: frame.at, number: frame.number };
+  return { tables: { ...projection.tables, ...changedTables }, at: frame.at, number: frame.number };
 }
 
 /**
- * A projection with the system pods and their like, which arrive with the rows of a scene.
+ * Return a projection that also has the system pods and their like, if the tables of a scene contain them.
  *
  * @param {Projection} projection
- * @param {UntypedTables | null} scene
+ * @param {TablesByName | null} sceneTables
  * @returns {Projection}
  */
-export function withSystemRows(projection, scene) {
-  if (!scene?.system_pods) return projection;
-  const tables = /** @type {UntypedTables} */ ({ ...projection.tables });
-  for (const name of ['pods', 'nodes', 'components', 'workloads', 'services'])
-    tables[name] = { ...scene[`system_${name}`], ...tables[name] };
+export function withSystemRows(projection, sceneTables) {
+  if (!sceneTables?.system_pods) return projection;
+  /** @type {TablesByName} */
+  const tables = { ...projection.tables };
+  for (const name of TABLES_WITH_SYSTEM_ROWS)
+    tables[name] = { ...sceneTables[`system_${name}`], ...tables[name] };
   return { ...projection, tables };
 }
 
 const collator = new Intl.Collator('en', { numeric: true });
 
 /**
- * Sorted rows by table. Tables are never modified, so they are sorted once.
+ * The sorted keys of each table. Tables are never modified, so they are sorted once.
  *
- * @type {WeakMap<object, [string, any][]>}
+ * @type {WeakMap<object, string[]>}
  */
-const sorted = new WeakMap();
+const sortedKeys = new WeakMap();
 
 /**
- * The rows of a table with their keys, sorted by key.
+ * Return the rows of a table with their keys, sorted by key: worker-2 comes before worker-10.
  *
  * @template {keyof Tables} Table
  * @param {Projection} projection
@@ -92,13 +114,14 @@ const sorted = new WeakMap();
 export function rowsOf(projection, table) {
   const rows = projection.tables[table];
   if (!rows) return [];
-  const found =
-    sorted.get(rows) ?? Object.entries(rows).sort(([one], [other]) => collator.compare(one, other));
-  sorted.set(rows, found);
-  return [...found];
+  const keys = sortedKeys.get(rows) ?? Object.keys(rows).sort(collator.compare);
+  sortedKeys.set(rows, keys);
+  return keys.map((key) => [key, /** @type {Row<Table>} */ (rows[key])]);
 }
 
 /**
+ * Return the row with a key, if there is one.
+ *
  * @template {keyof Tables} Table
  * @param {Projection} projection
  * @param {Table} table
@@ -108,15 +131,15 @@ export const rowOf = (projection, table, key) =>
   /** @type {Row<Table> | undefined} */ (projection.tables[table]?.[key]);
 
 /**
- * The row for a reference such as "pods/shop/web-x".
+ * Return the number of the last change of a thing, or 0 if the projection does not tell.
  *
  * @param {Projection} projection
- * @param {string} reference
- * @returns {Record<string, any> | undefined}
+ * @param {string} reference A table and a key, such as "pods/shop/web-x".
  */
-export function rowByReference(projection, reference) {
-  const cut = reference.indexOf('/');
-  return rowOf(projection, /** @type {keyof Tables} */ (reference.slice(0, cut)), reference.slice(cut + 1));
+export function findLastChange(projection, reference) {
+  const [table, ...keyParts] = reference.split('/');
+  const row = rowOf(projection, /** @type {keyof Tables} */ (table), keyParts.join('/'));
+  return row && 'change' in row ? (row.change ?? 0) : 0;
 }
 
 /**

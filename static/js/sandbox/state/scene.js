@@ -1,5 +1,7 @@
 /** @import { Request, SceneMessage } from '../connection/protocol.js' */
+/** @import { SceneTables } from '../scenes/index.js' */
 /** @import { Page } from './page.js' */
+/** @import { TablesByName } from './projection.js' */
 
 /** The scene that the stage shows, and the rows that only this scene needs. */
 export class Scene {
@@ -14,7 +16,7 @@ export class Scene {
   /**
    * The rows by table and key. Null until they have arrived. A table is replaced, never modified.
    *
-   * @type {Record<string, Record<string, any>> | null}
+   * @type {SceneTables | null}
    */
   tables = null;
   /**
@@ -56,14 +58,18 @@ export class Scene {
     if (whole) this.tables = names ? Object.fromEntries(names.map((table) => [table, {}])) : null;
     if (!this.tables) return;
     // Users choose the keys. A Map treats "__proto__" like any other key.
-    const changed = new Map();
+    /** @type {Map<string, Map<string, object>>} */
+    const changedTables = new Map();
+    /** @type {TablesByName} */
+    const tables = { ...this.tables };
     for (const [table, key, row] of rows) {
-      if (!changed.has(table)) changed.set(table, new Map(Object.entries(this.tables[table] ?? {})));
-      if (row === null) changed.get(table).delete(key);
-      else changed.get(table).set(key, row);
+      const tableRows = changedTables.get(table) ?? new Map(Object.entries(tables[table] ?? {}));
+      changedTables.set(table, tableRows);
+      if (row === null) tableRows.delete(key);
+      else tableRows.set(key, row);
     }
-    this.tables = { ...this.tables };
-    for (const [table, all] of changed) this.tables[table] = Object.fromEntries(all);
+    for (const [table, tableRows] of changedTables) tables[table] = Object.fromEntries(tableRows);
+    this.tables = tables;
   }
 }
 

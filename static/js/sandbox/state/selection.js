@@ -1,12 +1,6 @@
-/**
- * The things that a question offers as answers.
- *
- * @typedef {object} Picks
- * @property {string[]} among The references of the candidates.
- * @property {string | null} picked
- * @property {string[]} [right] The right answers, once they may be shown.
- * @property {[string, string]} [scene] The name and the focus of the scene to show.
- */
+/** @import { Picks as ScenePicks } from '../scenes/index.js' */
+
+/** @typedef {ScenePicks & {scene?: [string, string]}} Picks `scene` is the name and focus of one to show. */
 
 /**
  * What is selected, highlighted or opened on the stage. Things are named by references such as

@@ -29,14 +29,9 @@ export const turningPointsOf = (projection, recorded = {}) =>
 export function pointNow({ projection, playback }) {
   const { paused, speed } = playback.playhead; // a recording plays at speed 0
   if ((!paused && speed) || playback.isOver) return null;
-  const found = turningPointsOf(projection)
-    .filter((point) => isAt(point, projection.at))
-    .pop();
-  return found &&
-    found.event !== 'command' &&
-    (found.at === projection.at || found.number === playback.currentPoint)
-    ? found
-    : null;
+  const point = turningPointsOf(projection).findLast((candidate) => isAt(candidate, projection.at));
+  if (!point || point.event === 'command') return null;
+  return point.at === projection.at || point.number === playback.currentPoint ? point : null;
 }
 
 /**

@@ -4,26 +4,25 @@
  * The add-on xterm-readline has neither completion nor search, and cannot print above its prompt.
  */
 
-/** The method for each key, by the characters that a terminal sends for it. */
-const KEYS = Object.fromEntries(
-  Object.entries({
-    left: ['\x1b[D', '\x02'],
-    right: ['\x1b[C', '\x06'],
-    wordLeft: ['\x1bb', '\x1b[1;5D', '\x1b[1;3D'],
-    wordRight: ['\x1bf', '\x1b[1;5C', '\x1b[1;3C'],
-    home: ['\x1b[H', '\x01'],
-    end: ['\x1b[F', '\x05'],
-    up: ['\x1b[A', '\x10'],
-    down: ['\x1b[B', '\x0e'],
-    backspace: ['\x7f'],
-    delete: ['\x1b[3~', '\x04'],
-    cutWord: ['\x17', '\x08', '\x1b\x7f'],
-    cutToStart: ['\x15'],
-    cutToEnd: ['\x0b'],
-    yank: ['\x19'],
-    searchBack: ['\x12'],
-  }).flatMap(([method, keys]) => keys.map((key) => [key, method])),
-);
+/** The keys that call each method, as the characters that a terminal sends for them. */
+const KEYS_BY_METHOD = {
+  left: ['\x1b[D', '\x02'],
+  right: ['\x1b[C', '\x06'],
+  wordLeft: ['\x1bb', '\x1b[1;5D', '\x1b[1;3D'],
+  wordRight: ['\x1bf', '\x1b[1;5C', '\x1b[1;3C'],
+  home: ['\x1b[H', '\x01'],
+  end: ['\x1b[F', '\x05'],
+  up: ['\x1b[A', '\x10'],
+  down: ['\x1b[B', '\x0e'],
+  backspace: ['\x7f'],
+  delete: ['\x1b[3~', '\x04'],
+  cutWord: ['\x17', '\x08', '\x1b\x7f'],
+  cutToStart: ['\x15'],
+  cutToEnd: ['\x0b'],
+  yank: ['\x19'],
+  searchBack: ['\x12'],
+};
+const METHODS = /** @type {(keyof typeof KEYS_BY_METHOD)[]} */ (Object.keys(KEYS_BY_METHOD));
 const CONTROLS = /[\x00-\x08\x0b-\x1f\x7f-\x9f]/g;
 
 export class LineEditor {
@@ -60,7 +59,7 @@ export class LineEditor {
 
   /** @param {string} data Typed text, or the characters of one key. */
   press(data) {
-    const method = KEYS[data];
+    const method = METHODS.find((name) => KEYS_BY_METHOD[name].includes(data));
     if (!method) return void (data.match(CONTROLS) || this.insert(data));
     if (method !== 'searchBack' && method !== 'backspace') this.query = null;
     this[method]();

@@ -9,6 +9,7 @@ import { LineEditor } from './line_editor.js';
 import { history } from './session.js';
 import { completionOf, lastWord } from './syntax.js';
 
+/** @import { Tree } from '../stage/tag.js' */
 /** @import { Session } from './session.js' */
 
 export class TouchInput {
@@ -55,7 +56,8 @@ export class TouchInput {
 
   #trees() {
     const { prompt, hint, running, isRemote } = this.#session;
-    const key = (name, label, text, disabled = false) =>
+    /** @type {(name: string, label: string, text: string, options?: {disabled?: boolean}) => Tree} */
+    const keyButton = (name, label, text, { disabled = false } = {}) =>
       tag('button', { key: name, type: 'button', 'data-key': name, 'aria-label': label, disabled }, text);
     return [
       tag(
@@ -75,9 +77,9 @@ export class TouchInput {
       tag(
         'div',
         { class: 'touch-keys' },
-        key('up', t('Previous command'), '↑', history.length === 0),
-        key('tab', t('Complete the word (Tab)'), 'Tab'),
-        running.length > 0 && key('stop', t('Stop {line}', { line: running[0].line }), t('Stop')),
+        keyButton('up', t('Previous command'), '↑', { disabled: history.length === 0 }),
+        keyButton('tab', t('Complete the word (Tab)'), 'Tab'),
+        running.length > 0 && keyButton('stop', t('Stop {line}', { line: running[0].line }), t('Stop')),
         this.#words.map((word) =>
           tag('button', { key: `:${word}`, type: 'button', 'data-word': word }, word),
         ),
@@ -103,6 +105,7 @@ export class TouchInput {
     if (!key && !word) return;
     const field = this.#field;
     const before = field.value.slice(0, field.selectionStart);
+    /** @param {string} text */
     const write = (text) => field.setRangeText(text, field.selectionStart, field.selectionEnd, 'end');
     field.focus();
     this.#words = [];

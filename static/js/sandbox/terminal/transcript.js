@@ -4,6 +4,7 @@ import { PROMPT } from '../state/terminal.js';
 import { tag } from '../stage/tag.js';
 import { outputOf, withoutEscapes } from './output.js';
 
+/** @import { Tree } from '../stage/tag.js' */
 /** @import { Entry } from '../state/terminal.js' */
 
 // A table keeps its columns aligned, and scrolls. The fields of `describe` and a table that ends
@@ -11,7 +12,7 @@ import { outputOf, withoutEscapes } from './output.js';
 const COLUMNS = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
 
 /** The tree of each command, which is made again only when its text changes. */
-const drawn = /** @type {WeakMap<Entry, {text: string | null, isShown: boolean, tree: any}>} */ (
+const cachedTrees = /** @type {WeakMap<Entry, {text: string | null, isShown: boolean, tree: Tree}>} */ (
   new WeakMap()
 );
 
@@ -31,9 +32,9 @@ export const trees = (entries, isShown, isAnnounced) => [
     },
     entries.map((entry) => {
       const { text } = entry;
-      if (drawn.get(entry)?.text !== text || drawn.get(entry)?.isShown !== isShown)
-        drawn.set(entry, { text, isShown, tree: entryTree(entry, isShown) });
-      return drawn.get(entry)?.tree;
+      if (cachedTrees.get(entry)?.text !== text || cachedTrees.get(entry)?.isShown !== isShown)
+        cachedTrees.set(entry, { text, isShown, tree: drawEntry(entry, isShown) });
+      return cachedTrees.get(entry)?.tree;
     }),
   ),
 ];
@@ -42,7 +43,7 @@ export const trees = (entries, isShown, isAnnounced) => [
  * @param {Entry} entry
  * @param {boolean} isShown
  */
-function entryTree(entry, isShown) {
+function drawEntry(entry, isShown) {
   const output = entry.text === null ? '…' : withoutEscapes(outputOf(entry));
   return tag(
     'pre',

@@ -1,30 +1,39 @@
 /** Moves in the scene: drag the subject to a target, click or press Enter on a target, or press a number. */
 import { areLettersOn } from '../actions/keymap.js';
 import { highlight } from '../actions/selection.js';
+import { closestToTarget, requireElement } from '../dom.js';
 
+/** @import { RoleTurn } from '../connection/protocol.js' */
+/** @import { PageElement } from '../dom.js' */
 /** @import { Page } from '../state/page.js' */
 
-const DRAG_FROM = 6; // px
+const DRAG_THRESHOLD = 6; // px
 
 /**
  * @param {Page} page
- * @param {() => any} turnNow
- * @param {(line: string) => void} move
+ * @param {() => RoleTurn | null | undefined} getTurn
+ * @param {(line: string) => void} sendMove
  */
-export function listenInScene(page, turnNow, move) {
+export function listenInScene(page, getTurn, sendMove) {
   const picture = page.part('picture');
-  const thingOf = ({ target }) => target.closest('[data-see]');
-  const isSubject = (event) =>
-    Boolean(turnNow()?.subject) && thingOf(event)?.dataset.see === turnNow().subject;
-  const optionAt = ({ clientX, clientY }) => {
+  /** @param {Event} event */
+  const findThing = (event) => closestToTarget(event, '[data-see]');
+  /** @param {Event} event */
+  const isSubject = (event) => {
+    const subject = getTurn()?.subject;
+    return Boolean(subject) && findThing(event)?.dataset.see === subject;
+  };
+  /** @param {MouseEvent} event */
+  const findOptionAt = ({ clientX, clientY }) => {
     const { left, top } = picture.getBoundingClientRect();
     const [x, y] = [clientX - left, clientY - top];
-    return turnNow()?.options.find(({ target }) => {
+    return getTurn()?.options.find(({ target }) => {
       const box = page.drawing?.places[target];
       return box && x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
     });
   };
-  let drag = null;
+  /** The subject under the pointer, where it was pressed, and the copy that follows the pointer. */
+  let drag = /** @type {{thing: PageElement, x: number, y: number, copy?: PageElement} | null} */ (null);
   const endDrag = () => {
     drag?.copy?.remove();
     drag = null;
@@ -33,17 +42,17 @@ export function listenInScene(page, turnNow, move) {
   // Browsers ignore touch-action on the shapes of an SVG.
   picture.addEventListener('touchmove', (event) => drag && event.preventDefault(), { passive: false });
   picture.addEventListener('pointerdown', (event) => {
-    if (!event.button && isSubject(event))
-      drag = { thing: thingOf(event), x: event.clientX, y: event.clientY };
+    const thing = findThing(event);
+    if (thing && !event.button && isSubject(event)) drag = { thing, x: event.clientX, y: event.clientY };
   });
   picture.addEventListener('pointermove', (event) => {
-    const target = optionAt(event)?.target ?? null;
+    const target = findOptionAt(event)?.target ?? null;
     picture.style.cursor = drag?.copy ? 'grabbing' : target ? 'pointer' : '';
     if ((target || drag) && target !== page.selection.highlighted) highlight(page, target);
     if (!drag) return;
     const [x, y] = [event.clientX - drag.x, event.clientY - drag.y];
-    if (!drag.copy && Math.hypot(x, y) > DRAG_FROM) {
-      drag.copy = picture.appendChild(drag.thing.cloneNode(true));
+    if (!drag.copy && Math.hypot(x, y) > DRAG_THRESHOLD) {
+      drag.copy = picture.appendChild(document.importNode(drag.thing, true));
       drag.copy.classList.add('role-dragged');
       picture.setPointerCapture(event.pointerId);
     }
@@ -53,27 +62,27 @@ export function listenInScene(page, turnNow, move) {
     );
   });
   document.addEventListener('pointerup', (event) => {
-    const option = drag?.copy && optionAt(event);
+    const option = drag?.copy && findOptionAt(event);
     endDrag();
-    if (option) move(option.move);
+    if (option) sendMove(option.move);
   });
   document.addEventListener('pointercancel', endDrag);
   picture.addEventListener('click', (event) => {
-    const option = !(/** @type {Element} */ (event.target).closest('[data-act]')) && optionAt(event);
+    const option = !closestToTarget(event, '[data-act]') && findOptionAt(event);
     if (!option) return;
     event.stopPropagation();
-    if (event.detail < 2) move(option.move);
+    if (event.detail < 2) sendMove(option.move);
   });
-  picture.addEventListener('dblclick', (event) => optionAt(event) && event.stopPropagation());
-  picture.closest('.stage').addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => {
+  picture.addEventListener('dblclick', (event) => findOptionAt(event) && event.stopPropagation());
+  requireElement('.stage', page.root).addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const options = turnNow()?.options ?? [];
-    const isInPanel = page.part('role').contains(/** @type {Element} */ (event.target));
+    const options = getTurn()?.options ?? [];
+    const isInPanel = Boolean(closestToTarget(event, '[data-part="role"]'));
     const isNumber = /^\d$/.test(event.key) && (isInPanel || isSubject(event)) && areLettersOn();
     const option = isNumber
       ? options[Number(event.key) - 1]
-      : event.key === 'Enter' && options.find(({ target }) => target === thingOf(event)?.dataset.see);
+      : event.key === 'Enter' && options.find(({ target }) => target === findThing(event)?.dataset.see);
     if (option || isNumber) event.stopPropagation(); // elsewhere, a number opens a scene
-    if (option && !event.repeat) move(option.move);
+    if (option && !event.repeat) sendMove(option.move);
   });
 }

@@ -3,11 +3,13 @@
  * k8sarch/explain/scenes/role.py.
  */
 import { send } from '../actions/send.js';
+import { closestToTarget } from '../dom.js';
 import { render } from '../stage/svg.js';
 import { loadStylesheet } from '../stylesheets.js';
 import { listenInScene } from './gestures.js';
-import { moveList, panel } from './panel.js';
+import { drawMoves, drawPanel } from './panel.js';
 
+/** @import { MoveRow, RoleRow } from '../connection/protocol.js' */
 /** @import { Page } from '../state/page.js' */
 
 const REPEAT_AFTER = 2000; // milliseconds; until then, a second move in the same turn is a slip
@@ -19,39 +21,45 @@ const REPEAT_AFTER = 2000; // milliseconds; until then, a second move in the sam
  */
 export async function setUpRole(page) {
   await loadStylesheet(page.root.dataset.roleSheet);
-  const box = page.part('role');
-  let role = null,
-    moves = [],
-    sent = { turn: '', wall: 0 };
-  const move = (/** @type {string} */ line) => {
-    const turn = `${role.round} ${moves.at(-1)?.moved_at}`;
-    if (sent.turn === turn && performance.now() - sent.wall < REPEAT_AFTER) return;
+  const container = page.part('role');
+  // They are kept while the rows of another scene load.
+  let role = /** @type {RoleRow | null} */ (null);
+  let moves = /** @type {MoveRow[]} */ ([]);
+  let lastSent = { turn: '', wall: 0 };
+  /** @param {string} line */
+  const sendMove = (line) => {
+    const turn = `${role?.round} ${moves.at(-1)?.moved_at}`;
+    if (lastSent.turn === turn && performance.now() - lastSent.wall < REPEAT_AFTER) return;
     if (!send(page, { do: 'move', line })) return;
-    sent = { turn, wall: performance.now() };
-    box.focus({ preventScroll: true }); // the button is about to disappear
+    lastSent = { turn, wall: performance.now() };
+    container.focus({ preventScroll: true }); // the button is about to disappear
     page.events.emit('move', line);
   };
-  box.addEventListener('click', (event) => {
-    const { move: line, back } = /** @type {Element} */ (event.target).closest('button')?.dataset ?? {};
+  container.addEventListener('click', (event) => {
+    const { move: line, back: undoAt } = closestToTarget(event, 'button')?.dataset ?? {};
     if (event.detail > 1) return;
-    if (line) move(line);
-    if (back && send(page, { do: 'undo', at: Number(back) })) sent.turn = '';
+    if (line) sendMove(line);
+    if (undoAt && send(page, { do: 'undo', at: Number(undoAt) })) lastSent.turn = '';
   });
-  listenInScene(page, () => (page.mayChange && !box.hidden ? role?.turn : null), move);
+  listenInScene(page, () => (page.mayChange && !container.hidden ? role?.turn : null), sendMove);
 
   return () => {
     const { tables } = page.scene;
-    if (tables?.role) [role, moves] = [tables.role.now, Object.values(tables.moves)];
+    if (tables?.role) {
+      role = tables.role.now;
+      moves = Object.values(tables.moves ?? {});
+    }
     if (!role) return;
-    const hasMovedOn = page.projection.tables.metrics?.shop?.act > moves.at(-1)?.moved_at;
+    const lastCommandAt = page.projection.tables.metrics?.shop?.act ?? -Infinity;
+    const hasMovedOn = lastCommandAt > (moves.at(-1)?.moved_at ?? Infinity);
     // In a lesson, the prediction comes first.
-    box.hidden = role.state === 'over' ? hasMovedOn : !role.round && page.root.dataset.step === '1';
-    box.className = `role tone-${role.program}`;
-    Object.assign(box.dataset, { state: role.state, round: role.round, made: moves.length });
-    render(box, panel(role, moves, page));
+    container.hidden = role.state === 'over' ? hasMovedOn : !role.round && page.root.dataset.step === '1';
+    container.className = `role tone-${role.program}`;
+    Object.assign(container.dataset, { state: role.state, round: role.round, made: moves.length });
+    render(container, drawPanel(role, moves, page));
     const list = document.querySelector('[data-moves]');
-    if (!list) return;
+    if (!list?.parentElement) return;
     list.parentElement.hidden = !moves.length;
-    render(list, moveList(moves));
+    render(list, drawMoves(moves));
   };
 }

@@ -69,7 +69,7 @@ export class Scene {
       else tableRows.set(key, row);
     }
     for (const [table, tableRows] of changedTables) tables[table] = Object.fromEntries(tableRows);
-    this.tables = tables;
+    this.tables = /** @type {SceneTables} */ (tables);
   }
 }
 

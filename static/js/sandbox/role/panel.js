@@ -4,6 +4,11 @@ import { t } from '../i18n.js';
 import { inlineIcon } from '../scenes/kit/icons.js';
 import { tag } from '../stage/tag.js';
 
+/** @import { IconNode } from 'lucide' */
+/** @import { MoveRow, RoleItem, RoleOption, RoleRow } from '../connection/protocol.js' */
+/** @import { Attributes, Children, Tree } from '../stage/tag.js' */
+
+/** @type {Record<string, {icon: IconNode, tone: string, word: string}>} */
 const GRADES = {
   same: { icon: CircleCheck, tone: 'ok', word: t('Right.') },
   allowed: { icon: Info, tone: 'wait', word: t('Not the best move.') },
@@ -15,20 +20,32 @@ const withCode = (text) =>
   text.split('`').map((piece, index) => (index % 2 ? tag('code', null, piece) : piece));
 
 /**
- * @param {any} role
- * @param {any[]} moves
+ * @param {RoleRow} role
+ * @param {MoveRow[]} moves
  * @param {{mayChange: boolean, mayTravel: boolean}} rights
  */
-export function panel(role, moves, { mayChange, mayTravel }) {
+export function drawPanel(role, moves, { mayChange, mayTravel }) {
   const { turn, state } = role;
-  const last = moves.at(-1)?.round === role.round && state !== 'settling' ? moves.at(-1) : null;
+  const lastMove = moves.at(-1)?.round === role.round && state !== 'settling' ? moves.at(-1) : null;
+  /** @type {(attributes: Attributes, ...content: Children[]) => Tree} */
   const button = (attributes, ...content) =>
     tag('button', { type: 'button', disabled: !mayChange, ...attributes }, ...content);
-  const option = ({ move, label, target }, more, key = null) =>
-    button({ key: move, 'data-move': move, 'data-shape': target || null, lang: 'en', ...more }, key, label);
-  const numbered = (each, index) =>
-    option(each, { 'aria-keyshortcuts': index + 1 }, tag('kbd', { 'aria-hidden': 'true' }, `${index + 1}`));
-  const item = ({ title, lines, of, options }) =>
+  /** @type {(option: RoleOption, attributes: Attributes, keyHint?: Tree) => Tree} */
+  const optionButton = ({ move, label, target }, attributes, keyHint) =>
+    button(
+      { key: move, 'data-move': move, 'data-shape': target || null, lang: 'en', ...attributes },
+      keyHint,
+      label,
+    );
+  /** @type {(option: RoleOption, index: number) => Tree} */
+  const numberedButton = (option, index) =>
+    optionButton(
+      option,
+      { 'aria-keyshortcuts': index + 1 },
+      tag('kbd', { 'aria-hidden': 'true' }, `${index + 1}`),
+    );
+  /** @param {RoleItem} drawItem */
+  const drawItem = ({ title, lines, of, options }) =>
     tag(
       'li',
       { key: title, 'data-shape': of },
@@ -38,13 +55,14 @@ export function panel(role, moves, { mayChange, mayTravel }) {
         tag(
           'p',
           { class: 'role-options' },
-          options.map((each) => option(each, { 'aria-label': `${each.label} ${title}` })),
+          options.map((option) => optionButton(option, { 'aria-label': `${option.label} ${title}` })),
         ),
     );
-  const back = (kind, label) =>
-    last &&
+  /** @type {(className: string, label: string) => Children} */
+  const undoButton = (className, label) =>
+    lastMove &&
     mayTravel &&
-    button({ key: 'back', class: kind, 'data-back': last.moved_at }, inlineIcon(Undo2), label);
+    button({ key: 'back', class: className, 'data-back': lastMove.moved_at }, inlineIcon(Undo2), label);
   const next = role.round + 1;
   return [
     tag(
@@ -59,32 +77,34 @@ export function panel(role, moves, { mayChange, mayTravel }) {
             ? t('You are {title} on {machine}', role)
             : t('You are {title}', role),
       ),
-      state !== 'failed' && back('role-back', t('Undo')),
+      state !== 'failed' && undoButton('role-back', t('Undo')),
       tag('span', null, role.round ? t('{round} of {rounds}', role) : t('{rounds} rounds', role)),
     ),
     tag(
       'div',
       { key: 'news', role: 'status' },
-      last && judged('div', last, `${last.reason} ${last.effect}`),
-      tag('p', { class: 'role-ask' }, turn ? withCode(turn.ask) : stateText(role)),
+      lastMove && drawJudgement('div', lastMove, `${lastMove.reason} ${lastMove.effect}`),
+      tag('p', { class: 'role-ask' }, turn ? withCode(turn.ask) : describeState(role)),
     ),
-    turn?.items.length > 0 &&
-      tag('ul', { key: 'items', class: 'role-items', lang: 'en' }, turn.items.map(item)),
+    turn &&
+      turn.items.length > 0 &&
+      tag('ul', { key: 'items', class: 'role-items', lang: 'en' }, turn.items.map(drawItem)),
     tag(
       'p',
       { key: 'options', class: 'role-options' },
-      turn?.options.map(numbered),
+      turn?.options.map(numberedButton),
       role.can_start &&
         button(
           { key: 'start', class: 'primary', 'data-move': `start ${next}` },
           t('Start round {next}', { next }),
         ),
-      state === 'failed' && back('primary', t('Go back one move')),
+      state === 'failed' && undoButton('primary', t('Go back one move')),
     ),
   ];
 }
 
-function stateText({ state, round, can_start: canStart }) {
+/** @param {RoleRow} role */
+function describeState({ state, round, can_start: canStart }) {
   if (state === 'failed') return t('Look at what your move did, then try another.');
   if (state === 'over') return t('That was the last round. The component works by itself again.');
   if (state !== 'between') return t('Nothing to decide yet. Let the clock run.');
@@ -94,10 +114,15 @@ function stateText({ state, round, can_start: canStart }) {
     : t('Each move is a real request. The cluster carries it out, even a bad one.');
 }
 
-function judged(name, { grade, did, moved_at: key }, text, request = '') {
+/**
+ * @param {string} tagName
+ * @param {MoveRow} move
+ * @param {string} text
+ */
+function drawJudgement(tagName, { grade, did, moved_at: key }, text, request = '') {
   const { icon, tone, word } = GRADES[grade];
   return tag(
-    name,
+    tagName,
     { key, class: `judged tone-${tone}` },
     inlineIcon(icon),
     tag('p', { lang: 'en' }, tag('b', null, `${word} `), `${did}. `, withCode(text)),
@@ -105,8 +130,10 @@ function judged(name, { grade, did, moved_at: key }, text, request = '') {
   );
 }
 
-/** @param {any[]} moves */
-export const moveList = (moves) =>
+/** @param {MoveRow[]} moves */
+export const drawMoves = (moves) =>
   moves
-    .map((move, index) => judged('li', move, index < moves.length - 1 ? move.reason : '', move.request))
+    .map((move, index) =>
+      drawJudgement('li', move, index < moves.length - 1 ? move.reason : '', move.request),
+    )
     .reverse();

@@ -20,7 +20,7 @@ class RoleItem(TypedDict):
     """An `Item` of cluster/roles/role.py."""
 
     title: str
-    lines: tuple[str, ...]
+    lines: list[str]
     of: str
     options: list[RoleOption]
 
@@ -94,7 +94,7 @@ def _describe_turn(turn: Turn) -> RoleTurn:
 def _describe_item(item: Item) -> RoleItem:
     return {
         "title": item.title,
-        "lines": item.lines,
+        "lines": list(item.lines),
         "of": item.of,
         "options": _describe_options(item.options),
     }

@@ -12,12 +12,13 @@ import { t } from '../i18n.js';
 /** @import { Box, Point } from './kit/boxes.js' */
 
 /**
- * The tables of all scenes. A page has only those of the open scene, and those that come with any scene.
+ * The tables of all scenes. A page has those of the open scene, and those that come with any scene.
  *
  * @typedef {protocol.ClusterTables & protocol.ApiServerTables & protocol.CacheTables & protocol.ObjectsTables
  *   & protocol.NodeTables & protocol.SchedulerTables & protocol.NetworkTables & protocol.EtcdTables
- *   & protocol.RoleTables & {system_pods?: protocol.Tables['pods']}} SceneTables
+ *   & protocol.RoleTables & {system_pods?: protocol.Tables['pods']}} AllTables
  */
+/** @typedef {{[Name in keyof AllTables]: Readonly<AllTables[Name]>}} SceneTables */
 
 /**
  * @typedef {object} Input

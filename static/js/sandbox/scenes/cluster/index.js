@@ -63,7 +63,7 @@ function drawCluster(input) {
 }
 
 /**
- * Draw the control plane in one of its three forms: as nodes with static pods, as replicas, or as one machine.
+ * Draw the control plane as nodes with static pods, as replicas, or as one machine.
  *
  * @param {Canvas} canvas
  * @param {Steps} steps

@@ -69,7 +69,7 @@ export function grid(area, count, { columns = count, height, gap = 12 }) {
 }
 
 /**
- * How many columns of at least `minWidth` px to use for `count` cells, so that the rows are about equally full.
+ * The number of columns of at least `minWidth` px in which `count` cells fill their rows about equally.
  *
  * @param {number} width
  * @param {number} count

@@ -78,8 +78,8 @@ export const podsOn = (projection, node) =>
  * @param {string} key Of its row: "shop/web-5cc768c749-x7k2p".
  * @param {Box} box
  * @param {ShapeOptions & {key?: string, asStored?: boolean, detail?: Wordings}} [options] A scene that draws
- *   a pod twice gives the second one another `key`. `detail` replaces the state. `asStored`: as the API server
- *   has it, whether or not it runs.
+ *   a pod twice gives the second one another `key`. `detail` replaces the state. `asStored`: as the API
+ *   server has it, whether or not it runs.
  */
 export function drawPod(canvas, key, box, options = {}) {
   const { projection, now } = canvas.input;
@@ -202,8 +202,8 @@ export const leastHeightOf = (pods, width) =>
  * @param {string} name Distinguishes the groups of this box from those of other boxes.
  * @param {PodEntry[]} pods
  * @param {Box} box
- * @param {{isDimmed?: (key: string, row: PodRow) => boolean, prefix?: string}} [options] `prefix` is put before
- *   the keys, in a scene that draws these pods twice.
+ * @param {{isDimmed?: (key: string, row: PodRow) => boolean, prefix?: string}} [options] `prefix` is put
+ *   before the keys, in a scene that draws these pods twice.
  */
 export function drawPodGrid(canvas, name, pods, box, { isDimmed = () => false, prefix = '' } = {}) {
   const { projection, now } = canvas.input;

@@ -52,7 +52,8 @@ export function drawCard(canvas, key, box, options = {}, content = () => []) {
  * @param {Canvas} canvas
  * @param {string} key
  * @param {Box} box
- * @param {ShapeOptions & {icon: IconNode, title: Wordings, detail?: Wordings, detailColor?: TextColor}} options
+ * @param {ShapeOptions & {icon: IconNode, title: Wordings, detail?: Wordings,
+ *   detailColor?: TextColor}} options
  */
 export function drawTile(canvas, key, box, options) {
   const { width, height } = box;

@@ -14,7 +14,10 @@ const SPACING = 26; // px between two results of the most frequent probe
  * The results of a probe between two instants. A result is repeated in each period, until another is recorded
  * or the container ends. A startup probe ends when it has passed.
  *
- * @type {(probe: ProbeHistory, runs: ContainerRun[], since: number, now: number) => {at: number, passed: boolean}[]}
+ * @param {ProbeHistory} probe
+ * @param {ContainerRun[]} runs
+ * @param {number} since
+ * @param {number} now
  */
 export function resultsOf({ kind, period, changes }, runs, since, now) {
   return changes.flatMap(([attempt, at, passed], index) => {

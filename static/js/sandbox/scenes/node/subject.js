@@ -4,12 +4,12 @@ import { rowOf, rowsOf } from '../../state/projection.js';
 import { hostsOf, machineRow, machinesOf } from '../kit/machines.js';
 import { matchesReference } from '../kit/references.js';
 
-/** @import { ContainerDetails, ContainerRow, NodeSubjectRow, OpenedPodRow } from '../../connection/protocol.js' */
+/** @import { ContainerDetails, ContainerRow, NodeSubjectRow } from '../../connection/protocol.js' */
 /** @import { Input } from '../index.js' */
 
 /** @typedef {ReturnType<typeof buildSubject>} Subject */
 /** @typedef {ContainerRow & {name: string}} Container */
-/** @typedef {Subject & {pod: OpenedPodRow, container: Container}} PodSubject A subject with a pod. */
+/** @typedef {Subject & {pod: NonNullable<Subject['pod']>, container: Container}} PodSubject */
 
 /** @type {ContainerDetails} For a cluster that hides them. */
 const NO_DETAILS = {

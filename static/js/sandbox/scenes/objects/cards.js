@@ -38,7 +38,7 @@ import { countsOf, linesOf } from './words.js';
  *
  * @typedef {object} Slot
  * @property {Pod} [pod]
- * @property {'missing' | 'unwanted'} [empty] What it means if there is no pod. An unwanted one has left a claim.
+ * @property {'missing' | 'unwanted'} [empty] Why it has no pod. An unwanted one has left a claim.
  * @property {string} [name] In a StatefulSet.
  * @property {Item} [claim]
  */
@@ -110,7 +110,10 @@ export function measureCard(canvas, item, width, lines) {
 /**
  * Draw a card that was measured. Returns its box.
  *
- * @type {(canvas: Canvas, measured: MeasuredCard, corner: Point, options?: ShapeOptions & {height?: number}) => Box}
+ * @param {Canvas} canvas
+ * @param {MeasuredCard} measured
+ * @param {Point} corner
+ * @param {ShapeOptions & {height?: number}} [options]
  */
 export function drawObjectCard(canvas, measured, [x, y], options = {}) {
   const { item, kind, width, header, isStacked, nameLeft, nameRight, nameStyle, counts, rows } = measured;

@@ -13,7 +13,8 @@ import { byName, matchesReference } from '../kit/references.js';
  *
  * @typedef {KnownFields & {reference: string, children: Item[], pods: Pod[]}} Item
  */
-/** @typedef {Partial<StoredPodRow> & {key: string, name: string, row: PodRow, uses: string[], reads: PodSetting[]}} Pod */
+/** @typedef {Partial<StoredPodRow> & {uses: string[], reads: PodSetting[]}} KnownPodFields */
+/** @typedef {KnownPodFields & {key: string, name: string, row: PodRow}} Pod `row` is from the projection. */
 /** @typedef {{items: Item[], roots: Item[], byReference: Map<string, Item>}} Model */
 
 const WORKLOADS = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job|CronJob|Pod)$/;
@@ -22,8 +23,10 @@ const WORKLOADS = /^(Deployment|ReplicaSet|ReplicationController|StatefulSet|Dae
 const referenceOf = (kind, key) => `object/${kind.toLowerCase()}s/${key}`;
 
 /** @type {(one: Item, other: Item) => number} */
-const byCreation = (one, other) =>
-  one.created === undefined || other.created === undefined ? 0 : (one.created ?? 0) - (other.created ?? 0);
+function byCreation(one, other) {
+  if (one.created === undefined || other.created === undefined) return 0; // a row has not arrived
+  return (one.created ?? 0) - (other.created ?? 0);
+}
 
 /** @type {(item: Item) => Pod[]} */
 export const podsBelow = (item) => [...item.pods, ...item.children.flatMap(podsBelow)];

@@ -214,7 +214,12 @@ export function drawTree(canvas, model, root, top, height) {
 /**
  * Pods side by side, each with a line from its owner. Returns the slots with their boxes.
  *
- * @type {(canvas: Canvas, owner: Item, from: Port, column: Box, slots: Slot[], pitch: number) => PlacedSlot[]}
+ * @param {Canvas} canvas
+ * @param {Item} owner
+ * @param {Port} from
+ * @param {Box} column
+ * @param {Slot[]} slots
+ * @param {number} pitch The px from one slot to the next.
  */
 function drawRow(canvas, owner, from, column, slots, pitch) {
   const { projection } = canvas.input;

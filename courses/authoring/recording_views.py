@@ -27,7 +27,7 @@ from courses.models import AuthoredExercise
 from k8sarch.cluster import Tape
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.forms import NewSandboxForm
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.site.htmx import HtmxRequest

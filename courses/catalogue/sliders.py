@@ -11,7 +11,7 @@ from courses.catalogue.yaml_text import Mapping
 from courses.limits import SLIDER_POSITIONS_MAX
 from k8sarch.cluster import ClusterSpec, SpecError, spec_from
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
-from k8sarch.sandbox.web.manifest import with_documents
+from k8sarch.sandbox.protocol.manifest import with_documents
 
 KEYS = experiments.EXPERIMENT_KEYS | {"ask", "cluster", "settings", "files", "solutions", "claims", "because"}
 SETTING_KEYS = {"label", "values", "start", "unit"}

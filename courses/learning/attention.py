@@ -8,7 +8,7 @@ count twice.
 from dataclasses import dataclass
 
 from courses.limits import ATTENTION_IDLE_SECONDS
-from k8sarch.sandbox.requests import Attend, Hello, Request, Seen
+from k8sarch.sandbox.protocol.requests import Attend, Hello, Request, Seen
 
 HIDDEN = "hidden"
 

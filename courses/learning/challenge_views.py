@@ -18,7 +18,7 @@ from courses.learning import challenges
 from courses.learning.views import strip_response
 from courses.models import LessonProgress
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
 

@@ -30,7 +30,7 @@ from courses.models import LessonProgress
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 
 PLOT_FULL = 0.88  # the height of 100 % in the plot, so that a goal of 100 % still has an area
 SALT = "courses.challenge"

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import asdict
 from types import MappingProxyType
 from typing import Any
 from uuid import UUID
@@ -19,22 +20,23 @@ from courses.catalogue.point import points_in
 from courses.learning import mastery, points, progress, tries
 from courses.learning.activity import QUEUE
 from courses.learning.attention import Attention
-from courses.learning.forms import PredictionForm, ViewedForm
+from courses.learning.forms import PredictionForm
 from courses.learning.signals import lesson_cluster_opened
 from courses.limits import ATTENTION_SAVE_SECONDS, SEEK_DEBOUNCE_SECONDS
-from k8sarch.cluster import SpecError, typed_in
+from k8sarch.cluster import AddMachine, Command, SpecError, typed_in
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Asked
-from k8sarch.sandbox.requests import (
-    Act,
-    AddWorker,
+from k8sarch.sandbox.protocol.requests import (
     Approach,
     ComponentView,
     Go,
     Live,
+    Looked,
+    Predict,
     Read,
     Request,
     RequestError,
+    Right,
     RunUntil,
     Step,
     ToBranch,
@@ -51,7 +53,6 @@ class LessonConsumer(SandboxConsumer):
     steps.
     """
 
-    more: tuple[str, ...] = ("predict", "looked")
     lesson: Lesson
     owner: str
     last_seek = 0.0  # when the learner last moved through time (monotonic clock)
@@ -67,7 +68,7 @@ class LessonConsumer(SandboxConsumer):
     attention: Attention | None = None
     writing: asyncio.Task[None] | None = None  # saves `attention`
 
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
         kwargs = self.scope["url_route"]["kwargs"]
         course_and_lesson = catalogue.current().find(kwargs["module"], kwargs["slug"])
         owner = known_owner(self.scope["session"])
@@ -126,7 +127,6 @@ class LessonConsumer(SandboxConsumer):
         asked = self.asked()
         if asked is None:
             return
-        assert self.sandbox_id is not None, "the socket has a sandbox"
         verdict = sandboxes.watch_task(self.sandbox_id, self.connection, asked, self.on_verdict)
         if verdict is not None:  # include what happened while this page was closed, or in the full sandbox
             self.skip_saved(verdict)
@@ -148,7 +148,6 @@ class LessonConsumer(SandboxConsumer):
 
     async def on_verdict(self, verdict: dict[str, Any]) -> None:
         """Save the measured results of the prediction, and that the task is passed."""
-        assert self.sandbox_id is not None, "only a sandbox gives verdicts"
         position = sandboxes.position_of(self.sandbox_id)
         if verdict["measured"] != self.scored and position is not None:
             location = {
@@ -188,9 +187,27 @@ class LessonConsumer(SandboxConsumer):
     async def carry_out(self, request: Request) -> None:
         self.count_attention(request)
         await super().carry_out(request)
-        self.record_request(request)
-        is_act = isinstance(request, Act) and not sandboxes.is_read_only(request.command.line())
-        if not self.has_acted and (is_act or isinstance(request, AddWorker)):
+
+    async def handle(self, request: Request) -> None:
+        match request:
+            case Predict():
+                await self.predict(request)
+            case Looked(of):
+                await sync_to_async(progress.record_viewed)(owner=self.owner, lesson=self.lesson, of=of)
+            case _:
+                await super().handle(request)
+                self.record_request(request)
+
+    async def execute(self, command: Command, request_id: str = "") -> None:
+        await super().execute(command, request_id)
+        line = command.line()
+        if typed := typed_in(line):
+            self.queue_action("kubectl", typed)
+        elif isinstance(command, AddMachine):
+            self.queue_action("act", f"machine add worker zone={command.zone}")
+        else:
+            self.queue_action("act", line)
+        if not self.has_acted and not sandboxes.is_read_only(line):
             with suppress(DatabaseError):  # the command itself is saved, and the next one tries again
                 await sync_to_async(self.record_act)()
                 self.has_acted = True
@@ -203,11 +220,6 @@ class LessonConsumer(SandboxConsumer):
     def record_request(self, request: Request) -> None:
         """Record the request for the learner's instructors. Dragging the playhead counts once."""
         match request:
-            case Act(command):
-                typed = typed_in(command.line())
-                self.queue_action("kubectl" if typed else "act", typed or command.line())
-            case AddWorker(zone):
-                self.queue_action("act", f"machine add worker zone={zone}")
             case Why(unasked=False):
                 self.record_view("why", request)
             case ComponentView(level) if level != "map":
@@ -230,18 +242,12 @@ class LessonConsumer(SandboxConsumer):
     def queue_action(self, kind: str, of: str = "") -> None:
         QUEUE.put(owner=self.owner, lesson=self.lesson.number, kind=kind, of=of)
 
-    async def act(self, do: str, content: dict[str, Any]) -> None:
-        if do == "predict":
-            await self.predict(content)
-        else:
-            await self.handle_viewed(content)
-
-    async def predict(self, content: dict[str, Any]) -> None:
+    async def predict(self, request: Predict) -> None:
         """Commit a prediction. Raises RequestError."""
         if self.lesson.predict is None:
             raise RequestError(_("This lesson does not ask for a prediction. Nothing was changed."))
         spec = catalogue.current().clusters[self.lesson.cluster]
-        form = PredictionForm(content, predict=self.lesson.predict, spec=spec)
+        form = PredictionForm(asdict(request), predict=self.lesson.predict, spec=spec)
         if not form.is_valid():
             raise RequestError(_("The lesson does not offer this prediction. Nothing was changed."))
         try:
@@ -252,15 +258,6 @@ class LessonConsumer(SandboxConsumer):
             raise RequestError(
                 _("It is too late for a prediction in this lesson. Nothing was changed.")
             ) from None
-
-    async def handle_viewed(self, content: dict[str, Any]) -> None:
-        """Record what the learner looked at, for the hints. Raises RequestError."""
-        form = ViewedForm(content)
-        if not form.is_valid():
-            raise RequestError(_("This is not a part of the page. Nothing was changed."))
-        await sync_to_async(progress.record_viewed)(
-            owner=self.owner, lesson=self.lesson, of=form.cleaned_data["of"]
-        )
 
 
 def questions_of(lesson: Lesson) -> Asked | None:
@@ -282,9 +279,11 @@ class MasteryConsumer(LessonConsumer):
     and the lesson's own steps do not change.
     """
 
-    more = ()
+    # The requests of a lesson are refused, and nothing is recorded.
+    handle = SandboxConsumer.handle
+    execute = SandboxConsumer.execute
 
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
         kwargs = self.scope["url_route"]["kwargs"]
         course_and_lesson = catalogue.current().find(kwargs["module"], kwargs["slug"])
         owner = known_owner(self.scope["session"])
@@ -307,7 +306,6 @@ class MasteryConsumer(LessonConsumer):
 
     async def on_verdict(self, verdict: dict[str, Any]) -> None:
         if verdict["passed"] and not self.is_passed:
-            assert self.sandbox_id is not None, "only a sandbox gives verdicts"
             await sync_to_async(mastery.record_pass)(
                 owner=self.owner,
                 lesson=self.lesson,
@@ -315,7 +313,3 @@ class MasteryConsumer(LessonConsumer):
                 position=sandboxes.position_of(self.sandbox_id),
             )
             self.is_passed = True
-
-    async def carry_out(self, request: Request) -> None:
-        self.count_attention(request)
-        await SandboxConsumer.carry_out(self, request)

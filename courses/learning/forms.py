@@ -47,12 +47,6 @@ class CardsForm(forms.Form):
     )
 
 
-class ViewedForm(forms.Form):
-    """What the learner looked at: a reference or a part of the page."""
-
-    of = forms.RegexField(r"^(part:)?[A-Za-z0-9][A-Za-z0-9./_-]*$", max_length=120)
-
-
 class AnswerForm(forms.Form):
     """The index of the chosen answer."""
 

@@ -26,7 +26,7 @@ from courses.preview import preview
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import CannotPlay
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
 

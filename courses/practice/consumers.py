@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from courses.practice import attempts, secrecy
 from k8sarch.sandbox.api import Sandbox
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError, Right
 from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import DRIVE
@@ -18,7 +18,7 @@ class ExerciseConsumer(SandboxConsumer):
 
     is_exercise = True
 
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
         return await sync_to_async(self._open)(), DRIVE
 
     def _open(self) -> UUID:

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_POST, require_safe
 from courses import catalogue
 from courses.models import ExerciseAttempt
 from courses.practice import attempts, authored, secrecy
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
 

@@ -71,7 +71,7 @@ POSTGRESQL_TESTS = [
     "tests/postgresql",
     "tests/sandbox/engine/host/test_failed_commands.py",
     "tests/sandbox/engine/host/test_host.py",
-    "tests/sandbox/web/test_manifest.py",
+    "tests/sandbox/protocol/test_manifest.py",
     "tests/sandbox/engine/actions/test_moments.py",
     "tests/sandbox/storage/test_store.py",
     "tests/sandbox/engine/host/test_upgrades.py",

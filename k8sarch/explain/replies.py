@@ -78,7 +78,7 @@ class Explanation(TypedDict):
     absent: list[AbsentProcess]
     links: list[ChainLink]  # from the effect back to its first cause
     missing: str | None  # a sentence if there is no chain, or if it breaks off
-    kept_from: int | None  # the instant from which changes are kept; none if all are
+    kept_from: int | None  # the instant from which changes are kept; null if all are
     command: int  # the number of the command at the end of the chain, or 0
 
 
@@ -128,7 +128,7 @@ class RevisionEntry(TypedDict):
     revision: int
     verb: str
     by: str
-    at: int | None  # none if the change is no longer kept, like `change`
+    at: int | None  # null if the change is no longer kept, like `change`
     change: int | None
     kept: bool  # whether etcd still has it
     whole: bool  # whether all fields are listed, because the revision before it is unknown
@@ -151,7 +151,7 @@ class WatchStreamEvent(TypedDict):
     revision: int
     type: str
     key: str
-    at: int | None  # none if the change is no longer kept, like `change`
+    at: int | None  # null if the change is no longer kept, like `change`
     change: int | None
     seen: bool  # whether it has reached the watcher
 
@@ -223,7 +223,7 @@ class SequenceMark(TypedDict):
     kind: str  # act, fault, leads, follows, silence, asks or drops
 
 
-# A part of a lifeline during which its program led, or its cable was cut. `to` is none while that lasts.
+# A part of a lifeline during which its program led, or its cable was cut. `to` is null while that lasts.
 SequenceBand = TypedDict(
     "SequenceBand", {"on": str, "from": int, "to": int | None, "kind": Literal["leads", "cut"], "term": int}
 )

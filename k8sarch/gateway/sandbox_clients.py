@@ -50,7 +50,7 @@ from k8sarch.sandbox.limits import (
     MANIFEST_LINE_MAX,
     reasons_budget,
 )
-from k8sarch.sandbox.requests import LimitReached, RequestError
+from k8sarch.sandbox.protocol.requests import LimitReached, RequestError
 from k8sarch.site.asgi_types import Receive, Scope, Send
 from k8sarch.site.limits import Bucket
 

@@ -63,7 +63,7 @@ from k8sarch.sandbox.projection.commands import is_impersonal
 from k8sarch.sandbox.projection.commands import is_read_only as is_read_only
 from k8sarch.sandbox.projection.recovery import affected_nodes
 from k8sarch.sandbox.projection.turning_points import Named
-from k8sarch.sandbox.requests import Go, RequestError, ToBranch
+from k8sarch.sandbox.protocol.requests import Go, RequestError, ToBranch
 from k8sarch.sandbox.storage import fault_rows, moments, owners, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.web import open_sockets

@@ -4,6 +4,7 @@ When a learner reaches a limit, the message says what the limit is and what to d
 """
 
 from dataclasses import dataclass
+from string import ascii_uppercase
 
 from k8sarch.site.limits import CLUSTERS_MAX, FRAMES_A_SECOND, MESSAGE_BYTES_READ_MAX, WEB_BODY_BYTES_MAX
 
@@ -78,6 +79,7 @@ VIEWS_BUDGET = 0.008  # real seconds of a tick's computing for all these views t
 BEHIND_MAX = 0.5  # real seconds of backlog after which the clock slows down instead of catching up
 SPEEDS = (0.1, 0.5, 1, 10, 60, 300, 1000)
 BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and four fit below a timeline
+BRANCH_LETTERS = tuple(ascii_uppercase[:BRANCHES_MAX])
 SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
 SNAPSHOT_SPACING = 14_000  # work (branches.work_of) between two snapshots: about 0.1 s of computing to replay
 # Small snapshots are this many times as close, so that going back takes less than 0.1 s in all. Each costs

@@ -7,6 +7,7 @@ from django.contrib.auth.models import AnonymousUser, User
 from django.core.exceptions import ImproperlyConfigured
 
 from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.protocol.requests import Right
 
 
 class SandboxPolicy(Protocol):
@@ -18,7 +19,7 @@ class SandboxPolicy(Protocol):
     def is_hidden_from(self, record: SandboxRecord, user: User | AnonymousUser) -> bool:
         """Whether this sandbox is an exception to `may_watch`."""
 
-    def right_in_copy(self, *, user: User | AnonymousUser, sandbox_id: UUID) -> str | None:
+    def right_in_copy(self, *, user: User | AnonymousUser, sandbox_id: UUID) -> Right | None:
         """Return the right of `user` in a copy of a learner's sandbox (see web/rights.py), or None."""
 
     def is_member(self, *, owner: str | None) -> bool:

@@ -7,7 +7,7 @@ from courses.catalogue import tour
 from courses.catalogue.lesson import LessonError
 from courses.models import LessonProgress, Step
 from k8sarch.components import COMPONENTS, NAMES, named_by
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.tour_recording import record
 from k8sarch.sandbox.web.tour_shots import Shot
 from tests.support.scenes import recorded_steps

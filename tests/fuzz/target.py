@@ -26,8 +26,10 @@ from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, size_problem
-from k8sarch.sandbox.requests import Act, RequestError, ShowScene, encoded
-from k8sarch.sandbox.web.protocol import content_of, request_from
+from k8sarch.sandbox.protocol.commands import build_command
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.parsing import parse_request
+from k8sarch.sandbox.protocol.requests import CommandRequest, RequestError, ShowScene
 
 SPEC = {"control_planes": 1, "workers": 2, "zones": 2, "seed": 7}
 # An input that keeps a cluster busy only slows down its own clock, so a run ends after this much work.
@@ -90,9 +92,9 @@ class Target:
         text = orjson.dumps(message).decode()
         self.inputs.append(text)
         with suppress(RequestError):
-            request = self.step("reading a message", lambda: request_from(content_of(text, None)))
-            if isinstance(request, Act):
-                self._give(request.command.line())
+            request = self.step("reading a message", parse_request, text)
+            if isinstance(request, CommandRequest):
+                self._give(self.step("building a command", build_command, request, {}).line())
 
     def type(self, line: str) -> None:
         """Type into the terminal."""
@@ -142,7 +144,7 @@ class Target:
     def show(self) -> None:
         """Do what the server does for a page that shows the cluster."""
         sandbox, explain = self.sandbox, self.worker.explain
-        self.step("the projection", lambda: encoded(projection_of(sandbox)))
+        self.step("the projection", lambda: encode(projection_of(sandbox)))
         self.step("a snapshot", WorldSnapshot, (self.cluster, sandbox.projection))
         for name in SCENES:
             with suppress(RequestError):

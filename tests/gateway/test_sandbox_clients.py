@@ -23,7 +23,7 @@ from k8sarch.sandbox.limits import (
     MANIFEST_LINE_MAX,
 )
 from k8sarch.sandbox.models import TapeLine
-from k8sarch.sandbox.requests import Go
+from k8sarch.sandbox.protocol.requests import Go, Pause
 from k8sarch.sandbox.storage import store
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.gateway import fetch_kubeconfig, request
@@ -89,7 +89,7 @@ async def test_only_writes_go_on_the_tape_and_without_the_key():
         assert (await call("GET", server, NAMESPACES))[0] == 200
         assert not await lines()
 
-        await host.pace(record.id, None, is_paused=True)
+        await host.pace(record.id, Pause())
         code, document = await call("POST", server, NAMESPACES, NEW)  # the paused clock runs for the response
         assert code == 201 and document["metadata"]["name"] == "mine"
         assert host.worker.sandboxes[record.id].playback.is_paused

@@ -1,8 +1,6 @@
 """The access matrix is complete, and the product does what it says: see tests/support/access.py."""
 
-import ast
 import asyncio
-import inspect
 import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
@@ -18,8 +16,7 @@ from django.urls import get_resolver
 from courses import routing as courses_routing
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import routing as sandbox_routing
-from k8sarch.sandbox.web import protocol
-from k8sarch.sandbox.web.consumers import SandboxConsumer
+from k8sarch.sandbox.protocol.requests import REQUEST_TYPES
 from tests.courses.sockets import open_socket
 from tests.support import access
 from tests.support.access import (
@@ -73,19 +70,6 @@ def routes_of_sockets() -> dict[str, type]:
     }
 
 
-def actions() -> set[str]:
-    """Every `do` that the protocol reads, and those that a consumer built on the sandbox's adds."""
-    read = {
-        constant.value
-        for node in ast.walk(ast.parse(inspect.getsource(protocol.request_from)))
-        if isinstance(node, ast.match_case)
-        for constant in ast.walk(node.pattern)
-        if isinstance(constant, ast.Constant)
-    }
-    consumers = [each for each in routes_of_sockets().values() if issubclass(each, SandboxConsumer)]
-    return read.union(*(consumer.more for consumer in consumers))
-
-
 def test_matrix_lists_exactly_the_urls():
     there = {name for name, _route in url_patterns(get_resolver()) if not name.startswith(access.STAFF_ONLY)}
 
@@ -100,7 +84,7 @@ def test_matrix_lists_exactly_the_sockets():
 
 
 def test_matrix_lists_exactly_the_messages():
-    assert actions() == MESSAGES.keys(), "enter it in tests/support/access.py: MESSAGES"
+    assert REQUEST_TYPES.keys() == MESSAGES.keys(), "enter it in tests/support/access.py: MESSAGES"
 
 
 # What each gets

@@ -1,37 +1,46 @@
-"""Compares what a sandbox really sends with the types in `k8sarch/sandbox/protocol/`."""
+"""Parses requests as a socket does, and compares what a sandbox sends with the types of the protocol."""
 
 from collections.abc import Iterator, Mapping
 from types import UnionType
 from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is_typeddict
 
-from k8sarch.sandbox.protocol.messages import ServerMessage
+import orjson
+
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.parsing import parse_request
+from k8sarch.sandbox.protocol.requests import Request
 from k8sarch.sandbox.protocol.typescript import format_type
 
-SERVER_MESSAGES = {
-    get_args(get_type_hints(message)["kind"])[0]: message for message in get_args(ServerMessage)
-}
+
+def parse_content(content: dict[str, Any]) -> Request:
+    """Return the request in a message with this content. Raises RequestError."""
+    return parse_request(encode(content))
 
 
-def mismatches(value: Any, expected: Any, path: str = "") -> Iterator[str]:
-    """Yield a line for each place where a value that was read from JSON does not have the expected type."""
+def find_mismatches(value: Any, expected: Any) -> list[str]:
+    """Return a line for each place where a value, as a page receives it, does not have the expected type."""
+    return sorted(set(_compare(orjson.loads(encode(value)), expected, path="")))
+
+
+def _compare(value: Any, expected: Any, path: str) -> Iterator[str]:
     origin, arguments = get_origin(expected), get_args(expected)
     if is_typeddict(expected) and isinstance(value, dict):
         fields = get_type_hints(expected)
-        yield from (f"{path}.{key} is missing" for key in sorted(expected.__required_keys__ - value.keys()))
-        yield from (f"{path}.{key} is not declared" for key in sorted(value.keys() - fields.keys()))
+        yield from (f"{path}.{key} is missing" for key in expected.__required_keys__ - value.keys())
+        yield from (f"{path}.{key} is not declared" for key in value.keys() - fields.keys())
         for key in fields.keys() & value.keys():
-            yield from mismatches(value[key], fields[key], f"{path}.{key}")
+            yield from _compare(value[key], fields[key], f"{path}.{key}")
     elif origin in (Union, UnionType):
-        yield from min((list(mismatches(value, each, path)) for each in arguments), key=len)
+        yield from min((list(_compare(value, member, path)) for member in arguments), key=len)
     elif origin in (dict, Mapping) and isinstance(value, dict):
-        for each in value.values():
-            yield from mismatches(each, arguments[1], f"{path}.*")
+        for item in value.values():
+            yield from _compare(item, arguments[1], f"{path}.*")
     elif origin is list and isinstance(value, list):
-        for each in value:
-            yield from mismatches(each, arguments[0], f"{path}[]")
+        for item in value:
+            yield from _compare(item, arguments[0], f"{path}[]")
     elif origin is tuple and isinstance(value, list) and len(value) == len(arguments):
-        for index, each in enumerate(value):
-            yield from mismatches(each, arguments[index], f"{path}[{index}]")
+        for index, item in enumerate(value):
+            yield from _compare(item, arguments[index], f"{path}[{index}]")
     elif not (
         expected in (Any, object, type(value))
         or (expected is float and type(value) is int)

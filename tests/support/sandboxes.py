@@ -14,7 +14,7 @@ from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.jobs import replays
 from k8sarch.sandbox.models import Moment, SandboxRecord
-from k8sarch.sandbox.requests import Go
+from k8sarch.sandbox.protocol.requests import Go
 from k8sarch.sandbox.storage import store
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.timeouts import TIMEOUT

@@ -14,7 +14,7 @@ from k8sarch.sandbox.checks import locate
 from k8sarch.sandbox.engine.core.frames import projection_of
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.projection.turning_points import COMMAND
-from k8sarch.sandbox.requests import ShowScene
+from k8sarch.sandbox.protocol.requests import ShowScene
 from k8sarch.sandbox.web.tour_recording import record
 from k8sarch.sandbox.web.trial import Trial
 

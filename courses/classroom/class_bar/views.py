@@ -25,7 +25,7 @@ from courses.classroom.projector import spotlight
 from courses.errors import Refused
 from courses.models import Membership, Offer, OfferAnswer, OfferKind, Spotlight
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.site.htmx import HtmxRequest
 

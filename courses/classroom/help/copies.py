@@ -22,6 +22,7 @@ from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind
 from courses.practice import attempts
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position, Sent
+from k8sarch.sandbox.protocol.requests import Right
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL
 
 # Permissions
@@ -34,7 +35,7 @@ def owner_of(user: User) -> str:
     return f"user-{user.pk}"
 
 
-def right_in_copy(*, user: User | AnonymousUser, sandbox_id: UUID) -> str | None:
+def right_in_copy(*, user: User | AnonymousUser, sandbox_id: UUID) -> Right | None:
     """What `user` may do with a copy, or None."""
     help = helps_of(user).filter(sandbox=sandbox_id).first()
     if help is None:

@@ -26,7 +26,7 @@ from courses.formats import in_seconds
 from courses.models import Classroom, Hand, Help, Membership, Offer
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import CannotPlay, CannotSend, Position
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.sandbox.web.moment_views import playing
 from k8sarch.site.htmx import HtmxRequest

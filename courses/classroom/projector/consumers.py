@@ -19,7 +19,7 @@ from courses.models import Classroom, FaultOutcome
 from courses.notices import group_of, listen, stop_listening
 from courses.qr import qr_svg
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError, Right
 from k8sarch.sandbox.web.consumers import GONE, SandboxConsumer
 from k8sarch.sandbox.web.rights import WATCH
 from k8sarch.site.limits import TRY_AGAIN
@@ -85,7 +85,7 @@ class SpotlightConsumer(SandboxConsumer):
     channel_layer_alias = "default"
     shown: int | None = None  # the spotlight that this socket shows
 
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
         class_id = self.scope["url_route"]["kwargs"]["class_id"]
         await listen(group_of(class_id), self.channel_name)
         running = await sync_to_async(self.running)()
@@ -122,7 +122,7 @@ class ClassFaultConsumer(SandboxConsumer):
     ends as soon as the cluster could show something of its learner's own.
     """
 
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
         outcome = await sync_to_async(self.shown_outcome)()
         if outcome is None:
             raise RequestError(_("The projector of this class shows no cluster after a fault."))
@@ -135,8 +135,8 @@ class ClassFaultConsumer(SandboxConsumer):
         row = content.current_content(classroom).row if classroom is not None else None
         return row if isinstance(row, FaultOutcome) else None
 
-    async def tell(self, text: str) -> None:
-        if self.sandbox_id is not None and sandboxes.is_presentable(self.sandbox_id):
-            await super().tell(text)
+    async def deliver(self, text: str) -> None:
+        if self.has_sandbox and sandboxes.is_presentable(self.sandbox_id):
+            await super().deliver(text)
         else:  # the page connects again, and gets another cluster
             await self.close(code=TRY_AGAIN)

@@ -24,7 +24,7 @@ from courses.learning.consumers import questions_of
 from k8sarch.cluster import Cluster
 from k8sarch.cluster import CommandError as ClusterError
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, EVENTS, LINKS, MEASURES
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.tour_recording import record
 from k8sarch.sandbox.web.trial import Trial
 

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ByInstructor, ClusterSpec, typed_in
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 
 # Any other key can be the cause, also a number such as `certificates`.
 OPEN_KEYS = ("control_planes", "workers", "zones", "seed", "app", "hidden", "warm_up")

@@ -17,7 +17,7 @@ from k8sarch.sandbox.limits import GRAPH_BOXES_MAX, GRAPH_MORE_LINES_MAX
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, state_of, style_of
 from k8sarch.sandbox.projection.rows import shortened
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 
 RESOURCES = (
     "deployments",

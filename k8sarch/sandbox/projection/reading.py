@@ -7,7 +7,7 @@ from k8sarch.cluster import Cluster, cost
 from k8sarch.explain import UNTIL, records
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import routine_rows
-from k8sarch.sandbox.requests import Read, RequestError
+from k8sarch.sandbox.protocol.requests import Read, RequestError
 
 OBJECTS = ("document", "revisions")  # records that the API server has
 

@@ -12,7 +12,8 @@ from k8sarch.explain.scenes.role import role_tables
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.system import system_tables
 from k8sarch.sandbox.projection.timers import Timers
-from k8sarch.sandbox.requests import ShowScene, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import ShowScene
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,5 +49,5 @@ def scene_tables(cluster: Cluster, projection: Projection, request: ShowScene, h
         tables |= system_tables(cluster, shown)
     if not hides:
         tables |= role_tables(cluster)
-    copied: Tables = orjson.loads(encoded(tables))
+    copied: Tables = orjson.loads(encode(tables))
     return copied

@@ -3,9 +3,13 @@
 import sys
 
 from k8sarch.paths import PROGRAM, ROOT
+from k8sarch.sandbox.protocol.reference import generate_reference
 from k8sarch.sandbox.protocol.typescript import generate_declarations
 
-GENERATORS = {"static/js/sandbox/connection/protocol.d.ts": generate_declarations}
+GENERATORS = {
+    "static/js/sandbox/connection/protocol.d.ts": generate_declarations,
+    "docs/reference/protocol.md": generate_reference,
+}
 
 
 def main(arguments: list[str]) -> int:

@@ -3,7 +3,10 @@
 The docstrings and the comments of the fields become `docs/reference/protocol.md`.
 """
 
-from typing import Literal, NotRequired, TypedDict
+import json
+from typing import Literal, NotRequired, TypedDict, get_args, get_type_hints
+
+import orjson
 
 from k8sarch.explain.replies import (
     AbsentView,
@@ -15,9 +18,9 @@ from k8sarch.explain.replies import (
     Record,
     SequenceView,
 )
+from k8sarch.sandbox.protocol.requests import Right, ViewLevel
 from k8sarch.sandbox.protocol.rows import BandRow, RowPatch, Tables, TimerRow, TurningPointRow
 
-Right = Literal["drive", "travel", "watch"]
 ShownMessage = tuple[str, str, str, int, int, str, str]  # shape, from, to, sent, arrives, outcome, label
 # What a page that reconnects has missed: so many changes, after the one with the number `from`.
 Resumed = TypedDict("Resumed", {"changes": int, "from": int})
@@ -102,7 +105,7 @@ class Difference(TypedDict):
 
     branch: str
     after: int  # the history is the same up to this instant
-    by: int | None  # it differs at this instant; none if no later digest was saved
+    by: int | None  # it differs at this instant; null if no later digest was saved
 
 
 class ClockState(TypedDict, total=False):
@@ -138,9 +141,7 @@ class ProjectionMessage(ClockState):
     tables: Tables
     at: int  # the instant that is shown
     number: int  # of the last change
-    # The specification of the cluster. With `hidden`, pages get only what somebody in the cluster can know,
-    # until the lesson's task is done.
-    spec: dict[str, object]
+    spec: dict[str, object]  # with `hidden`, pages get only what the cluster can know until the task is done
     faults: list[Fault]
     reading: list[str]  # the ways in which a line of kubectl that changes nothing can begin
     digest: str  # equal histories have equal digests; empty while something is hidden
@@ -234,7 +235,7 @@ class ComponentViewMessage(TypedDict):
     """A view of messages or bytes. It is sent whole whenever it has changed."""
 
     kind: Literal["component_view"]
-    level: Literal["map", "messages", "bytes"]
+    level: ViewLevel
     of: str
     at: int  # the instant that is shown
     view: SequenceView | BytesView | AbsentView
@@ -332,3 +333,12 @@ ServerMessage = (
     | ErrorMessage
     | BeatMessage
 )
+MESSAGE_TYPES = {get_args(get_type_hints(message)["kind"])[0]: message for message in get_args(ServerMessage)}
+
+
+def encode(data: object) -> str:
+    """Return a message, or other plain data, as JSON."""
+    try:
+        return orjson.dumps(data).decode()
+    except orjson.JSONEncodeError:  # a number beyond 64 bits, such as a user's seconds in microseconds
+        return json.dumps(data, separators=(",", ":"))

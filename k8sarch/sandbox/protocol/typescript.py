@@ -3,6 +3,7 @@
 It declares every TypedDict of the rows, the messages and the scenes, and those that these refer to.
 """
 
+import dataclasses
 import importlib
 import json
 import pkgutil
@@ -12,7 +13,7 @@ from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is
 
 from k8sarch.explain import scenes
 from k8sarch.sandbox.protocol import messages, rows
-from k8sarch.sandbox.protocol.requests import PAGE_REQUESTS
+from k8sarch.sandbox.protocol.requests import REQUEST_TYPES
 
 HEADER = """\
 // Generated from k8sarch/sandbox/protocol/ by `python3 manage.py lint --fix protocol`.
@@ -38,7 +39,7 @@ def generate_declarations() -> str:
                 _collect_interfaces(value, interfaces)
     blocks = [_format_interface(interface) for interface in interfaces.values()]
     blocks.append(_format_union("ServerMessage", map(format_type, get_args(messages.ServerMessage))))
-    requests = [f"{{ {'; '.join(_format_members(request))} }}" for request in PAGE_REQUESTS.values()]
+    requests = [f"{{ {'; '.join(list_members(request).values())} }}" for request in REQUEST_TYPES.values()]
     blocks.append(_format_union("Request", requests))
     return "\n".join([HEADER, *blocks])
 
@@ -59,6 +60,19 @@ def format_type(annotation: Any) -> str:
     if origin is tuple:
         return f"[{', '.join(map(format_type, arguments))}]"
     return PRIMITIVES[annotation]
+
+
+def list_members(declared: Any) -> dict[str, str]:
+    """Return the declaration of each field of a TypedDict or a request, such as `at?: number`, by name."""
+    types = get_type_hints(declared)
+    if is_typeddict(declared):
+        keys = {name: name if name in declared.__required_keys__ else f"{name}?" for name in types}
+    else:
+        keys = {"do": "do"}
+        for field in dataclasses.fields(declared):
+            key = field.metadata.get("alias", field.name)
+            keys.setdefault(field.name, key if field.default is dataclasses.MISSING else f"{key}?")
+    return {name: f"{key}: {format_type(types[name])}" for name, key in keys.items()}
 
 
 def _import_scene_modules() -> Iterator[ModuleType]:
@@ -83,14 +97,8 @@ def _collect_interfaces(annotation: Any, interfaces: dict[str, type]) -> None:
 
 
 def _format_interface(interface: type) -> str:
-    members = "".join(f"  {member};\n" for member in _format_members(interface))
+    members = "".join(f"  {member};\n" for member in list_members(interface).values())
     return f"export interface {interface.__name__} {{\n{members}}}\n"
-
-
-def _format_members(interface: Any) -> Iterator[str]:
-    for key, field_type in get_type_hints(interface).items():
-        optional = "" if key in interface.__required_keys__ else "?"
-        yield f"{key}{optional}: {format_type(field_type)}"
 
 
 def _format_union(name: str, members: Iterable[str]) -> str:

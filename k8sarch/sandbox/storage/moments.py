@@ -39,7 +39,7 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.rows import Tables
-from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.protocol.messages import encode
 
 ASKABLE = ("pods", "nodes", "machines", "components", "services", "workloads")
 PRINT_BYTES = 4
@@ -121,7 +121,7 @@ def shared(answered: dict[str, Answer]) -> dict[str, Any]:
     short = {
         of: {
             **answer,
-            "links": [places.setdefault(encoded(link), len(places)) for link in answer["links"]],
+            "links": [places.setdefault(encode(link), len(places)) for link in answer["links"]],
         }
         for of, answer in answered.items()
     }
@@ -133,7 +133,7 @@ def packed(shown: dict[str, Any]) -> bytes:
     left out."""
     answered = shown["because"]
     while True:
-        text = encoded({**shown, "because": shared(answered)}).encode()
+        text = encode({**shown, "because": shared(answered)}).encode()
         if len(text) <= MOMENT_JSON_BYTES_MAX or not answered:
             content = zlib.compress(text, 6)
             if len(content) <= MOMENT_BYTES_MAX or not answered:

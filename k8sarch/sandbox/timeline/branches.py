@@ -7,12 +7,11 @@ same result.
 from bisect import bisect_right
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
-from string import ascii_uppercase
 from typing import Any
 
 from k8sarch.cluster import Cluster, Tape, WorldSnapshot, command_from
 from k8sarch.sandbox.limits import (
-    BRANCHES_MAX,
+    BRANCH_LETTERS,
     SNAPSHOT_LARGE_BYTES,
     SNAPSHOT_SPACING,
     SNAPSHOT_USUAL_BYTES,
@@ -26,12 +25,11 @@ from k8sarch.sandbox.timeline.snapshot_file import World, take_snapshot
 
 PACKED_SMALLER = 4  # a packed snapshot has about a quarter of the size
 FIRST = "A"
-LETTERS = ascii_uppercase[:BRANCHES_MAX]
 
 
 def free_letter(taken: Collection[str]) -> str | None:
     """Return the first letter that is not taken, or None."""
-    return next((letter for letter in LETTERS if letter not in taken), None)
+    return next((letter for letter in BRANCH_LETTERS if letter not in taken), None)
 
 
 def work_of(cluster: Cluster) -> int:

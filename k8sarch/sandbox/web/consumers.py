@@ -2,9 +2,10 @@
 
 import logging
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import nullcontext
-from typing import Any
+from types import MappingProxyType
+from typing import Any, TypeVar
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -42,48 +43,32 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.reading import answer_to
 from k8sarch.sandbox.projection.turning_points import Named
-from k8sarch.sandbox.requests import (
-    Act,
-    AddWorker,
-    Approach,
-    Attend,
-    Caused,
-    Check,
-    Clock,
-    Compare,
-    Complete,
-    ComponentView,
-    DropBranch,
-    Fields,
-    Go,
-    Hello,
-    KeepMoment,
-    Live,
-    Other,
-    Pace,
-    Read,
-    Request,
-    RequestError,
-    RunUntil,
-    Seen,
-    ShowScene,
-    StartOver,
-    Step,
-    ToBranch,
-    Undo,
-    Why,
+from k8sarch.sandbox.protocol import requests
+from k8sarch.sandbox.protocol.commands import build_command
+from k8sarch.sandbox.protocol.messages import ErrorMessage, Resumed, ServerMessage, encode
+from k8sarch.sandbox.protocol.parsing import (
+    describe_unknown_request,
+    find_command_id,
+    is_acknowledgement,
+    parse_request,
 )
+from k8sarch.sandbox.protocol.requests import LimitReached, Request, RequestError, Right
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.timeline.branches import FIRST
 from k8sarch.sandbox.watchdog import Place, StepFailed
-from k8sarch.sandbox.web import open_sockets, protocol
+from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.identity import known_owner, owner_of, visitor_network
+from k8sarch.sandbox.web.preview_picture import is_preview
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH, right_to
 from k8sarch.site.limits import FULL, TRY_AGAIN, Bucket
 from k8sarch.site.proxies import network_in
 
 log = logging.getLogger(__name__)
+Result = TypeVar("Result")
+
+GONE = 4404  # the close code for a sandbox that does not exist, or that the viewer may not see
+LONG_MESSAGE = 32 * 1024  # characters; compressing them takes about a millisecond
 NOT_OPENED = gettext_noop(
     "This server cannot save anything now, so your cluster cannot start. If this lasts, tell its operator."
 )
@@ -96,263 +81,251 @@ HOME_TURNING_POINTS = (
     Named("pod_evicted", message="{timeout} later, new pods start elsewhere.", wait="in case it comes back"),
     Named("shop_complete", message="The new pods are ready: the shop is complete.", wait="to start"),
 )
-LONG_MESSAGE = 32 * 1024  # characters; compressing them takes about a millisecond
-GONE = 4404
-# the requests of a viewer who only watches
-WATCHES = Hello | Seen | Attend | Why | Caused | ComponentView | ShowScene | Read
-BEFORE_HELLO = Hello | Seen | Attend | Other  # the requests that need no running cluster
-# the requests of a viewer of a copy
-TRAVELS = WATCHES | Pace | Go | Step | RunUntil | Approach | Live | ToBranch | Compare
-MAY = {WATCH: WATCHES, TRAVEL: TRAVELS}  # the owner may send all requests
-
-
-def is_seen(text: str | None) -> bool:
-    """Whether a message looks like an acknowledgement, which has a limit of its own because it costs next to
-    nothing."""
-    return text is not None and len(text) < 50 and text.startswith('{"do":"seen"')
-
-
-def _read(sandbox: Sandbox, request: Read | Complete | Fields | Check) -> dict[str, Any]:
-    """Answer a request that only reads. Raises RequestError."""
-    match request:
-        case Complete(line):
-            return {"kind": "completions", "line": line, "words": completions(sandbox.cluster, line)}
-        case Fields(text):
-            return {"kind": "fields", **fields_at(sandbox.cluster, text)}
-        case Check(text):
-            return {"kind": "problems", "problems": problems_in(sandbox.cluster, text)}
-    return answer_to(sandbox, request)
 
 
 class SandboxConsumer(PromptConsumer):
-    """One page of a sandbox. `right` says whether it may control the sandbox or only watch."""
+    """The socket of one page that shows a sandbox.
+
+    A message passes `receive` (rate, parsing, errors), `carry_out` (rights) and `handle`. Subclasses choose
+    their sandbox in `resolve_sandbox`.
+    """
 
     channel_layer_alias = ""  # frames are sent directly, so these sockets need no channel layer
+    sandbox_id: UUID  # set if `has_sandbox`
+    has_sandbox = False
+    has_joined = False  # `hello` has opened the sandbox
     right = WATCH
     is_copy = False  # a helper's copy of somebody's cluster
     is_exercise = False  # it may be the task of an exam
-    sandbox_id: UUID | None = None
-    more: tuple[str, ...] = ()  # further requests that `act` of a subclass handles
-    files: Mapping[str, str] = protocol.NO_FILES  # name -> text of each file that kubectl can read
+    files: Mapping[str, str] = MappingProxyType({})  # the text of each file that kubectl can read, by name
+
+    # Connecting
 
     async def __call__(self, *asgi: Any) -> None:
-        """Serve the page until it closes. It also leaves the sandbox if an error or a time-out of the server
-        ends this consumer; `disconnect` is not called then."""
+        """Serve the page until it closes, and then leave the sandbox. `disconnect` cannot do that: it is not
+        called if an error or a time-out ends this consumer."""
         try:
             await super().__call__(*asgi)
         finally:
-            if self.sandbox_id is not None:
+            if self.has_sandbox:
                 host.leave(self.sandbox_id, self.connection, self.scope.get("shard", ""))
 
     async def connect(self) -> None:
-        self.connection = Connection(self.tell, self._close_for_now)
+        """Accept the socket, so that the page can be told the reason if it is refused."""
+        self.connection = Connection(self.deliver, self.close)
         await self.accept()
-        self.bucket = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
-        self.readings = Bucket(READS_A_SECOND, READS_BURST)
-        self.seen_bucket = Bucket(SEEN_A_SECOND, SEEN_BURST)
-        self.joined = False
+        self.request_bucket = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
+        self.read_bucket = Bucket(READS_A_SECOND, READS_BURST)
+        self.acknowledgement_bucket = Bucket(SEEN_A_SECOND, SEEN_BURST)
         try:
             self.connection.network = await sync_to_async(visitor_network)(
                 self.scope["user"], self.scope["session"], network_in(self.scope)
             )
-            if not self._has_room_for_visitor():
-                message = _("Too many visitors have a cluster open. Try again later, or join a class.")
-                await self.refuse(message, FULL)
-                return
-            self.sandbox_id, self.right = await self.sandbox_and_right()
+            self._count_visitor_socket()
+            self.sandbox_id, self.right = await self.resolve_sandbox()
+            self._count_personal_socket()
+            self.has_sandbox = True
+            self._check_viewer_count()
+        except LimitReached as error:
+            await self.refuse(str(error), FULL)
         except RequestError as error:
             await self.refuse(str(error), GONE)
-            return
         except DatabaseError:  # the disk may be full: the page shows the reason and tries again
             log.exception("a cluster was not opened")
             await self.refuse(_(NOT_OPENED), TRY_AGAIN)
-            return
-        mine = open_sockets.clusters_name(self.scope["session"])
-        if open_sockets.count(mine) >= SOCKETS_A_PERSON:
-            self.sandbox_id = None
-            message = _(
-                "You have clusters open on {count} pages, the maximum. Close one and reload this page."
-            )
-            await self.refuse(message.format(count=SOCKETS_A_PERSON), FULL)
-            return
-        open_sockets.register(self.scope, mine)
-        if len(host.connections.of(self.sandbox_id)) >= SOCKETS_A_SANDBOX:
-            await self.refuse(
-                _("{count} people are already watching this sandbox, the maximum. Try again later.").format(
-                    count=SOCKETS_A_SANDBOX
-                ),
-                FULL,
-            )
 
-    def _has_room_for_visitor(self) -> bool:
-        """Count the socket if it belongs to a visitor who is in no class. Returns False if there are too many
-        of these."""
-        network = self.connection.network
-        if not network:
-            return True
-        everybody, neighbours = open_sockets.visitors_name(), open_sockets.visitors_name(network)
-        if (
-            open_sockets.count(everybody) >= SOCKETS_OF_VISITORS
-            or open_sockets.count(neighbours) >= SOCKETS_A_NETWORK
-        ):
-            return False
-        open_sockets.register(self.scope, everybody)
-        open_sockets.register(self.scope, neighbours)
-        return True
-
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
         """Return the sandbox of this socket, and what its viewer may do. Raises RequestError."""
-        sandbox_id, browser = (
-            self.scope["url_route"]["kwargs"]["sandbox_id"],
-            known_owner(self.scope["session"]),
-        )
+        sandbox_id = self.scope["url_route"]["kwargs"]["sandbox_id"]
+        viewer = known_owner(self.scope["session"])
         owner = await sync_to_async(store.owner_of)(sandbox_id)
         # registered before the check, so that losing the right at any time closes the socket
-        if owner != browser:
+        if owner != viewer:
             open_sockets.register(self.scope, open_sockets.watching_name(owner))
-        right = await sync_to_async(right_to)(sandbox_id, browser, self.scope["user"])
+        right = await sync_to_async(right_to)(sandbox_id, viewer, self.scope["user"])
         if right is None:
             raise RequestError(_("This sandbox does not exist, or you do not have access to it."))
         kind = await sync_to_async(store.kind_of)(sandbox_id)
-        self.is_copy, self.is_exercise = kind == SandboxRecord.HELP, kind == SandboxRecord.EXERCISE
+        self.is_copy = kind == SandboxRecord.HELP
+        self.is_exercise = kind == SandboxRecord.EXERCISE
         return sandbox_id, right
 
-    def _signed(self, command: Command) -> Command:
-        """Return the command for the tape. In a copy it is marked as an instructor's, so that the learner who
-        gets the fork sees who gave it."""
-        return ByInstructor(command) if self.is_copy else command
+    def _count_visitor_socket(self) -> None:
+        """Count the socket if it belongs to a visitor who is in no class. Raises LimitReached."""
+        network = self.connection.network
+        if not network:
+            return
+        all_visitors, same_network = open_sockets.visitors_name(), open_sockets.visitors_name(network)
+        if (
+            open_sockets.count(all_visitors) >= SOCKETS_OF_VISITORS
+            or open_sockets.count(same_network) >= SOCKETS_A_NETWORK
+        ):
+            raise LimitReached(_("Too many visitors have a cluster open. Try again later, or join a class."))
+        open_sockets.register(self.scope, all_visitors)
+        open_sockets.register(self.scope, same_network)
 
-    async def refuse(self, message: str, code: int) -> None:
-        """Send the reason, and close the socket. Unless `code` is TRY_AGAIN, the page does not reconnect."""
-        await self.send(text_data=protocol.refused(message))
-        await self.close(code=code)
+    def _count_personal_socket(self) -> None:
+        """Count the socket among those of its browser session. Raises LimitReached."""
+        group = open_sockets.clusters_name(self.scope["session"])
+        if open_sockets.count(group) >= SOCKETS_A_PERSON:
+            message = _(
+                "You have clusters open on {count} pages, the maximum. Close one and reload this page."
+            )
+            raise LimitReached(message.format(count=SOCKETS_A_PERSON))
+        open_sockets.register(self.scope, group)
+
+    def _check_viewer_count(self) -> None:
+        if len(host.connections.of(self.sandbox_id)) >= SOCKETS_A_SANDBOX:
+            message = _("{count} people are already watching this sandbox, the maximum. Try again later.")
+            raise LimitReached(message.format(count=SOCKETS_A_SANDBOX))
+
+    # Receiving
 
     async def receive(self, text_data: str | None = None, bytes_data: bytes | None = None) -> None:
-        if self.sandbox_id is None:
+        """Carry out the request in a message, or tell the page why not."""
+        if not self.has_sandbox:
             return
         try:
-            bucket = self.seen_bucket if is_seen(text_data) else self.bucket
-            if not bucket.takes(time.monotonic()):
-                raise RequestError(
-                    _(
-                        "More than {commands_a_second} messages a second. This one was "
-                        "dropped; wait a moment."
-                    ).format(commands_a_second=COMMANDS_A_SECOND)
-                )
+            self._check_rate(text_data)
             with self.connection.answering():
-                request = self._parse(text_data, bytes_data) if is_seen(text_data) else None
-                if not isinstance(request, Seen):
-                    await host.worker.cpu.turn(self._account)
-                    place = Place(self.sandbox_id, FIRST, 0, 0)  # no command is to blame
-                    request = host.worker.step(
-                        self._account, place, self._parse, text_data, bytes_data, charged_from=0.0
-                    )
-                await self.carry_out(request)
+                await self.carry_out(await self._parse(text_data))
         except StepFailed:
-            await self.send(text_data=protocol.refused(_(NOT_ANSWERED), text_data))
+            await self._send_error(_(NOT_ANSWERED), text_data)
         except RequestError as error:
-            await self.send(text_data=protocol.refused(str(error), text_data))
+            await self._send_error(str(error), text_data)
         except DatabaseError as error:
             log.warning("a request to sandbox %s failed: %s", self.sandbox_id, error)
             if self.connection.shown is None:  # without a projection the page can only reconnect
                 await self.refuse(_(NOT_OPENED), TRY_AGAIN)
             else:  # it could not connect again while the database is down
-                message = _("The server could not save that. Try again in a moment.")
-                await self.send(text_data=protocol.refused(message, text_data))
+                await self._send_error(_("The server could not save that. Try again in a moment."), text_data)
+
+    def _check_rate(self, text: str | None) -> None:
+        """Raise RequestError if the page sends too fast. Acknowledgements are cheap, and counted apart."""
+        bucket = self.acknowledgement_bucket if is_acknowledgement(text) else self.request_bucket
+        if not bucket.takes(time.monotonic()):
+            message = _("More than {count} messages a second. This one was dropped; wait a moment.")
+            raise RequestError(message.format(count=COMMANDS_A_SECOND))
+
+    async def _parse(self, text: str | None) -> Request:
+        """Return the request in a message. All but acknowledgements wait until the account has CPU time."""
+        if is_acknowledgement(text):
+            request = parse_request(text)
+            if isinstance(request, requests.Seen):  # a repeated key `do` can make it anything else
+                return request
+        await host.worker.cpu.turn(self._account)
+        return self._run_step(parse_request, text)
+
+    def _run_step(self, function: Callable[..., Result], *arguments: Any) -> Result:
+        """Call a function that reads the page's input, at the cost of its account. Raises StepFailed."""
+        place = Place(self.sandbox_id, FIRST, commands=0, at=0)  # no command is to blame
+        return host.worker.step(self._account, place, function, *arguments, charged_from=0.0)
 
     @property
     def _account(self) -> Account:
         """Who pays for the computing time of this page."""
-        assert self.sandbox_id is not None, "nothing is computed for a socket without a sandbox"
         return self.connection.network or self.sandbox_id
 
-    def _parse(self, text_data: str | None, bytes_data: bytes | None) -> Request:
-        """Return the request in a message. Raises RequestError."""
-        content = protocol.content_of(text_data, bytes_data)
-        has_manifest = content["do"] == "apply" or "\n" in str(content.get("line"))
-        if has_manifest and not self.readings.takes(time.monotonic()):
-            raise RequestError(_("These are more manifests than the server can read. Wait a moment."))
-        files = self.files
-        sandbox = host.worker.sandboxes.get(self.sandbox_id) if self.sandbox_id else None
-        if sandbox is not None and content["do"] == "kubectl":  # a lesson's file must not undo an edit
-            files = unchanged_files(sandbox.cluster, files)
-        return protocol.request_from(content, files)
-
     async def carry_out(self, request: Request) -> None:
-        """Carry out a request within the viewer's rights. Raises RequestError."""
-        assert self.sandbox_id is not None, "nothing is asked of a socket without a sandbox"
-        if self.right != DRIVE and not isinstance(request, MAY[self.right]):
+        """Handle a request if the viewer may send it now. Raises RequestError."""
+        if not request.is_allowed(self.right):
             if self.right == TRAVEL:
                 raise RequestError(_("This copy is read-only. Work in a fork to change it."))
             raise RequestError(_("You are watching this sandbox; only its learner can change it."))
-        # only hello asks for a place on the server
-        if not self.joined and not isinstance(request, BEFORE_HELLO):
+        if request.needs_hello and not self.has_joined:
             raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
-        if isinstance(request, Clock) and (await host.open(self.sandbox_id)).playback.is_held:
-            raise RequestError(_("Your instructor controls the clock."))
-        if self.is_exercise and not isinstance(request, WATCHES | Complete | Fields | Check):
-            await self._check_exam(self.sandbox_id, request)
-        match request:
-            case Hello():
-                await self._greet(request)
-            case Seen(number):
-                if self.connection.acknowledge(number):
-                    await self._show_afresh()
-            case Attend(level):
-                await host.attend(self.sandbox_id, self.connection, level)
-            case Act(command, request_id):
-                await host.act(self.sandbox_id, self._signed(command), request_id)
-            case AddWorker(zone):
-                name = await host.new_worker_name(self.sandbox_id)
-                await host.act(self.sandbox_id, self._signed(AddMachine(name, zone)))
-            case Pace(speed, paused):
-                await host.pace(self.sandbox_id, speed, is_paused=paused)
-            case Go() | Step() | RunUntil() | Approach() | Live() | ToBranch() | DropBranch() | Compare():
-                await host.travel(self.sandbox_id, request)
-            case Undo(at):
-                await undo.undo_own(host, self.sandbox_id, at)
-            case Why(of):
-                causes = await questions.because(host, self.sandbox_id, of)
-                await self.send(text_data=protocol.encoded(causes))
-            case Caused(of):
-                effects = await questions.caused(host, self.sandbox_id, of)
-                await self.send(text_data=protocol.encoded(effects))
-            case ComponentView():
-                await questions.open_component_view(host, self.sandbox_id, self.connection, request)
-            case ShowScene():
-                await questions.open_scene(host, self.sandbox_id, self.connection, request)
-            case KeepMoment():
-                await self._keep_moment(request)
-            case Read() | Complete() | Fields() | Check():
-                if not self.readings.takes(time.monotonic()):
-                    raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
-                sandbox = await host.open(self.sandbox_id)
-                await self.send(
-                    text_data=protocol.encoded(host.worker.explain(sandbox, _read, sandbox, request))
-                )
-            case StartOver():
-                await host.start_over(self.sandbox_id)
-            case Other(do, content) if do in self.more:
-                await self.act(do, content)
-            case Other(do):
-                raise RequestError(_("This page cannot {do}. Nothing was changed.").format(do=repr(do)))
+        if request.moves_clock:
+            sandbox = await host.open(self.sandbox_id)
+            if sandbox.playback.is_held:
+                raise RequestError(_("Your instructor controls the clock."))
+        only_reads = request.right == WATCH or isinstance(request, requests.ReadRequest)
+        if self.is_exercise and not only_reads:
+            await self._check_exam(request)
+        await self.handle(request)
 
-    @staticmethod
-    async def _check_exam(sandbox_id: UUID, request: Request) -> None:
+    async def _check_exam(self, request: Request) -> None:
         """Raise RequestError after the end of an exam, and for a command that would fail its task unseen."""
-        if refusal := await sync_to_async(store.command_refusal)(sandbox_id):
+        if refusal := await sync_to_async(store.command_refusal)(self.sandbox_id):
             raise RequestError(refusal)
-        if isinstance(request, Act | AddWorker):
-            sandbox = await host.open(sandbox_id)
+        if isinstance(request, requests.CommandRequest | requests.AddWorker):
+            sandbox = await host.open(self.sandbox_id)
             await sandbox.wait_for_arrival()
-            is_early = sandbox.now < sandbox.tape.spec.arrival
-            if is_early and await sync_to_async(store.export_refusal)(sandbox_id):
+            is_before_task = sandbox.now < sandbox.tape.spec.arrival
+            if is_before_task and await sync_to_async(store.export_refusal)(self.sandbox_id):
                 raise RequestError(_("This is before the task began. Return to the present first."))
 
-    async def _keep_moment(self, request: KeepMoment) -> None:
+    async def handle(self, request: Request) -> None:
+        """Do what a permitted request asks for. Raises RequestError."""
+        match request:
+            case requests.Hello():
+                await self._greet(request)
+            case requests.Seen(number):
+                has_caught_up = self.connection.acknowledge(number)
+                if has_caught_up:
+                    await self._resynchronize()
+            case requests.Attend(level):
+                await host.attend(self.sandbox_id, self.connection, level)
+            case requests.RunLine() | requests.Apply():
+                await self.execute(self._build_command(request), request.id)
+            case requests.CommandRequest():
+                await self.execute(self._build_command(request))
+            case requests.AddWorker(zone):
+                name = await host.choose_worker_name(self.sandbox_id)
+                await self.execute(AddMachine(name, zone))
+            case requests.StartOver():
+                await host.start_over(self.sandbox_id)
+            case requests.PlaybackRequest():
+                await host.pace(self.sandbox_id, request)
+            case requests.TravelRequest():
+                await host.travel(self.sandbox_id, request)
+            case requests.Undo(at):
+                await undo.undo_own(host, self.sandbox_id, at)
+            case requests.Why(of):
+                await self.send_message(await questions.because(host, self.sandbox_id, of))
+            case requests.Caused(of):
+                await self.send_message(await questions.caused(host, self.sandbox_id, of))
+            case requests.ShowScene():
+                await questions.open_scene(host, self.sandbox_id, self.connection, request)
+            case requests.ComponentView():
+                await questions.open_component_view(host, self.sandbox_id, self.connection, request)
+            case requests.ReadRequest():
+                await self._read(request)
+            case requests.KeepMoment():
+                await self._keep_moment(request)
+            case _:
+                raise RequestError(describe_unknown_request(request.do))
+
+    async def execute(self, command: Command, request_id: str = "") -> None:
+        """Give the cluster a command. In a copy it is marked as an instructor's, so that the learner who gets
+        the fork sees who gave it."""
+        if self.is_copy:
+            command = ByInstructor(command)
+        await host.act(self.sandbox_id, command, request_id)
+
+    def _build_command(self, request: requests.CommandRequest) -> Command:
+        """Return the command of a request. Raises RequestError."""
+        has_several_lines = "\n" in getattr(request, "line", "")
+        may_have_manifest = has_several_lines or isinstance(request, requests.Apply)
+        if may_have_manifest and not self.read_bucket.takes(time.monotonic()):
+            raise RequestError(_("These are more manifests than the server can read. Wait a moment."))
+        files = self.files
+        sandbox = host.worker.sandboxes.get(self.sandbox_id)
+        if files and sandbox is not None and isinstance(request, requests.RunLine):
+            # a lesson's file must not undo an edit
+            files = self._run_step(lambda: unchanged_files(sandbox.cluster, self.files))
+        return self._run_step(build_command, request, files)
+
+    async def _read(self, request: requests.ReadRequest) -> None:
+        if not self.read_bucket.takes(time.monotonic()):
+            raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
+        sandbox = await host.open(self.sandbox_id)
+        await self.send_message(host.worker.explain(sandbox, _answer_read_request, sandbox, request))
+
+    async def _keep_moment(self, request: requests.KeepMoment) -> None:
         """Save the instant that is shown as a moment, and send its link. Raises RequestError."""
-        assert self.sandbox_id is not None, "no moment is kept without a sandbox"
         owner = known_owner(self.scope["session"]) or ""
+        scene = requests.ShowScene(request.scene or "cluster", request.focus, system=request.system)
+        picture = request.picture if request.picture and is_preview(request.picture) else ""
         try:
             moment = await engine_moments.keep(
                 host,
@@ -360,99 +333,117 @@ class SandboxConsumer(PromptConsumer):
                 owner,
                 request.of,
                 self.connection.network,
-                scene=request.scene,
-                picture=request.picture,
+                scene=scene,
+                picture=picture,
             )
         except moments.NoMoment as error:
             raise RequestError(str(error)) from error
         url = f"/moments/{moments.token_of(moment)}/"
-        answer = {
-            "kind": "moment",
-            "url": url,
-            "embed": f"{url}embed/",
-            "tape": f"{url}tape/",
-            "at": moment.at,
-        }
-        await self.send(text_data=protocol.encoded(answer))
+        await self.send_message(
+            {"kind": "moment", "url": url, "embed": f"{url}embed/", "tape": f"{url}tape/", "at": moment.at}
+        )
 
-    async def _greet(self, hello: Hello) -> None:
+    async def _greet(self, hello: requests.Hello) -> None:
         """Send the whole projection, or what a page that reconnects has missed. On a full server the page
         waits for a place."""
-        assert self.sandbox_id is not None, "nobody is greeted without a sandbox"
-        since = hello.since
         try:
-            sandbox = await host.join(self.sandbox_id, self.connection, since)
+            sandbox = await host.join(self.sandbox_id, self.connection, hello.since)
         except ServerFull as error:
-            if not await host.wait_for_place(self.sandbox_id, self.connection, self._tell_place):
+            if not await host.wait_for_place(self.sandbox_id, self.connection, self._send_queue_position):
                 await self.refuse(str(error), TRY_AGAIN)
             return
         except RequestError as error:  # without a projection the page can only reconnect
             await self.refuse(str(error), TRY_AGAIN)
             return
-        self.joined = True
+        self.has_joined = True
         await self.before_projection(sandbox)
         if self.is_exercise and await sync_to_async(store.command_refusal)(self.sandbox_id):
             sandbox.playback.pause(sandbox.now)
         if self.connection not in host.connections.of(self.sandbox_id):  # handed over or deleted meanwhile
             return
-        gap = (
-            None
-            if since is None or hello.stream is None
-            else host.connections.gap(self.sandbox_id, since, hello.stream)
-        )
-        if gap is None:
-            await self.show(sandbox, since)
-        else:
-            self.connection.shown = gap["number"]
-            resumed = {"changes": gap["number"] - gap["after"], "from": since}
-            await self.send(text_data=protocol.encoded({**gap, "resumed": resumed}))
-        streams = host.connections.streams[self.sandbox_id]
-        self.connection.printed = streams.printed_last
-        for notice in streams.printed_since(hello.printed):
-            await self.send(text_data=protocol.encoded(notice))
-        await self._show_branches(sandbox)
-
-    async def _tell_place(self, place: int) -> None:
-        """Send the page's place in the queue of a full server; 0 asks it to say hello again."""
-        await self.send(text_data=protocol.encoded({"kind": "queue", "place": place}))
-
-    async def _show_branches(self, sandbox: Sandbox) -> None:
-        """Send the branches, and the compared one."""
-        await self.send(text_data=protocol.encoded(host.worker.answer(sandbox, branches_of, sandbox)))
-        compared = sandbox.timeline.comparison
-        if compared is None or compared.is_sent:
-            await self.send(text_data=protocol.encoded(comparison_of(sandbox)))
-
-    async def show(self, sandbox: Sandbox, since: int | None = None) -> None:
-        """Send the whole projection."""
-        projection: dict[str, Any] = host.worker.projection(sandbox)
-        count = sandbox.cluster.world.journal.count
-        self.connection.shown = count
-        resumed = None if since is None or since > count else {"changes": count - since, "from": since}
-        more = {"rights": self.right, "resumed": resumed, "sandbox": str(self.sandbox_id)}
-        more["server"] = settings.PROCESS_NAME if settings.IS_SHARDED else ""
-        streams = host.connections.streams[sandbox.id]
-        place = {"stream": streams.id, "print": streams.printed_last}
-        await self.send(text_data=protocol.encoded({**projection, **more, **place}))
-
-    async def _show_afresh(self) -> None:
-        """Send the current projection to a page that was behind and has caught up."""
-        assert self.sandbox_id is not None, "nobody is behind without a sandbox"
-        await host.worker.cpu.turn(self._account)
-        sandbox = await host.open(self.sandbox_id)
-        await self.show(sandbox, self.connection.shown)
-        await self._show_branches(sandbox)
-        for notice in host.connections.streams[sandbox.id].printed_since(self.connection.printed):
-            await self.send(text_data=protocol.encoded(notice))
+        if not await self._resume_stream(hello):
+            await self._send_projection(sandbox, hello.since)
+        self.connection.printed = host.connections.streams[self.sandbox_id].printed_last
+        await self._send_output_since(hello.printed)
+        await self._send_branches(sandbox)
 
     async def before_projection(self, sandbox: Sandbox) -> None:
         """Hook for subclasses: the sandbox is in memory, and its projection is about to be sent."""
 
-    async def act(self, do: str, content: dict[str, Any]) -> None:
-        """Hook for subclasses: handle a request that is listed in `more`."""
+    # Sending
 
-    async def tell(self, text: str) -> None:
-        """Send a text of the sandbox's connections."""
+    async def _resume_stream(self, hello: requests.Hello) -> bool:
+        """Send one frame with all that the page has missed. Returns False if that is no longer kept."""
+        if hello.since is None or hello.stream is None:
+            return False
+        frame = host.connections.gap(self.sandbox_id, hello.since, hello.stream)
+        if frame is None:
+            return False
+        frame["resumed"] = {"changes": frame["number"] - frame["after"], "from": hello.since}
+        self.connection.shown = frame["number"]
+        await self.send_message(frame)
+        return True
+
+    async def _resynchronize(self) -> None:
+        """Send the present state to a page that was behind and has caught up."""
+        await host.worker.cpu.turn(self._account)
+        sandbox = await host.open(self.sandbox_id)
+        await self._send_projection(sandbox, self.connection.shown)
+        await self._send_branches(sandbox)
+        await self._send_output_since(self.connection.printed)
+
+    async def _send_projection(self, sandbox: Sandbox, since: int | None) -> None:
+        """Send the whole projection. `since` is the number of the last change that the page has shown."""
+        projection = host.worker.projection(sandbox)
+        number = projection["number"]
+        resumed: Resumed | None = None
+        if since is not None and since <= number:
+            resumed = {"changes": number - since, "from": since}
+        streams = host.connections.streams[sandbox.id]
+        self.connection.shown = number
+        await self.send_message(
+            {
+                **projection,
+                "rights": self.right,
+                "resumed": resumed,
+                "sandbox": str(sandbox.id),
+                "server": settings.PROCESS_NAME if settings.IS_SHARDED else "",
+                "stream": streams.id,
+                "print": streams.printed_last,
+            }
+        )
+
+    async def _send_branches(self, sandbox: Sandbox) -> None:
+        """Send the list of branches, and the compared one."""
+        await self.send_message(host.worker.answer(sandbox, branches_of, sandbox))
+        comparison = sandbox.timeline.comparison
+        if comparison is None or comparison.is_sent:
+            await self.send_message(comparison_of(sandbox))
+
+    async def _send_output_since(self, print_number: int | None) -> None:
+        for output in host.connections.streams[self.sandbox_id].printed_since(print_number):
+            await self.send_message(output)
+
+    async def _send_queue_position(self, position: int) -> None:
+        await self.send_message({"kind": "queue", "place": position})
+
+    async def _send_error(self, reason: str, refused_text: str | None = None) -> None:
+        """Send an error. If the refused message is for the terminal, the error has its ID."""
+        error: ErrorMessage = {"kind": "error", "message": reason}
+        if command_id := find_command_id(refused_text):
+            error["id"] = command_id
+        await self.send_message(error)
+
+    async def refuse(self, reason: str, code: int) -> None:
+        """Send the reason, and close the socket. Unless `code` is TRY_AGAIN, the page does not reconnect."""
+        await self._send_error(reason)
+        await self.close(code=code)
+
+    async def send_message(self, message: ServerMessage) -> None:
+        await self.send(text_data=encode(message))
+
+    async def deliver(self, text: str) -> None:
+        """Send an encoded message that the engine has for this page."""
         await self.send(text_data=text)
 
     async def send(
@@ -462,29 +453,40 @@ class SandboxConsumer(PromptConsumer):
         if self.connection.is_behind or text_data is None:
             return
         self.connection.count_sent(len(text_data), time.monotonic())
-        is_long = len(text_data) > LONG_MESSAGE and self.sandbox_id is not None
-        with host.worker.cpu.charging(self._account) if is_long else nullcontext():  # Daphne does not wait
+        is_charged = self.has_sandbox and len(text_data) > LONG_MESSAGE
+        with host.worker.cpu.charging(self._account) if is_charged else nullcontext():  # Daphne does not wait
             await super().send(text_data=text_data, close=close)
 
-    async def _close_for_now(self, code: int) -> None:
-        """Close the socket; the page reconnects."""
-        await self.close(code=code)
+
+def _answer_read_request(sandbox: Sandbox, request: requests.ReadRequest) -> ServerMessage:
+    """Return the answer to a request that only reads. Raises RequestError."""
+    match request:
+        case requests.Read():
+            return answer_to(sandbox, request)
+        case requests.Complete(line):
+            return {"kind": "completions", "line": line, "words": completions(sandbox.cluster, line)}
+        case requests.SuggestFields(text):
+            return {"kind": "fields", **fields_at(sandbox.cluster, text)}
+        case requests.CheckManifest(text):
+            return {"kind": "problems", "problems": problems_in(sandbox.cluster, text)}
+    raise NotImplementedError(request.do)
 
 
 class HomeConsumer(SandboxConsumer):
     """The cluster on the home page. Each browser has its own, created at the first visit."""
 
-    def page_name(self) -> str:
-        """Distinguishes this cluster from the visitor's clusters on other pages."""
+    def get_page_name(self) -> str:
+        """Return the name that distinguishes this cluster from the visitor's clusters on other pages."""
         return ""
 
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
-        session, name = self.scope["session"], self.page_name()
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
+        page_name = self.get_page_name()
+        session = self.scope["session"]
         owner = owner_of(session)
         if session.modified:
             await sync_to_async(session.save)()
         record = await sync_to_async(store.get_or_create)(
-            owner=owner, kind=SandboxRecord.HOME, lesson=name, name="Shop", spec=ClusterSpec(seed=7)
+            owner=owner, kind=SandboxRecord.HOME, lesson=page_name, name="Shop", spec=ClusterSpec(seed=7)
         )
         return record.id, DRIVE
 
@@ -493,13 +495,13 @@ class HomeConsumer(SandboxConsumer):
 
 
 class ComponentConsumer(HomeConsumer):
-    """The cluster on the reference page of a component. It has the usual turning points."""
+    """The cluster on the reference page of a component."""
 
-    def page_name(self) -> str:
+    def get_page_name(self) -> str:
         name: str = self.scope["url_route"]["kwargs"]["component"]
         if name not in COMPONENTS:
             raise RequestError(_("There is no such component."))
         return name
 
     async def before_projection(self, sandbox: Sandbox) -> None:
-        pass
+        """Keep the usual turning points."""

@@ -22,7 +22,7 @@ from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import REFERENCE_LETTERS_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import ownership
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor
 from k8sarch.sandbox.web.rights import right_to
 

@@ -26,7 +26,7 @@ from k8sarch.sandbox.engine.jobs.moment_recordings import Recorder
 from k8sarch.sandbox.engine.jobs.moment_replays import NewSandbox
 from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
 from k8sarch.sandbox.limits import PLAY_KEPT
-from k8sarch.sandbox.requests import KeepMoment, Request, RequestError
+from k8sarch.sandbox.protocol.requests import KeepMoment, Request, RequestError, Right
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import OWNER
@@ -94,7 +94,7 @@ class EmbedConsumer(SandboxConsumer):
         self.scope = {**self.scope, "session": session, "user": AnonymousUser()}
         await super().connect()
 
-    async def sandbox_and_right(self) -> tuple[UUID, str]:
+    async def resolve_sandbox(self) -> tuple[UUID, Right]:
         if not await sync_to_async(store.of_owner)(self.owner):
             await self._create_sandbox()
         return (await sync_to_async(store.of_owner)(self.owner))[0].id, DRIVE
@@ -114,7 +114,7 @@ class EmbedConsumer(SandboxConsumer):
         if not play.address:
             raise RequestError(play.refusal or _("The server is busy. Try again in a few minutes."))
 
-    async def carry_out(self, request: Request) -> None:
+    async def handle(self, request: Request) -> None:
         if isinstance(request, KeepMoment):  # nobody could delete it again
             raise RequestError(_("To share a moment, open this cluster in k8sarch."))
-        await super().carry_out(request)
+        await super().handle(request)

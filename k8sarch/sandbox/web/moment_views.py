@@ -26,7 +26,7 @@ from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.projection.summary import summary_of
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.forms import TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor, owner_of

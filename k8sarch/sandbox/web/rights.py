@@ -11,11 +11,14 @@ from django.contrib.auth.models import AnonymousUser, User
 
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.policy import get_policy
+from k8sarch.sandbox.protocol.requests import Right
 
-DRIVE, TRAVEL, WATCH = "drive", "travel", "watch"
+DRIVE: Right = "drive"
+TRAVEL: Right = "travel"
+WATCH: Right = "watch"
 
 
-def right_to(sandbox_id: UUID, owner: str | None, user: User | AnonymousUser) -> str | None:
+def right_to(sandbox_id: UUID, owner: str | None, user: User | AnonymousUser) -> Right | None:
     """Return `drive`, `travel`, `watch`, or None. `owner` is the browser's owner ID, `user` the signed-in
     account (perhaps anonymous)."""
     record = SandboxRecord.objects.filter(id=sandbox_id).first()

@@ -31,7 +31,8 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.web.tour_shots import TYPED, Shot
 
 UNTIL = "until "
@@ -156,7 +157,7 @@ class TourRecorder:
             "focus": shot.focus,
             "now": message["at"],
             "projection": orjson.loads(
-                encoded({"tables": tables, "at": message["at"], "number": message["number"]})
+                encode({"tables": tables, "at": message["at"], "number": message["number"]})
             ),
             "tables": tables_of(sandbox, ShowScene(shot.scene, shot.focus)),
         }

@@ -23,7 +23,7 @@ from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, told
-from k8sarch.sandbox.web.manifest import with_documents
+from k8sarch.sandbox.protocol.manifest import with_documents
 
 templates: dict[bytes, Template] = {}  # warm clusters, for all trials of this process
 

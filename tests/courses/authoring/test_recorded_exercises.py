@@ -9,7 +9,7 @@ from courses.authoring.forms import TaskForm
 from courses.authoring.proofs import prove
 from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, Tape, TerminalPrinted, seconds
 from k8sarch.sandbox.checks.exercises import command_of
-from k8sarch.sandbox.web.manifest import command_line
+from k8sarch.sandbox.protocol.manifest import command_line
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

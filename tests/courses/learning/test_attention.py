@@ -2,14 +2,13 @@
 
 from courses.learning.attention import Attention
 from courses.limits import ATTENTION_IDLE_SECONDS
-from k8sarch.cluster import command_from
-from k8sarch.sandbox.requests import Act, Attend, Seen
+from k8sarch.sandbox.protocol.requests import Attend, Inject, RunLine, Seen
 
 
 def test_visible_page_counts():
     attention = Attention.start(100.0)
 
-    attention.handle(Act(command_from("fault power_off machine=worker-1")), 130.5)
+    attention.handle(Inject("power_off", machine="worker-1"), 130.5)
 
     assert attention.take_seconds() == 30
     attention.count_until(131.0)
@@ -38,7 +37,7 @@ def test_acknowledgements_do_not_count_as_activity():
 def test_counting_resumes_after_idle_time():
     attention = Attention.start(0.0)
 
-    attention.handle(Act(command_from("kubectl get nodes")), 10_000.0)
+    attention.handle(RunLine("get nodes"), 10_000.0)
     attention.count_until(10_020.0)
 
     assert attention.take_seconds() == ATTENTION_IDLE_SECONDS + 20

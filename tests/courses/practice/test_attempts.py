@@ -15,7 +15,7 @@ from k8sarch.sandbox.checks.exercises import command_of
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 
 pytestmark = pytest.mark.django_db(transaction=True)
 SLUG = "node-not-ready"

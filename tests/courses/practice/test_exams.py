@@ -14,7 +14,7 @@ from courses.models import Learner, Sitting
 from courses.practice import attempts, domains, exams
 from k8sarch.cluster import command_from
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from tests.courses.sockets import open_socket, receive_kind
 
 TASK = """

@@ -13,7 +13,7 @@ from k8sarch.sandbox.engine.core.frames import verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.requests import Go, RequestError
+from k8sarch.sandbox.protocol.requests import Go, RequestError
 from k8sarch.sandbox.timeline import look_ahead
 from tests.support.sandboxes import SECOND, sandbox_after
 from tests.support.workers import SMALL, new_worker

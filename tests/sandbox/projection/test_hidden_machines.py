@@ -17,7 +17,7 @@ from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.component_views import view_of
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.projection.reading import answer_to
-from k8sarch.sandbox.requests import ComponentView, Read, ShowScene
+from k8sarch.sandbox.protocol.requests import ComponentView, Read, ShowScene
 from tests.support.workers import new_worker
 
 POWER = "fault power_off machine=worker-2"

@@ -13,7 +13,8 @@ from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import ANSWER_COST_MAX, PRINTED_LETTERS_MAX
 from k8sarch.sandbox.projection.projection import POD_KEY
-from k8sarch.sandbox.requests import RequestError, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import RequestError
 
 
 @pytest.fixture
@@ -27,15 +28,15 @@ def test_search_for_pod_names_is_linear():
 
 
 def test_long_command_does_not_grow_the_projection(sandbox):
-    before = len(encoded(projection_of(sandbox))) + len(encoded(branches_of(sandbox)))
+    before = len(encode(projection_of(sandbox))) + len(encode(branches_of(sandbox)))
 
     host.worker.give(sandbox, Say("x" * 30_000))
 
-    assert len(encoded(projection_of(sandbox))) + len(encoded(branches_of(sandbox))) < before + 3_000
+    assert len(encode(projection_of(sandbox))) + len(encode(branches_of(sandbox))) < before + 3_000
 
 
 def test_number_beyond_64_bits_is_sent():
-    assert orjson.loads(encoded({"grace": 2**62 * 1_000_000}))["grace"] == pytest.approx(2**62 * 1e6)
+    assert orjson.loads(encode({"grace": 2**62 * 1_000_000}))["grace"] == pytest.approx(2**62 * 1e6)
 
 
 def test_kept_output_is_limited_by_size():

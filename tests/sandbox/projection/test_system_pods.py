@@ -9,7 +9,7 @@ from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, seco
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.core.frames import projection_of
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
-from k8sarch.sandbox.requests import ShowScene
+from k8sarch.sandbox.protocol.requests import ShowScene
 from tests.support.workers import new_worker
 
 MANIFEST = "/etc/kubernetes/manifests/kube-scheduler.yaml"

@@ -15,7 +15,7 @@ from k8sarch.sandbox.limits import ANSWERED_WITHIN
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in, told
-from k8sarch.sandbox.requests import Approach, Go
+from k8sarch.sandbox.protocol.requests import Approach, Go
 from k8sarch.sandbox.timeline import look_ahead
 from k8sarch.sandbox.web.consumers import HOME_TURNING_POINTS
 from tests.support.workers import SMALL, clone_warm_cluster, new_worker
@@ -315,7 +315,7 @@ def test_last_second_can_be_replayed_more_slowly():
     while clock.sandbox.timeline.seek is not None:
         clock.worker.tick(0.05)
 
-    travel_requests.carry_out(clock.worker, clock.sandbox, Approach(4, is_slower=True))
+    travel_requests.carry_out(clock.worker, clock.sandbox, Approach(4, slower=True))
     ticks = 0
     while not clock.sandbox.playback.is_paused:
         clock.worker.tick(0.05)

@@ -12,14 +12,23 @@ from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import branches_of
 from k8sarch.sandbox.engine.host import memory, travel_requests
-from k8sarch.sandbox.limits import WARM_UP
+from k8sarch.sandbox.limits import BRANCH_LETTERS, WARM_UP
 from k8sarch.sandbox.projection.projection import SEGMENTS_SHOWN, Projection
-from k8sarch.sandbox.requests import Compare, DropBranch, Go, Live, RequestError, RunUntil, Step, ToBranch
+from k8sarch.sandbox.protocol.requests import (
+    Compare,
+    DropBranch,
+    Go,
+    Live,
+    RequestError,
+    RunUntil,
+    Step,
+    ToBranch,
+)
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline import branches
-from k8sarch.sandbox.timeline.branches import LETTERS, Snapshots
+from k8sarch.sandbox.timeline.branches import Snapshots
 from k8sarch.sandbox.timeline.playing import play_through
-from k8sarch.sandbox.web.protocol import request_from
+from tests.support.protocol import parse_content
 from tests.support.workers import SMALL, TINY, clone_warm_cluster, new_worker, replay
 
 ID = UUID(int=7)
@@ -156,7 +165,7 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch(fresh):
 
 def test_fifth_branch_is_refused_until_one_is_dropped(fresh):
     at = fresh.sandbox.tape.lines[0][0] + seconds(1)
-    for letter in LETTERS[1:]:
+    for letter in BRANCH_LETTERS[1:]:
         fresh.move(ToBranch("A"))
         fresh.move(Go(at))
         fresh.act("fault isolate machine=cp-1")
@@ -173,7 +182,7 @@ def test_fifth_branch_is_refused_until_one_is_dropped(fresh):
     with pytest.raises(RequestError, match="There is no branch C"):
         fresh.move(ToBranch("C"))
     fresh.act("fault isolate machine=cp-1")
-    assert fresh.sandbox.branch.letter == "C" and set(fresh.sandbox.timeline.branches) == set(LETTERS)
+    assert fresh.sandbox.branch.letter == "C" and set(fresh.sandbox.timeline.branches) == set(BRANCH_LETTERS)
 
 
 def test_checkpoint_of_another_branch_is_not_loaded(fresh, settings, tmp_path):
@@ -291,6 +300,8 @@ def test_run_until_stops_at_an_instant_or_a_timer():
         (RunUntil("timer", of=key), "no longer running"),
         (RunUntil("timer", of="eviction/nobody"), "no longer running"),
         (RunUntil("instant", at=at), "has passed"),
+        (RunUntil("instant"), "It can run until"),
+        (RunUntil("rain"), "It can run until"),
     ):
         with pytest.raises(RequestError, match=message):
             driver.move(request)
@@ -560,10 +571,8 @@ def test_compared_branch_is_sent_whole_and_then_as_patches(fresh):
         {"do": "step", "what": "hop", "back": True},
         {"do": "step", "what": [], "back": True},
         {"do": "run_until"},
-        {"do": "run_until", "what": "rain"},
         {"do": "run_until", "what": []},
         {"do": "run_until", "what": "instant", "at": -5},
-        {"do": "run_until", "what": "timer"},
         {"do": "run_until", "what": "timer", "of": "x" * 301},
         {"do": "branch"},
         {"do": "branch", "branch": "E"},
@@ -583,7 +592,7 @@ def test_compared_branch_is_sent_whole_and_then_as_patches(fresh):
 )
 def test_invalid_time_requests_are_refused(content):
     with pytest.raises(RequestError) as error:
-        request_from(content)
+        parse_content(content)
 
     assert str(error.value).endswith(".")
 

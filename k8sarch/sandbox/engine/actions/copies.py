@@ -18,7 +18,7 @@ from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
 from k8sarch.sandbox.limits import HELPS_A_PERSON, SANDBOXES_A_PERSON
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import free_letter
@@ -168,7 +168,7 @@ async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fo
             return await sync_to_async(_own_sandbox)(source, fork, name)
         if alive is not None:
             alive.timeline.branches[letter] = received
-            await host.connections.send_all(source, encoded(branches_of(alive)))
+            await host.connections.send_all(source, encode(branches_of(alive)))
         return Sent(source, letter, received_branches.shown_first(fork, received.forked_at))
 
 

@@ -21,7 +21,8 @@ from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import LONG_SLICE, MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
-from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.storage import moments, store
 
 DEFAULT_SCENE = ShowScene("cluster")
@@ -124,7 +125,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     """Collect the arguments of `moments.create`. Only the answer about `of` may need a replay."""
     worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer(host, sandbox)
     tape = _finished_tape(sandbox)
-    projection = orjson.loads(encoded(worker.projection(sandbox)))
+    projection = orjson.loads(encode(worker.projection(sandbox)))
     projection |= {
         "paused": True,
         "held": False,

@@ -14,7 +14,7 @@ from k8sarch.explain import components
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.requests import ComponentView, RequestError, ShowScene
+from k8sarch.sandbox.protocol.requests import ComponentView, RequestError, ShowScene
 
 
 async def open_component_view(

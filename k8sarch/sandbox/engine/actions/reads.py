@@ -18,7 +18,7 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import is_of_person
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import CLIENT_READ_WITHIN, LONG_SLICE, Budget
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 

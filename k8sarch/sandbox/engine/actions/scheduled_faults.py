@@ -39,7 +39,7 @@ from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.prepared import prepared_of
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import Named, Row, stops_after, told
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault, instructor_line
 from k8sarch.sandbox.storage.writer import writing

@@ -23,7 +23,7 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import UNDO_ARRIVAL_MAX
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.writer import writing
 from k8sarch.sandbox.timeline.branches import free_letter

@@ -21,7 +21,7 @@ from k8sarch.sandbox.limits import ANSWER_COST_MAX, SCENES_SAMPLED, SHOWN_SLOWLY
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.samples import Sample, scene_tables
 from k8sarch.sandbox.projection.timers import Timers
-from k8sarch.sandbox.requests import ShowScene
+from k8sarch.sandbox.protocol.requests import ShowScene
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.sandbox.timeline.stretch import Player, Stretch
 

@@ -13,7 +13,7 @@ from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD
 from k8sarch.sandbox.projection.commands import READING
 from k8sarch.sandbox.projection.rows import Patch
 from k8sarch.sandbox.projection.turning_points import Row, timed, told
-from k8sarch.sandbox.requests import FAULT_SETTINGS
+from k8sarch.sandbox.protocol.requests import FAULT_SETTINGS
 from k8sarch.sandbox.timeline.branches import is_instructors
 
 Message = dict[str, Any]

@@ -7,7 +7,7 @@ from typing import TypeVar, TypeVarTuple
 from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import CommandError
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.timeline.timeline import OtherHistory
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 

@@ -35,7 +35,7 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import shortened
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import Named, Row
-from k8sarch.sandbox.requests import RequestError, ShowScene
+from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.digests import Difference

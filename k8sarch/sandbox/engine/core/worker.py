@@ -53,7 +53,7 @@ from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.known import projection_for
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, play_through, playing_through
 from k8sarch.sandbox.timeline.snapshot_file import World, restore, self_disposing

@@ -7,7 +7,8 @@ from k8sarch.explain import UNTIL, components
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import RING_SPEED_MAX
-from k8sarch.sandbox.requests import ComponentView, RequestError, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import ComponentView, RequestError
 from k8sarch.sandbox.timeline.messages import Ring
 
 View = dict[str, Any]
@@ -34,7 +35,7 @@ class ComponentFeed:
         if view == self.view:
             return None
         message = {"kind": "component_view", "level": request.level, "of": request.of}
-        self.view, self.text = view, encoded({**message, "at": sandbox.now, "view": view})
+        self.view, self.text = view, encode({**message, "at": sandbox.now, "view": view})
         return self.text
 
     def whole(self) -> str | None:

@@ -13,11 +13,14 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from k8sarch.sandbox.limits import SEEN_WAIT_MAX, SLOW_ANSWER, UNSEEN_BYTES_MAX, UNSEEN_MAX
+from k8sarch.sandbox.protocol.requests import DetailLevel
 
 Send = Callable[[str], Awaitable[None]]
 Close = Callable[[int], Awaitable[None]]
 
-CLOSER, MAP, HIDDEN = "closer", "map", "hidden"  # all messages; without routine ones; a hidden tab
+CLOSER: DetailLevel = "closer"  # all messages
+MAP: DetailLevel = "map"  # no routine messages
+HIDDEN: DetailLevel = "hidden"  # a hidden tab
 LEVELS = (CLOSER, MAP, HIDDEN)
 
 
@@ -28,7 +31,7 @@ class Connection:
     send: Send
     close: Close
     network: str = ""  # only of a visitor who is in no class
-    level: str = MAP
+    level: DetailLevel = MAP
     shown: int | None = None  # number of the last projection or frame that was sent
     sent: int = 0  # count of messages on this socket
     printed: int | None = None  # number of the last kubectl output that was sent

@@ -12,7 +12,8 @@ from uuid import UUID
 
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.delivery.streams import Streams
-from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import DetailLevel
 from k8sarch.site.limits import TRY_AGAIN
 
 Message = dict[str, Any]
@@ -71,7 +72,7 @@ class Connections:
         streams.restart()
         for connection in self.of(sandbox_id):
             connection.shown = projection["number"]
-        await self.send_all(sandbox_id, encoded({**projection, "stream": streams.id}))
+        await self.send_all(sandbox_id, encode({**projection, "stream": streams.id}))
 
     async def send_notices(self, sandbox_id: UUID, notices: list[Message], now: float) -> None:
         """Send notices to all connections, after the frames that belong before them. A connection that is
@@ -85,7 +86,7 @@ class Connections:
             for connection in self.of(sandbox_id):
                 if "print" in notice and not connection.is_behind:
                     connection.printed = notice["print"]
-            await self.send_all(sandbox_id, encoded(notice))
+            await self.send_all(sandbox_id, encode(notice))
 
     def add_frame(self, sandbox_id: UUID, frame: Message, now: float) -> None:
         """Put a frame into the stream. `send_frames` sends it when it is due."""
@@ -108,7 +109,7 @@ class Connections:
                 # a frame needs a projection to build on
                 if connection.level == level and connection.shown is not None
             ]
-            text = encoded(frame) if followers else ""
+            text = encode(frame) if followers else ""
             for connection in followers:
                 if connection in self.of(sandbox_id):  # it did not close in the meantime
                     connection.shown = frame["number"]
@@ -116,7 +117,7 @@ class Connections:
 
     # Level of detail
 
-    async def attend(self, sandbox_id: UUID, connection: Connection, level: str) -> None:
+    async def attend(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
         """Change the level of detail of a connection, and send it at once what it has missed."""
         if connection not in self.of(sandbox_id) or connection.level == level:
             return
@@ -125,7 +126,7 @@ class Connections:
             frame = self.gap(sandbox_id, connection.shown)
             if frame is not None:
                 connection.shown = frame["number"]
-                await self.send(sandbox_id, connection, encoded(frame))
+                await self.send(sandbox_id, connection, encode(frame))
 
     def gap(self, sandbox_id: UUID, since: int, stream: str | None = None) -> Message | None:
         """Return the changes after number `since` of this stream (or of `stream`) as one frame, if they are

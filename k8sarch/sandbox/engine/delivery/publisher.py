@@ -11,7 +11,7 @@ from k8sarch.sandbox.engine.delivery.connection import CLOSER
 from k8sarch.sandbox.engine.delivery.connections import Connections
 from k8sarch.sandbox.engine.delivery.verdicts import Verdicts
 from k8sarch.sandbox.engine.delivery.views import Views
-from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.protocol.messages import encode
 
 
 class Publisher:
@@ -24,8 +24,8 @@ class Publisher:
         """Send the whole projection and all branches to every connection."""
         sandbox, connections = self._worker.sandboxes[sandbox_id], self._connections
         await connections.send_projection(sandbox_id, self._worker.projection(sandbox))
-        await connections.send_all(sandbox_id, encoded(self._worker.answer(sandbox, branches_of, sandbox)))
-        await connections.send_all(sandbox_id, encoded(comparison_of(sandbox)))
+        await connections.send_all(sandbox_id, encode(self._worker.answer(sandbox, branches_of, sandbox)))
+        await connections.send_all(sandbox_id, encode(comparison_of(sandbox)))
 
     async def send_frame(self, sandbox_id: UUID, frame: dict[str, Any], now: float) -> None:
         """Send a frame of the worker, or a projection after a jump, with the notices and the verdict that

@@ -6,7 +6,8 @@ from k8sarch.explain.scenes import Tables
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.samples import scene_tables
-from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 
 
 def tables_of(sandbox: Sandbox, request: ShowScene) -> Tables:
@@ -55,7 +56,7 @@ class SceneFeed:
         ]
         message = {"kind": "scene", "name": self.request.name, "focus": self.request.focus, "rows": rows}
         names = {"tables": None if self.tables is None else list(self.tables)} if whole else {}
-        return encoded({**message, "whole": whole, **names})
+        return encode({**message, "whole": whole, **names})
 
 
 def _keeps_order(before: dict[str, Any], after: dict[str, Any]) -> bool:

@@ -30,7 +30,7 @@ from k8sarch.sandbox.limits import (
     VISITORS_PERIOD,
 )
 from k8sarch.sandbox.projection.rows import Patch, Row
-from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.protocol.messages import encode
 
 Frame = dict[str, Any]
 # Fields of a frame that are sent only after they have changed
@@ -218,7 +218,7 @@ class Streams:
         after, rows = frame["after"], len(frame["rows"])
         if self.kept and self.kept[-1].is_still and is_still(frame):
             after = self.kept.pop().after
-        text = encoded({**frame, "after": after, "messages": []})
+        text = encode({**frame, "after": after, "messages": []})
         self.kept.append(Kept(now, after, frame["number"], rows, is_still(frame), text))
         self._kept_rows += rows
         while self.kept and (self._kept_rows > KEPT_ROWS_MAX or now - self.kept[0].added_at > KEPT_SECONDS):

@@ -15,7 +15,7 @@ from k8sarch.sandbox.engine.delivery.component_views import ComponentFeed
 from k8sarch.sandbox.engine.delivery.connection import HIDDEN, Connection
 from k8sarch.sandbox.engine.delivery.scene_feed import SceneFeed
 from k8sarch.sandbox.limits import LONG_SLICE, VIEW_PERIOD, VIEWS_BUDGET
-from k8sarch.sandbox.requests import ComponentView, RequestError, ShowScene
+from k8sarch.sandbox.protocol.requests import ComponentView, RequestError, ShowScene
 
 ViewRequest = ComponentView | ShowScene
 

@@ -51,16 +51,21 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
 from k8sarch.sandbox.projection.commands import is_read_only
-from k8sarch.sandbox.requests import (
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import (
+    DetailLevel,
     DropBranch,
     Go,
     LimitReached,
     Live,
+    Pace,
+    Pause,
+    Play,
+    PlaybackRequest,
     RequestError,
     Step,
     ToBranch,
-    Travel,
-    encoded,
+    TravelRequest,
 )
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
@@ -166,7 +171,7 @@ class Host:
         if not others:
             self.failover.release_if_moved(sandbox_id, shard)
 
-    async def attend(self, sandbox_id: UUID, connection: Connection, level: str) -> None:
+    async def attend(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
         """Change the level of detail of a connection."""
         if level == CLOSER and sandbox_id in self.worker.sandboxes:
             self.worker.sandboxes[sandbox_id].output.has_chatter = True  # a paused cluster has no next frame
@@ -268,7 +273,7 @@ class Host:
                 return
             for request_id in sandbox.output.kubectl.values():  # the terminal waits for their output
                 refusal = {"kind": "error", "message": _(UNDOING), "id": request_id}
-                await self.connections.send_all(sandbox_id, encoded(refusal))
+                await self.connections.send_all(sandbox_id, encode(refusal))
             try:
                 fresh = await self.lifecycle.reopen(sandbox)
             except (RequestError, DatabaseError):
@@ -290,7 +295,7 @@ class Host:
                 self._undoing[sandbox.id] = self.run_in_background(self.undo_failed_command(sandbox.id))
         self._undoing = {name: task for name, task in self._undoing.items() if not task.done()}
 
-    async def new_worker_name(self, sandbox_id: UUID) -> str:
+    async def choose_worker_name(self, sandbox_id: UUID) -> str:
         """Return a name for a new worker. Its number is one higher than any on this branch's tape."""
         sandbox = await self.open(sandbox_id)
         numbers = [0, sandbox.tape.spec.workers]
@@ -301,22 +306,23 @@ class Host:
         ]
         return f"worker-{max(numbers) + 1}"
 
-    async def pace(self, sandbox_id: UUID, speed: float | None, *, is_paused: bool | None) -> None:
+    async def pace(self, sandbox_id: UUID, request: PlaybackRequest) -> None:
         """Change the speed, pause or play, and save it."""
         sandbox = await self.open(sandbox_id)
         now, playback = sandbox.now, sandbox.playback
         sandbox.acted_at = time.perf_counter()
-        if speed is not None:
-            playback.set_speed(now, speed)
-        if is_paused:
-            playback.pause(now)
-        elif is_paused is not None:
-            playback.play(now)
-            sandbox.undone = ""
+        match request:
+            case Pace(speed):
+                playback.set_speed(now, speed)
+            case Pause():
+                playback.pause(now)
+            case Play():
+                playback.play(now)
+                sandbox.undone = ""
         with suppress(DatabaseError):  # the clocks are saved every few seconds, too
             await self.saver.save_pace(sandbox)
 
-    async def travel(self, sandbox_id: UUID, request: Travel) -> None:
+    async def travel(self, sandbox_id: UUID, request: TravelRequest) -> None:
         """Move in time or between branches. Raises RequestError."""
         sandbox = await self.open(sandbox_id)
         if not isinstance(request, Go | Live):
@@ -332,14 +338,14 @@ class Host:
             self.worker.change(sandbox, travel_requests.carry_out, self.worker, sandbox, request)
             sandbox.acted_at = time.perf_counter()
             if isinstance(request, DropBranch):
-                await sync_to_async(store.drop_branch)(sandbox_id, request.letter)
+                await sync_to_async(store.drop_branch)(sandbox_id, request.branch)
             if sandbox.branch is not branch:
                 await self.saver.save_places([sandbox])
             if sandbox.playback.is_paused != was_paused:
                 await self.saver.save_pace(sandbox)
         seek = sandbox.timeline.seek
         if seek is not None:
-            await self.connections.send_all(sandbox_id, encoded({"kind": "seek", "at": seek.at}))
+            await self.connections.send_all(sandbox_id, encode({"kind": "seek", "at": seek.at}))
 
     async def settle(self, sandbox: Sandbox) -> None:
         """Process all events that are due now, with pauses. Otherwise the next command would process them

@@ -29,7 +29,7 @@ from k8sarch.sandbox.limits import (
     USED_PERIOD,
 )
 from k8sarch.sandbox.meter import meter
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.storage.writer import writing
 from k8sarch.sandbox.timeline.branches import work_of

@@ -5,9 +5,9 @@ from django.utils.translation import gettext as _
 from k8sarch.sandbox.engine.core.frames import branches_of
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
-from k8sarch.sandbox.limits import SEEK_MAX
+from k8sarch.sandbox.limits import BRANCHES_MAX, SEEK_MAX
 from k8sarch.sandbox.projection.conditions import CONDITIONS
-from k8sarch.sandbox.requests import (
+from k8sarch.sandbox.protocol.requests import (
     Approach,
     Compare,
     DropBranch,
@@ -17,20 +17,20 @@ from k8sarch.sandbox.requests import (
     RunUntil,
     Step,
     ToBranch,
-    Travel,
+    TravelRequest,
 )
-from k8sarch.sandbox.timeline.branches import LETTERS, Branch
+from k8sarch.sandbox.timeline.branches import Branch
 
 
-def carry_out(worker: Worker, sandbox: Sandbox, request: Travel) -> None:
+def carry_out(worker: Worker, sandbox: Sandbox, request: TravelRequest) -> None:
     """Start the request. Raises RequestError before anything has changed."""
     now, playback = sandbox.now, sandbox.playback
     match request:
         case Go(at):
             visit(worker, sandbox, at)
-        case Step(what, True):
+        case Step(what, back=True):
             visit(worker, sandbox, sandbox.timeline.before(what, hides=sandbox.hides))
-        case Step(what, False):
+        case Step(what, back=False):
             playback.run_until(now + SEEK_MAX, CONDITIONS[what], pauses=what == "cause")
         case RunUntil("instant", at=int() as at):
             if at <= now:
@@ -41,8 +41,11 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: Travel) -> None:
             if timer is None or timer.get("due", 0) <= now:
                 raise RequestError(_("That timer is no longer running."))
             playback.run_until(min(timer["due"], now + SEEK_MAX), pauses=True)
-        case RunUntil(what):
+        case RunUntil(what) if what in CONDITIONS:
             playback.run_until(now + SEEK_MAX, CONDITIONS[what], pauses=True)
+        case RunUntil():
+            message = _("It can run until an instant, the end of a timer, or one of: {names}.")
+            raise RequestError(message.format(names=", ".join(CONDITIONS)))
         case Approach(seconds, is_slower):
             sandbox.look_ahead = None
             playback.run_to_next(now, seconds, is_slower=is_slower)
@@ -124,6 +127,6 @@ def fork_of(sandbox: Sandbox) -> Branch:
             _(
                 "A sandbox can have at most {count} branches. Delete one that you no "
                 "longer need, and try again."
-            ).format(count=len(LETTERS))
+            ).format(count=BRANCHES_MAX)
         )
     return branch

@@ -12,7 +12,7 @@ from k8sarch.sandbox.engine.jobs.proofs import Unfinished
 from k8sarch.sandbox.engine.jobs.replays import CannotPlay
 from k8sarch.sandbox.engine.jobs.tape_assessments import assess_tape
 from k8sarch.sandbox.limits import ASSESSMENT_SECONDS_MAX, LONG_SLICE
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.timeline.snapshot_file import self_disposing
 
 waiting: set[str] = set()  # the owners whose work is being checked

@@ -15,7 +15,8 @@ from k8sarch.sandbox.engine.jobs.replays import Play
 from k8sarch.sandbox.limits import LOOK_AHEAD_MAX, MOMENT_JSON_BYTES_MAX, RECORDED_POINTS, SLICE
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.turning_points import stops_in
-from k8sarch.sandbox.requests import ShowScene, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import ShowScene
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.timeline.branches import FIRST, Branch
 from k8sarch.sandbox.timeline.timeline import Timeline
@@ -93,4 +94,4 @@ class Recorder(Play):
         timeline = Timeline(Branch(FIRST, self.tape), self.running_cluster, self.projection)
         sandbox = Sandbox(self.id, timeline, Playback(self.reached, is_paused=True), is_revealed=True)
         scenes = {name: tables_of(sandbox, ShowScene(name, self.focuses[name])) for name in SCENES}
-        self.frames.append(encoded({"projection": projection_of(sandbox) | {"faults": []}, "scenes": scenes}))
+        self.frames.append(encode({"projection": projection_of(sandbox) | {"faults": []}, "scenes": scenes}))

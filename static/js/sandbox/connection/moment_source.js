@@ -58,10 +58,10 @@ const savedConsequences = (moment, of) =>
  * The rows of a scene. They were saved for one focus, and are used for any focus.
  *
  * @param {Pick<SavedMoment, 'scenes'>} frame
- * @param {{name: string, focus: string}} request
+ * @param {{name: string, focus?: string}} request
  * @returns {SceneMessage}
  */
-function savedScene({ scenes }, { name, focus }) {
+function savedScene({ scenes }, { name, focus = '' }) {
   const tables = scenes?.[name];
   const rows = Object.entries(tables ?? {}).flatMap(([table, all]) =>
     Object.entries(all).map(([key, row]) => /** @type {SceneMessage['rows'][number]} */ ([table, key, row])),

@@ -493,7 +493,7 @@ export interface ProjectionMessage {
   end: number;
   branch: string;
   jumped?: boolean;
-  rights?: "drive" | "travel" | "watch";
+  rights?: "watch" | "travel" | "drive";
   sandbox?: string;
   server?: string;
   resumed?: Resumed | null;
@@ -743,39 +743,39 @@ export type ServerMessage =
   | BeatMessage;
 
 export type Request =
-  | { do: "hello"; since: number | null; stream?: string | null; printed?: number | null }
+  | { do: "hello"; since?: number | null; stream?: string | null; printed?: number | null }
   | { do: "seen"; number: number }
   | { do: "attend"; level: "closer" | "map" | "hidden" }
-  | { do: "inject"; fault: string; machine?: string; process?: string; controller?: string }
-  | { do: "heal"; fault: string; machine?: string; process?: string; controller?: string }
-  | { do: "kubectl"; id: string; line: string }
-  | { do: "apply"; id: string; manifest: string }
+  | { do: "inject"; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
+  | { do: "heal"; fault: string; machine?: string | null; process?: string | null; controller?: string | null }
+  | { do: "kubectl"; line: string; id?: string }
+  | { do: "apply"; manifest: string; id?: string }
   | { do: "interrupt"; line: string }
   | { do: "say"; line: string }
   | { do: "move"; line: string }
-  | { do: "add_worker"; zone: string }
   | { do: "remove_worker"; machine: string }
+  | { do: "add_worker"; zone: string }
   | { do: "start_over" }
   | { do: "play" }
   | { do: "pause" }
   | { do: "pace"; speed: number }
-  | { do: "go"; at: number }
   | { do: "undo"; at: number }
+  | { do: "go"; at: number }
   | { do: "live" }
   | { do: "step"; what: "cause" | "event"; back: boolean }
-  | { do: "run_until"; what: string; at?: number; of?: string }
-  | { do: "approach"; seconds: number; slower: boolean }
+  | { do: "run_until"; what: string; at?: number | null; of?: string }
+  | { do: "approach"; seconds: number; slower?: boolean }
   | { do: "branch"; branch: string }
-  | { do: "compare"; with: string | null }
+  | { do: "compare"; with?: string | null }
   | { do: "drop_branch"; branch: string }
   | { do: "why"; of: string; unasked?: boolean }
   | { do: "caused"; of: string }
-  | { do: "scene"; name: string; focus: string; system?: boolean }
-  | { do: "component_view"; level: "map" | "messages" | "bytes"; of: string; between?: Array<string>; kinds?: Array<string> }
+  | { do: "scene"; name: string; focus?: string; system?: boolean }
+  | { do: "component_view"; level: "map" | "messages" | "bytes"; of?: string; between?: Array<string>; kinds?: Array<string> }
   | { do: "read"; what: string; of: string; before?: number }
   | { do: "complete"; line: string }
   | { do: "fields"; text: string }
   | { do: "check"; text: string }
-  | { do: "moment"; of: string | null; scene?: string; system?: boolean; focus?: string; picture?: string | null }
-  | { do: "predict"; number?: number; choice?: string; shape?: string }
+  | { do: "moment"; of?: string | null; scene?: string; focus?: string; system?: boolean; picture?: string | null }
+  | { do: "predict"; number?: number | null; choice?: string | null; shape?: string | null }
   | { do: "looked"; of: string };

@@ -27,7 +27,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.frames import branches_of
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, ScheduledFaultRecord, TapeLine
-from k8sarch.sandbox.requests import Go
+from k8sarch.sandbox.protocol.requests import Go
 from k8sarch.sandbox.storage import fault_rows
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.site.limits import TRY_AGAIN

@@ -13,7 +13,7 @@ from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
-from k8sarch.sandbox.requests import Go, Live, ToBranch
+from k8sarch.sandbox.protocol.requests import Go, Live, ToBranch
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, Snapshots
 from tests.support.sandboxes import SECOND, Viewer, cookie_of, sandbox_after

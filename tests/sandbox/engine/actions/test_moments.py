@@ -22,9 +22,9 @@ from k8sarch.sandbox.engine.jobs.replays import Play
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.disclosure import Hidden
-from k8sarch.sandbox.requests import Go
+from k8sarch.sandbox.protocol.requests import Go, ShowScene
 from k8sarch.sandbox.storage import moments, store
-from k8sarch.sandbox.web.protocol import request_from
+from k8sarch.sandbox.web.preview_picture import is_preview
 from tests.support.sandboxes import (
     CUT,
     NOTICED,
@@ -433,18 +433,15 @@ def jpeg(width: int = 960, height: int = 504, filler: bytes = b"") -> bytes:
 
 
 async def test_moment_has_its_scene_the_rows_of_all_scenes_and_a_picture():
-    message = {"do": "moment", "scene": "node", "focus": "machines/worker-2"}
-    request = request_from({**message, "picture": b64encode(jpeg()).decode()})
+    scene, encoded_picture = ShowScene("node", "machines/worker-2"), b64encode(jpeg()).decode()
     record = await sandbox_of("a")
-    moment = await engine_moments.keep(
-        host, record.id, "a", None, scene=request.scene, picture=request.picture
-    )
+    moment = await engine_moments.keep(host, record.id, "a", None, scene=scene, picture=encoded_picture)
     url, shown = f"/moments/{moments.token_of(moment)}/", moments.shown_of(moment)
 
     page, picture = await AsyncClient().get(url), await AsyncClient().get(f"{url}picture/")
 
     assert shown["scene"] == ["node", "machines/worker-2"] and list(shown["scenes"]) == list(SCENES)
-    assert f'{url}picture/"' in page.text and request.picture not in page.text
+    assert f'{url}picture/"' in page.text and encoded_picture not in page.text
     assert (picture["Content-Type"], picture.content) == ("image/jpeg", jpeg())
 
 
@@ -453,5 +450,6 @@ async def test_moment_has_its_scene_the_rows_of_all_scenes_and_a_picture():
     [b"<svg/>", b"\xff\xd8\xff\xd9", jpeg(width=60_000), jpeg(filler=bytes(50_000))],
     ids=["no JPEG", "no header", "too wide", "too long"],
 )
-async def test_invalid_picture_is_left_out(file):
-    assert request_from({"do": "moment", "picture": b64encode(file).decode()}).picture == ""
+async def test_invalid_picture_is_no_preview(file):
+    assert is_preview(b64encode(jpeg()).decode())
+    assert not is_preview(b64encode(file).decode())

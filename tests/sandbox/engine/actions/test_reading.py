@@ -2,10 +2,9 @@
 
 import pytest
 
-from k8sarch.cluster import command_from
 from k8sarch.sandbox.limits import READS_BURST
-from k8sarch.sandbox.requests import Act, Read, RequestError
-from k8sarch.sandbox.web.protocol import request_from
+from k8sarch.sandbox.protocol.requests import Read, RequestError
+from tests.support.protocol import parse_content
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 from tests.support.timeouts import TIMEOUT
 
@@ -20,7 +19,6 @@ INVALID = [
     {"do": "read", "what": "document", "of": "p" * 301},
     {"do": "read", "what": "w" * 41, "of": "pods/shop/x"},
     {"do": "read", "what": "document", "of": "pods/shop/a b"},
-    {"do": "inject", "fault": "switch_off"},
     {"do": "inject", "fault": "switch_off", "process": ""},
     {"do": "inject", "fault": "switch_off_controller", "controller": 7},
 ]
@@ -29,18 +27,12 @@ INVALID = [
 @pytest.mark.parametrize("content", INVALID)
 def test_invalid_read_and_switch_requests_are_refused(content):
     with pytest.raises(RequestError, match=r"\.$"):
-        request_from(content)
+        parse_content(content)
 
 
-def test_read_and_switch_requests_are_parsed():
-    assert request_from({"do": "read", "what": "raft", "of": "components/cp-1/etcd", "before": 40}) == Read(
+def test_read_request_is_parsed():
+    assert parse_content({"do": "read", "what": "raft", "of": "components/cp-1/etcd", "before": 40}) == Read(
         "raft", "components/cp-1/etcd", 40
-    )
-    assert request_from({"do": "inject", "fault": "switch_off", "process": "scheduler"}) == Act(
-        command_from("fault switch_off process=scheduler")
-    )
-    assert request_from({"do": "heal", "fault": "switch_off_controller", "controller": "replicaset"}) == Act(
-        command_from("heal switch_off_controller controller=replicaset")
     )
 
 

@@ -15,7 +15,7 @@ from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, ScheduledFaultRecord, TapeLine
 from k8sarch.sandbox.projection.prepared import IDLE, INSIDE, REPLICAS, TOLERATIONS, prepared_of
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT, Recovery, affected_nodes
-from k8sarch.sandbox.requests import Go
+from k8sarch.sandbox.protocol.requests import Go, Pause
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline import look_ahead
@@ -121,7 +121,7 @@ async def test_fault_hits_a_sandbox_that_is_paused_in_the_past(outcomes):
     sandbox = await host.open(record.id)
     host.worker.run_folding(sandbox, WARM_UP + 25 * SECOND)
     await host.travel(record.id, Go(WARM_UP + 5 * SECOND))
-    await host.pace(record.id, None, is_paused=True)
+    await host.pace(record.id, Pause())
 
     at = await schedule([record])
     await host.travel(record.id, Go(WARM_UP + 2 * SECOND))

@@ -7,8 +7,8 @@ import pytest
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
 from k8sarch.sandbox.limits import WARM_UP
 from k8sarch.sandbox.projection import why
-from k8sarch.sandbox.requests import Caused, RequestError, Why
-from k8sarch.sandbox.web.protocol import request_from
+from k8sarch.sandbox.protocol.requests import Caused, RequestError, Why
+from tests.support.protocol import parse_content
 from tests.support.workers import SMALL, new_worker
 
 
@@ -83,10 +83,10 @@ def test_why_in_the_past_answers_for_that_instant(lost):
 
 
 def test_why_and_caused_requests_validate_their_reference():
-    assert request_from({"do": "why", "of": "field/nodes/worker-1/spec.taints"}) == Why(
+    assert parse_content({"do": "why", "of": "field/nodes/worker-1/spec.taints"}) == Why(
         "field/nodes/worker-1/spec.taints"
     )
-    assert request_from({"do": "caused", "of": "change/12"}) == Caused("change/12")
+    assert parse_content({"do": "caused", "of": "change/12"}) == Caused("change/12")
     for content in (
         {"do": "caused"},
         {"do": "caused", "of": 12},
@@ -94,7 +94,7 @@ def test_why_and_caused_requests_validate_their_reference():
         {"do": "why", "of": "x" * 401},
     ):
         with pytest.raises(RequestError):
-            request_from(content)
+            parse_content(content)
 
 
 @pytest.mark.parametrize(

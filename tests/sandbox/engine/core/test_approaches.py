@@ -25,7 +25,8 @@ from k8sarch.sandbox.engine.host import memory, travel_requests
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.engine.host.saving import Saver, place_of
 from k8sarch.sandbox.projection.turning_points import TIME, Named
-from k8sarch.sandbox.requests import Approach, ComponentView, Go, RequestError, ShowScene, encoded
+from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.requests import Approach, ComponentView, Go, RequestError, ShowScene
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.timeline import branches, stretch
 from tests.support.sandboxes import sandbox_of
@@ -107,7 +108,7 @@ class Page:
 
 
 def as_sent(message):
-    return orjson.loads(encoded(message))
+    return orjson.loads(encode(message))
 
 
 def state_of(page: Page):

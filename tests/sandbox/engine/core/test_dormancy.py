@@ -17,7 +17,7 @@ from k8sarch.sandbox.engine.host import host as host_module
 from k8sarch.sandbox.engine.host import saving
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.requests import ShowScene
+from k8sarch.sandbox.protocol.requests import ShowScene
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 from tests.support.timeouts import TIMEOUT
 from tests.support.workers import act, opened

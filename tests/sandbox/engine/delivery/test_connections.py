@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import SEEN_WAIT_MAX, UNSEEN_BYTES_MAX, UNSEEN_MAX
-from k8sarch.sandbox.requests import RequestError
-from k8sarch.sandbox.web.consumers import is_seen
-from k8sarch.sandbox.web.protocol import request_from
+from k8sarch.sandbox.protocol.parsing import is_acknowledgement
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.site.limits import TRY_AGAIN
+from tests.support.protocol import parse_content
 from tests.support.sandboxes import Viewer as Page
 from tests.support.sandboxes import cookie_of, sandbox_of
 from tests.support.timeouts import TIMEOUT
@@ -108,7 +108,7 @@ def test_connection_awaiting_a_response_is_not_silent():
 )
 def test_invalid_seen_and_attend_requests_are_refused(content):
     with pytest.raises(RequestError):
-        request_from(content)
+        parse_content(content)
 
 
 @pytest.mark.parametrize(
@@ -120,15 +120,15 @@ def test_invalid_seen_and_attend_requests_are_refused(content):
     ],
 )
 def test_hello_ignores_invalid_resume_fields(content):
-    hello = request_from({"do": "hello", **content})
+    hello = parse_content({"do": "hello", **content})
 
     assert (hello.since, hello.stream, hello.printed) == (None, None, None)
 
 
 def test_only_short_acknowledgements_bypass_the_rate_limit():
-    assert is_seen('{"do":"seen","number":12}')
-    assert not is_seen('{"do":"seen","number":1' + " " * 60_000 + "}")
-    assert not is_seen('{"do":"inject"}') and not is_seen(None)
+    assert is_acknowledgement('{"do":"seen","number":12}')
+    assert not is_acknowledgement('{"do":"seen","number":1' + " " * 60_000 + "}")
+    assert not is_acknowledgement('{"do":"inject"}') and not is_acknowledgement(None)
 
 
 # Through the host

@@ -20,7 +20,7 @@ from k8sarch.sandbox.limits import (
     SOON_PERIOD,
     VISITORS_PERIOD,
 )
-from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.site.limits import DEFLATE_MEMORY_LEVEL, DEFLATE_WINDOW_BITS
 from tests.support.workers import new_worker
 
@@ -130,7 +130,7 @@ def test_idle_page_receives_at_most_100_bytes_per_second():
 
     def size_of(message: dict) -> int:
         """As a WebSocket sends it: with a header of two bytes, and without the last four."""
-        return len(deflater.compress(encoded(message).encode()) + deflater.flush(zlib.Z_SYNC_FLUSH)) - 2
+        return len(deflater.compress(encode(message).encode()) + deflater.flush(zlib.Z_SYNC_FLUSH)) - 2
 
     size_of(projection_of(sandbox))
     received = 0
@@ -253,7 +253,7 @@ def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
         for sent in worker.tick(0.05).values():
             streams.add(sent, tick * 0.05)
         for level, due in streams.due(tick * 0.05):
-            bytes_sent[level] += len(encoded(due))
+            bytes_sent[level] += len(encode(due))
     a_second = {level: size / 30 for level, size in bytes_sent.items()}
 
     assert a_second[MAP] < 800 and a_second[HIDDEN] < a_second[MAP] < a_second[CLOSER] / 3

@@ -11,7 +11,7 @@ from asgiref.sync import sync_to_async
 from k8sarch.cluster import ApiCall, StatusError, command_from
 from k8sarch.gateway.sandbox_clients import SandboxGateway
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.protocol.requests import Pause, RequestError
 from k8sarch.sandbox.storage import store
 from tests.support import faults
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
@@ -126,7 +126,7 @@ async def test_api_client_is_told_and_served_again():
     ):
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
-        await host.pace(record.id, None, is_paused=True)
+        await host.pace(record.id, Pause())
         sandbox = host.worker.sandboxes[record.id]
         sandbox.client_api = SandboxGateway(sandbox)
         world = sandbox.cluster.world

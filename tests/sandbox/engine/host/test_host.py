@@ -16,7 +16,7 @@ from k8sarch.sandbox.engine.host.saving import place_of
 from k8sarch.sandbox.limits import COMMANDS_BURST
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
-from k8sarch.sandbox.requests import Go, RequestError
+from k8sarch.sandbox.protocol.requests import Go, RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot

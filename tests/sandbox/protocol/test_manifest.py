@@ -3,12 +3,12 @@
 import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, documents_in_yaml
-from k8sarch.sandbox.limits import API_DEPTH_MAX, MANIFEST_LETTERS_MAX
+from k8sarch.sandbox.limits import API_DEPTH_MAX
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.requests import APPLY, RequestError
+from k8sarch.sandbox.protocol.manifest import APPLY, command_line, with_documents
+from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
-from k8sarch.sandbox.web.manifest import command_line, with_documents
 
 
 @pytest.mark.parametrize(
@@ -59,8 +59,6 @@ def test_several_documents_make_one_command_that_names_them():
         ("{[a]: 1}", "yaml: line 1: a key must be text"),
         ("a: " + "9" * 5_000, "yaml: Exceeds the limit"),
         ("\0", "yaml: unacceptable character"),
-        ("a" * (MANIFEST_LETTERS_MAX + 1), f"at most {MANIFEST_LETTERS_MAX} characters"),
-        (None, "at most"),
     ],
 )
 def test_invalid_yaml_is_refused_with_its_reason(text, message):

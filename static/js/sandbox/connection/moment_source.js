@@ -61,10 +61,10 @@ const readSavedConsequences = (moment, of) =>
  * The rows of a scene. They were saved for one focus, and are used for any focus.
  *
  * @param {Pick<SavedMoment, 'scenes'>} frame
- * @param {{name: string, focus: string}} request
+ * @param {{name: string, focus?: string}} request
  * @returns {SceneMessage}
  */
-function readSavedScene({ scenes }, { name, focus }) {
+function readSavedScene({ scenes }, { name, focus = '' }) {
   const tables = scenes?.[name];
   const rows = listRows({ ...tables });
   return { kind: 'scene', name, focus, rows, whole: true, tables: tables ? Object.keys(tables) : null };

@@ -5,9 +5,9 @@ import { routeBetween } from '../../static/js/sandbox/scenes/kit/routes.js';
 import { overlaps } from '../../static/js/sandbox/scenes/kit/boxes.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
 import { findFreeRoom } from '../../static/js/sandbox/stage/free_room.js';
-import { podState } from '../../static/js/sandbox/stage/states.js';
+import { beliefAndTaints, podState } from '../../static/js/sandbox/stage/states.js';
 import { tag } from '../../static/js/sandbox/stage/tag.js';
-import { HEALTHY, NODE_LOST, readJson } from './support.js';
+import { HEALTHY, NODE_LOST, readJson, withTables } from './support.js';
 
 const [POD] = Object.values(HEALTHY.tables.pods);
 
@@ -71,4 +71,13 @@ test('a shape whose text is shortened keeps the whole text in its name', () => {
   const shape = tag('g', { role: 'button', 'aria-label': label }, 'MsgApp, no entry, af…');
 
   assert.equal(shape.attributes['aria-label'], `MsgApp, no entry, af…, ${label}`);
+});
+
+test('a taint may have the name of a JavaScript property', () => {
+  const node = { ...HEALTHY.tables.nodes['worker-1'], taints: ['constructor:NoSchedule'] };
+  const projection = withTables(HEALTHY, { nodes: { 'worker-1': node } });
+
+  const { chips } = beliefAndTaints(projection, 'worker-1', HEALTHY.tables.machines['worker-1']);
+
+  assert.equal(chips[0].words[0], 'constructor: NoSchedule');
 });

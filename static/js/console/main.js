@@ -7,38 +7,37 @@ import { arrange } from './order.js';
 
 // Milliseconds without pointer movement before tiles may move, so that nobody clicks the wrong one.
 const REORDER_DELAY = 1500;
-const SHAPES = ['tiles', 'compact', 'table'];
-const part = /** @type {HTMLElement} */ (document.querySelector('.wall-part'));
-const links = () =>
+const VIEWS = ['tiles', 'compact', 'table'];
+const wallPart = /** @type {HTMLElement} */ (document.querySelector('.wall-part'));
+const getTileLinks = () =>
   /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll('#wall [data-learner]')]);
-const address = () => new URL(location.href);
+const getPageUrl = () => new URL(location.href);
 /** @type {{ send: (message: string) => void } | null} */
 let socket = null;
 // Milliseconds after which a press counts as released. No release event arrives when the browser opens a
 // native list.
-const PRESS = 2000;
-let moved = 0;
-let pressed = 0; // id of the timeout that ends the press; 0 when nothing is pressed
-let late = { line: /** @type {WebSocket | null} */ (null), messages: /** @type {string[]} */ ([]) };
-let held = { open: /** @type {string[]} */ ([]), focus: '' };
+const PRESS_TIMEOUT = 2000;
+let pointerMovedAt = 0;
+let pressTimer = 0; // id of the timeout that ends the press; 0 when nothing is pressed
+let delayed = { socket: /** @type {WebSocket | null} */ (null), messages: /** @type {string[]} */ ([]) };
+let uiState = { open: /** @type {string[]} */ ([]), focus: '' };
 
 /* The socket: acknowledge messages and apply the order. */
 
-document.body.addEventListener('htmx:wsOpen', (event) => {
-  const { detail } = /** @type {CustomEvent} */ (event);
+document.body.addEventListener('htmx:wsOpen', ({ detail }) => {
   socket = detail.socketWrapper;
-  late = { line: detail.event.target, messages: [] };
+  delayed = { socket: detail.event.target, messages: [] };
   sendSelectedLearner(); // the socket's URL names the learner selected when the page was rendered
 });
 document.body.addEventListener('htmx:wsClose', () => (socket = null));
 document.body.addEventListener('htmx:wsBeforeMessage', (event) => {
-  if (!pressed) return void (held = readUiState());
+  if (!pressTimer) return void (uiState = readUiState());
   event.preventDefault();
-  late.messages.push(/** @type {CustomEvent} */ (event).detail.message);
+  delayed.messages.push(event.detail.message);
 });
 document.body.addEventListener('htmx:wsAfterMessage', () => {
   socket?.send('{"seen":1}');
-  restoreUiState(held);
+  restoreUiState(uiState);
   sortTiles();
 });
 
@@ -47,17 +46,18 @@ document.body.addEventListener('htmx:wsAfterMessage', () => {
 document.addEventListener(
   'pointerdown',
   () => {
-    clearTimeout(pressed);
-    pressed = setTimeout(release, PRESS);
+    clearTimeout(pressTimer);
+    pressTimer = setTimeout(release, PRESS_TIMEOUT);
   },
   true,
 );
 document.addEventListener('pointerup', () => void setTimeout(release), true); // after the click event
 
 function release() {
-  clearTimeout(pressed);
-  pressed = 0;
-  for (const data of late.messages.splice(0)) late.line?.dispatchEvent(new MessageEvent('message', { data }));
+  clearTimeout(pressTimer);
+  pressTimer = 0;
+  for (const data of delayed.messages.splice(0))
+    delayed.socket?.dispatchEvent(new MessageEvent('message', { data }));
 }
 
 /** State that is lost when a part is replaced: open <details> and the focus. */
@@ -71,7 +71,7 @@ function readUiState() {
   };
 }
 
-/** @param {{ open: string[], focus: string }} held */
+/** @param {{ open: string[], focus: string }} uiState */
 function restoreUiState({ open, focus }) {
   for (const details of open) document.querySelector(details)?.setAttribute('open', '');
   const element = focus && document.activeElement === document.body ? document.querySelector(focus) : null;
@@ -79,52 +79,52 @@ function restoreUiState({ open, focus }) {
 }
 
 function sortTiles() {
-  const wait = moved + REORDER_DELAY - performance.now();
+  const wait = pointerMovedAt + REORDER_DELAY - performance.now();
   if (wait > 0) return void setTimeout(sortTiles, wait);
   const wall = document.getElementById('wall');
   const order = document.getElementById('wall-order')?.textContent?.trim();
   if (wall && order) arrange(wall, order.split(' '));
 }
 
-part.addEventListener('pointermove', () => (moved = performance.now()));
+wallPart.addEventListener('pointermove', () => (pointerMovedAt = performance.now()));
 
 // The socket may replace a part while a response to one of its controls is pending. The socket's version
 // wins, because htmx would look for the target starting from a control that no longer exists.
 document.body.addEventListener('htmx:beforeRequest', ({ target }) =>
-  target?.addEventListener('htmx:beforeSwap', unlessGone),
+  target?.addEventListener('htmx:beforeSwap', cancelSwapIfDetached),
 );
 
 /** @param {Event} event */
-function unlessGone(event) {
+function cancelSwapIfDetached(event) {
   if (!(/** @type {Element} */ (event.target).isConnected))
-    /** @type {CustomEvent} */ (event).detail.shouldSwap = false;
+    /** @type {HtmxRequestEvent} */ (event).detail.shouldSwap = false;
 }
 
 /* The selected learner. */
 
 function sendSelectedLearner() {
-  socket?.send(JSON.stringify({ learner: address().searchParams.get('learner') ?? '' }));
+  socket?.send(JSON.stringify({ learner: getPageUrl().searchParams.get('learner') ?? '' }));
 }
 
 /**
  * @param {string} learner The learner's id, or an empty string.
- * @param {boolean} [again] Whether the URL is already up to date.
+ * @param {{updatesUrl?: boolean}} [options]
  */
-function selectLearner(learner, again = false) {
-  const url = address();
+function selectLearner(learner, { updatesUrl = true } = {}) {
+  const url = getPageUrl();
   if (learner) url.searchParams.set('learner', learner);
   else url.searchParams.delete('learner');
-  if (!again) history.pushState(null, '', url);
+  if (updatesUrl) history.pushState(null, '', url);
   for (const tile of document.querySelectorAll('#wall [aria-current]')) tile.removeAttribute('aria-current');
   document.getElementById(`tile-${learner}`)?.setAttribute('aria-current', 'true');
-  if (learner) showSide();
+  if (learner) showSidePanel();
   sendSelectedLearner();
 }
 
 /**
  * Scroll to the selected learner: the side panel has its own scrollbar, and on a phone it is below the tiles.
  */
-function showSide() {
+function showSidePanel() {
   const side = document.querySelector('.wall-side');
   for (const column of [side, side?.querySelector('.side-column')]) column?.scrollTo(0, 0);
   side?.scrollIntoView();
@@ -136,54 +136,56 @@ document.addEventListener('click', (event) => {
   );
   if (!link || event.metaKey || event.ctrlKey || event.shiftKey || !socket) return;
   event.preventDefault();
-  if (link.hasAttribute('data-as')) show(/** @type {string} */ (link.getAttribute('data-as')));
+  if (link.hasAttribute('data-as')) showView(/** @type {string} */ (link.getAttribute('data-as')));
   else selectLearner(link.getAttribute('data-learner') ?? '');
 });
 window.addEventListener('popstate', () => {
-  selectLearner(address().searchParams.get('learner') ?? '', true);
-  show(address().searchParams.get('as') ?? SHAPES[0], true);
+  selectLearner(getPageUrl().searchParams.get('learner') ?? '', { updatesUrl: false });
+  showView(getPageUrl().searchParams.get('as') ?? VIEWS[0], { updatesUrl: false });
 });
 
 /* The view. */
 
 /**
- * @param {string} shape
- * @param {boolean} [again]
+ * @param {string} view
+ * @param {{updatesUrl?: boolean}} [options]
  */
-function show(shape, again = false) {
-  if (!SHAPES.includes(shape)) return;
-  part.dataset.as = shape;
-  for (const link of part.querySelectorAll('.segments a')) {
-    if (link.getAttribute('data-as') === shape) link.setAttribute('aria-current', 'true');
+function showView(view, { updatesUrl = true } = {}) {
+  if (!VIEWS.includes(view)) return;
+  wallPart.dataset.as = view;
+  for (const link of wallPart.querySelectorAll('.segments a')) {
+    if (link.getAttribute('data-as') === view) link.setAttribute('aria-current', 'true');
     else link.removeAttribute('aria-current');
   }
-  const url = address();
-  url.searchParams.set('as', shape);
-  if (!again) history.replaceState(null, '', url);
+  const url = getPageUrl();
+  url.searchParams.set('as', view);
+  if (updatesUrl) history.replaceState(null, '', url);
 }
 
 /* Keyboard shortcuts. */
 
 document.addEventListener('keydown', (event) => {
   const target = /** @type {HTMLElement} */ (event.target);
-  if (event.key === 'Escape') return escape();
+  if (event.key === 'Escape') return closeSidePanel();
   if (event.metaKey || event.ctrlKey || event.altKey || target.closest('input, textarea, select')) return;
-  if ('123'.includes(event.key)) show(SHAPES[Number(event.key) - 1]);
+  if ('123'.includes(event.key)) showView(VIEWS[Number(event.key) - 1]);
   else if (event.key === '?') document.querySelector('.keys-pop')?.toggleAttribute('open');
-  else if (event.key === 'n') nextInNeed();
+  else if (event.key === 'n') selectNextLearner();
   else if (event.key.startsWith('Arrow') && target.closest('#wall')) moveFocus(event, target);
 });
 
 /** Close the side panel. */
-function escape() {
-  if (address().searchParams.has('learner')) selectLearner('');
+function closeSidePanel() {
+  if (getPageUrl().searchParams.has('learner')) selectLearner('');
 }
 
 /** The tile after the selected one, wrapping around at the end. */
-function nextInNeed() {
-  const all = links();
-  const index = all.findIndex((link) => link.dataset.learner === address().searchParams.get('learner'));
-  const next = all[(index + 1) % all.length];
+function selectNextLearner() {
+  const tileLinks = getTileLinks();
+  const index = tileLinks.findIndex(
+    (link) => link.dataset.learner === getPageUrl().searchParams.get('learner'),
+  );
+  const next = tileLinks[(index + 1) % tileLinks.length];
   if (!next) return;
   next.focus();
   selectLearner(/** @type {string} */ (next.dataset.learner));
@@ -196,14 +198,14 @@ function nextInNeed() {
  * @param {HTMLElement} from
  */
 function moveFocus(event, from) {
-  const all = links();
-  const index = all.indexOf(/** @type {HTMLAnchorElement} */ (from.closest('[data-learner]')));
+  const tileLinks = getTileLinks();
+  const index = tileLinks.indexOf(/** @type {HTMLAnchorElement} */ (from.closest('[data-learner]')));
   if (index < 0) return;
-  const top = all[0].getBoundingClientRect().top;
-  const columns = all.findIndex((link) => link.getBoundingClientRect().top > top + 4);
-  const across = columns < 1 ? all.length : columns;
-  const steps = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: across, ArrowUp: -across };
-  const next = all[index + (steps[/** @type {keyof typeof steps} */ (event.key)] ?? 0)];
+  const top = tileLinks[0].getBoundingClientRect().top;
+  const columns = tileLinks.findIndex((link) => link.getBoundingClientRect().top > top + 4);
+  const rowLength = columns < 1 ? tileLinks.length : columns;
+  const steps = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: rowLength, ArrowUp: -rowLength };
+  const next = tileLinks[index + (steps[/** @type {keyof typeof steps} */ (event.key)] ?? 0)];
   if (!next) return;
   event.preventDefault();
   next.focus();

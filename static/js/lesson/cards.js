@@ -34,21 +34,21 @@ const cardAt = (target) => closestToTarget({ target }, '[data-places] > li');
  * @param {Element[]} order
  */
 function arrangeCards(order) {
-  const [answer, rest] = getLists(),
-    needed = answer.children.length,
-    focused = /** @type {HTMLElement | null} */ (document.activeElement);
+  const [answer, rest] = getLists();
+  const needed = answer.children.length;
+  const focused = /** @type {HTMLElement | null} */ (document.activeElement);
   answer.replaceChildren(...order.slice(0, needed));
   rest.replaceChildren(...order.slice(needed));
   focused?.focus({ preventScroll: true });
-  const { cards: question, tries } = /** @type {HTMLElement} */ (getSection()).dataset;
+  const { cards: question, tries } = getSection()?.dataset ?? {};
   store(`k8sarch-cards-${question}`, `${tries}:${order.map(getValue)}`);
 }
 
 /** Show the order that the learner had not checked yet, and the card that was chosen. */
 export function restoreCards() {
-  const { cards: question, tries } = getSection()?.dataset ?? {},
-    [storedTries, order = ''] = readStored(`k8sarch-cards-${question}`)?.split(':') ?? [],
-    places = order.split(',');
+  const { cards: question, tries } = getSection()?.dataset ?? {};
+  const [storedTries, order = ''] = readStored(`k8sarch-cards-${question}`)?.split(':') ?? [];
+  const places = order.split(',');
   if (question && storedTries === tries && places.length === getCards().length)
     arrangeCards(
       getCards().sort((one, other) => places.indexOf(getValue(one)) - places.indexOf(getValue(other))),
@@ -83,8 +83,8 @@ function moveCard(card, place) {
 function chooseCard(card) {
   const first = findChosenCard();
   if (first && first !== card) {
-    const order = getCards(),
-      [one, other] = [order.indexOf(first), order.indexOf(card)];
+    const order = getCards();
+    const [one, other] = [order.indexOf(first), order.indexOf(card)];
     [order[one], order[other]] = [card, first];
     arrangeCards(order);
     announce(t('The two cards are swapped.'));
@@ -114,8 +114,8 @@ function announce(text) {
   if (status) status.textContent = text;
 }
 
-document.addEventListener('click', ({ target }) => {
-  const button = /** @type {Element} */ (target).closest('[data-cards] :is(.card, [data-move])'),
+document.addEventListener('click', (event) => {
+  const button = closestToTarget(event, '[data-cards] :is(.card, [data-move])'),
     offset = Number(button?.getAttribute('data-move')),
     card = offset ? findChosenCard() : cardAt(button);
   if (!card || drag?.isDragged) return;
@@ -123,8 +123,8 @@ document.addEventListener('click', ({ target }) => {
   else chooseCard(card);
 });
 document.addEventListener('keydown', (event) => {
-  const offset = { ArrowUp: -1, ArrowDown: 1 }[event.key],
-    card = /** @type {Element} */ (event.target).matches('.card') && cardAt(event.target);
+  const offset = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  const card = /** @type {Element} */ (event.target).matches('.card') && cardAt(event.target);
   if (!offset || !card) return;
   event.preventDefault();
   moveCard(card, getCards().indexOf(card) + offset);
@@ -133,10 +133,7 @@ document.addEventListener('keydown', (event) => {
 // A finger scrolls the page, so only a mouse drags.
 document.addEventListener('pointerdown', ({ target, pointerType, button, clientX: x, clientY: y }) => {
   const card =
-    pointerType === 'mouse' &&
-    button === 0 &&
-    /** @type {Element} */ (target).closest('.card') &&
-    cardAt(target);
+    pointerType === 'mouse' && button === 0 && closestToTarget({ target }, '.card') && cardAt(target);
   drag = card ? { card, x, y, isDragged: false } : null;
 });
 document.addEventListener('pointermove', ({ buttons, clientX: x, clientY: y }) => {
@@ -144,13 +141,13 @@ document.addEventListener('pointermove', ({ buttons, clientX: x, clientY: y }) =
   drag.isDragged ||= Math.hypot(x - drag.x, y - drag.y) > DRAG_THRESHOLD;
   if (!drag.isDragged) return;
   drag.card.classList.add('is-dragged');
-  const cardUnderPointer = cardAt(document.elementFromPoint(x, y)),
-    order = getCards(),
-    [from, to] = [order.indexOf(drag.card), cardUnderPointer ? order.indexOf(cardUnderPointer) : -1];
+  const cardUnderPointer = cardAt(document.elementFromPoint(x, y));
+  const order = getCards();
+  const [from, to] = [order.indexOf(drag.card), cardUnderPointer ? order.indexOf(cardUnderPointer) : -1];
   if (!cardUnderPointer || from === to) return;
-  const { top, height } = cardUnderPointer.getBoundingClientRect(),
-    // Above the card under the pointer, or below it.
-    place = to + Number(y > top + height / 2) - Number(from < to);
+  const { top, height } = cardUnderPointer.getBoundingClientRect();
+  // Above the card under the pointer, or below it.
+  const place = to + Number(y > top + height / 2) - Number(from < to);
   if (place !== from) moveCard(drag.card, place);
 });
 for (const end of ['pointerup', 'pointercancel'])

@@ -18,10 +18,10 @@ const SCROLL_DELAY = 300; // milliseconds; a new turning point scrolls the stage
  */
 export function setUpPhoneView(stage, goToTask, goToResult) {
   const { root } = stage;
-  const section = root.closest('.lesson-stage'),
-    button = section?.querySelector('[data-whole]'),
-    task = section?.querySelector('[data-task-now]'),
-    scroller = root.querySelector('[data-part="scroller"]');
+  const section = root.closest('.lesson-stage');
+  const button = section?.querySelector('[data-whole]');
+  const task = section?.querySelector('[data-task-now]');
+  const scroller = root.querySelector('[data-part="scroller"]');
   if (!(button instanceof HTMLButtonElement) || !section || !task || !scroller) return;
   const isPhone = matchMedia('(max-width: 719px)');
 
@@ -29,8 +29,8 @@ export function setUpPhoneView(stage, goToTask, goToResult) {
     const shape = findShapeToShow(root);
     const isNamedInView = !shape?.matches('[data-invitation]') && root.querySelector('.things .named');
     if (!shape || isNamedInView || !isPhone.matches || section.classList.contains('is-whole')) return;
-    const box = shape.getBoundingClientRect(),
-      viewport = scroller.getBoundingClientRect();
+    const box = shape.getBoundingClientRect();
+    const viewport = scroller.getBoundingClientRect();
     scroller.scrollTop += box.top + box.height / 2 - (viewport.top + viewport.bottom) / 2;
   };
   /** @param {boolean} isWhole */
@@ -72,11 +72,11 @@ export function setUpPhoneView(stage, goToTask, goToResult) {
 
   let shownText = '';
   const followTask = () => {
-    const words = [...(findOpenPart()?.querySelectorAll('[data-say], .part-how') ?? [])],
-      text = words.map((word) => word.textContent).join(' ');
+    const instructions = [...(findOpenPart()?.querySelectorAll('[data-say], .part-how') ?? [])];
+    const text = instructions.map((instruction) => instruction.textContent).join(' ');
     if (text === shownText) return;
     shownText = text;
-    task.replaceChildren(...words.map(copyIntoSpan));
+    task.replaceChildren(...instructions.map(copyIntoSpan));
     if (text) setTimeout(() => findTaskShape(root) && centreShape(), SCROLL_DELAY);
   };
   return {

@@ -1,5 +1,5 @@
 /** A guided tour: one step at a time, with its picture. The questions of the lesson follow the last step. */
-import { requireElement } from '../sandbox/dom.js';
+import { closestToTarget, requireElement } from '../sandbox/dom.js';
 import { t } from '../sandbox/i18n.js';
 import { render } from '../sandbox/stage/svg.js';
 import { tag } from '../sandbox/stage/tag.js';
@@ -145,17 +145,23 @@ for (const question of findAll('.tour-ask'))
   });
 document.addEventListener('keydown', (event) => {
   const offset = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-  const isTaken = /** @type {Element} */ (event.target).closest(
-    'input:not(.tour-ask *), textarea, select, pre',
-  );
-  if (!offset || isTaken || event.repeat || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey)
+  const isInField = closestToTarget(event, 'input:not(.tour-ask *), textarea, select, pre');
+  if (
+    !offset ||
+    isInField ||
+    event.repeat ||
+    event.altKey ||
+    event.ctrlKey ||
+    event.metaKey ||
+    event.shiftKey
+  )
     return;
   event.preventDefault();
   move(document.dir === 'rtl' ? -offset : offset);
 });
 for (const name of ['pointerover', 'focusin'])
-  document.addEventListener(name, ({ target }) => {
-    const highlighted = /** @type {Element} */ (target).closest('[data-shape]')?.getAttribute('data-shape');
+  document.addEventListener(name, (event) => {
+    const highlighted = closestToTarget(event, '[data-shape]')?.dataset.shape;
     if (highlighted !== stage.viewer.highlighted) stage.draw({ highlighted });
   });
 

@@ -160,7 +160,7 @@ bar?.addEventListener('htmx:beforeRequest', ({ target }) =>
 /** @param {Event} event */
 function cancelSwapIfDetached(event) {
   if (!(/** @type {Element} */ (event.target).isConnected))
-    /** @type {CustomEvent} */ (event).detail.shouldSwap = false;
+    /** @type {HtmxRequestEvent} */ (event).detail.shouldSwap = false;
 }
 
 // Messages from joining, such as the personal code, stay until they are closed.

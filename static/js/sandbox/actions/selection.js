@@ -15,8 +15,8 @@ const RECORD_TABS = ['yaml', 'revisions', 'watch', 'raft'];
 
 /** @type {Actions} */
 export const selectionActions = {
-  why(page, ...words) {
-    select(page, words.join(':'), { extendsTrail: true });
+  why(page, ...referenceParts) {
+    select(page, referenceParts.join(':'), { extendsTrail: true });
     page.drawer.tab = 'because';
   },
   'because-turn'(page) {
@@ -76,14 +76,15 @@ function confirmSelection(page, reference) {
  *
  * @param {Page} page
  * @param {string} level
- * @param {...string} words
+ * @param {...string} referenceParts
  */
-function selectDepth(page, level, ...words) {
+function selectDepth(page, level, ...referenceParts) {
   if (page.isStill)
     return showToast(page, t('A saved moment has no messages. Continue from it to see them.'));
-  if (page.depths.returning) return void page.depths.returning.then(() => selectDepth(page, level, ...words));
+  if (page.depths.returning)
+    return void page.depths.returning.then(() => selectDepth(page, level, ...referenceParts));
   closeMenu(page);
-  openDepth(page, level, words.join(':'));
+  openDepth(page, level, referenceParts.join(':'));
   const { of } = page.depths.current;
   const subject = of.startsWith('links/') ? `machines/${of.slice('links/'.length).split('|')[0]}` : of;
   if (hasView(of) && page.causes.of !== subject) select(page, subject);

@@ -3,7 +3,7 @@
  * What is recorded after the playhead is dotted. Pure.
  */
 import { instantAt, positionOf } from '../panels/axis.js';
-import { truncate, inSeconds, tag, textWidth } from '../stage/tag.js';
+import { inSeconds, tag, textWidth, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { getSegments } from './numbers.js';
 import { findUnknownInBoth } from './sentences.js';
@@ -25,8 +25,8 @@ const TRACK_HEIGHT = { up: 24, answered: 18 }; // px between the tops of two tra
  * @param {boolean} isPhone
  */
 export function computeScale(halves, now, width, isPhone) {
-  const left = isPhone ? 84 : 140,
-    right = width - (isPhone ? 12 : 40);
+  const left = isPhone ? 84 : 140;
+  const right = width - (isPhone ? 12 : 40);
   const acts = halves.flatMap((half) => listActions(half).map(([at]) => at));
   const from = Math.max(Math.floor((Math.min(...acts, now) - LEAD_TIME) / 10e6) * 10e6, 0);
   const end = Math.max(now, ...halves.map(({ branch }) => branch?.end ?? 0));
@@ -55,11 +55,11 @@ const listActions = (half) =>
  * @param {boolean} isPhone
  */
 export function draw(halves, now, width, height, isPhone) {
-  const scale = computeScale(halves, now, width, isPhone),
-    { x, left, right, from, to } = scale;
-  const bottom = height - 24,
-    top = isPhone ? 26 : 36,
-    branchHeight = Math.min((bottom - top) / 2, 66);
+  const scale = computeScale(halves, now, width, isPhone);
+  const { x, left, right, from, to } = scale;
+  const bottom = height - 24;
+  const top = isPhone ? 26 : 36;
+  const branchHeight = Math.min((bottom - top) / 2, 66);
   const step =
     TICK_STEPS.find((candidate) => (to - from) / candidate <= Math.max(Math.floor((right - left) / 60), 2)) ??
     TICK_STEPS[TICK_STEPS.length - 1];
@@ -110,7 +110,6 @@ export function draw(halves, now, width, height, isPhone) {
  */
 function drawTracks(half, now, { x, left, right }, y, isPhone) {
   const upSegments = getSegments(half, 'up', now);
-
   const end = Math.max(half.branch?.end ?? 0, now);
   return tag(
     'g',

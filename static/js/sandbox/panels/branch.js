@@ -14,8 +14,8 @@ export function draw(branches, mayTravel) {
   const { current } = branches;
   if (!branches.find(current)?.instructors) return [];
   // The latest one: an undone fault is still in force in older branches.
-  const own = branches.all.filter((branch) => !branch.instructors).at(-1);
-  if (!own)
+  const ownBranch = branches.all.filter((branch) => !branch.instructors).at(-1);
+  if (!ownBranch)
     return [
       tag(
         'span',
@@ -32,7 +32,7 @@ export function draw(branches, mayTravel) {
       { key: 'message' },
       t("This is your instructor's branch {shown}. Your own branch {own} counts for the lesson.", {
         shown: current,
-        own: own.letter,
+        own: ownBranch.letter,
       }),
     ),
     tag(
@@ -41,10 +41,10 @@ export function draw(branches, mayTravel) {
         key: 'back',
         type: 'button',
         class: 'button',
-        'data-act': `branch:${own.letter}`,
+        'data-act': `branch:${ownBranch.letter}`,
         disabled: mayTravel ? null : true,
       },
-      t('Back to branch {own}', { own: own.letter }),
+      t('Back to branch {own}', { own: ownBranch.letter }),
     ),
   ];
 }

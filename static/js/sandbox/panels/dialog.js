@@ -1,4 +1,5 @@
 /** What the modal dialogs of the stage share. Loaded with the first of them. */
+import { closestToTarget } from '../dom.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
@@ -6,23 +7,22 @@ import { t } from '../i18n.js';
  * The dialog with the class `name`. It is created at the first call, and then passed to `setUp`.
  *
  * @param {string} name
- * @param {(made: HTMLDialogElement) => void} setUp
+ * @param {(dialog: HTMLDialogElement) => void} setUp
  * @returns {HTMLDialogElement}
  */
-export function dialogNamed(name, setUp) {
-  const found = document.querySelector(`dialog.${name}`);
-  if (found) return /** @type {HTMLDialogElement} */ (found);
-  const made = document.createElement('dialog');
-  made.className = name;
-  made.setAttribute('aria-labelledby', `${name}-title`);
-  made.addEventListener('click', (event) => {
-    const on = /** @type {Element} */ (event.target);
-    // `made` is the target of a click on the backdrop.
-    if (on === made || on.closest('[data-close]')) made.close();
+export function getOrCreateDialog(name, setUp) {
+  const existing = document.querySelector(`dialog.${name}`);
+  if (existing) return /** @type {HTMLDialogElement} */ (existing);
+  const dialog = document.createElement('dialog');
+  dialog.className = name;
+  dialog.setAttribute('aria-labelledby', `${name}-title`);
+  dialog.addEventListener('click', (event) => {
+    // The dialog itself is the target of a click on the backdrop.
+    if (event.target === dialog || closestToTarget(event, '[data-close]')) dialog.close();
   });
-  setUp(made);
-  document.body.append(made);
-  return made;
+  setUp(dialog);
+  document.body.append(dialog);
+  return dialog;
 }
 
 /**

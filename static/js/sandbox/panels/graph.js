@@ -5,7 +5,7 @@
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { dialogHeader, dialogNamed } from './dialog.js';
+import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 const sheet = document.createElement('link');
 sheet.rel = 'stylesheet';
@@ -23,8 +23,8 @@ export async function open(url, reference, select) {
   draw(dialog, t('Owners'), t('Loading…'), '');
   if (!dialog.open) dialog.showModal();
   try {
-    const response = await fetch(graphUrl),
-      text = await response.text();
+    const response = await fetch(graphUrl);
+    const text = await response.text();
     if (!response.ok) return draw(dialog, t('Owners'), text, '');
     const drawing = new DOMParser().parseFromString(text, 'image/svg+xml').documentElement;
     const [, , width] = (drawing.getAttribute('viewBox') ?? '').split(' ');
@@ -51,7 +51,7 @@ const readText = (drawing, name) => drawing.querySelector(name)?.textContent ?? 
 
 /** @param {(reference: string) => void} select */
 const getDialog = (select) =>
-  dialogNamed('graph', (dialog) =>
+  getOrCreateDialog('graph', (dialog) =>
     dialog.addEventListener('click', (event) => {
       const reference = /** @type {Element} */ (event.target)
         .closest('a[href*="#see="]')

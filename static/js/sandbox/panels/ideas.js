@@ -9,5 +9,5 @@ export const draw = (hasShop) => [
     ['power', t('Switch off a worker')],
     ...(hasShop ? [['scale', t('Ask for five web pods')]] : []),
     ['leader', t('Switch off the etcd leader')],
-  ].map(([name, words]) => tag('button', { key: name, type: 'button', 'data-act': `idea:${name}` }, words)),
+  ].map(([name, label]) => tag('button', { key: name, type: 'button', 'data-act': `idea:${name}` }, label)),
 ];

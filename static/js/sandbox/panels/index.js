@@ -20,16 +20,16 @@ import * as transport from './transport.js';
 import * as faultmenu from './faultmenu.js';
 import * as narration from './narration.js';
 import { announce } from './notices.js';
-import { drawConnection, describeStatus } from './status.js';
+import { describeStatus, drawConnection } from './status.js';
 
 /** @import { Size } from '../stage/stage.js' */
 /** @import { Content } from '../stage/tag.js' */
 /** @import { Page } from '../state/page.js' */
 
-const CAUSES_REFRESH_INTERVAL = 1000,
-  TIMERS_REFRESH_INTERVAL = 1000; // milliseconds
-const TIMER_HEIGHT = 47,
-  TIMERS_MARGIN = 70; // px
+const CAUSES_REFRESH_INTERVAL = 1000;
+const TIMERS_REFRESH_INTERVAL = 1000; // milliseconds
+const TIMER_HEIGHT = 47;
+const TIMERS_MARGIN = 70; // px
 
 /**
  * @param {Page} page
@@ -38,8 +38,8 @@ const TIMER_HEIGHT = 47,
  * @param {Record<string, Size>} sizes Of the parts.
  */
 export function drawPanels(page, wall, now, sizes) {
-  const { part, projection, causes, variant } = page,
-    isPhone = page.isPhone();
+  const { part, projection, causes, variant } = page;
+  const isPhone = page.isPhone();
   refreshCauses(page, wall);
   render(part('counter'), counter.draw(projection, now, { isLesson: variant === 'lesson' }));
   page.root.classList.toggle('detailed', variant === 'lesson' && page.drawer.isOpen);
@@ -129,63 +129,62 @@ function getOrLoadEvidence(page) {
  * @param {number} now
  * @param {Size} timelineSize
  */
-function drawDock(page, wall, now, { width, height }) {
-  const isPhone = page.isPhone();
-  const { part, projection, variant } = page,
-    target = page.timeline.dragAt ?? page.playback.seekTarget ?? now;
-  page.root.classList.toggle('past', page.playback.isPast);
-  page.root.style.setProperty(
-    '--branches',
-    String(page.branches.all.length > 1 ? page.branches.all.length : 0),
-  );
-  if (width > 0) {
-    const past = page.playback.isPast || target < now;
-    const options = {
-      branch: page.branches.current,
-      branches: page.branches.all,
-      past,
-      end: page.playback.isPast ? page.playback.end : now,
-      prediction: page.timeline.prediction,
-      clockStart: page.clockStart,
-      whole: page.timeline.showsAll,
-      held:
-        page.timeline.dragSpan ??
-        (past && page.timeline.span && page.timeline.span[0] <= target && target <= page.timeline.span[1]
-          ? page.timeline.span
-          : null), // keep the span while dragging, so that the axis does not move
-      mayAct: page.mayTravel,
-      beside: page.branches.compared?.letter ?? null,
-    };
-    const { from, to } = timeline.computeAxis(projection, target, width, isPhone, options);
-    page.timeline.span = [from, to];
-    render(
-      part('timeline'),
-      timeline.draw(projection, target, width, height, isPhone, { ...options, held: page.timeline.span }),
-    );
-  }
-  render(
-    part('transport'),
-    transport.draw({
-      now: target,
-      speed: page.playback.playhead.speed,
-      paused: page.playback.playhead.paused,
-      line: describeStatus(page, wall, isPhone),
-      mayAct: page.mayMove,
-      keeps: page.mayMove && !page.mayChange,
-      held: page.playback.isHeld,
-      phone: isPhone,
-      asking: wall < page.playback.confirmUntil,
-      running: page.playback.isSearching || page.playback.isApproaching,
-      seconds: isQuiet() ? 0 : page.playback.approachSeconds,
-      detailed: variant === 'lesson' ? page.drawer.isOpen : null,
-      full: variant === 'home' ? page.sandboxUrl : '',
-      branches: page.branches.all,
-      current: page.branches.current,
-      beside: page.branches.compared?.letter ?? null,
-      whole: page.timeline.showsAll,
-      hasTerminal: variant === 'lesson',
-    }),
-  );
+function drawDock(page, wall, now, timelineSize) {
+  const { branches, playback, root } = page;
+  const target = page.timeline.dragAt ?? playback.seekTarget ?? now;
+  root.classList.toggle('past', playback.isPast);
+  root.style.setProperty('--branches', String(branches.all.length > 1 ? branches.all.length : 0));
+  if (timelineSize.width > 0) drawTimeline(page, { now, target }, timelineSize);
+  const controls = transport.draw({
+    now: target,
+    speed: playback.playhead.speed,
+    isPaused: playback.playhead.paused,
+    isHeld: playback.isHeld,
+    isApproaching: playback.isSearching || playback.isApproaching,
+    approachSeconds: isQuiet() ? 0 : playback.approachSeconds,
+    status: describeStatus(page, wall, page.isPhone()),
+    mayAct: page.mayMove,
+    isPhone: page.isPhone(),
+    isLesson: page.variant === 'lesson',
+    isPanelOpen: page.drawer.isOpen,
+    sandboxUrl: page.variant === 'home' ? page.sandboxUrl : '',
+    showsWholeHistory: page.timeline.showsAll,
+    branches: branches.all,
+    currentBranch: branches.current,
+    comparedBranch: branches.compared?.letter ?? null,
+    keepsBranches: page.mayMove && !page.mayChange,
+    isConfirming: wall < playback.confirmUntil,
+  });
+  render(page.part('transport'), controls);
+}
+
+/**
+ * @param {Page} page
+ * @param {{now: number, target: number}} instants The shown one, and the one at the playhead.
+ * @param {Size} size
+ */
+function drawTimeline(page, { now, target }, { width, height }) {
+  const { branches, playback, projection } = page;
+  const { dragSpan, span } = page.timeline;
+  const isPast = playback.isPast || target < now;
+  // In the past, the axis must not move while the playhead is on it.
+  const keepsSpan = isPast && span && span[0] <= target && target <= span[1];
+  const options = {
+    branch: branches.current,
+    branches: branches.all,
+    past: isPast,
+    end: playback.isPast ? playback.end : now,
+    prediction: page.timeline.prediction,
+    clockStart: page.clockStart,
+    whole: page.timeline.showsAll,
+    fixedSpan: dragSpan ?? (keepsSpan ? span : null),
+    mayAct: page.mayTravel,
+    comparedBranch: branches.compared?.letter ?? null,
+  };
+  const { from, to } = timeline.computeAxis(projection, target, width, page.isPhone(), options);
+  page.timeline.span = [from, to];
+  options.fixedSpan = page.timeline.span;
+  render(page.part('timeline'), timeline.draw(projection, target, width, height, page.isPhone(), options));
 }
 
 // Tabs whose code is loaded when first needed.
@@ -221,9 +220,9 @@ function drawRecordTab(page, tab, wall, now) {
  * @param {number} now
  */
 function drawSidePanel(page, wall, now) {
-  const { part } = page,
-    openTab = page.drawer.tab,
-    body = part('drawer');
+  const { part } = page;
+  const openTab = page.drawer.tab;
+  const body = part('drawer');
   for (const name of ['kubectl', 'editor', 'because', 'timers']) part(name).hidden = name !== openTab;
   if (openTab === 'kubectl') terminals.load(page);
   if (openTab === 'editor') manifestTab.load(page);

@@ -3,7 +3,7 @@ import { areLettersOn, setLetters } from '../actions/keymap.js';
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { dialogHeader, dialogNamed } from './dialog.js';
+import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 /**
  * Keys, their effect, and whether they are single characters, which can be switched off.
@@ -48,7 +48,7 @@ export function toggle() {
 }
 
 const getDialog = () =>
-  dialogNamed('keys', (dialog) =>
+  getOrCreateDialog('keys', (dialog) =>
     dialog.addEventListener('change', (event) => {
       setLetters(/** @type {HTMLInputElement} */ (event.target).checked);
       draw(dialog);

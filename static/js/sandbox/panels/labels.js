@@ -5,11 +5,11 @@ import { t } from '../i18n.js';
 /** @import { PredictionMark } from '../state/timeline.js' */
 
 export const SIZE = 12; // px
-const LABEL_GAP = 10, // px between two labels
-  MIN_READABLE_WIDTH = 60; // px; a shorter piece of a sentence is left out
+const LABEL_GAP = 10; // px between two labels
+const MIN_READABLE_WIDTH = 60; // px; a shorter piece of a sentence is left out
 
 /**
- * @typedef {{words: string, x: number, side?: number, kind?: string, isCut?: boolean}} Label `kind`: its
+ * @typedef {{text: string, x: number, side?: number, kind?: string, isCut?: boolean}} Label `kind`: its
  *   class; if it has one, it is bold; side: -1 if it begins at x, 1 if it ends there; isCut: it may be
  *   truncated.
  */
@@ -44,22 +44,22 @@ export function placeLabels(labels, lines, left, right) {
   const occupiedSpans = lines.map(() => /** @type {[number, number][]} */ ([]));
   return labels.map((label) => {
     if (!label) return null;
-    const { words, x, side = 0, kind = '', isCut } = label,
-      isBold = kind !== '';
+    const { text, x, side = 0, kind = '', isCut } = label;
+    const isBold = kind !== '';
     for (const [index, y] of lines.entries()) {
       const room = isCut
         ? Math.min(right, ...occupiedSpans[index].map(([start]) => start)) - x - LABEL_GAP
         : right - left;
-      if (room < Math.min(textWidth(words, SIZE, isBold), MIN_READABLE_WIDTH)) continue;
-      const message = truncate(words, room, SIZE, isBold),
-        width = textWidth(message, SIZE, isBold);
+      if (room < Math.min(textWidth(text, SIZE, isBold), MIN_READABLE_WIDTH)) continue;
+      const message = truncate(text, room, SIZE, isBold);
+      const width = textWidth(message, SIZE, isBold);
       const start = Math.max(Math.min(x - ((side + 1) / 2) * width, right - width), left);
       if (
         occupiedSpans[index].some(([from, to]) => start < to + LABEL_GAP && start + width > from - LABEL_GAP)
       )
         continue;
       occupiedSpans[index].push([start, start + width]);
-      return tag('text', { key: `${kind} ${words}`, class: kind, x: start, y }, message);
+      return tag('text', { key: `${kind} ${text}`, class: kind, x: start, y }, message);
     }
     return null;
   });

@@ -6,7 +6,7 @@ import { closestToTarget } from '../dom.js';
 import { render } from '../stage/svg.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { dialogHeader, dialogNamed } from './dialog.js';
+import { dialogHeader, getOrCreateDialog } from './dialog.js';
 
 /** @import { MomentMessage } from '../connection/protocol.js' */
 
@@ -99,7 +99,7 @@ async function copyField(dialog, name) {
 }
 
 const getDialog = () =>
-  dialogNamed('moment', () => {
+  getOrCreateDialog('moment', () => {
     const sheet = document.createElement('link');
     sheet.rel = 'stylesheet';
     sheet.href = document.querySelector('[data-stage]')?.getAttribute('data-moment-sheet') ?? '';

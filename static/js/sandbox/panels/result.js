@@ -12,8 +12,8 @@ import { collectHistory, drawVisitorMarks } from './tracks.js';
 /** @import { Projection } from '../state/projection.js' */
 /** @import { Run } from './tracks.js' */
 
-const NARROW_WIDTH = 560, // px; below, the names of the waits need several lines
-  LINE_HEIGHT = 17; // px between two lines of text
+const NARROW_WIDTH = 560; // px; below, the names of the waits need several lines
+const LINE_HEIGHT = 17; // px between two lines of text
 
 /**
  * @typedef {{begun: number, at: number, until: number, after: number | null, later: number | null}} Result
@@ -31,9 +31,9 @@ export function drawResultLine(projection, { begun, at, until, after, later }, w
   if (acts.some((act) => act.at > until)) return null;
   const start = acts.filter((act) => act.at <= begun).pop()?.at ?? begun;
   const passedPoints = points.filter(
-      (point) => point.at > start && point.at <= (after === null ? until : at),
-    ),
-    last = passedPoints[passedPoints.length - 1];
+    (point) => point.at > start && point.at <= (after === null ? until : at),
+  );
+  const last = passedPoints[passedPoints.length - 1];
   const end = after === null ? Math.max(last?.at ?? until, at) : at;
   const predictions = predictionMarks(begun, after, later);
   const axis = {
@@ -47,23 +47,23 @@ export function drawResultLine(projection, { begun, at, until, after, later }, w
   const waits = passedPoints.filter((point) => point.wait);
   const waitLabels = waits.map((point, index) => {
     const from = waits[index - 1]?.at ?? start;
-    return { words: `${formatDuration(point.at - from)} ${point.wait}`, x: (x(from) + x(point.at)) / 2 };
+    return { text: `${formatDuration(point.at - from)} ${point.wait}`, x: (x(from) + x(point.at)) / 2 };
   });
   const waitTexts = placeLabels(
-      waitLabels,
-      width < NARROW_WIDTH ? waitLabels.map((_, index) => 54 + index * LINE_HEIGHT) : [54],
-      0,
-      width,
-    ),
-    bottom = Math.max(38, ...waitTexts.map((name) => Number(name?.attributes.y ?? 0))); // of the lowest line
+    waitLabels,
+    width < NARROW_WIDTH ? waitLabels.map((_, index) => 54 + index * LINE_HEIGHT) : [54],
+    0,
+    width,
+  );
+  const bottom = Math.max(38, ...waitTexts.map((name) => Number(name?.attributes.y ?? 0))); // of the lowest line
   const runs = visitors
-      .filter(([first, final]) => final >= start && first <= end)
-      .map((run) => clipRun(run, start, end)),
-    errors = describeErrors(runs, start, end);
-  const predictionLabels = predictions.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
+    .filter(([first, final]) => final >= start && first <= end)
+    .map((run) => clipRun(run, start, end));
+  const errors = describeErrors(runs, start, end);
+  const predictionLabels = predictions.map((mark) => ({ text: mark.message, x: x(mark.at), kind: 'yours' }));
   const reachedAt = after === null && last ? last.at : end;
   const outcomeLabel = last && {
-    words: last.message.replace(/\.$/, ''),
+    text: last.message.replace(/\.$/, ''),
     x: x(reachedAt),
     side: reachedAt < axis.to ? 0 : 1,
     kind: 'now',
@@ -75,7 +75,7 @@ export function drawResultLine(projection, { begun, at, until, after, later }, w
       width,
       height: bottom + 42,
       role: 'img',
-      'aria-label': [...waitLabels.map(({ words }) => words), errors].join('. '),
+      'aria-label': [...waitLabels.map(({ text }) => text), errors].join('. '),
     },
     tag('g', { class: 'labels' }, placeLabels([...predictionLabels, outcomeLabel], [12], 0, width)),
     [start, ...waits.map((point) => point.at), end].map(
@@ -108,8 +108,8 @@ export function drawResultLine(projection, { begun, at, until, after, later }, w
  * @returns {Run}
  */
 function clipRun([first, final, served, failed], start, end) {
-  const from = Math.max(first, start),
-    to = Math.min(final, end);
+  const from = Math.max(first, start);
+  const to = Math.min(final, end);
   const share = final > first ? (to - from) / (final - first) : 1;
   return [from, to, Math.round(served * share), Math.round(failed * share)];
 }
@@ -120,8 +120,8 @@ function clipRun([first, final, served, failed], start, end) {
  * @param {number} end
  */
 function describeErrors(runs, start, end) {
-  const failing = runs.filter(([, , , failed]) => failed),
-    count = failing.reduce((sum, [, , , failed]) => sum + failed, 0);
+  const failing = runs.filter(([, , , failed]) => failed);
+  const count = failing.reduce((sum, [, , , failed]) => sum + failed, 0);
   if (!count) return t('All visitors got their page.');
   if (count === 1) return t('One visitor got an error.');
   const lastErrorAt = failing[failing.length - 1][1];

@@ -7,10 +7,10 @@ import { instantAt, startPlayhead } from '../state/playhead.js';
 /** @import { Page } from '../state/page.js' */
 
 // Milliseconds.
-const MIN_SHOWN_LAG = 1500,
-  LAG_UPDATE_INTERVAL = 2000,
-  LOST_NOTICE_DELAY = 1000,
-  WAITING_NOTICE_DELAY = 1000;
+const MIN_SHOWN_LAG = 1500;
+const LAG_UPDATE_INTERVAL = 2000;
+const LOST_NOTICE_DELAY = 1000;
+const WAITING_NOTICE_DELAY = 1000;
 const UNDONE_SHOWN = 80; // characters shown of an undone command
 
 /**
@@ -54,12 +54,12 @@ export function describeStatus({ connection, playback, hasProjection, isStill, r
  * @param {number} wall
  */
 export function drawConnection(page, wall) {
-  const { connection, playback, hasProjection } = page,
-    banner = page.part('connection'),
-    waiting = page.part('waiting');
-  const isLost = !connection.isOpen && hasProjection && wall - connection.lostAt > LOST_NOTICE_DELAY,
-    isBack = connection.isOpen && wall < connection.caughtUp.until;
-  const trying =
+  const { connection, playback, hasProjection } = page;
+  const banner = page.part('connection');
+  const waiting = page.part('waiting');
+  const isLost = !connection.isOpen && hasProjection && wall - connection.lostAt > LOST_NOTICE_DELAY;
+  const isBack = connection.isOpen && wall < connection.caughtUp.until;
+  const retryNote =
     connection.retryAt > wall
       ? t('Trying again in {seconds} s.', { seconds: Math.ceil((connection.retryAt - wall) / 1000) })
       : t('Trying again.');
@@ -73,7 +73,7 @@ export function drawConnection(page, wall) {
         t('Connection lost. The picture shows {instant} and is {seconds} s old. {trying}', {
           seconds: Math.round((wall - connection.lostAt) / 1000),
           instant: formatInstant(page.projection.at),
-          trying,
+          trying: retryNote,
         })) ||
     (playback.undone &&
       t(
@@ -112,8 +112,8 @@ export function drawConnection(page, wall) {
  * @param {{isCovered: boolean}} options Whether another notice has its place.
  */
 function drawDifference(page, { isCovered }) {
-  const { differs, isDifferenceSeen } = page.playback,
-    notice = page.part('differs');
+  const { differs, isDifferenceSeen } = page.playback;
+  const notice = page.part('differs');
   notice.hidden = !differs || isDifferenceSeen || isCovered;
   if (!differs) return;
   const text = [
@@ -126,15 +126,19 @@ function drawDifference(page, { isCovered }) {
 
 /** @param {NonNullable<Page['playback']['differs']>} differs */
 function describeDifference({ branch, after, by }) {
-  const words = { branch, after: formatInstant(after), by: formatInstant(by ?? 0) };
+  const values = { branch, after: formatInstant(after), by: formatInstant(by ?? 0) };
   if (by === null)
     return after
-      ? t('After {after}, branch {branch} may differ from what you saw.', words)
-      : t('Branch {branch} may differ from what you saw.', words);
-  if (words.after === words.by) return t('From {by} on, branch {branch} differs from what you saw.', words);
+      ? t('After {after}, branch {branch} may differ from what you saw.', values)
+      : t('Branch {branch} may differ from what you saw.', values);
+  if (values.after === values.by)
+    return t('From {by} on, branch {branch} differs from what you saw.', values);
   return after
-    ? t('Branch {branch} differs from what you saw. The first difference is between {after} and {by}.', words)
-    : t('Branch {branch} differs from what you saw. The first difference is at {by} or earlier.', words);
+    ? t(
+        'Branch {branch} differs from what you saw. The first difference is between {after} and {by}.',
+        values,
+      )
+    : t('Branch {branch} differs from what you saw. The first difference is at {by} or earlier.', values);
 }
 
 /**
@@ -161,8 +165,8 @@ function explainWaiting({ finalError, lastError, queuePosition }) {
  */
 function describeLag(connection, wall, isPhone) {
   if (wall - connection.lagNotice.at > LAG_UPDATE_INTERVAL) {
-    const isBehind = connection.lag >= MIN_SHOWN_LAG,
-      seconds = decimal(connection.lag / 1000, 1);
+    const isBehind = connection.lag >= MIN_SHOWN_LAG;
+    const seconds = decimal(connection.lag / 1000, 1);
     connection.lag = 0;
     if (isBehind) connection.lagNotice.at = wall;
     connection.lagNotice.text = !isBehind

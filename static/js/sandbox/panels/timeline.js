@@ -7,9 +7,9 @@
 import { classes, clock, formatInstant, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { isAt } from '../state/turning_points.js';
-import { positionOf, computeSpan, computeTicks } from './axis.js';
+import { computeSpan, computeTicks, positionOf } from './axis.js';
 import { EVENTS } from './event_names.js';
-import { SIZE, placeLabels } from './labels.js';
+import { placeLabels, SIZE } from './labels.js';
 import { collectHistory, drawVisitorMarks } from './tracks.js';
 
 /** @import { Branch } from '../connection/protocol.js' */
@@ -29,10 +29,10 @@ const BRANCH_HEIGHT = 13; // px
  *   prediction?: PredictionMark[],
  *   clockStart?: number | null,
  *   whole?: boolean,
- *   held?: [number, number] | null,
+ *   fixedSpan?: [number, number] | null,
  *   mayAct?: boolean,
- *   beside?: string | null,
- * }} Options `held` is the span to keep while the user drags, and `beside` the compared branch.
+ *   comparedBranch?: string | null,
+ * }} Options `fixedSpan` is kept while the user drags. `whole` shows all of the history.
  */
 
 /**
@@ -45,32 +45,32 @@ const BRANCH_HEIGHT = 13; // px
  */
 export function draw(projection, now, width, height, isPhone, options = {}) {
   const { branch = 'A', branches = [], past = false, prediction = [] } = options;
-  const history = collectHistory(projection, { branch: findShownBranch(options), isPast: past }),
-    axis = computeAxis(projection, now, width, isPhone, options);
+  const history = collectHistory(projection, { branch: findShownBranch(options), isPast: past });
+  const axis = computeAxis(projection, now, width, isPhone, options);
   /** @param {number} at */
   const x = (at) => positionOf(axis, at);
   const { from, to, left, right } = axis;
   const end = past ? Math.max(options.end ?? now, now) : now;
   const branchRows = branches.length > 1 && !isPhone ? branches : [];
-  const labelY = height - (isPhone ? 4 : 10), // of the labels below the line
-    lineY = labelY - 18 - branchRows.length * BRANCH_HEIGHT,
-    markHeight = Math.max(Math.min(lineY - 32, 16), 10),
-    top = lineY - (isPhone ? 5 : 8) - markHeight;
-  const acts = history.acts.filter(({ at }) => at >= from && at <= to),
-    openingAct = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
+  const labelY = height - (isPhone ? 4 : 10); // of the labels below the line
+  const lineY = labelY - 18 - branchRows.length * BRANCH_HEIGHT;
+  const markHeight = Math.max(Math.min(lineY - 32, 16), 10);
+  const top = lineY - (isPhone ? 5 : 8) - markHeight;
+  const acts = history.acts.filter(({ at }) => at >= from && at <= to);
+  const openingAct = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
   const start = options.clockStart ?? from;
   /** @param {number} at */
   const formatSinceStart = (at) => clock(at - start);
   const isRecent = !openingAct && !options.whole && !past; // no command was given yet
   const predicted = prediction
     .filter(({ at }) => at >= from)
-    .map(({ at, message }) => ({ words: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
+    .map(({ at, message }) => ({ text: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
   const upperLabels = isRecent
-    ? [{ words: describeVisitorMarks(history.visitors, from), x: left, side: -1 }]
+    ? [{ text: describeVisitorMarks(history.visitors, from), x: left, side: -1 }]
     : [
         ...predicted,
         ...acts.toReversed().map(({ at, message }) => ({
-          words: message,
+          text: message,
           x: x(at),
           kind: 'yours',
           side: at === from ? -1 : 0,
@@ -79,16 +79,16 @@ export function draw(projection, now, width, height, isPhone, options = {}) {
       ];
   const lowerLabels = isRecent
     ? [
-        { words: t('now'), x: right, side: 1 },
-        { words: t('{seconds} s ago', { seconds: Math.round((now - from) / 1e6) }), x: left, side: -1 },
+        { text: t('now'), x: right, side: 1 },
+        { text: t('{seconds} s ago', { seconds: Math.round((now - from) / 1e6) }), x: left, side: -1 },
       ]
     : [
-        { words: formatSinceStart(now), x: x(now), kind: 'now' },
+        { text: formatSinceStart(now), x: x(now), kind: 'now' },
         ...history.points
           .filter(({ at, event }) => at >= from && at <= to && event in EVENTS)
-          .map(({ at, event }) => ({ words: EVENTS[event].name, x: x(at), kind: 'event' })),
-        { words: formatSinceStart(to), x: right, side: 1 },
-        ...computeTicks(axis, 150, start).map((at) => ({ words: formatSinceStart(at), x: x(at) })),
+          .map(({ at, event }) => ({ text: EVENTS[event].name, x: x(at), kind: 'event' })),
+        { text: formatSinceStart(to), x: right, side: 1 },
+        ...computeTicks(axis, 150, start).map((at) => ({ text: formatSinceStart(at), x: x(at) })),
       ];
   return [
     tag(
@@ -203,17 +203,11 @@ const findShownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ le
  */
 export function computeAxis(projection, now, width, isPhone, options) {
   const { past = false, branches = [], whole = false, end = now } = options;
-  const last = whole ? Math.max(now, ...branches.map((branch) => branch.end)) : past ? end : now;
+  const shownEnd = past ? end : now;
+  const lastInstant = whole ? Math.max(now, ...branches.map((branch) => branch.end)) : shownEnd;
+  const { acts } = collectHistory(projection, { branch: findShownBranch(options), isPast: past });
   const [from, to] =
-    options.held ??
-    computeSpan({
-      acts: collectHistory(projection, { branch: findShownBranch(options), isPast: past }).acts.map(
-        ({ at }) => at,
-      ),
-      now,
-      end: last,
-      whole,
-    });
+    options.fixedSpan ?? computeSpan({ acts: acts.map(({ at }) => at), now, end: lastInstant, whole });
   const margin = isPhone ? 14 : 12;
   return { from, to, left: branches.length > 1 && !isPhone ? 98 : margin, right: width - margin };
 }
@@ -243,11 +237,11 @@ const describeVisitorMarks = (visitors, from) =>
  * @param {number} now
  */
 function drawBranch(branch, current, options, y, axis, now) {
-  const isShown = branch.letter === current,
-    maySwitch = !isShown && options.mayAct !== false,
-    end = isShown && !options.past ? now : branch.end;
-  const from = positionOf(axis, branch.forked_at),
-    to = Math.max(positionOf(axis, end), from + 2);
+  const isShown = branch.letter === current;
+  const maySwitch = !isShown && options.mayAct !== false;
+  const end = isShown && !options.past ? now : branch.end;
+  const from = positionOf(axis, branch.forked_at);
+  const to = Math.max(positionOf(axis, end), from + 2);
   const description = branch.parent
     ? t('branch {letter}, forked from {parent} at {instant}', {
         letter: branch.letter,
@@ -275,7 +269,9 @@ function drawBranch(branch, current, options, y, axis, now) {
     tag(
       'text',
       { class: 'letter', x: axis.left - 10, y: y + 4, 'text-anchor': 'end' },
-      branch.letter === options.beside ? t('{letter}, compared', { letter: branch.letter }) : branch.letter,
+      branch.letter === options.comparedBranch
+        ? t('{letter}, compared', { letter: branch.letter })
+        : branch.letter,
     ),
     branch.parent && tag('path', { class: 'fork', d: `M${from} ${y - BRANCH_HEIGHT / 2}V${y}` }),
     tag('path', { class: 'line', d: `M${from} ${y}H${to}` }),

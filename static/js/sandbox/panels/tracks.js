@@ -12,7 +12,7 @@ import { positionOf } from './axis.js';
 /** @import { TurningPoint } from '../state/turning_points.js' */
 /** @import { Axis } from './axis.js' */
 
-const SINGLE_MAX = 120e6; // microseconds; on a longer axis, served visitors are a band
+const SINGLE_MARKS_MAX_SPAN = 120e6; // microseconds; on a longer axis, served visitors are a band
 
 /**
  * @typedef {[number, number, number, number]} Run Visitors in a row: instants of the first and the last, how
@@ -52,8 +52,8 @@ export function collectHistory(projection, { branch, isPast = false } = {}) {
  * @param {number} tallHeight px.
  */
 export function drawVisitorMarks(runs, axis, y, tallHeight) {
-  const shortHeight = Math.round(tallHeight * 0.6),
-    areSingle = axis.to - axis.from <= SINGLE_MAX;
+  const shortHeight = Math.round(tallHeight * 0.6);
+  const areSingle = axis.to - axis.from <= SINGLE_MARKS_MAX_SPAN;
   const strokes = { band: '', served: '', failed: '' }; // in this order, errors are never hidden
   runs.forEach(([start, end, served, failed], index) => {
     if (end < axis.from || start > axis.to) return;
@@ -82,8 +82,8 @@ export function drawVisitorMarks(runs, axis, y, tallHeight) {
 function spreadInstants(start, end, count, axis) {
   if (!count) return [];
   const interval = (end - start) / Math.max(count - 1, 1) || 1;
-  const first = Math.max(Math.ceil((axis.from - start) / interval), 0),
-    last = Math.min(Math.floor((axis.to - start) / interval), count - 1);
+  const first = Math.max(Math.ceil((axis.from - start) / interval), 0);
+  const last = Math.min(Math.floor((axis.to - start) / interval), count - 1);
   const step = Math.max(
     Math.ceil((last - first) / Math.max(positionOf(axis, end) - positionOf(axis, start), 1)),
     1,

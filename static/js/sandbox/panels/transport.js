@@ -11,34 +11,32 @@ import { plain, t } from '../i18n.js';
 export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
 
 /**
- * @typedef {{
- *   now: number,
- *   speed: number,
- *   paused: boolean,
- *   held?: boolean,
- *   line: {kind: string, message: string},
- *   mayAct: boolean,
- *   phone: boolean,
- *   asking: boolean,
- *   running: boolean,
- *   seconds?: number,
- *   detailed?: boolean | null,
- *   full: string,
- *   keeps?: boolean,
- *   branches?: Branch[],
- *   current?: string,
- *   beside?: string | null,
- *   whole?: boolean,
- *   hasTerminal?: boolean,
- * }} Transport `full`: the URL of the same cluster in the full sandbox, or ""; `keeps`: whether its
- *   branches are protected from deletion, as in an instructor's copy.
+ * @typedef {object} Transport
+ * @property {number} now
+ * @property {number} speed
+ * @property {boolean} isPaused
+ * @property {boolean} isHeld Whether an instructor controls the clock.
+ * @property {boolean} isApproaching Whether the cluster runs to an event.
+ * @property {number} approachSeconds How long that takes; 0 if time jumps there.
+ * @property {{kind: string, message: string}} status
+ * @property {boolean} mayAct
+ * @property {boolean} isPhone
+ * @property {boolean} isLesson A lesson has buttons that open its panel and its terminal.
+ * @property {boolean} isPanelOpen
+ * @property {string} sandboxUrl Of the same cluster in the full sandbox, or "" for no link.
+ * @property {boolean} showsWholeHistory
+ * @property {Branch[]} branches
+ * @property {string} currentBranch
+ * @property {string | null} comparedBranch
+ * @property {boolean} keepsBranches Whether they are protected from deletion, as in an instructor's copy.
+ * @property {boolean} isConfirming Whether "Start over" waits for its second click.
  */
 
 /** @param {Transport} transport */
 export function draw(transport) {
-  const { now, paused, held = false, line, mayAct, phone } = transport;
-  const disabled = !mayAct || held;
-  const kind = paused && line.kind === 'live' ? 'paused' : line.kind;
+  const { now, isPaused, isHeld, status, mayAct, isPhone, isLesson } = transport;
+  const disabled = !mayAct || isHeld;
+  const kind = isPaused && status.kind === 'live' ? 'paused' : status.kind;
 
   return [
     tag(
@@ -46,9 +44,9 @@ export function draw(transport) {
       { key: 'buttons', class: 'buttons' },
       iconButton('previous', SkipBack, t('Previous event (Alt+left)'), disabled, 'square'),
       iconButton(
-        paused ? 'play' : 'pause',
-        paused ? Play : Pause,
-        paused ? t('Play (Space)') : t('Pause (Space)'),
+        isPaused ? 'play' : 'pause',
+        isPaused ? Play : Pause,
+        isPaused ? t('Play (Space)') : t('Pause (Space)'),
         disabled,
         'round',
         'play',
@@ -58,20 +56,19 @@ export function draw(transport) {
     tag(
       'div',
       { key: 'menus', class: 'menus' },
-      transport.detailed !== null &&
-        transport.detailed !== undefined &&
+      isLesson &&
         tag(
           'button',
           {
             key: 'details',
             type: 'button',
             'data-act': 'details',
-            'aria-expanded': String(transport.detailed),
+            'aria-expanded': String(transport.isPanelOpen),
           },
           t('Details'),
         ),
       drawMoreMenu(transport, disabled),
-      transport.hasTerminal &&
+      isLesson &&
         tag(
           'button',
           { key: 'terminal', type: 'button', 'data-act': 'terminal' },
@@ -87,7 +84,7 @@ export function draw(transport) {
         { class: 'clock', 'data-clock': '', 'data-at': Math.round(now), 'aria-label': t('Cluster time') },
         formatInstant(now),
       ),
-      !phone && tag('span', { class: 'unit' }, t('cluster time')),
+      !isPhone && tag('span', { class: 'unit' }, t('cluster time')),
     ),
     tag(
       'p',
@@ -102,21 +99,21 @@ export function draw(transport) {
  * @param {Transport} transport
  * @param {string} kind Of the status.
  */
-function drawStatus({ held, mayAct, phone, line, detailed }, kind) {
-  if (held && mayAct && ['live', 'paused', 'past'].includes(kind))
-    return phone ? t('Clock is locked.') : t('Your instructor controls the clock.');
+function drawStatus({ isHeld, mayAct, isPhone, status, isLesson }, kind) {
+  if (isHeld && mayAct && ['live', 'paused', 'past'].includes(kind))
+    return isPhone ? t('Clock is locked.') : t('Your instructor controls the clock.');
   if (kind === 'past' && mayAct)
     return tag(
       'button',
       { type: 'button', class: 'link-button', 'data-act': 'live' },
-      phone ? t('Past. Go live') : line.message,
+      isPhone ? t('Past. Go live') : status.message,
     );
   if (kind === 'live' && !mayAct) return t('Watching. Only the owner can make changes.');
-  if (kind === 'live' && phone) return t('Live');
-  if (kind !== 'paused') return line.message;
-  if (phone) return t('Paused');
+  if (kind === 'live' && isPhone) return t('Live');
+  if (kind !== 'paused') return status.message;
+  if (isPhone) return t('Paused');
   // In a lesson, the focus is often elsewhere.
-  return typeof detailed === 'boolean' ? t('Paused.') : t('Paused. Press Space to resume.');
+  return isLesson ? t('Paused.') : t('Paused. Press Space to resume.');
 }
 
 /**
@@ -142,7 +139,7 @@ const iconButton = (action, icon, label, disabled, className, key = action) =>
   );
 
 /** @type {(transport: Transport, disabled: boolean) => Tree} */
-const drawNextButton = ({ running, seconds = 4 }, disabled) =>
+const drawNextButton = ({ isApproaching, approachSeconds }, disabled) =>
   tag(
     'button',
     {
@@ -151,20 +148,20 @@ const drawNextButton = ({ running, seconds = 4 }, disabled) =>
       class: 'next',
       'data-act': 'next',
       disabled,
-      title: seconds
+      title: approachSeconds
         ? t('Run to the next turning point, and show it slowly (Alt+right)')
         : t('Jump to the next turning point (Alt+right)'),
     },
     inlineIcon(SkipForward, 18),
-    tag('span', null, running ? t('Running…') : t('Next event')),
+    tag('span', null, isApproaching ? t('Running…') : t('Next event')),
   );
 
 /**
  * How long the way to the next event takes.
  *
- * @type {(seconds: number, disabled: boolean) => Tree}
+ * @type {(approachSeconds: number, disabled: boolean) => Tree}
  */
-const drawPaces = (seconds, disabled) =>
+const drawPaces = (approachSeconds, disabled) =>
   tag(
     'div',
     { key: 'paces', class: 'speeds', role: 'group', 'aria-label': t('Pace') },
@@ -179,7 +176,7 @@ const drawPaces = (seconds, disabled) =>
           type: 'button',
           'data-act': `seconds:${paceSeconds}`,
           disabled,
-          'aria-pressed': String(paceSeconds === seconds),
+          'aria-pressed': String(paceSeconds === approachSeconds),
           title,
         },
         label,
@@ -214,25 +211,13 @@ const drawSpeeds = (speed, disabled) =>
  * @param {Transport} transport
  * @param {boolean} disabled
  */
-function drawMoreMenu(
-  {
-    speed,
-    asking,
-    keeps = false,
-    branches = [],
-    current = 'A',
-    beside = null,
-    whole = false,
-    full = '',
-    seconds = 4,
-    mayAct,
-  },
-  disabled,
-) {
+function drawMoreMenu(transport, disabled) {
+  const { speed, approachSeconds, sandboxUrl, showsWholeHistory, mayAct } = transport;
+  const { branches, currentBranch, comparedBranch, keepsBranches, isConfirming } = transport;
   /** @type {(action: string, label: string, attributes?: Attributes) => Tree} */
   const menuItem = (action, label, attributes = {}) =>
     tag('button', { key: action, type: 'button', 'data-act': action, disabled, ...attributes }, label);
-  const otherBranches = branches.filter(({ letter }) => letter !== current);
+  const otherBranches = branches.filter(({ letter }) => letter !== currentBranch);
   return tag(
     'details',
     { key: 'more', class: 'more', 'data-more': '' },
@@ -240,9 +225,10 @@ function drawMoreMenu(
     tag(
       'div',
       { class: 'sheet' },
-      full !== '' && tag('a', { key: 'full', href: full, 'data-full': '' }, t('Open the full sandbox')),
-      seconds > 0 && tag('h3', { key: 'pace' }, t('Time to the next event')),
-      seconds > 0 && drawPaces(seconds, disabled),
+      sandboxUrl !== '' &&
+        tag('a', { key: 'full', href: sandboxUrl, 'data-full': '' }, t('Open the full sandbox')),
+      approachSeconds > 0 && tag('h3', { key: 'pace' }, t('Time to the next event')),
+      approachSeconds > 0 && drawPaces(approachSeconds, disabled),
       tag('h3', { key: 'speed' }, t('Clock speed')),
       drawSpeeds(speed, disabled),
       tag('h3', { key: 'until' }, t('Run as fast as possible until')),
@@ -253,29 +239,29 @@ function drawMoreMenu(
       menuItem('until:quiet', t('all timers that you caused have ended')),
       tag('h3', { key: 'axis' }, t('Timeline')),
       menuItem(
-        `axis:${whole ? 'near' : 'whole'}`,
-        whole ? t('Show the last few minutes') : t('Show the whole history'),
+        `axis:${showsWholeHistory ? 'near' : 'whole'}`,
+        showsWholeHistory ? t('Show the last few minutes') : t('Show the whole history'),
         { disabled: false },
       ),
       otherBranches.length > 0 && tag('h3', { key: 'branches' }, t('Branches')),
       otherBranches.map(({ letter }) =>
-        letter === beside
+        letter === comparedBranch
           ? menuItem('compare:', t('Stop comparing with branch {letter}', { letter }), { disabled: !mayAct })
           : menuItem(`compare:${letter}`, t('Compare with branch {letter}', { letter }), {
               disabled: !mayAct,
             }),
       ),
-      !keeps &&
+      !keepsBranches &&
         otherBranches.map(({ letter }) =>
           menuItem(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), { disabled: !mayAct }),
         ),
-      !keeps && tag('h3', { key: 'over' }, t('From the beginning')),
-      !keeps &&
+      !keepsBranches && tag('h3', { key: 'over' }, t('From the beginning')),
+      !keepsBranches &&
         menuItem(
-          asking ? 'start-over-yes' : 'start-over',
-          asking ? t('Delete all branches and start over?') : t('Start over'),
+          isConfirming ? 'start-over-yes' : 'start-over',
+          isConfirming ? t('Delete all branches and start over?') : t('Start over'),
           {
-            class: asking ? 'sure' : null,
+            class: isConfirming ? 'sure' : null,
             disabled: !mayAct,
             title: t('Restart the same cluster from the beginning'),
           },

@@ -44,7 +44,7 @@ export function drawPanel(role, moves, { mayChange, mayTravel }) {
       { 'aria-keyshortcuts': index + 1 },
       tag('kbd', { 'aria-hidden': 'true' }, `${index + 1}`),
     );
-  /** @param {RoleItem} drawItem */
+  /** @param {RoleItem} item */
   const drawItem = ({ title, lines, of, options }) =>
     tag(
       'li',

@@ -19,7 +19,7 @@ export function followLesson(page, verdict) {
   const point = pointNow(page);
   if (among.length || scene) {
     const [, name = page.scene.name, focus = page.scene.focus] = cues.part;
-    if (cues.moment !== 'pick') setScene(page, ...(scene ?? sceneToPick(among, name, focus)));
+    if (cues.moment !== 'pick') setScene(page, ...(scene ?? chooseSceneForPicks(among, name, focus)));
     Object.assign(cues, { moment: 'pick', shownPart: '' });
   } else if (point?.scene) {
     if (cues.moment !== point.number) setScene(page, point.scene, point.focus ?? '');
@@ -39,9 +39,10 @@ export function followLesson(page, verdict) {
  * @param {string} focus
  * @returns {[string, string]}
  */
-function sceneToPick(among, name, focus) {
-  const areAll = (/** @type {string} */ start) => among.every((each) => each.startsWith(start));
-  if (name === 'scheduler' && areAll('machines/worker-')) return [name, focus];
-  if (name === 'etcd' && areAll('machines/cp-')) return [name, focus];
-  return ['cluster', among.some((each) => each.startsWith('machines/cp-')) ? 'control-plane' : ''];
+function chooseSceneForPicks(among, name, focus) {
+  const allStartWith = (/** @type {string} */ prefix) =>
+    among.every((reference) => reference.startsWith(prefix));
+  if (name === 'scheduler' && allStartWith('machines/worker-')) return [name, focus];
+  if (name === 'etcd' && allStartWith('machines/cp-')) return [name, focus];
+  return ['cluster', among.some((reference) => reference.startsWith('machines/cp-')) ? 'control-plane' : ''];
 }

@@ -170,8 +170,8 @@ export class LineEditor {
    */
   #search(query, below) {
     this.query = query;
-    const found = this.history.findLastIndex((line, index) => index < below && line.includes(query));
-    if (query && found >= 0) this.#show(found);
+    const match = this.history.findLastIndex((line, index) => index < below && line.includes(query));
+    if (query && match >= 0) this.#show(match);
   }
 
   /** @param {number} index */

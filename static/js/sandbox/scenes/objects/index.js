@@ -8,7 +8,7 @@ import { icon } from '../kit/icons.js';
 import { drawArrow, drawChip, drawHeading } from '../kit/shapes.js';
 import { CONTROLLER_HEIGHT, drawControllers, findManager } from './controllers.js';
 import { drawMachines, measureMachines } from './machines.js';
-import { buildModel, podsBelow, relatedTo, chooseSubject } from './model.js';
+import { buildModel, chooseSubject, podsBelow, relatedTo } from './model.js';
 import { drawOverview } from './overview.js';
 import { drawTree } from './tree.js';
 

@@ -6,7 +6,7 @@ import { clamp, grid } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { drawPodGrid } from '../kit/pods.js';
 import { drawCard } from '../kit/shapes.js';
-import { drawSlot, measureCard, drawObjectCard, slotsOf } from './cards.js';
+import { drawObjectCard, drawSlot, measureCard, slotsOf } from './cards.js';
 import { countReady, isCustom, podEntriesBelow, podsBelow, relatedTo } from './model.js';
 import {
   countsOf,

@@ -6,7 +6,7 @@ import { bottomOf, centreOf, clamp, columnsFor, curve, grid, inset, port, rightO
 import { icon } from '../kit/icons.js';
 import { drawPodGrid, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { drawArrow, drawCard } from '../kit/shapes.js';
-import { drawSlot, measureCard, drawObjectCard, slotsOf } from './cards.js';
+import { drawObjectCard, drawSlot, measureCard, slotsOf } from './cards.js';
 import { podEntriesBelow, podsBelow, relatedTo } from './model.js';
 import { endpointsOf, linesOf } from './words.js';
 

@@ -13,7 +13,7 @@ from django.utils import translation
 
 from k8sarch.cli.test import SLOW_FOLDERS
 from k8sarch.sandbox.engine.host.host import Host, host
-from k8sarch.sandbox.engine.jobs.replays import plays
+from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.lms import Lms
 from tests.support.servers import Server
@@ -125,7 +125,7 @@ def django_db_setup(django_db_setup):
 @pytest.fixture(scope="session", autouse=True)
 def wait_for_replays():
     """A request waits for the end of its replay, so its response does not depend on the machine's speed."""
-    plays.wait = partial(plays.wait, patience=TIMEOUT)
+    jobs.wait = partial(jobs.wait, timeout=TIMEOUT)
 
 
 @pytest.fixture(autouse=True)

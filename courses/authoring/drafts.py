@@ -13,7 +13,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from courses.authoring import texts
-from courses.authoring.proofs import Proof, prove
+from courses.authoring.proofs import Proof, run_proof
 from courses.catalogue import exercises
 from courses.catalogue.variant import Variant
 from courses.errors import Refused
@@ -66,10 +66,10 @@ def resume(author_id: int) -> asyncio.Task[None]:
 
 
 async def _prove_all(author_id: int) -> None:
-    with suppress(sandboxes.CannotPlay):  # the server is busy, and the page asks again
+    with suppress(sandboxes.ServerBusy):  # the server is busy, and the page asks again
         while found := await database_sync_to_async(_next_variant)(author_id):
             row, variant, title = found
-            proof = await prove(variant, f"author/{author_id}", all_ways=True)
+            proof = await run_proof(variant, f"author/{author_id}", is_thorough=True)
             await database_sync_to_async(_save_proof)(row, variant, title, proof)
 
 

@@ -1,22 +1,21 @@
-"""Proves a variant of an exercise on the server: its solution passes, and doing nothing fails."""
+"""Proves a variant of an exercise as a job, and tells its author what went wrong."""
 
 import re
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
+from courses.catalogue.proofs import USUAL_SCRIPTS, prove
 from courses.catalogue.variant import Variant
-from k8sarch.cluster import spec_from
 from k8sarch.sandbox import api as sandboxes
 
-WAITING = "run 6m"  # until the pods of a lost node are replaced
 PROBE = re.compile(r'\(\n(.*)\n\)\necho "exit status \$\?"', re.DOTALL)
 OUTPUT_MAX = 600  # characters of each command in a report
 
 
 @dataclass(frozen=True, slots=True)
 class Proof:
-    """`problem` is "" if the variant is proved. The other fields describe the way that went wrong."""
+    """`problem` is "" if the variant is proved. The other fields describe the script that went wrong."""
 
     problem: str = ""
     advice: str = ""
@@ -24,48 +23,50 @@ class Proof:
     printed: tuple[tuple[str, str], ...] = ()
 
 
-async def prove(variant: Variant, owner: str, *, all_ways: bool = False) -> Proof:
-    """Play the variant in slices, beside the sandboxes. `all_ways`: also `another`, `wrong` and waiting.
+async def run_proof(variant: Variant, owner: str, *, is_thorough: bool = False) -> Proof:
+    """Prove that the solution passes and that doing nothing fails. `is_thorough`: also play `another`,
+    `wrong` and waiting.
 
-    Raises CannotPlay while the server is busy, or has another replay for `owner`, which is any name.
+    Raises ServerBusy while the server is busy, or has another job for `owner`, which is any name.
     """
-    ways = {"solution": variant.solution, "nothing": ()}
-    optional = {"another": variant.another, "wrong": variant.wrong}
-    ways |= {name: lines for name, lines in optional.items() if lines and all_ways}
-    if all_ways and variant.number == 0:
-        ways["waiting"] = (WAITING,)
+    names = list(USUAL_SCRIPTS) if is_thorough else ["solution", "nothing"]
+    if is_thorough and variant.number == 0:
+        names.append("waiting")
     try:
-        found = await sandboxes.play_ways(spec_from(variant.spec), variant.criteria, ways, owner)
-    except sandboxes.Unfinished as error:
+        results = await sandboxes.jobs.run(prove, variant, names, owner=owner)
+    except sandboxes.JobFailed as error:
         return Proof(_("The exercise could not be played."), str(error))
-    for name, way in found.items():
-        if way.assessment.is_passed != (name in ("solution", "another")):
-            problem, advice = _explained(name)
-            if not way.assessment.is_passed and all(is_met for _say, is_met in way.assessment.results):
-                advice = way.assessment.message  # it names the harm
-            printed = tuple((_short(PROBE.sub(r"\1", line)), _short(text)) for line, text in way.printed)
-            return Proof(problem, advice, way.assessment.results, printed)
+    for result in results:
+        if not result.is_expected:
+            assessment = result.assessment
+            problem, advice = _describe_problem(result.name)
+            if not assessment.is_passed and all(is_met for _say, is_met in assessment.results):
+                advice = assessment.message  # it names the harm
+            printed = tuple(
+                (_shorten(PROBE.sub(r"\1", line)), _shorten(text)) for line, text in result.printed
+            )
+            return Proof(problem, advice, assessment.results, printed)
     return Proof()
 
 
-def _short(text: str) -> str:
+def _shorten(text: str) -> str:
     text = re.sub(r"(?<!\n)(?<=.)(?=exit status \d+$)", "\n", text[: OUTPUT_MAX + 1].replace("\0", ""))
     return text if len(text) <= OUTPUT_MAX else f"{text[:OUTPUT_MAX]} …"
 
 
-def _explained(way: str) -> tuple[str, str]:
-    if way == "nothing":
+def _describe_problem(script: str) -> tuple[str, str]:
+    if script == "nothing":
         return _("Doing nothing passes."), _(
             "The checks do not notice what you broke, or the cluster repairs it by itself. Add a check that "
             "only your solution meets."
         )
-    if way == "waiting":
+    if script == "waiting":
         return _("Waiting for six minutes passes."), _(
             "The cluster meets these checks by itself. Add a check that only your solution meets."
         )
-    if way == "wrong":
+    if script == "wrong":
         return _("The wrong repair passes."), _("Add a check that tells it from the solution.")
-    problem = _("The solution fails.") if way == "solution" else _("The second solution fails.")
+    problem = _("The solution fails.") if script == "solution" else _("The second solution fails.")
     return problem, _(
         "Look for an error in the output below. If the cluster only needs more time, press “Edit the text” "
         "and raise “settle”, the seconds before the first check. If the task does not need the check that "

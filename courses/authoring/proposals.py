@@ -13,7 +13,8 @@ from typing import Any, TypedDict
 
 from courses.authoring.objects import Objects, arguments_for, key_of, name_of, objects_in
 from k8sarch.cluster import Document, value_at
-from k8sarch.sandbox.checks.exercises import Copy, Criteria, Requirement, Steps
+from k8sarch.sandbox.checks.exercises import Criteria, Requirement
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 WORKS, STATE, HARM = "works", "state", "harm"
 CANDIDATES_MAX = 20  # of each group
@@ -43,7 +44,7 @@ class Proposal(TypedDict):
     is_ticked: bool
 
 
-def proposing(broken: Copy, repaired: Copy, solution: str) -> Steps[list[Proposal]]:
+def propose_checks(broken: HeadlessCluster, repaired: HeadlessCluster, solution: str) -> list[Proposal]:
     """Propose checks that pass only in the repaired cluster. This changes both clusters.
 
     A check that would reveal the cause is preselected only if there is no other.
@@ -58,9 +59,7 @@ def proposing(broken: Copy, repaired: Copy, solution: str) -> Steps[list[Proposa
     )
     found.append(new_pod)
     for copy, expected in ((repaired, True), (broken, False)):
-        assessment = yield from copy.assess(
-            Criteria(tuple(_requirement(each["check"]) for each in found), "", 0)
-        )
+        assessment = copy.assess(Criteria(tuple(_requirement(each["check"]) for each in found), "", 0))
         found = [
             each for each, (_say, is_met) in zip(found, assessment.results, strict=True) if is_met == expected
         ]
@@ -91,7 +90,7 @@ def _get(document: Document, path: str) -> str:
     return f"kubectl get {arguments_for(document)} -o jsonpath={shlex.quote(f'{{{path}}}')}"
 
 
-def _behaviour(before: Objects, after: Objects, repaired: Copy) -> Iterator[Check]:
+def _behaviour(before: Objects, after: Objects, repaired: HeadlessCluster) -> Iterator[Check]:
     yield {"say": "The API server answers.", "probe": "kubectl get namespace default --request-timeout=5s"}
     if repaired.cluster.spec.app == "shop":
         yield {"say": "The shop answers its visitors.", "visitors": 10}

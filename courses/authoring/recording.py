@@ -8,18 +8,13 @@ from dataclasses import dataclass, field
 from math import ceil
 from typing import Any, TypedDict
 
-from django.utils.translation import gettext as _
-
 from courses.authoring import commands
 from courses.authoring.objects import objects_in
-from courses.authoring.proposals import Proposal, proposing
+from courses.authoring.proposals import Proposal, propose_checks
 from courses.authoring.texts import CLUSTER_KEYS
 from courses.catalogue.exercises import SETTLE
-from courses.errors import Refused
 from k8sarch.cluster import (
     INTERRUPTED,
-    PAST_MAX,
-    ApiCall,
     Change,
     ClusterSpec,
     Tape,
@@ -28,9 +23,10 @@ from k8sarch.cluster import (
     typed_in,
     unwrap,
 )
-from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.checks.detours import RUN
-from k8sarch.sandbox.checks.exercises import POLL, SETUP_BEGINS, Copy, Steps
+from k8sarch.explain.script import POLL_INTERVAL, Wait
+from k8sarch.sandbox.checks import is_read_only
+from k8sarch.sandbox.checks.exercises import SETUP_BEGINS
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 EFFECTS_SHOW = seconds(65)  # after each button; a silent node is not ready after 50 s
 WAIT_MAX = 400  # seconds; by then, its pods are evicted
@@ -56,7 +52,7 @@ class Recorded(TypedDict):
 
 
 @dataclass(frozen=True, slots=True)
-class Given:
+class RecordedCommand:
     """A command: the number of its change, its instant, its line in the terminal, and that in an exercise."""
 
     number: int
@@ -65,153 +61,137 @@ class Given:
     line: str
 
 
-async def analyse(tape: Tape, count: int, start: int, end: int, owner: str) -> Recorded:
-    """Learners start after `count` commands, at the instant `start`. Raises Refused."""
-    if any(
-        line.startswith(f"{ApiCall.verb} ") and not sandboxes.is_read_only(line) for _at, line in tape.lines
-    ):
-        raise Refused(
-            _("Changes from a connected kubectl cannot be recorded. Start over, and use the terminal.")
-        )
-    if any(line.startswith("machine ") for _at, line in tape.lines[count:]):
-        raise Refused(
-            _("Learners cannot add or remove machines. Go back in time, and solve it without that.")
-        )
+def analyse_tape(tape: Tape, count: int, start: int, end: int) -> Recorded:
+    """Learners start after `count` commands, at the instant `start`. The solution ends at `end`. This is a
+    job.
 
-    def analysing(copy: Copy) -> Steps[Recorded]:
-        recorder = Recorder(copy)
-        prepared = yield from recorder.playing(tape.lines[:count], start)
-        broken = Copy.of(copy.cluster, copy.projection, copy.evidence.changes)
-        solved = yield from recorder.playing(tape.lines[count:], end)
-        yield from broken.run(EFFECTS_SHOW)
-        yield from copy.run(EFFECTS_SHOW)
-        back_off = BACK_OFF if solved and _depends_on_retry(broken, copy) else 0
-        yield from copy.run(seconds(back_off))
-        (setup, wait), (solution, settle) = _script(prepared, broken), _script(solved, copy)
-        proposals = (yield from proposing(broken, copy, "\n".join(solution))) if solution else []
-        broken.cluster.dispose()
-        spec, usual = tape.spec.plain(), ClusterSpec().plain()
-        return Recorded(
-            cluster={
-                key: spec[key] for key in CLUSTER_KEYS if key in CLUSTER_KEYS[:5] or spec[key] != usual[key]
-            },
-            setup=[f"{RUN}{tape.spec.warm_up - SETUP_BEGINS}s", *setup, f"{RUN}{wait}s"] if setup else [],
-            solution=solution,
-            settle=SETTLE + max(settle, back_off),
-            proposals=proposals,
-        )
-
-    try:
-        found = await sandboxes.examine(Tape(tape.spec), 0, owner, analysing)
-    except (sandboxes.CannotPlay, sandboxes.Unfinished) as error:
-        raise Refused(str(error)) from error
-    if not found["solution"]:
-        raise Refused(_("There was no solution to record. Solve the task, and press “Solved” again."))
-    if sum(not line.startswith(RUN) for line in found["setup"]) > PAST_MAX:
-        message = _("A preparation can have %(count)d commands. Start over, and apply one manifest instead.")
-        raise Refused(message % {"count": PAST_MAX})
-    return found
+    Raises CommandError.
+    """
+    repaired = HeadlessCluster.create(tape.spec)
+    rewriter = Rewriter(repaired)
+    setup_commands = rewriter.replay(tape.lines[:count], start)
+    broken = repaired.copy()
+    solution_commands = rewriter.replay(tape.lines[count:], end)
+    broken.runner.play(Wait(EFFECTS_SHOW))
+    repaired.runner.play(Wait(EFFECTS_SHOW))
+    back_off = BACK_OFF if solution_commands and _depends_on_retry(broken, repaired) else 0
+    repaired.runner.play(Wait(seconds(back_off)))
+    setup, setup_wait = _make_script(setup_commands, broken)
+    solution, settle = _make_script(solution_commands, repaired)
+    if setup:
+        setup = [str(Wait(seconds(tape.spec.warm_up - SETUP_BEGINS))), *setup, str(Wait(seconds(setup_wait)))]
+    spec, default_spec = tape.spec.plain(), ClusterSpec().plain()
+    return Recorded(
+        cluster={
+            key: spec[key]
+            for key in CLUSTER_KEYS
+            if key in CLUSTER_KEYS[:5] or spec[key] != default_spec[key]
+        },
+        setup=setup,
+        solution=solution,
+        settle=SETTLE + max(settle, back_off),
+        proposals=propose_checks(broken, repaired, "\n".join(solution)) if solution else [],
+    )
 
 
 @dataclass(slots=True)
-class Recorder:
+class Rewriter:
     """Replays commands, and rewrites each. `exports`: the variables of each ssh session, as commands."""
 
-    copy: Copy
+    headless: HeadlessCluster
     exports: dict[str, list[str]] = field(default_factory=dict)
 
-    def playing(self, lines: tuple[tuple[int, str], ...], until: int) -> Steps[list[Given]]:
-        cluster, found = self.copy.cluster, []
+    def replay(self, lines: tuple[tuple[int, str], ...], until: int) -> list[RecordedCommand]:
+        """Play lines of a tape up to the instant `until`, and return those that an exercise needs."""
+        runner, recorded = self.headless.runner, []
         for at, line in lines:
-            yield from self.copy.run(at - cluster.now)
-            rewritten = self._rewritten(line)
-            number = cluster.execute(command_from(line))
+            runner.run_until(at)
+            rewritten = self._rewrite(line)
+            [command_given, *_effects] = runner.execute(command_from(line))
             if rewritten:
-                found.append(Given(number, at, typed_in(line), rewritten))
-        yield from self.copy.run(until - cluster.now)
-        return found
+                recorded.append(RecordedCommand(command_given.number, at, typed_in(line), rewritten))
+        runner.run_until(until)
+        return recorded
 
-    def _rewritten(self, line: str) -> str:
+    def _rewrite(self, line: str) -> str:
         """Return the line for an exercise, or "" if it needs none."""
-        typed = typed_in(line)
+        typed, cluster = typed_in(line), self.headless.cluster
         session, inner = SESSION.match(typed), unwrap(typed)[1]
         if session and session["is_new"]:
             self.exports.pop(session["name"], None)
-        if sandboxes.is_read_only(line) and not CHANGES_SHELL.search(inner):
+        if is_read_only(line) and not CHANGES_SHELL.search(inner):
             return ""
         if session is None:
-            return commands.portable(typed, self.copy.cluster) if typed else line
+            return commands.portable(typed, cluster) if typed else line
         exports = self.exports.setdefault(session["name"], [])
         if re.match(r"(cd|export)\b|\w+=\S*$", inner) and not OPERATOR.search(inner):
-            exports += [] if inner.startswith("cd") else [inner]
+            if not inner.startswith("cd"):
+                exports.append(inner)
             return ""
-        earlier = (
-            each
-            for each in reversed(self.copy.printed)
-            if each.line.replace("-MS", "-S").startswith(session[0])
-        )
-        directory = next((each.directory for each in earlier if each.directory), commands.HOME)
-        inner = commands.on_machine(inner, session["machine"], directory, self.copy.cluster)
-        entering = [] if directory == commands.HOME else [f"cd {directory}"]
-        return commands.with_ssh(session["machine"], [*exports, *entering, inner])
+        outputs = reversed(self.headless.printed)
+        of_session = (output for output in outputs if output.line.replace("-MS", "-S").startswith(session[0]))
+        directory = next((output.directory for output in of_session if output.directory), commands.HOME)
+        inner = commands.on_machine(inner, session["machine"], directory, cluster)
+        change_directory = [] if directory == commands.HOME else [f"cd {directory}"]
+        return commands.with_ssh(session["machine"], [*exports, *change_directory, inner])
 
 
-def _depends_on_retry(broken: Copy, repaired: Copy) -> bool:
+def _depends_on_retry(broken: HeadlessCluster, repaired: HeadlessCluster) -> bool:
     """Whether the solution keeps a pod or workload that was backing off. The time of its next try depends on
     how long it was broken, so the recording does not tell how long a learner's repair takes."""
-    failing = {
-        each.get("involvedObject", {}).get("uid")
-        for each in objects_in(broken.cluster).values()
-        if each["kind"] == "Event"
-        and each.get("reason") in ("BackOff", "FailedCreate")
-        and each.get("involvedObject", {}).get("namespace") != "kube-system"
+    failing_uids = {
+        event.get("involvedObject", {}).get("uid")
+        for event in objects_in(broken.cluster).values()
+        if event["kind"] == "Event"
+        and event.get("reason") in ("BackOff", "FailedCreate")
+        and event.get("involvedObject", {}).get("namespace") != "kube-system"
     }
-    return any(each["metadata"].get("uid", "") in failing for each in objects_in(repaired.cluster).values())
+    documents = objects_in(repaired.cluster).values()
+    return any(document["metadata"].get("uid", "") in failing_uids for document in documents)
 
 
-def _script(given: list[Given], copy: Copy) -> tuple[list[str], int]:
+def _make_script(recorded: list[RecordedCommand], headless: HeadlessCluster) -> tuple[list[str], int]:
     """Return the commands with the pauses between them, and the seconds for the effects of the last."""
-    writes = [
-        each for each in copy.evidence.of("ObjectStored") if each.fact.resource not in ("events", "leases")
-    ]
+    evidence = headless.evidence
     changes = [
-        *writes,
-        *copy.evidence.of("ProcessStarted", "ProcessStopped", "LeadershipAcquired", "FileChanged"),
+        *(write for write in evidence.of("ObjectStored") if write.fact.resource not in ("events", "leases")),
+        *evidence.of("ProcessStarted", "ProcessStopped", "LeadershipAcquired", "FileChanged"),
     ]
-    kept = [each for each in given if not _has_failed(each, copy, changes)]
+    kept = [command for command in recorded if not _has_failed(command, headless, changes)]
+    ends = [*(command.at for command in kept[1:]), headless.cluster.now]
     lines, wait = [], 0
-    for each, until in zip(kept, [*(each.at for each in kept[1:]), copy.cluster.now], strict=False):
+    for command, until in zip(kept, ends, strict=False):
         if wait > 1:
-            lines.append(f"{RUN}{wait}s")
-        answer = _answer(each, copy)
-        if answer and answer.fact.exit_code == INTERRUPTED:
-            lines.append(f"timeout {ceil((answer.at - each.at) / seconds(1)) or 1} {each.line}")
+            lines.append(str(Wait(seconds(wait))))
+        output = _find_output(command, headless)
+        if output and output.fact.exit_code == INTERRUPTED:
+            lines.append(f"timeout {ceil((output.at - command.at) / seconds(1)) or 1} {command.line}")
         else:
-            lines.append(each.line)
-        last = max(_last_news(changes, each.at, until), answer.at if answer else 0)
-        margin = MARGIN if last - each.at > POLL / 2 else 0  # after any command, POLL passes anyway
-        wait = min(ceil((min(last + margin, until) - each.at) / seconds(1)), WAIT_MAX)
+            lines.append(command.line)
+        last = max(_find_last_news(changes, command.at, until), output.at if output else 0)
+        margin = MARGIN if last - command.at > POLL_INTERVAL / 2 else 0  # one interval passes anyway
+        wait = min(ceil((min(last + margin, until) - command.at) / seconds(1)), WAIT_MAX)
     return lines, wait
 
 
-def _answer(given: Given, copy: Copy) -> Change | None:
-    later = (each for each in copy.evidence.of("TerminalPrinted") if each.number > given.number)
-    return next((each for each in later if each.fact.line == given.typed), None)
+def _find_output(command: RecordedCommand, headless: HeadlessCluster) -> Change | None:
+    later = (output for output in headless.evidence.of("TerminalPrinted") if output.number > command.number)
+    return next((output for output in later if output.fact.line == command.typed), None)
 
 
-def _has_failed(given: Given, copy: Copy, changes: list[Change]) -> bool:
+def _has_failed(command: RecordedCommand, headless: HeadlessCluster, changes: list[Change]) -> bool:
     """Whether a single command ended with an error before anything had changed."""
-    answer = _answer(given, copy)
-    if answer is None or not answer.fact.exit_code or OPERATOR.search(given.typed.partition(" <<")[0]):
+    output = _find_output(command, headless)
+    if output is None or not output.fact.exit_code or OPERATOR.search(command.typed.partition(" <<")[0]):
         return False
-    is_refused = given.number in copy.projection.turning_points.failed
-    return is_refused or not any(given.number < each.number < answer.number for each in changes)
+    is_refused = command.number in headless.projection.turning_points.failed
+    return is_refused or not any(command.number < change.number < output.number for change in changes)
 
 
-def _last_news(changes: list[Change], since: int, until: int) -> int:
-    """The last instant at which something happened for the first time. A crash loop repeats itself."""
-    first: dict[str, int] = {}
+def _find_last_news(changes: list[Change], since: int, until: int) -> int:
+    """Return the last instant at which something happened for the first time. A crash loop repeats itself."""
+    first_instants: dict[str, int] = {}
     for change in changes:
         if since <= change.at <= until:
-            first.setdefault(re.sub(r"(?<![\w-])\d+", "", change.fact.describe()), change.at)
-    return max(first.values(), default=since)
+            first_instants.setdefault(re.sub(r"(?<![\w-])\d+", "", change.fact.describe()), change.at)
+    return max(first_instants.values(), default=since)

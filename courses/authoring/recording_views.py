@@ -24,7 +24,8 @@ from courses.authoring.forms import TaskForm
 from courses.catalogue.lesson import LessonError
 from courses.errors import Refused
 from courses.models import AuthoredExercise
-from k8sarch.cluster import Tape
+from k8sarch.cluster import PAST_MAX, ApiCall, Tape
+from k8sarch.explain.script import Execute, parse_script
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import RequestError
@@ -104,7 +105,7 @@ async def solved(request: HtmxRequest, authored: str) -> HttpResponse:
             await sync_to_async(_remember)(row, start=None)
             raise Refused(_("You went back to before the start, or started over. Mark the start again."))
         begun = min([mark["at"], at, *(instant for instant, _line in tape.lines[mark["count"] :])])
-        recorded = await recording.analyse(tape, mark["count"], begun, at, f"recording/{row.author_id}")
+        recorded = await analyse(tape, mark["count"], begun, at, f"recording/{row.author_id}")
     except (Refused, RequestError) as refusal:
         return await sync_to_async(_bar)(request, row, str(refusal))
     answers = {
@@ -148,7 +149,7 @@ def _shown(request: HtmxRequest, row: AuthoredExercise) -> tuple[Tape, int]:
     record = _sandbox_of(request, row)
     position = sandboxes.position_of(record.id)
     assert position is not None, "the record exists"
-    return sandboxes.tape_until(record.id, position), position.at
+    return sandboxes.load_tape(record.id, position), position.at
 
 
 def _digest(tape: Tape, count: int) -> str:
@@ -162,3 +163,26 @@ def _remember(row: AuthoredExercise, **entries: Any) -> None:
 
 def _bar(request: HtmxRequest, row: AuthoredExercise, refusal: str = "") -> HttpResponse:
     return render(request, "courses/authoring/_bar.html", {"row": row, "refusal": refusal})
+
+
+async def analyse(tape: Tape, count: int, start: int, end: int, owner: str) -> recording.Recorded:
+    """Run `recording.analyse_tape` as a job. Raises Refused if the tape makes no exercise."""
+    api_calls = (line for _at, line in tape.lines if line.startswith(f"{ApiCall.verb} "))
+    if not all(map(sandboxes.is_read_only, api_calls)):
+        raise Refused(
+            _("Changes from a connected kubectl cannot be recorded. Start over, and use the terminal.")
+        )
+    if any(line.startswith("machine ") for _at, line in tape.lines[count:]):
+        raise Refused(
+            _("Learners cannot add or remove machines. Go back in time, and solve it without that.")
+        )
+    try:
+        recorded = await sandboxes.jobs.run(recording.analyse_tape, tape, count, start, end, owner=owner)
+    except sandboxes.JobError as error:
+        raise Refused(str(error)) from error
+    if not recorded["solution"]:
+        raise Refused(_("There was no solution to record. Solve the task, and press “Solved” again."))
+    if sum(isinstance(step, Execute) for step in parse_script(recorded["setup"], awaits=True)) > PAST_MAX:
+        message = _("A preparation can have %(count)d commands. Start over, and apply one manifest instead.")
+        raise Refused(message % {"count": PAST_MAX})
+    return recorded

@@ -12,8 +12,8 @@ from courses.catalogue.exercises import Exercise
 from courses.catalogue.lesson import LessonError
 from courses.catalogue.variant import VARIANTS, Variant
 from courses.catalogue.yaml_text import Mapping
-from k8sarch.cluster import parse_duration, seconds
-from k8sarch.sandbox.checks.detours import RUN
+from k8sarch.cluster import seconds
+from k8sarch.explain.script import parse_script, sum_waits
 
 PATH = "an exercise"
 CLUSTER_KEYS = (
@@ -90,8 +90,7 @@ def _check_times(variant: Variant, lines: dict[str, int]) -> None:
 
 
 def _waited(commands: tuple[str, ...]) -> int:
-    waits = (parse_duration(each.removeprefix(RUN)) for each in commands if each.startswith(RUN))
-    return sum(waits) // seconds(1)
+    return sum_waits(parse_script(commands, awaits=True)) // seconds(1)
 
 
 def _check_prose(variant: Variant, lines: dict[str, int]) -> None:

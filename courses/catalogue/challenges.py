@@ -9,9 +9,8 @@ from typing import ClassVar
 from courses.catalogue import exercises, experiments, keys
 from courses.catalogue.lesson import Block, LessonError
 from courses.catalogue.variant import Variant
-from k8sarch.sandbox.checks.detours import RUN
-from k8sarch.sandbox.checks.exercises import command_of
-from k8sarch.sandbox.checks.experiments import HEAL, MARK, Experiment, Metric, Recording
+from k8sarch.explain.script import Execute, Mark, parse_script
+from k8sarch.sandbox.checks.experiments import Experiment, Metric, Recording
 
 EXERCISE_KEYS = {
     "cluster",
@@ -47,7 +46,7 @@ class Challenge(Block):
 
     @property
     def events(self) -> list[str]:
-        return [line.removeprefix(MARK) for line in self.experiment.run if line.startswith(MARK)]
+        return [step.label for step in parse_script(self.experiment.run) if isinstance(step, Mark)]
 
     @property
     def prices(self) -> dict[str, str]:
@@ -95,7 +94,7 @@ def read(name: str, content: str, path: Path | str, line: int) -> Challenge:
         message = "the first figures are 'availability' with 'at_least', and 'cost' with 'at_most'"
         raise LessonError(path, line + data.lines["figures"], message)
     variant = exercises.from_mapping(data, name, path, line).variant(0)
-    prepare = (f"{RUN}{variant.criteria.settle}s", *_tape_lines(experiment.prepare))
+    prepare = (f"run {variant.criteria.settle}s", *_tape_lines(experiment.prepare))
     return Challenge(
         name=name,
         kind="challenge",
@@ -108,6 +107,5 @@ def read(name: str, content: str, path: Path | str, line: int) -> Challenge:
 
 def _tape_lines(lines: Iterable[str]) -> tuple[str, ...]:
     """Turn what is typed into the terminal into lines of a tape."""
-    return tuple(
-        each if each.startswith((RUN, MARK, HEAL, "fault ")) else command_of(each).line() for each in lines
-    )
+    steps = parse_script(lines, awaits=True)
+    return tuple(str(step.without_waiting() if isinstance(step, Execute) else step) for step in steps)

@@ -9,9 +9,8 @@ from courses.catalogue.exercises import Exercise
 from courses.catalogue.lesson import CAUSE, Choice, Hint, Lesson, Quiz, Task, TaskPart
 from courses.catalogue.variant import VARIANTS, Variant
 from k8sarch.cluster import Solved
+from k8sarch.explain.script import Execute, parse_script
 from k8sarch.sandbox.checks import Incident, Part
-from k8sarch.sandbox.checks.detours import RUN
-from k8sarch.sandbox.checks.exercises import command_of
 
 TYPING = "run 5s"  # after each command, when a solution is played as a tape
 OTHER_VARIANT = "same-symptom-same-cause"
@@ -73,6 +72,6 @@ def _task(exercise: Exercise, seed: int) -> ExerciseTask:
 
 def _tape(commands: tuple[str, ...]) -> tuple[str, ...]:
     lines: list[str] = []
-    for each in commands:
-        lines += [each] if each.startswith(RUN) else [command_of(each).line(), TYPING]
+    for step in parse_script(commands, awaits=True):
+        lines += [step.without_waiting().line, TYPING] if isinstance(step, Execute) else [str(step)]
     return (*lines, Solved.verb) if lines else ()

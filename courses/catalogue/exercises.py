@@ -15,10 +15,10 @@ from courses.catalogue.lesson import LessonError
 from courses.catalogue.variant import VARIANTS, Variant
 from courses.catalogue.yaml_text import Mapping
 from courses.limits import EXERCISE_VALUES_MAX, LESSON_CHARACTERS_MAX
-from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_duration, seconds, spec_from
+from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, seconds, spec_from
+from k8sarch.explain.script import Execute, Wait, parse_script
 from k8sarch.sandbox.checks import CHECKS, Part
-from k8sarch.sandbox.checks.detours import RUN
-from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement, command_of
+from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement
 
 CLUSTER = {"control_planes": "1", "workers": "2", "zones": "1", "app": "none", "hidden": "machines"}
 SETTLE = 20  # seconds
@@ -216,12 +216,15 @@ def _filled(value: Any, values: Filler) -> Any:
 def _spec(data: Mapping, setup: tuple[str, ...], path: Path | str, line: int) -> dict[str, Any]:
     """Return the cluster, with the setup as its past."""
     at, past = SETUP_BEGINS, []
-    for text in setup:
-        if text.startswith(RUN):
-            at += parse_duration(text.removeprefix(RUN)) // seconds(1)
-        else:
-            past.append(f"@{at}s {command_of(text).line()}")
+    for step in parse_script(setup, awaits=True):
+        if isinstance(step, Wait):
+            at += step.duration // seconds(1)
+        elif isinstance(step, Execute) and not step.depends_on_cluster:
+            past.append(f"@{at}s {step.parse_command().line()}")
             at += 1
+        else:
+            message = "the setup can have only 'run' and commands without placeholders"
+            raise LessonError(path, line + keys.line_of(data, "setup"), message)
     if len(past) > PAST_MAX or at > WARM_UP_MAX:
         message = f"the setup can have at most {PAST_MAX} commands, and take {WARM_UP_MAX} s"
         raise LessonError(path, line + keys.line_of(data, "setup"), message)
@@ -260,14 +263,10 @@ def _history(data: Mapping, key: str, path: Path | str, line: int) -> Part:
 
 def _commands(data: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
     commands = tuple(each.strip() for each in _lines(data, key, path, line))
-    for text in commands:
-        try:
-            if text.startswith(RUN):
-                parse_duration(text.removeprefix(RUN))
-            else:
-                command_of(text)
-        except ValueError as error:
-            raise LessonError(path, line + data.lines[key], str(error)) from error
+    try:
+        parse_script(commands, awaits=True)
+    except ValueError as error:
+        raise LessonError(path, line + data.lines[key], str(error)) from error
     return commands
 
 

@@ -10,8 +10,8 @@ from courses.catalogue.lesson import Lesson, LessonError, Setting, Slider
 from courses.catalogue.yaml_text import Mapping
 from courses.limits import SLIDER_POSITIONS_MAX
 from k8sarch.cluster import ClusterSpec, SpecError, spec_from
+from k8sarch.explain.script import attach_documents
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
-from k8sarch.sandbox.web.manifest import with_documents
 
 KEYS = experiments.EXPERIMENT_KEYS | {"ask", "cluster", "settings", "files", "solutions", "claims", "because"}
 SETTING_KEYS = {"label", "values", "start", "unit"}
@@ -51,7 +51,7 @@ def setup_at(lesson: Lesson, slider: Slider, position: tuple[str, ...]) -> tuple
     """Return the cluster and the experiment for these values of the settings."""
     files = lesson.files | {name: _filled(text, slider, position) for name, text in slider.files.items()}
     prepare, run = (
-        tuple(with_documents(_filled(line, slider, position), files) for line in lines)
+        tuple(attach_documents(_filled(line, slider, position), files) for line in lines)
         for lines in (slider.experiment.prepare, slider.experiment.run)
     )
     return _spec(slider, position), replace(slider.experiment, prepare=prepare, run=run)

@@ -3,12 +3,13 @@
 from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
+from typing import NamedTuple
 
 from courses.catalogue import keys, prose, scenes
 from courses.catalogue.lesson import Block, Lesson, LessonError
 from courses.catalogue.yaml_text import Mapping
 from k8sarch.components import COMPONENTS, Component
-from k8sarch.sandbox.web.tour_shots import TYPED, Shot
+from k8sarch.explain.script import PROMPT
 
 KEYS = {"setup", "steps"}
 STEP_KEYS = {
@@ -25,6 +26,14 @@ STEP_KEYS = {
     "recall",
     "next",
 }
+
+
+class Shot(NamedTuple):
+    """The script of one step, and the scene that shows it."""
+
+    lines: tuple[str, ...]
+    scene: str
+    focus: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +74,7 @@ class TourStep:
     @property
     def typed(self) -> tuple[str, ...]:
         """The commands that the page shows in a terminal."""
-        return tuple(line for line in self.lines if line.startswith(TYPED))
+        return tuple(line for line in self.lines if line.startswith(PROMPT))
 
     @property
     def recall_choices(self) -> list[Component]:

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
+from k8sarch.explain.script import Execute, parse_script
 from k8sarch.sandbox.checks import Criteria, Part
-from k8sarch.sandbox.checks.detours import RUN
 
 VARIANTS = 12  # few enough that tests can play all, and that learners share prepared clusters
 
@@ -35,7 +35,8 @@ class Variant:
     @property
     def solution_text(self) -> str:
         """The solution as a script to read."""
-        lines = (
-            f"# wait {each.removeprefix(RUN)}" if each.startswith(RUN) else each for each in self.solution
+        steps = parse_script(self.solution, awaits=True)
+        return "\n".join(
+            step.line if isinstance(step, Execute) else f"# wait {str(step).removeprefix('run ')}"
+            for step in steps
         )
-        return "\n".join(lines)

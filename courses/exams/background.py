@@ -13,7 +13,7 @@ from django.utils import timezone
 from courses.exams import submissions, variants
 from courses.models import ClassExam, Sitting
 from k8sarch.cluster import release
-from k8sarch.sandbox.api import CannotPlay
+from k8sarch.sandbox.api import ServerBusy
 
 log = logging.getLogger(__name__)
 Job = Callable[[], Coroutine[None, None, None]]
@@ -55,5 +55,5 @@ def _log_failure(task: asyncio.Task[None]) -> None:
     error = None if task.cancelled() else task.exception()
     if isinstance(error, DatabaseError):
         log.warning("the work on exams waits for the database: %s", error)
-    elif error is not None and not isinstance(error, CannotPlay):
+    elif error is not None and not isinstance(error, ServerBusy):
         log.error("the work on exams failed", exc_info=error)

@@ -23,7 +23,7 @@ from courses.practice import attempts
 from k8sarch.cluster import SpecError, release, seconds, typed_in
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import owner_of
-from k8sarch.sandbox.web.moment_views import tape_answer
+from k8sarch.sandbox.web.moment_views import make_tape_response
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -87,7 +87,7 @@ def _found(
 def tape(request: HtmxRequest, **ids: int) -> HttpResponse:
     _exam, _member, submission, back = _found(request, **ids)
     try:
-        return tape_answer(submissions.tape_of(submission), f"exam-{submission.pk}")
+        return make_tape_response(submissions.tape_of(submission), f"exam-{submission.pk}")
     except SpecError as error:
         messages.error(request, str(error))
         return redirect(back)
@@ -121,7 +121,7 @@ async def replay(request: HtmxRequest, **ids: int) -> HttpResponse:
     if copy is not None:
         return redirect(request.path)
 
-    def opened(sandbox_id: UUID) -> str:
+    def on_created(sandbox_id: UUID) -> str:
         copies.open_copy(by=user, membership=member, source=source, position=position, sandbox=sandbox_id)
         return request.path
 
@@ -129,14 +129,14 @@ async def replay(request: HtmxRequest, **ids: int) -> HttpResponse:
         submission.attempt.exercise, submission.attempt.version
     )
     try:
-        play = await sandboxes.copy_tape(
+        job = await sandboxes.copy_tape(
             submissions.tape_of(submission),
             owner=copies.owner_of(user),
             browser=await sync_to_async(owner_of)(request.session),
             name=(exercise.title if exercise else str(exam))[:80],
-            opened=opened,
+            on_created=on_created,
         )
-    except (sandboxes.CannotPlay, SpecError) as error:
+    except (sandboxes.ServerBusy, SpecError) as error:
         messages.error(request, str(error))
         return redirect(back)
-    return redirect("courses:help_playing", class_id=member.classroom_id, play_id=play.id)
+    return redirect("courses:help_playing", class_id=member.classroom_id, play_id=job.id)

@@ -26,12 +26,12 @@ def tape_of(submission: Submission) -> Tape:
 
 
 async def _read(attempt: ExerciseAttempt) -> tuple[UUID, Tape] | None:
-    """Raises Unfinished if the rows of the sandbox are damaged, or this release cannot read them."""
+    """Raises JobFailed if the rows of the sandbox are damaged, or this release cannot read them."""
     try:
         return await attempts.final_work(attempt)
     except (SpecError, LookupError, TypeError, ValueError) as error:
         log.warning("the tape of attempt %s could not be collected", attempt.pk, exc_info=True)
-        raise sandboxes.Unfinished(
+        raise sandboxes.JobFailed(
             _("The tape could not be collected. The operator finds the reason in the log.")
         ) from error
 
@@ -39,7 +39,7 @@ async def _read(attempt: ExerciseAttempt) -> tuple[UUID, Tape] | None:
 async def collect(sitting: Sitting) -> None:
     found = {}
     async for attempt in sitting.attempts.all():
-        with suppress(sandboxes.Unfinished):  # `judge` tries again, and reports it
+        with suppress(sandboxes.JobFailed):  # `judge` tries again, and reports it
             if work := await _read(attempt):
                 found[attempt] = work
     await sync_to_async(_store)(sitting, found)
@@ -66,7 +66,7 @@ def _store_tape(sitting: Sitting, attempt: ExerciseAttempt, sandbox: UUID, tape:
 
 
 async def judge(sitting: Sitting) -> None:
-    """Judge the tasks of a collected sitting, and store its share. Raises CannotPlay."""
+    """Judge the tasks of a collected sitting, and store its share. Raises ServerBusy."""
     unchanged = sitting.attempts.filter(exam__ends_at=sitting.ends_at)  # none once it is reopened
     while waiting := [each async for each in unchanged.filter(result={})]:
         attempt = choice(waiting)
@@ -76,7 +76,7 @@ async def judge(sitting: Sitting) -> None:
             if work and not submission:
                 await sync_to_async(_store_tape)(sitting, attempt, *work)
             await verdicts.judge(attempt, work, "exams/verdicts")
-        except (sandboxes.Unfinished, SpecError) as error:
+        except (sandboxes.JobFailed, SpecError) as error:
             await sync_to_async(verdicts.give_up)(attempt, str(error))
     await sync_to_async(_store_share)(sitting)
 

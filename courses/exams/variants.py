@@ -9,7 +9,7 @@ from secrets import choice
 from asgiref.sync import sync_to_async
 from django.db import transaction
 
-from courses.authoring.proofs import prove
+from courses.authoring.proofs import run_proof
 from courses.catalogue.exercises import Exercise
 from courses.catalogue.lesson import LessonError
 from courses.catalogue.variant import VARIANTS
@@ -79,12 +79,12 @@ def draw(exam: ClassExam, pool: list[PoolEntry], owner: str) -> list[tuple[Exerc
 
 async def prove_next(exam: ClassExam) -> None:
     """Try one more variant. It is a random one, so that several processes share the work. Raises
-    CannotPlay."""
+    ServerBusy."""
     pool = await sync_to_async(pool_of)(exam)
     untried = [(each.exercise, number) for each in pool for number in each.untried]
     if untried:
         exercise, number = choice(untried)
-        proof = await prove(exercise.variant(number), "exams/proofs")
+        proof = await run_proof(exercise.variant(number), "exams/proofs")
         await sync_to_async(_store)(exam.pk, exercise, number, proof.problem)
     else:
         await sync_to_async(_finish)(exam)

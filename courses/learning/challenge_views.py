@@ -31,11 +31,11 @@ async def design_test(request: HtmxRequest, module: str, slug: str) -> HttpRespo
     owner, errors = await sync_to_async(owner_of)(request.session), {}
     if request.method == "POST":
         try:
-            await challenges.begin_test(owner, await network_of_visitor(request), lesson, challenge)
-        except (sandboxes.CannotPlay, RequestError) as error:
+            await challenges.start_test(owner, await network_of_visitor(request), lesson, challenge)
+        except (sandboxes.ServerBusy, RequestError) as error:
             errors = {"refusal": str(error)} if request.htmx else {}
-    elif (play := sandboxes.find_play(state.get("play"))) and not play.ended:
-        context = {"lesson": lesson, "play": play}
+    elif (job := sandboxes.find_job(state.get("play"))) and not job.is_done:
+        context = {"lesson": lesson, "job": job}
         return await sync_to_async(render)(request, "courses/lesson/_challenge_progress.html", context)
     return retarget(await sync_to_async(strip_response)(request, lesson, **errors), "#strip")
 

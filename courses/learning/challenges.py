@@ -54,14 +54,14 @@ def challenge_of(lesson: Lesson) -> Challenge | None:
     return next((each for each in lesson.blocks if isinstance(each, Challenge)), None)
 
 
-async def begin_test(owner: str, network: str, lesson: Lesson, challenge: Challenge) -> None:
-    """Begin to test the instant that the learner's cluster shows. Raises CannotPlay and RequestError."""
+async def start_test(owner: str, network: str, lesson: Lesson, challenge: Challenge) -> None:
+    """Start to test the instant that the learner's cluster shows. Raises ServerBusy and RequestError."""
     found = await sync_to_async(sandboxes.clusters_in_lesson)([owner], lesson.number)
     position = await sync_to_async(sandboxes.position_of)(found[0]) if found else None
     if position is None:
         raise RequestError(_("Your cluster is not ready yet. Try again in a moment."))
     design = {"sandbox": str(found[0]), "position": asdict(position)}
-    play = await sandboxes.begin_design_test(
+    job = await sandboxes.start_design_test(
         sandbox=found[0],
         position=position,
         owner=owner,
@@ -72,7 +72,7 @@ async def begin_test(owner: str, network: str, lesson: Lesson, challenge: Challe
         save=partial(save_test, owner, lesson, challenge, design),
     )
     await sync_to_async(progress.save_block)(
-        owner=owner, lesson=lesson, block=challenge, is_done=False, play=str(play.id)
+        owner=owner, lesson=lesson, block=challenge, is_done=False, play=str(job.id)
     )
 
 

@@ -17,7 +17,7 @@ from courses.catalogue.exercise_block import with_variant
 from courses.catalogue.lesson import CAUSE, Lesson
 from courses.models import Mastery, QuizAnswer, TaskPass
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import Play, Position
+from k8sarch.sandbox.api import IncidentReport, Job, Position
 
 Solved = TaskPass | Mastery
 BAR, TICK = 1000, 6  # length of a timeline's bar, and of an instant on it
@@ -112,8 +112,8 @@ def earned_marks(owner: str) -> dict[str, frozenset[str]]:
     return earned
 
 
-async def judge(row: Solved, lesson: Lesson, network: str) -> Play:
-    """Begin to judge an incident, or return the replay that does so. Raises CannotPlay."""
+async def judge(row: Solved, lesson: Lesson, network: str) -> Job[None]:
+    """Start to judge an incident, or return the job that does so. Raises ServerBusy and RequestError."""
     lesson = with_variant(lesson, row.seed) if isinstance(row, Mastery) else lesson
     assert lesson.task is not None and lesson.task.incident is not None and row.at is not None, "it is solved"
     return await sandboxes.judge_incident(
@@ -128,5 +128,5 @@ async def judge(row: Solved, lesson: Lesson, network: str) -> Play:
     )
 
 
-def save(row: Solved, result: dict[str, Any]) -> None:
+def save(row: Solved, result: IncidentReport) -> None:
     type(row).objects.filter(pk=row.pk).update(judged=result)

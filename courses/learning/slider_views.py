@@ -30,17 +30,17 @@ async def slider(request: HtmxRequest, name: str) -> HttpResponse:
     position = _position(slider, request.GET.getlist("at")) or slider.start
     before = _position(slider, request.GET.getlist("before"))
     owner, network = await sync_to_async(owner_of)(request.session), await network_of_visitor(request)
-    state = await sandboxes.run_once(*setup_at(lesson, slider, position), owner, network)
+    state = await sandboxes.poll_experiment(*setup_at(lesson, slider, position), owner, network)
     context: dict[str, object] = {"lesson": lesson, "slider": slider.moved_to(position), "state": state}
     if state.recording is not None:
         other = None
         if before and before != position:
-            other = sandboxes.kept_recording(*setup_at(lesson, slider, before))
+            other = sandboxes.get_cached_recording(*setup_at(lesson, slider, before))
             context["before"] = other and slider.moved_to(before)
         context["report"] = report_of(slider.experiment.series, slider.metrics, state.recording, other)
     template = "courses/lesson/_slider_result.html" if request.htmx else "courses/lesson/slider.html"
     response = await sync_to_async(render)(request, template, context)
-    if state.recording is None and not state.refusal:
+    if state.recording is None and not state.error:
         response["Refresh"] = "2"
     return response
 

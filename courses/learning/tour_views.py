@@ -9,8 +9,8 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.catalogue.tour import Tour, tour_of
 from courses.learning import progress
+from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import owner_of
-from k8sarch.sandbox.web.tour_recording import recorded_tour
 
 
 def _tour_or_404(module: str, slug: str) -> tuple[Lesson, Tour]:
@@ -26,9 +26,11 @@ def _tour_or_404(module: str, slug: str) -> tuple[Lesson, Tour]:
 @require_safe
 async def recording(request: HttpRequest, module: str, slug: str) -> HttpResponse:
     lesson, tour = _tour_or_404(module, slug)
-    content = await recorded_tour(
-        catalogue.current().clusters[lesson.cluster], tour.setup, tour.shots(lesson)
-    )
+    spec = catalogue.current().clusters[lesson.cluster]
+    try:
+        content = await sandboxes.record_tour(spec, tour.setup, tour.shots(lesson))
+    except sandboxes.JobError as error:
+        return HttpResponse(str(error), status=503, content_type="text/plain; charset=utf-8")
     return HttpResponse(content, content_type="application/json")
 
 

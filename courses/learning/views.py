@@ -25,7 +25,7 @@ from courses.models import Assignment, QuizAnswer, Step
 from courses.preview import preview
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import CannotPlay
+from k8sarch.sandbox.api import ServerBusy
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
@@ -311,13 +311,13 @@ async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bo
     context: dict[str, object] = {"lesson": lesson, "is_again": is_again}
     if not solved.judged:
         try:
-            play = await incidents.judge(solved, lesson, await network_of_visitor(request))
-            context["refusal"] = play.refusal
-            if play.ended:
+            job = await incidents.judge(solved, lesson, await network_of_visitor(request))
+            context["refusal"] = job.error
+            if job.is_done:
                 await solved.arefresh_from_db()
         except RequestError as error:
             context["refusal"] = str(error)
-        except CannotPlay:  # the server is busy
+        except ServerBusy:  # the page asks again
             pass
     answers = [each async for each in QuizAnswer.objects.filter(learner=owner, lesson=lesson.number)]
     context["report"] = incidents.report_of(solved, answers)

@@ -9,7 +9,7 @@ from django_htmx.http import HttpResponseClientRefresh
 
 from courses.models import ExerciseAttempt, Sitting
 from courses.practice import attempts, domains, exams, verdicts
-from k8sarch.sandbox.api import CannotPlay, Unfinished
+from k8sarch.sandbox.api import JobError
 from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
 
@@ -88,7 +88,7 @@ async def grade(request: HtmxRequest, exam_id: int) -> HttpResponse:
         try:
             work = await attempts.final_work(attempt)
             await verdicts.judge(attempt, work, attempt.learner_id, await network_of_visitor(request))
-        except (CannotPlay, Unfinished) as error:
+        except JobError as error:
             refusal = str(error)
     template = "courses/practice/_grading.html" if request.htmx else "courses/practice/exam.html"
     return await sync_to_async(_render)(request, sitting, template, refusal=refusal, refused=attempt.key)

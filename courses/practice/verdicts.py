@@ -29,12 +29,12 @@ async def judge(
         await sync_to_async(_store)(attempt, Assessment(False, _("Nothing was done in this task."), ()))
         return
     if await sync_to_async(attempts.exercise_of)(attempt.exercise, attempt.version) is None:
-        raise sandboxes.Unfinished(_("The exercise no longer exists."))
+        raise sandboxes.JobFailed(_("The exercise no longer exists."))
     (source, tape), criteria = work, (await sync_to_async(attempts.variant_of)(attempt)).criteria
     assess = partial(sandboxes.assess_tape, criteria=criteria, source=source, owner=owner, network=network)
     found, later = await assess(tape), tape.lines[-1][0] + AFTER_LAST_COMMAND
     if not found.is_passed and tape.end < later:
-        with suppress(sandboxes.Unfinished):
+        with suppress(sandboxes.JobFailed):
             settled = await assess(replace(tape, end=later))
             found = settled if settled.is_passed else found
     doubt = {}

@@ -20,8 +20,8 @@ from courses.catalogue.lesson import Block, Lesson, Quiz
 from courses.rehearsal.browser import Browser, Page, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import SocketClosed, Stage
-from k8sarch.cluster import parse_duration, typed_in
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.cluster import typed_in
+from k8sarch.explain.script import PLACEHOLDER, Execute, Wait, parse_script
 
 OFFER = re.compile(r'class="class-bar-offer is-(\w+)"\s+action="(/class/offers/\d+/)"')
 CHOICE = re.compile(r'type="radio" name="choice"')
@@ -162,8 +162,9 @@ class Person:
         return f"{table}/{self.rng.choice(fitting)}"
 
     async def act(self, line: str) -> None:
-        """Send a command of a tape in the way the page's controls do."""
-        words = self.fill_placeholders(line).split()
+        """Send a command of a script in the way the page's controls do."""
+        line = Execute(self.fill_placeholders(line)).without_waiting().line
+        words = line.split()
         if words[0] in ("fault", "heal"):
             settings = dict(word.split("=", 1) for word in words[2:])
             verb = "inject" if words[0] == "fault" else "heal"
@@ -172,7 +173,7 @@ class Person:
             await self.move(" ".join(words[1:]))
         elif words == ["solved"]:
             await self.browser.post(f"{self.path}check/", {})
-        elif typed := typed_in(self.fill_placeholders(line)):
+        elif typed := typed_in(line):
             await self.stage.send({"do": "kubectl", "line": typed})
         elif words[:2] == ["machine", "add"]:
             await self.stage.send({"do": "add_worker", "zone": words[3].removeprefix("zone=")})
@@ -264,11 +265,11 @@ class Person:
 
     async def design(self, challenge: Challenge) -> None:
         """Build the reference design, and wait for its test."""
-        for line in challenge.reference.prepare[: -len(challenge.experiment.prepare)]:
-            if line.startswith("run "):
-                await self.pass_time(parse_duration(line.removeprefix("run ")) / 1_000_000, speed=60)
-            else:
-                await self.act(line)
+        for step in parse_script(challenge.reference.prepare[: -len(challenge.experiment.prepare)]):
+            if isinstance(step, Wait):
+                await self.pass_time(step.duration / 1_000_000, speed=60)
+            elif isinstance(step, Execute):
+                await self.act(step.without_waiting().line)
         await self.browser.post(f"{self.path}design/test/", {})
         while f'hx-get="{self.path}design/test/"' in (await self.browser.get(f"{self.path}strip/")).text:
             await asyncio.sleep(1)

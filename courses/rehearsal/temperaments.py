@@ -11,7 +11,7 @@ from collections.abc import Awaitable, Callable
 
 from courses.catalogue.lesson import Task
 from courses.rehearsal.person import Person
-from k8sarch.cluster import parse_duration
+from k8sarch.explain.script import Execute, sum_waits
 
 WATCH_SPEED = 60  # speed while waiting for an effect
 HASTY_SPEED = 300
@@ -83,12 +83,16 @@ async def do_task(person: Person, task: Task) -> None:
     """Give the commands of the lesson's answer, except the faults that came for the whole class."""
     since, done, faults = person.stage.at, 0, 0
     # After a move, the clock runs by itself.
-    for line in (line for part in task.judged for line in (part.commands if part.is_round else part.answer)):
+    steps = (
+        step for part in task.judged for step in part.steps if isinstance(step, Execute) or not part.is_round
+    )
+    for step in steps:
         await person.think(1, 4)
-        if line.startswith("run "):
-            since += parse_duration(line.removeprefix("run "))
+        if not isinstance(step, Execute):
+            since += sum_waits([step])
             await wait_for_effect(person, since, done)
             continue
+        line = step.without_waiting().line
         await person.idle_while(lambda: person.stage.is_read_only)
         if person.is_passed:
             return

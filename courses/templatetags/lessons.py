@@ -22,7 +22,7 @@ from courses.models import MarkKind, Step
 from k8sarch import components
 from k8sarch.cluster import command_from, typed_in
 from k8sarch.diagrams import figure_svg
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.explain.script import PLACEHOLDER
 
 register = template.Library()
 
@@ -118,8 +118,8 @@ def solution(task: Task) -> list[tuple[str, bool]]:
     words such as `<pod of web>`. Waiting is left out, and so is what depends on an accident.
     """
     steps = []
-    for line in task.answer:
-        if line.startswith(("run ", "say ", "solved")) or "{accident}" in line:
+    for line in (line for part in task.judged for line in part.commands):
+        if line.startswith(("say ", "solved")) or "{accident}" in line:
             continue
         is_typed = not line.startswith(("fault ", "heal ", "move "))
         text = typed_in(line) or line if is_typed else f"{command_from(line).describe()}."

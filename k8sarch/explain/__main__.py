@@ -4,18 +4,21 @@ tape as fast as possible, and can explain a thing at the end."""
 import argparse
 import sys
 import time
+from dataclasses import replace
 from pathlib import Path
 
 import orjson
 
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.commands import CommandError, command_from
+from k8sarch.cluster.commands import CommandError
 from k8sarch.cluster.kernel.clock import format_instant, minutes, parse_duration
+from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.spec import WORKERS_MAX_AT_ALL
 from k8sarch.cluster.tape import Tape
 
 from .causes import UnknownReference, as_lines, because, named_by
-from .story import Player, Story, StoryError, play_story, playable_from, player_of
+from .script import Runner
+from .story import Story, StoryError, create_player, parse_playable, play_story
 
 
 def main(arguments: list[str]) -> int:
@@ -39,40 +42,30 @@ def main(arguments: list[str]) -> int:
     options = parser.parse_args(arguments)
     try:
         text = sys.stdin.read() if options.file == "-" else Path(options.file).read_text()
-        playable, end = playable_from(text)
+        playable, end = parse_playable(text)
         if isinstance(playable, Story):
             return print_story(playable, options.why)
         until = parse_duration(options.until) if options.until else end or minutes(10)
-        return play(playable, until, options.json, options.why)
+        return play_tape(playable, until, options.json, options.why)
     except (OSError, UnicodeDecodeError, StoryError, CommandError, ValueError, UnknownReference) as error:
         print(f"{options.file} cannot be played: {error}", file=sys.stderr)
         return 2
 
 
-def play(tape: Tape, until: int, as_json: bool, why: str | None = None) -> int:
+def play_tape(tape: Tape, until: int, as_json: bool, why: str | None = None) -> int:
     """Play a tape, and print its changes and a summary. With `why`, print the reasons for that thing instead
     of the changes, or after them as JSON."""
     wall, cpu = time.perf_counter(), time.process_time()
     cluster = Cluster(tape.spec, WORKERS_MAX_AT_ALL)
-    player = Player(cluster)
-    put = sys.stdout.write
 
-    def show() -> None:
-        for change in player.hear():
-            if as_json:
-                put(orjson.dumps(change.row(), default=tuple, option=orjson.OPT_NON_STR_KEYS).decode() + "\n")
-            elif why is None and not change.fact.routine:
-                put(f"{format_instant(change.at):>14} #{change.number} {change.fact.describe()}\n")
-        player.heard, player.since_act = [], []
+    def print_change(change: Change) -> None:
+        if as_json:
+            print(orjson.dumps(change.row(), default=tuple, option=orjson.OPT_NON_STR_KEYS).decode())
+        elif why is None and not change.fact.routine:
+            print(f"{format_instant(change.at):>14} #{change.number} {change.fact.describe()}")
 
-    show()
-    for at, line in (*tape.lines, (until, "")):
-        while cluster.run(min(at, until), events_max=20_000) == 20_000:
-            show()
-        show()
-        if line and at <= until:
-            cluster.execute(command_from(line))
-            show()
+    lines = tuple((at, line) for at, line in tape.lines if at <= until)
+    Runner(cluster, print_change).replay(replace(tape, lines=lines), until)
     summary = {
         "virtual_s": cluster.now / 1_000_000,
         "wall_s": round(time.perf_counter() - wall, 3),
@@ -81,12 +74,12 @@ def play(tape: Tape, until: int, as_json: bool, why: str | None = None) -> int:
         "digest": cluster.digest,
     }
     if why is not None:
-        put("\n".join(reasons(cluster, why, as_json)) + "\n")
-    put(orjson.dumps(summary).decode() + "\n" if as_json else f"{summary}\n")
+        print(*list_reasons(cluster, why, as_json), sep="\n")
+    print(orjson.dumps(summary).decode() if as_json else summary)
     return 0
 
 
-def reasons(cluster: Cluster, why: str, as_json: bool = False) -> list[str]:
+def list_reasons(cluster: Cluster, why: str, as_json: bool = False) -> list[str]:
     """Return lines that explain the state of a thing. Raises UnknownReference."""
     answer = because(cluster, named_by(cluster, why))
     return [orjson.dumps(answer).decode()] if as_json else as_lines(answer)
@@ -94,14 +87,14 @@ def reasons(cluster: Cluster, why: str, as_json: bool = False) -> list[str]:
 
 def print_story(story: Story, why: str | None = None) -> int:
     """Play a story, and print it with the results, and with the reasons for a thing at its end."""
-    player = player_of(story)
+    player = create_player(story)
     seen, unmet = play_story(story, player)
     for line, sentences in zip(story.lines, seen, strict=True):
         print(line.text)
         for sentence in sentences:
             print(f"    {sentence}")
     if why is not None:
-        print("", *reasons(player.cluster, why), sep="\n")
+        print("", *list_reasons(player.cluster, why), sep="\n")
     for demand in unmet:
         print(f"not met: {demand}", file=sys.stderr)
     return 1 if unmet else 0

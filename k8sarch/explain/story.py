@@ -23,7 +23,7 @@ the results only if the cluster has `system_pods` (see scope.py); `must` always 
 `must [not] [N times] PATTERN [within DURATION]` checks the changes since the last command. The pattern can
 match the sentence of a fact or a line that kubectl printed. `{that}` is the value of the placeholder before
 it. `why REFERENCE` (see causes/references.py) writes a chain of causes, and `must [not] why PATTERN` checks
-the lines of the last chain.
+the lines of the last chain. All other lines are those of a script (see script.py).
 
 A scenario is YAML: `cluster`, `commands` (each "@INSTANT COMMAND"), `until`.
 """
@@ -37,15 +37,15 @@ import yaml
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
 from k8sarch.cluster.kernel.clock import Duration, Instant, parse_duration
-from k8sarch.cluster.kernel.facts import ProcessStarted, TerminalPrinted, TerminalWrote
-from k8sarch.cluster.kernel.journal import Change, Fact
-from k8sarch.cluster.spec import WORKERS_MAX_AT_ALL, ClusterSpec, SpecError, spec_from
+from k8sarch.cluster.kernel.facts import ProcessStarted
+from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.spec import WORKERS_MAX_AT_ALL, SpecError, spec_from
 from k8sarch.cluster.tape import Tape, TapeError, tape_from
 
 from .causes import because, in_brief, named_by
+from .script import Execute, Runner, list_sentences, parse_step
 from .view import ClusterView
 
-PLACEHOLDER = re.compile(r"\{([a-z:0-9-]{1,60})\}")
 COUNTED = re.compile(r"(\d{1,6}) times (.+)")
 TEXT_MAX = 1_000_000
 
@@ -59,9 +59,9 @@ class StoryError(ValueError):
 class Line:
     """One line of a story, with the results that follow it."""
 
-    place: int
+    number: int
     text: str
-    seen: list[str] = field(default_factory=list)
+    results: list[str] = field(default_factory=list)
 
 
 @dataclass(slots=True)
@@ -76,7 +76,7 @@ class Story:
         return [line for line in self.lines if line.text.startswith("must ")]
 
 
-def story_from(text: str) -> Story:
+def parse_story(text: str) -> Story:
     """Parse a story. Raises StoryError."""
     head: list[str] = []
     shows: tuple[str, ...] = ()
@@ -89,7 +89,7 @@ def story_from(text: str) -> Story:
         elif raw.startswith((" ", "\t")) and raw.strip():
             if not lines:
                 raise StoryError(f"line {number}: nothing was done yet that this could follow")
-            lines[-1].seen.append(raw.strip())
+            lines[-1].results.append(raw.strip())
         elif raw.strip():
             lines.append(Line(number, raw.strip()))
     if not lines or not lines[0].text.startswith("cluster"):
@@ -98,138 +98,101 @@ def story_from(text: str) -> Story:
 
 
 class Player:
-    """Plays the lines of a story, an answer or a scenario on one cluster, and keeps the results."""
+    """Plays the lines of a story in a cluster, and keeps what `must` checks."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
         self.view = ClusterView(cluster)
-        self.since_act: list[Change] = []  # changes since the last command
-        self.act_at: Instant = cluster.now
-        self.heard: list[Change] = []  # all changes, unless the caller clears them
-        self.that = ""  # the value of the last placeholder
-        self.told: list[str] = []  # the lines of the last `why`
+        self.changes: list[Change] = []
+        self.runner = Runner(cluster, self.changes.append)
+        self.runner.notify_observers()
+        self._command_index = 0  # in `changes`, of the first change since the last command
+        self._command_at: Instant = cluster.now
+        self._chain: list[str] = []  # the lines of the last `why`
 
-    def hear(self) -> list[Change]:
-        """Take the new changes from the cluster."""
-        fresh = self.cluster.take_changes()
-        self.since_act += fresh
-        self.heard += fresh
-        return fresh
+    def play(self, line: str) -> list[Change]:
+        """Play one line of a script, and return its changes. Raises CommandError."""
+        step = parse_step(line)
+        first_index = len(self.changes)
+        if isinstance(step, Execute):
+            self._command_index, self._command_at = first_index, self.cluster.now
+        self.runner.play(step)
+        return self.changes[first_index:]
 
-    def do(self, text: str) -> list[Change]:
-        """Carry out one line: `run 10s`, or a command with placeholders. Raises StoryError."""
-        fresh: list[Change] = []
-        try:
-            if text.startswith("run "):
-                until = self.cluster.now + parse_duration(text.removeprefix("run ").strip())
-                while self.cluster.run(until, events_max=20_000) == 20_000:
-                    fresh += self.hear()
-            else:
-                command = command_from(PLACEHOLDER.sub(self.word, text))
-                self.since_act, self.act_at = [], self.cluster.now
-                self.cluster.execute(command)
-        except (CommandError, LookupError, ValueError) as error:
-            raise StoryError(f"{text!r}: {error}") from error
-        return fresh + self.hear()
-
-    def word(self, match: re.Match[str]) -> str:
-        """Return the current value of a placeholder. Raises LookupError."""
-        if match[1] != "that":
-            self.that = self.view.word(match[1])
-        elif not self.that:
-            raise LookupError("{that} follows another placeholder, and there was none")
-        return self.that
-
-    def why(self, text: str) -> list[str]:
-        """Return the chain of causes for a line `why REFERENCE`. Raises StoryError."""
-        try:
-            of = named_by(self.cluster, PLACEHOLDER.sub(self.word, text.removeprefix("why ").strip()))
-        except LookupError as error:
-            raise StoryError(f"{text!r}: {error}") from error
-        self.told = in_brief(because(self.cluster, of))
-        return self.told
+    def explain(self, reference: str) -> list[str]:
+        """Return the chain of causes of a thing. Raises CommandError and LookupError."""
+        subject = named_by(self.cluster, self.runner.fill_placeholders(reference))
+        self._chain = in_brief(because(self.cluster, subject))
+        return self._chain
 
     def omits(self, change: Change) -> bool:
         """Whether a change is left out of the results: it is out of scope, or a component's first start."""
         is_first = isinstance(change.fact, ProcessStarted) and change.at < self.cluster.world.prepared_until
         return is_first or self.view.scope.omits(change.fact)
 
-    def holds(self, must: str) -> bool:
-        """Whether a `must` line holds for the changes since the last command."""
-        text = must.removeprefix("must ")
-        absent = text.startswith("not ")
-        if text.removeprefix("not ").startswith("why "):
-            wanted = text.removeprefix("not ").removeprefix("why ")
-            return any(fnmatchcase(line, wanted) for line in self.told) != absent
-        pattern, within, limit = text.removeprefix("not ").rpartition(" within ")
-        pattern, latest = (pattern, self.act_at + parse_duration(limit)) if within else (limit, None)
+    def holds(self, claim: str) -> bool:
+        """Whether the text after `must` holds for the changes since the last command. Raises ValueError."""
+        is_negated = claim.startswith("not ")
+        claim = claim.removeprefix("not ")
+        if claim.startswith("why "):
+            return any(fnmatchcase(line, claim.removeprefix("why ")) for line in self._chain) != is_negated
+        changes = self.changes[self._command_index :]
+        pattern = claim
+        if " within " in claim:
+            pattern, _, duration = claim.rpartition(" within ")
+            deadline = self._command_at + parse_duration(duration)
+            changes = [change for change in changes if change.at <= deadline]
         counted = COUNTED.fullmatch(pattern)
         if counted:
             pattern = counted[2]
-        found = sum(
-            fnmatchcase(sentence, pattern)
-            for change in self.since_act
-            if latest is None or change.at <= latest
-            for sentence in sentences(change.fact)
-        )
-        return (found == int(counted[1]) if counted else found > 0) != absent
+        sentences = (sentence for change in changes for sentence in list_sentences(change.fact))
+        count = sum(fnmatchcase(sentence, pattern) for sentence in sentences)
+        return (count == int(counted[1]) if counted else count > 0) != is_negated
 
 
-def sentences(fact: Fact) -> list[str]:
-    """Return what a fact says, or the lines that kubectl printed."""
-    if isinstance(fact, TerminalPrinted | TerminalWrote) and fact.text:
-        return [line.rstrip() for line in fact.text.splitlines() if line.strip()]
-    return [fact.describe()]
-
-
-def player_of(story: Story) -> Player:
+def create_player(story: Story) -> Player:
     """Create the cluster of a story's first line, and a player for it. Raises StoryError."""
     settings = dict(pair.split("=", 1) for pair in story.lines[0].text.split()[1:] if "=" in pair)
     try:
         return Player(Cluster(spec_from(settings, WORKERS_MAX_AT_ALL), WORKERS_MAX_AT_ALL))
     except SpecError as error:
-        raise StoryError(f"line {story.lines[0].place}: {error}") from error
+        raise StoryError(f"line {story.lines[0].number}: {error}") from error
 
 
 def play_story(story: Story, player: Player | None = None) -> tuple[list[list[str]], list[str]]:
-    """Play a story. Returns the results of each line, and the `must` lines that failed."""
-    player = player or player_of(story)
-    player.hear()
-    seen: list[list[str]] = [[]]
+    """Play a story. Returns the results of each line, and the `must` lines that failed. Raises StoryError."""
+    player = player or create_player(story)
+    results: list[list[str]] = [[]]
     unmet: list[str] = []
     for line in story.lines[1:]:
-        seen.append([])
-        if line.text.startswith("must "):
-            try:
-                if not player.holds(line.text):
-                    unmet.append(f"line {line.place}: {line.text}")
-            except ValueError as error:
-                raise StoryError(f"line {line.place}: {error}") from error
-            continue
+        keyword, _, argument = line.text.partition(" ")
+        results.append([])
         try:
-            if line.text.startswith("why "):
-                seen[-1] = player.why(line.text)
-                continue
-            fresh = player.do(line.text)
-        except StoryError as error:
-            raise StoryError(f"line {line.place}: {error}") from error
-        shown = [each for each in fresh if type(each.fact).__name__ in story.shows and not player.omits(each)]
-        seen[-1] = [sentence for each in shown for sentence in sentences(each.fact)]
-    return seen, unmet
+            if keyword == "why":
+                results[-1] = player.explain(argument.strip())
+            elif keyword != "must":
+                for change in player.play(line.text):
+                    if type(change.fact).__name__ in story.shows and not player.omits(change):
+                        results[-1] += list_sentences(change.fact)
+            elif not player.holds(argument):
+                unmet.append(f"line {line.number}: {line.text}")
+        except (LookupError, ValueError) as error:
+            raise StoryError(f"line {line.number}: {line.text!r}: {error}") from error
+    return results, unmet
 
 
-def text_with(story: Story, seen: list[list[str]]) -> str:
+def format_story(story: Story, results: list[list[str]]) -> str:
     """Return the text of the story with the new results."""
     lines = [*story.head, ""]
-    for line, now_seen in zip(story.lines, seen, strict=True):
+    for line, sentences in zip(story.lines, results, strict=True):
         if not line.text.startswith("must ") and lines[-1].startswith(("    ", "must ")):
             lines.append("")
         lines.append(line.text)
-        lines += [f"    {sentence}" for sentence in now_seen]
+        lines += [f"    {sentence}" for sentence in sentences]
     return "\n".join(lines) + "\n"
 
 
-def scenario_from(text: str) -> tuple[Tape, Duration]:
+def parse_scenario(text: str) -> tuple[Tape, Duration]:
     """Return the tape and the end of a scenario. Raises StoryError."""
     if len(text) > TEXT_MAX:
         raise StoryError(f"a scenario has at most {TEXT_MAX} characters")
@@ -265,7 +228,7 @@ def scenario_from(text: str) -> tuple[Tape, Duration]:
         raise StoryError(str(error)) from error
 
 
-def playable_from(text: str) -> tuple[Tape | Story, Duration | None]:
+def parse_playable(text: str) -> tuple[Tape | Story, Duration | None]:
     """Parse a tape, a scenario or a story. Also returns its end, if it has one. Raises StoryError."""
     first = next((line for line in text.splitlines() if line.strip() and not line.startswith("#")), "")
     try:
@@ -275,20 +238,5 @@ def playable_from(text: str) -> tuple[Tape | Story, Duration | None]:
     except TapeError as error:
         raise StoryError(str(error)) from error
     if first.startswith("cluster") and not first.startswith("cluster:"):
-        return story_from(text), None
-    return scenario_from(text)
-
-
-__all__ = [
-    "ClusterSpec",
-    "Line",
-    "Player",
-    "Story",
-    "StoryError",
-    "play_story",
-    "player_of",
-    "playable_from",
-    "text_with",
-    "scenario_from",
-    "story_from",
-]
+        return parse_story(text), None
+    return parse_scenario(text)

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 from typing import Any
@@ -18,12 +18,15 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import (
     ApiCall,
     ByInstructor,
+    ClusterSpec,
     Command,
     CommandError,
     Fact,
     Solved,
+    SpecError,
     Tape,
     command_from,
+    release,
     seconds,
     spec_from,
 )
@@ -31,6 +34,7 @@ from k8sarch.sandbox import limits
 from k8sarch.sandbox.checks import Incident, Located, locate
 from k8sarch.sandbox.checks.exercises import Assessment, Criteria
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
+from k8sarch.sandbox.checks.incidents import baseline_length
 from k8sarch.sandbox.engine.actions import clocks, copies, reads, scheduled_faults, undo
 from k8sarch.sandbox.engine.actions.copies import CannotSend as CannotSend
 from k8sarch.sandbox.engine.actions.copies import Sent as Sent
@@ -45,17 +49,15 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox as Sandbox
 from k8sarch.sandbox.engine.core.tasks import Asked as Asked
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.jobs import assessments
-from k8sarch.sandbox.engine.jobs.design_tests import DesignTest
-from k8sarch.sandbox.engine.jobs.experiment_runs import kept_recording as kept_recording
-from k8sarch.sandbox.engine.jobs.experiment_runs import run_once as run_once
-from k8sarch.sandbox.engine.jobs.incident_replays import IncidentReplay
-from k8sarch.sandbox.engine.jobs.proofs import Unfinished as Unfinished
-from k8sarch.sandbox.engine.jobs.proofs import examine as examine
-from k8sarch.sandbox.engine.jobs.proofs import play_ways as play_ways
-from k8sarch.sandbox.engine.jobs.replays import CannotPlay as CannotPlay
-from k8sarch.sandbox.engine.jobs.replays import Play, plays
-from k8sarch.sandbox.engine.jobs.tape_assessments import assess_tape as assess_tape
+from k8sarch.sandbox.engine.jobs import incidents, replays, tours
+from k8sarch.sandbox.engine.jobs.incidents import IncidentReport as IncidentReport
+from k8sarch.sandbox.engine.jobs.pool import Destination, make_key
+from k8sarch.sandbox.engine.jobs.pool import Job as Job
+from k8sarch.sandbox.engine.jobs.pool import JobError as JobError
+from k8sarch.sandbox.engine.jobs.pool import JobFailed as JobFailed
+from k8sarch.sandbox.engine.jobs.pool import ServerBusy as ServerBusy
+from k8sarch.sandbox.engine.jobs.pool import jobs as jobs
+from k8sarch.sandbox.engine.jobs.trial import Trial as Trial
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.policy import register_policy as register_policy
@@ -64,12 +66,12 @@ from k8sarch.sandbox.projection.commands import is_read_only as is_read_only
 from k8sarch.sandbox.projection.recovery import affected_nodes
 from k8sarch.sandbox.projection.turning_points import Named
 from k8sarch.sandbox.requests import Go, RequestError, ToBranch
-from k8sarch.sandbox.storage import fault_rows, moments, owners, store
+from k8sarch.sandbox.storage import checkpoints, fault_rows, moments, owners, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
+from k8sarch.sandbox.timeline.checkpoint import Checkpoint, take_checkpoint
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import DRIVE, right_to
-from k8sarch.sandbox.web.trial import answer_tape
 from k8sarch.sharding.models import SandboxLock
 from k8sarch.sharding.process import reload_elsewhere
 
@@ -185,31 +187,44 @@ async def copy_at(
     owner: str,
     browser: str,
     name: str,
-    opened: Callable[[UUID], str],
-) -> Play:
-    """Open a copy of a sandbox at a position, for `owner`: see engine/actions/copies.py. Raises
-    CannotPlay."""
-    return await copies.copy_at(
-        host,
-        source=source,
-        attempt=position.attempt,
-        branch=position.branch,
-        at=position.at,
-        owner=owner,
-        browser=browser,
-        name=name,
-        opened=opened,
+    on_created: Callable[[UUID], str],
+) -> Job[Destination]:
+    """Start to copy a sandbox at a position, and wait a moment for the end. For the other arguments, see
+    `copies.start_copy`. Raises JobError."""
+    try:
+        whole_tape = await sync_to_async(store.tape_of)(source, position.attempt, position.branch)
+    except SpecError as error:
+        raise JobFailed(str(error)) from error
+    if whole_tape is None:
+        raise JobFailed(_("This moment no longer exists: its sandbox or branch was deleted."))
+    tape = replace(whole_tape.cut(position.at), release=release())
+    checkpoint = await copies.pack_nearest_snapshot(
+        host, source, position.attempt, position.branch, tape, position.at
     )
+    job = copies.start_copy(
+        host, tape, position.at, checkpoint, owner=owner, browser=browser, name=name, on_created=on_created
+    )
+    await jobs.wait(job)
+    return job
 
 
 async def copy_tape(
-    tape: Tape, *, owner: str, browser: str, name: str, opened: Callable[[UUID], str]
-) -> Play:
+    tape: Tape, *, owner: str, browser: str, name: str, on_created: Callable[[UUID], str]
+) -> Job[Destination]:
     """Like `copy_at`, for the end of a tape that was stored elsewhere. The copy hides nothing."""
-    copy = copies.Copy(host, owner, name, tape, tape.end, opened, is_revealed=True)
-    play = plays.begin(Play(tape, tape.end, browser), copy.then)
-    await plays.wait(play)
-    return play
+    job = copies.start_copy(
+        host,
+        tape,
+        tape.end,
+        b"",
+        owner=owner,
+        browser=browser,
+        name=name,
+        on_created=on_created,
+        is_revealed=True,
+    )
+    await jobs.wait(job)
+    return job
 
 
 async def send_branch(*, copy: UUID, source: UUID, position: Position, name: str) -> Sent:
@@ -405,31 +420,41 @@ async def judge_incident(
     owner: str,
     network: str,
     incident: Incident,
-    answer: Iterable[str],
+    answer: Sequence[str],
     files: Mapping[str, str],
-    save: Callable[[dict[str, Any]], None],
-) -> Play:
-    """Begin to judge how an incident was handled up to a position, or return the replay that does so. `save`
-    gets the result: see IncidentReplay. Raises CannotPlay if the server is busy, and RequestError if the
-    cluster no longer exists."""
-    play_id = uuid5(sandbox, f"{position.attempt}/{position.branch}/{position.at}")
-    known = plays.of(play_id, owner)
-    if known is not None:
-        return known
-    tape = await sync_to_async(store.tape_of)(sandbox, position.attempt, position.branch)
-    if tape is None:
-        raise RequestError(_("Your cluster was deleted, so nothing can be compared."))
-    play = IncidentReplay(
-        tape.cut(position.at),
-        position.at,
-        owner,
-        network,
-        id=play_id,
-        incident=incident,
-        answer=answer_tape(tape.spec, answer, files),
-        save=save,
+    save: Callable[[IncidentReport], None],
+) -> Job[None]:
+    """Start to judge how an incident was handled up to a position, or return the job that does so.
+
+    `answer` is the lesson's script, and `files` its manifests. `save` runs in a database thread. Raises
+    ServerBusy, and RequestError if the cluster no longer exists.
+    """
+    job_id = uuid5(sandbox, f"{position.attempt}/{position.branch}/{position.at}")
+    if known_job := jobs.find(job_id):
+        return known_job
+    tape = await sync_to_async(load_tape)(sandbox, position)
+    spec = tape.spec
+    instructor_lines = tuple(
+        (at, line) for at, line in tape.lines if line.startswith(f"{ByInstructor.verb} ")
     )
-    return plays.begin(play, play.then)
+    end = spec.arrival + baseline_length(incident, position.at - spec.arrival)
+
+    async def judge(job: Job[None]) -> None:
+        baseline = await job.compute(
+            incidents.measure_baseline, Tape(spec, instructor_lines, end=end), cached=True
+        )
+        timeline = await job.compute(incidents.play_answer, incident, spec, answer, files, cached=True)
+        report = await job.compute(incidents.report_incident, incident, tape, position.at, baseline, timeline)
+        await sync_to_async(save)(report)
+
+    return jobs.start(judge, owner=owner, network=network, job_id=job_id)
+
+
+async def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[tours.Shot]) -> bytes:
+    """Return the recording of a tour as JSON. A process makes it once, for all learners. Raises JobError."""
+    shots = [(lines, scene, focus) for lines, scene, focus in shots]  # so that the worker imports no lessons
+    owner = make_key(tours.record_tour, spec, setup, shots).hex
+    return await jobs.run(tours.record_tour, spec, setup, shots, owner=owner, cached=True)
 
 
 # Exercises
@@ -465,14 +490,53 @@ async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str)
     """Judge an exercise in a copy of the sandbox. If it passes, the open task of a lesson is done, and
     nothing is hidden any more. Raises RequestError."""
     sandbox = await host.open(sandbox_id, network=network)
+    await sandbox.wait_for_arrival()
+    await host.turn(sandbox)
+    if sandbox.stopped:
+        raise RequestError(_(sandbox.stopped))
     branch = sandbox.branch
-    found = await assessments.assess(host, sandbox, criteria, owner, network)
-    if found.is_passed and host.worker.has(sandbox) and sandbox.branch is branch:
+    tape, checkpoint = host.worker.answer(sandbox, _capture_shown_instant, sandbox)
+    if _is_before_task(tape):
+        message = _("You went back to before the task began. Return to the present, or start over.")
+        return Assessment(is_passed=False, message=message, results=())
+    try:
+        packed = await asyncio.to_thread(checkpoint.pack)
+        assessment = await jobs.run(
+            replays.assess_tape, tape, packed, criteria, owner=owner, network=network, is_check=True
+        )
+    except JobError as error:
+        raise RequestError(str(error)) from error
+    if assessment.is_passed and host.worker.has(sandbox) and sandbox.branch is branch:
         await host.act(sandbox_id, Solved())
         sandbox.reveal()
         if not sandbox.playback.is_held:  # the copy was ahead, so the picture has yet to show the success
             sandbox.playback.play(sandbox.now)
-    return found
+    return assessment
+
+
+async def assess_tape(
+    tape: Tape, criteria: Criteria, *, source: UUID, owner: str, network: str = ""
+) -> Assessment:
+    """Judge the end of a tape. A checkpoint of the sandbox `source` saves time. Raises JobError."""
+    if _is_before_task(tape):
+        return Assessment(is_passed=False, message=_("You went back to before the task began."), results=())
+    checkpoint = await sync_to_async(checkpoints.read)(source)
+    return await jobs.run(
+        replays.assess_tape, tape, checkpoint, criteria, owner=owner, network=network, is_check=True
+    )
+
+
+def _capture_shown_instant(sandbox: Sandbox) -> tuple[Tape, Checkpoint]:
+    sandbox.absorb()
+    cluster = sandbox.cluster
+    tape = replace(sandbox.tape, lines=sandbox.tape.lines[: cluster.given], end=cluster.now)
+    return tape, take_checkpoint(cluster, sandbox.projection, tape)
+
+
+def _is_before_task(tape: Tape) -> bool:
+    """Whether the tape ends, or has a command, before the learner's arrival."""
+    first_instant = tape.lines[0][0] if tape.lines else tape.end
+    return first_instant < tape.spec.arrival
 
 
 # Faults that happen in many sandboxes at the same instant of cluster time
@@ -610,7 +674,42 @@ async def recovery(sandbox_id: UUID, attempt: int, branch: str, at: int, before:
 # Design challenges
 
 
-async def begin_design_test(
+@dataclass(frozen=True, slots=True)
+class ExperimentState:
+    """The recording of an experiment, or else how far it is, or why it failed."""
+
+    recording: Recording | None = None
+    percent: int = 0
+    error: str = ""
+
+
+def get_cached_recording(spec: ClusterSpec, experiment: Experiment) -> Recording | None:
+    """Return the recording of an experiment in a new cluster, if it was played already."""
+    return jobs.cache.get(make_key(replays.record_experiment, spec, experiment))
+
+
+async def poll_experiment(
+    spec: ClusterSpec, experiment: Experiment, owner: str, network: str
+) -> ExperimentState:
+    """Start an experiment in a new cluster unless somebody has, and wait a moment for its end. While this
+    person has another replay, or the server is busy, nothing starts: ask again."""
+    if recording := get_cached_recording(spec, experiment):
+        return ExperimentState(recording)
+    try:
+        job: Job[Recording] = jobs.start(
+            lambda job: job.compute(replays.record_experiment, spec, experiment, cached=True),
+            owner=owner,
+            network=network,
+            job_id=make_key(replays.record_experiment, spec, experiment),
+        )
+    except ServerBusy:
+        return ExperimentState()
+    await jobs.wait(job, timeout=limits.SLIDER_TIMEOUT)
+    jobs.forget(job)
+    return ExperimentState(job.result, job.percent, job.error)
+
+
+async def start_design_test(
     *,
     sandbox: UUID,
     position: Position,
@@ -620,29 +719,41 @@ async def begin_design_test(
     experiment: Experiment,
     reference: Experiment,
     save: Callable[[Assessment, Recording, Recording], None],
-) -> Play:
-    """Begin to test a sandbox as it is at a position: see DesignTest. Raises CannotPlay and RequestError."""
-    tape = await sync_to_async(tape_until)(sandbox, position)
-    play = DesignTest(
-        tape, position.at, owner, network, rules=rules, experiment=experiment, reference=reference, save=save
+) -> Job[None]:
+    """Start to test the design in a sandbox as it is at a position. Raises ServerBusy and RequestError.
+
+    `save` runs in a database thread. It gets the result of the `rules`, and the recordings of the design and
+    of the `reference`, which are empty if a rule is broken.
+    """
+    tape = await sync_to_async(load_tape)(sandbox, position)
+    checkpoint = await copies.pack_nearest_snapshot(
+        host, sandbox, position.attempt, position.branch, tape, position.at
     )
-    async with host.worker.cpu.computing(network or sandbox):
-        plays.begin(play, play.then)
-        if nearest := host.worker.nearest(sandbox, position.attempt, position.branch, position.at):
-            play.cluster, play.projection = nearest
-    return play
+
+    async def test_design(job: Job[None]) -> None:
+        assessment, recording = await job.compute(
+            replays.assess_design, tape, position.at, checkpoint, rules, experiment
+        )
+        reference_recording = Recording()
+        if assessment.is_passed:
+            reference_recording = await job.compute(
+                replays.record_experiment, tape.spec, reference, cached=True
+            )
+        await sync_to_async(save)(assessment, recording, reference_recording)
+
+    return jobs.start(test_design, owner=owner, network=network)
 
 
-def find_play(play_id: str | None) -> Play | None:
-    """Return a replay that runs or has just ended."""
-    return plays.known.get(UUID(play_id)) if play_id else None
+def find_job(job_id: str | None) -> Job[Any] | None:
+    """Return the job with this ID if it runs or has just ended."""
+    return jobs.find(UUID(job_id)) if job_id else None
 
 
 def open_design_test(
     *, sandbox: UUID, position: Position, owner: str, name: str, experiment: Experiment, recording: Recording
 ) -> UUID:
     """Create a sandbox with the history of a test, at the first measured second. Raises RequestError."""
-    design = tape_until(sandbox, position)
+    design = load_tape(sandbox, position)
     tape = Tape(design.spec, (*design.lines, *recording.lines), design.release)
     end = max(position.at, tape.spec.arrival) + experiment.length
     start = end - seconds(max(map(len, recording.series.values())))
@@ -652,10 +763,11 @@ def open_design_test(
         raise RequestError(str(error)) from error
 
 
-def tape_until(sandbox: UUID, position: Position) -> Tape:
+def load_tape(sandbox: UUID, position: Position) -> Tape:
+    """Return the tape of a sandbox up to a position. Raises RequestError if it was deleted."""
     tape = store.tape_of(sandbox, position.attempt, position.branch)
     if tape is None:
-        raise RequestError(_("The cluster with this design no longer exists."))
+        raise RequestError(_("This cluster no longer exists."))
     return tape.cut(position.at)
 
 

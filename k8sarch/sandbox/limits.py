@@ -126,7 +126,6 @@ INCIDENT_FORECAST_MAX = 60_000_000
 # Microseconds for which a paused clock runs until kubectl has read something. It takes some milliseconds; the
 # connection to a dead API server would take half a minute.
 ANSWERED_WITHIN = 500_000
-ASSESSMENT_SECONDS_MAX = 20.0  # CPU seconds for the checks of an exercise; most take less than one
 EXERCISES_KEPT = 32  # sandboxes of exercises that one person has; twice those of an exam
 SEEK_MAX = 3_600_000_000  # "run to the next change" gives up after one hour of cluster time (microseconds)
 # a fault for many sandboxes happens at a multiple of ten seconds (microseconds)
@@ -242,19 +241,24 @@ MOMENT_ACTS_MAX = 20  # commands whose consequences are saved with a moment, the
 TAPE_FILE_BYTES_MAX = 1024 * 1024  # an uploaded tape file
 TAPE_FILE_LINE_BYTES_MAX = 256 * 1024  # one line of it
 TAPE_FILE_INSTANT_MAX = 24 * 3_600_000_000  # a day of cluster time (microseconds)
-# CPU seconds for one tape; an hour of a cluster with 3+4 machines takes three or four
-PLAY_SECONDS_MAX = 60.0
-PLAYS_AT_ONCE = 2  # tapes that are replayed at the same time
-# Tapes of visitors who are in no class are replayed apart from the others, so that a class never waits for
-# them.
-VISITORS_PLAYS_AT_ONCE = 1
-PLAYS_WAITING_MAX = 20  # of visitors, and as many of all others
-PLAYS_A_NETWORK = 5  # of visitors
-PLAY_KEPT = 600.0  # real seconds after its end in which a page may ask for the result of a replay
-RECORDINGS_KEPT = 1000  # of experiments, some kB each; more than the sliders of the course have positions
-EXPERIMENT_PATIENCE = 0.4  # real seconds that a request waits for an experiment before it tells the progress
-INCIDENTS_KEPT = 200  # results of replayed incidents, some kB each; a lesson has up to four for each seed
-PLAY_PATIENCE = 5.0  # real seconds that a request waits for the end of a replay before it shows the progress
+
+# Jobs (engine/jobs/pool.py)
+
+JOB_CPU_SECONDS_MAX = 60.0  # an hour of a cluster with 3+4 machines takes three or four, and most checks one
+JOB_TIMEOUT = (
+    600.0  # real seconds, for a job that hangs without computing; long, since the server may be busy
+)
+JOB_MEMORY_MAX = 2 * 1024**3  # bytes of a worker process, on Linux
+JOB_NICENESS = 5  # of a worker process, so that live clusters go first
+JOB_SLOTS = 2  # checks that compute at the same time, and as many other jobs; each needs a worker process
+VISITORS_JOB_SLOTS = 1  # those of them that visitors can use, so that a class never waits for visitors
+JOBS_WAITING_MAX = 20  # of visitors, and as many of all others, not counting checks
+JOBS_PER_NETWORK = 5  # of visitors
+FINISHED_JOB_TTL = 600.0  # real seconds in which a page may ask for the result of a job
+FINISHED_JOBS_MAX = 1000
+JOB_RESULTS_MAX = 1000  # in the cache, most of some kB; more than the sliders of the course have positions
+SLIDER_TIMEOUT = 0.4  # real seconds that a request waits for an experiment before it shows the progress
+JOB_REQUEST_TIMEOUT = 5.0  # real seconds that a request waits for another job before it shows the progress
 
 API_BODY_BYTES_MAX = 3 * 1024 * 1024  # upstream's own limit for a request
 API_ANSWER_BYTES_MAX = 32 * 1024 * 1024  # one list; twice what etcd takes of large objects

@@ -19,7 +19,7 @@ from courses.catalogue.point import points_in
 from courses.learning.consumers import questions_of
 from courses.models import MarkKind
 from k8sarch.cluster import parse_duration, spec_from, typed_in
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from tests.browser.lessons import Reader, predict
 from tests.support.sampling import sampled
 from tests.support.servers import Server

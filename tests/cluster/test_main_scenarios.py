@@ -9,7 +9,7 @@ from k8sarch.cluster.commands import command_from
 from k8sarch.cluster.kernel.clock import minutes, ms, seconds
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.spec import ClusterSpec
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.explain.view import ClusterView
 from tests.support.invariants.cluster import Invariants
 from tests.support.sampling import sampled

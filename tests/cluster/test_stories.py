@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from k8sarch.explain.story import play_story, story_from, text_with
+from k8sarch.explain.story import format_story, parse_story, play_story
 
 STORIES = sorted((Path(__file__).parents[1] / "stories").rglob("*.story"))
 
@@ -13,19 +13,19 @@ STORIES = sorted((Path(__file__).parents[1] / "stories").rglob("*.story"))
 @pytest.mark.parametrize("path", STORIES, ids=[path.stem for path in STORIES])
 def test_story_output_matches(path, request):
     text = path.read_text()
-    story = story_from(text)
+    story = parse_story(text)
     seen, unmet = play_story(story)
 
     assert not unmet, "\n".join(unmet)
     if request.config.getoption("--rewrite"):
-        path.write_text(text_with(story, seen))
+        path.write_text(format_story(story, seen))
     else:
-        assert text_with(story, seen) == text
+        assert format_story(story, seen) == text
 
 
 @pytest.mark.parametrize("path", STORIES, ids=[path.stem for path in STORIES])
 def test_story_has_a_rule_a_source_and_an_assertion(path):
-    story = story_from(path.read_text())
+    story = parse_story(path.read_text())
 
     assert any(line.startswith("# rule:") for line in story.head)
     assert any(line.startswith("# source:") for line in story.head)
@@ -49,7 +49,7 @@ def behaviour() -> str:
             lines += ["", f"## {folder.name or 'cluster'}"]
         head = {
             key: text
-            for line in story_from(path.read_text()).head
+            for line in parse_story(path.read_text()).head
             if ": " in line
             for key, text in [line.lstrip("# ").split(": ", 1)]
         }

@@ -5,14 +5,14 @@ from asgiref.sync import sync_to_async
 from django.test import AsyncClient
 
 from courses import catalogue
-from courses.catalogue.challenge_trials import trials_of
+from courses.catalogue.proofs import prove
 from courses.learning.challenges import challenge_of
 from courses.models import LessonProgress, Step
 from k8sarch.cluster import RequestFailed, command_from, seconds
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.experiments import Recording
-from k8sarch.sandbox.engine.jobs.replays import plays
 from k8sarch.sandbox.storage import store
+from tests.support.sandboxes import wait_for_jobs
 
 NUMBERS = [lesson.number for lesson in catalogue.current().lessons if challenge_of(lesson)]
 LESSON = catalogue.current().numbered("1.7")
@@ -27,9 +27,12 @@ def test_every_module_ends_with_a_challenge():
 @pytest.mark.slow
 @pytest.mark.parametrize("number", NUMBERS)
 def test_reference_passes_while_nothing_a_wrong_design_and_a_cheat_fail(number):
-    trials = trials_of(challenge_of(catalogue.current().numbered(number)))
+    challenge = challenge_of(catalogue.current().numbered(number))
 
-    assert [line for line, is_expected in trials if not is_expected] == []
+    results = prove(challenge.variant, challenge=challenge)
+
+    assert [str(result) for result in results if not result.is_expected] == []
+    assert {"solution", "nothing", "wrong", "cheat"} <= {result.name for result in results}
 
 
 @pytest.mark.parametrize(
@@ -52,9 +55,7 @@ async def result_after(client: AsyncClient, *lines: str) -> tuple[str, LessonPro
     for line in lines:
         await sandboxes.execute(record.id, command_from(line))
     await client.post(address, headers=HTMX)
-    for play in list(plays.known.values()):
-        while play.owner == owner and not play.ended:
-            await plays.wait(play)
+    await wait_for_jobs()
     return (await client.get(address, headers=HTMX)).text, await LessonProgress.objects.aget(learner=owner)
 
 

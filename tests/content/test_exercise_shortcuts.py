@@ -3,8 +3,7 @@
 import pytest
 
 from courses.catalogue import exercises
-from k8sarch.sandbox.checks.exercises import finish
-from k8sarch.sandbox.web.exercise_trial import played, prepared
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 
 SOLVE = "the reference solution"
 LEDGER = "deployment/ledger -n billing"
@@ -115,7 +114,9 @@ def test_shortcut_is_refused_with_its_reason(slug):
     variant = exercises.find(slug).variant(number)
     lines = [line for each in commands for line in (variant.solution if each == SOLVE else [each])]
 
-    found = finish(played(prepared(variant.spec), lines).assess(variant.criteria))
+    headless = HeadlessCluster.prepare(variant.spec)
+    headless.play(lines)
+    found = headless.assess(variant.criteria)
 
     assert not found.is_passed
     assert reason in " ".join([found.message, *(say for say, is_met in found.results if not is_met)])

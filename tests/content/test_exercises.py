@@ -7,13 +7,12 @@ import pytest
 
 from courses import catalogue
 from courses.catalogue import exercises
-from courses.catalogue.exercise_problems import problems_of
 from courses.catalogue.lesson import LessonError
+from courses.catalogue.proofs import find_problems
 from courses.catalogue.variant import VARIANTS
-from k8sarch.sandbox.checks.exercises import finish
+from k8sarch.sandbox.checks.headless import HeadlessCluster
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection import why
-from k8sarch.sandbox.web.exercise_trial import played, prepared
-from k8sarch.sandbox.web.trial import Trial
 from tests.support.sampling import sampled
 
 IN_LESSONS = {each.number: each.task for each in catalogue.current().lessons if each.variant}
@@ -51,7 +50,7 @@ def lesson_cases():
 @pytest.mark.slow
 @pytest.mark.parametrize(("slug", "number"), list(practice_cases()))
 def test_only_a_real_solution_passes_a_practice_task(slug, number):
-    assert list(problems_of(exercises.find(slug).variant(number))) == []
+    assert find_problems(exercises.find(slug).variant(number)) == []
 
 
 def test_every_practice_task_is_complete_and_has_variants():
@@ -65,7 +64,7 @@ def test_every_practice_task_is_complete_and_has_variants():
 
 
 def test_at_least_20_practice_tasks_have_a_second_solution():
-    """Only the variants that `problems_of` plays above count."""
+    """Only the variants that `find_problems` plays above count."""
     solved_twice = {
         slug
         for slug, exercise in exercises.practice().items()
@@ -79,7 +78,7 @@ def test_at_least_20_practice_tasks_have_a_second_solution():
 @pytest.mark.slow
 @pytest.mark.parametrize(("lesson_number", "number"), list(lesson_cases()))
 def test_only_a_real_solution_passes_the_exercise_of_a_lesson(lesson_number, number):
-    assert list(problems_of(IN_LESSONS[lesson_number].exercise.variant(number))) == []
+    assert find_problems(IN_LESSONS[lesson_number].exercise.variant(number)) == []
 
 
 @pytest.mark.slow
@@ -87,10 +86,12 @@ def test_only_a_real_solution_passes_the_exercise_of_a_lesson(lesson_number, num
 def test_exercise_of_a_lesson_stays_open_and_can_be_solved_late_and_after_detours(number):
     variant = IN_LESSONS[number].variant
     detours = ("kubectl create namespace mine", "kubectl delete pod typo", "run 330s")
-    late = played(prepared(variant.spec), detours)
+    late = HeadlessCluster.prepare(variant.spec)
+    late.play(detours)
 
-    assert not finish(played(late, ()).assess(variant.criteria)).is_passed
-    assert finish(played(late, variant.solution).assess(variant.criteria)).is_passed
+    assert not late.copy().assess(variant.criteria).is_passed
+    late.play(variant.solution)
+    assert late.assess(variant.criteria).is_passed
 
 
 @pytest.mark.parametrize(
@@ -107,8 +108,11 @@ def test_exercise_of_a_lesson_stays_open_and_can_be_solved_late_and_after_detour
 )
 def test_checks_read_state_and_history_whatever_the_shell_is_like(line, message):
     variant = exercises.parse(SMALL).variant(1)
+    headless = HeadlessCluster.prepare(variant.spec)
 
-    assert finish(played(prepared(variant.spec), [line]).assess(variant.criteria)).message == message
+    headless.play([line])
+
+    assert headless.assess(variant.criteria).message == message
 
 
 @pytest.mark.parametrize("hides", [True, False])
@@ -126,7 +130,7 @@ def test_output_of_the_setup_is_hidden_from_questions(hides):
 def test_shared_start_gives_the_history_that_a_learner_gets():
     spec = exercises.parse(SMALL).variant(0).spec
 
-    assert prepared(spec).cluster.digest == Trial(spec, None, (), {}).sandbox.cluster.digest
+    assert HeadlessCluster.prepare(spec).cluster.digest == Trial(spec, None, (), {}).sandbox.cluster.digest
 
 
 @pytest.mark.parametrize(

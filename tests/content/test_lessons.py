@@ -26,13 +26,13 @@ from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, locate
 from k8sarch.sandbox.checks.chains import chains
 from k8sarch.sandbox.checks.general import recorded
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.history import is_inspection
 from k8sarch.sandbox.checks.incidents import baseline_length
 from k8sarch.sandbox.engine.core.frames import verdict_of
 from k8sarch.sandbox.engine.core.tasks import OpenTask
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection.pod_names import short_name
-from k8sarch.sandbox.web import exercise_trial
-from k8sarch.sandbox.web.trial import Trial
 from tests.support.sampling import sampled
 
 LESSONS = catalogue.current().lessons
@@ -157,11 +157,12 @@ def test_overload_locks_out_the_administrator_but_not_the_super_admin(number):
     variant = catalogue.current().numbered("8.9").task.exercise.variant(number)
     download = "scp cp-1:/etc/kubernetes/super-admin.conf ."
     lines = ("kubectl get nodes", download, "kubectl get nodes --kubeconfig super-admin.conf")
-    evidence = exercise_trial.played(exercise_trial.prepared(variant.spec), lines).evidence
-    usual, _, rescued = (change.fact for change in evidence.of("TerminalPrinted")[-3:])
+    headless = HeadlessCluster.prepare(variant.spec)
+    headless.play(lines)
+    usual, _, rescued = headless.printed[-3:]
 
     assert "TooManyRequests" in usual.text and "worker-1" in rescued.text
-    assert is_inspection(evidence.of("CommandGiven")[-2].fact.line)
+    assert is_inspection(headless.evidence.of("CommandGiven")[-2].fact.line)
 
 
 def test_deleting_the_network_policy_is_named_as_harm():

@@ -12,7 +12,7 @@ import pytest
 
 from courses import catalogue
 from courses.learning.consumers import questions_of
-from k8sarch.sandbox.web.trial import RUN
+from k8sarch.sandbox.engine.jobs.trial import RUN
 from tests.support.learner import DeadEnd, Learner
 from tests.support.sampling import sampled
 from tests.support.status_lines import Truth, false_sentence

@@ -5,7 +5,7 @@ import pytest
 from courses import catalogue
 from courses.learning.consumers import questions_of
 from courses.learning.mastery import SEEDS
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from tests.support.sampling import sampled
 
 # Sorted by cluster, because a process keeps the warmed-up clusters of only a few specs and seeds.

@@ -7,8 +7,7 @@ from courses import catalogue
 from courses.catalogue import sliders
 from courses.catalogue.lesson import LessonError
 from k8sarch.cluster import Cluster
-from k8sarch.sandbox.engine.jobs import experiment_runs
-from k8sarch.sandbox.engine.jobs.replays import plays
+from k8sarch.sandbox.engine.jobs.pool import jobs
 from tests.support.sampling import sampled
 
 SLIDERS = {each.name: (lesson, each) for lesson in catalogue.current().lessons for each in lesson.sliders}
@@ -71,15 +70,15 @@ def test_mistake_in_a_slider_is_refused(old, new, error):
 
 @pytest.mark.django_db(transaction=True)
 async def test_position_is_played_once_for_everybody():
-    experiment_runs.kept.clear()
+    jobs.cache.clear()
     client = AsyncClient()
     while "Refresh" in (response := await client.get(f"{ADDRESS}?at=1&at=1")):
         assert "Simulating this cluster" in response.text
-    played = list(plays.known.values())
+    [recording] = jobs.cache.values()
     of_another = await AsyncClient().get(f"{ADDRESS}?at=1&at=1&before=0&before=0")
 
     assert "This meets the goal." in response.text and "This meets the goal." in of_another.text
-    assert list(plays.known.values()) == played and len(experiment_runs.kept) == 1
+    assert [cached is recording for cached in jobs.cache.values()] == [True]
 
 
 @pytest.mark.django_db

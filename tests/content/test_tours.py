@@ -1,15 +1,16 @@
 """Guided tours: the block, what their recordings show, and the page without JavaScript."""
 
+import json
+
 import pytest
 
 from courses import catalogue
 from courses.catalogue import tour
 from courses.catalogue.lesson import LessonError
 from courses.models import LessonProgress, Step
+from k8sarch.cluster import CommandError
 from k8sarch.components import COMPONENTS, NAMES, named_by
-from k8sarch.sandbox.requests import RequestError
-from k8sarch.sandbox.web.tour_recording import record
-from k8sarch.sandbox.web.tour_shots import Shot
+from k8sarch.sandbox.engine.jobs.tours import record_tour
 from tests.support.scenes import recorded_steps
 
 SMALL = {"control_planes": 1, "workers": 1, "app": "none"}
@@ -66,23 +67,24 @@ def test_each_request_of_the_api_tour_gets_further():
 
 def test_each_wait_ends_in_a_frame_of_its_own_instant():
     lines = (
-        "$ kubectl run a --image=nginx",
+        "$ echo hi",
+        "kubectl run a --image=nginx",
         "until *pod default/a: created*",
         "until *pod default/a: bound*",
     )
 
-    [step] = record(SMALL, (), [Shot(lines, "cluster", "")])
+    [step] = json.loads(record_tour(SMALL, (), [(lines, "cluster", "")]))
 
     assert [each["projection"]["tables"]["pods"]["default/a"]["node"] for each in step["frames"]] == [
         "",
         "worker-1",
     ]
-    assert step["terminal"] == [("kubectl run a --image=nginx", "pod/a created")]
+    assert step["terminal"] == [["echo hi", "hi"]]
 
 
 def test_waiting_for_what_never_happens_is_an_error():
-    with pytest.raises(RequestError, match="waits in vain for 'a miracle'"):
-        record(SMALL, ["until a miracle"], [])
+    with pytest.raises(CommandError, match="Nothing matched 'a miracle'"):
+        record_tour(SMALL, ["until a miracle"], [])
 
 
 @pytest.mark.parametrize(

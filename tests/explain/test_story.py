@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.explain.story import StoryError, play_story, story_from, text_with
+from k8sarch.explain.story import StoryError, format_story, parse_story, play_story
 
 HEAD = "# rule: r\n# source: s\n# shows: MachineWentDown TerminalPrinted\n\n"
 RACK = "cluster control_planes=1 workers=2 zones=1 seed=7 app=none\n"
@@ -11,29 +11,29 @@ CUT = "fault power_off machine=worker-1"
 
 def unmet(*lines: str) -> list[str]:
     """The demands of a small story that were not met."""
-    return play_story(story_from(HEAD + RACK + "\n".join(lines) + "\n"))[1]
+    return play_story(parse_story(HEAD + RACK + "\n".join(lines) + "\n"))[1]
 
 
 def test_what_is_shown_is_written_below_the_line_that_brought_it_about():
-    story = story_from(HEAD + RACK + f"{CUT}\nmust worker-1 lost its power*\nrun 1s\n")
+    story = parse_story(HEAD + RACK + f"{CUT}\nmust worker-1 lost its power*\nrun 1s\n")
     seen, missing = play_story(story)
 
     assert missing == []
-    assert text_with(story, seen) == (
+    assert format_story(story, seen) == (
         HEAD + RACK + f"{CUT}\n    worker-1 lost its power; its processes are gone\n"
         "must worker-1 lost its power*\n\nrun 1s\n"
     )
 
 
 def test_a_rewritten_story_reads_as_itself():
-    story = story_from(HEAD + RACK + f"{CUT}\nrun 1s\n")
-    text = text_with(story, play_story(story)[0])
+    story = parse_story(HEAD + RACK + f"{CUT}\nrun 1s\n")
+    text = format_story(story, play_story(story)[0])
 
-    assert text_with(story_from(text), play_story(story_from(text))[0]) == text
+    assert format_story(parse_story(text), play_story(parse_story(text))[0]) == text
 
 
 def test_a_long_run_shows_everything_that_happened_in_it():
-    story = story_from(HEAD.replace("MachineWentDown", "NodeSilent") + RACK + f"run 10s\n{CUT}\nrun 20m\n")
+    story = parse_story(HEAD.replace("MachineWentDown", "NodeSilent") + RACK + f"run 10s\n{CUT}\nrun 20m\n")
 
     seen, _ = play_story(story)
 
@@ -92,7 +92,7 @@ def test_that_stands_for_what_the_placeholder_before_it_stood_for():
 )
 def test_what_is_no_story_is_refused(text):
     with pytest.raises(StoryError):
-        story_from(text)
+        parse_story(text)
 
 
 @pytest.mark.parametrize(
@@ -102,7 +102,7 @@ def test_what_is_no_story_is_refused(text):
         ("run soon", "is not a duration"),
         ("fault power_off machine=worker-9", "There is no machine"),
         ("fault melt machine=worker-1", "There is no fault"),
-        ("fault power_off machine={worker-of-my-dreams}", "is no placeholder"),
+        ("fault power_off machine={worker-of-my-dreams}", "There is no machine"),
         ("fault power_off machine={that}", "there was none"),
         ("kubectl delete pod {pod:web}", "there is no {pod:web} now"),
         ("must anything within soon", "is not a duration"),
@@ -110,10 +110,10 @@ def test_what_is_no_story_is_refused(text):
 )
 def test_a_line_that_cannot_be_played_is_named(line, message):
     with pytest.raises(StoryError, match=f"line 6: .*{message}"):
-        play_story(story_from(HEAD + RACK + line + "\n"))
+        play_story(parse_story(HEAD + RACK + line + "\n"))
 
 
 @pytest.mark.parametrize("settings", ["control_planes=2", "workers=many", "colour=blue"])
 def test_a_cluster_that_cannot_be_racked_is_refused(settings):
     with pytest.raises(StoryError, match="line 1"):
-        play_story(story_from(f"cluster {settings}\n"))
+        play_story(parse_story(f"cluster {settings}\n"))

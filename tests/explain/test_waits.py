@@ -20,13 +20,13 @@ def played(lines: str, control_planes: int = 1) -> Player:
     """A cluster of two workers on which these lines were played, after a minute."""
     player = Player(Cluster(ClusterSpec(seed=7, control_planes=control_planes, workers=2)))
     for line in ("run 60s", *lines.split("; ")):
-        player.do(line)
+        player.play(line)
     return player
 
 
 def commands_behind(player: Player, change: Change) -> list[str]:
     """The lines of the commands among all causes of a change, oldest first, without the cluster's opening."""
-    changes = {each.number: each for each in player.heard}
+    changes = {each.number: each for each in player.changes}
     seen, waiting = {change.number}, [change]
     for here in waiting:
         new = [number for number in here.because if number in changes and number not in seen]
@@ -42,7 +42,7 @@ def commands_behind(player: Player, change: Change) -> list[str]:
 
 def last(player: Player, name: str) -> Change:
     """The last change whose fact has that name."""
-    return [change for change in player.heard if type(change.fact).__name__ == name][-1]
+    return [change for change in player.changes if type(change.fact).__name__ == name][-1]
 
 
 @pytest.mark.parametrize(
@@ -78,9 +78,9 @@ def test_a_leader_that_could_not_renew_its_lease_leads_again_because_of_the_api_
 
 def test_pods_are_marked_not_ready_because_their_node_became_unknown():
     player = played("fault kill_process machine=worker-2 process=kubelet; run 60s")
-    changes = {change.number: change for change in player.heard}
+    changes = {change.number: change for change in player.changes}
     marking = next(
-        change for change in player.heard
+        change for change in player.changes
         if type(change.fact).__name__ == "PlanMade" and "marked not ready" in change.fact.sentence
     )  # fmt: skip
 
@@ -89,7 +89,7 @@ def test_pods_are_marked_not_ready_because_their_node_became_unknown():
 
 def failed_at_worker_1(player: Player) -> list[Change]:
     """Requests that the rules of worker-1 led to a pod that did not answer."""
-    failed = [change for change in player.heard if type(change.fact).__name__ == "RequestFailed"]
+    failed = [change for change in player.changes if type(change.fact).__name__ == "RequestFailed"]
     return [change for change in failed if change.fact.by == "worker-1" and change.fact.at_pod]
 
 
@@ -123,7 +123,7 @@ def test_another_process_leads_because_the_leader_crashed_and_not_because_it_was
     player = played("run 1s", control_planes=3)
     struck = f"kill_process machine={ClusterView(player.cluster).holder('kube-scheduler')} process=scheduler"
     for line in (f"fault {struck}", "run 8s", f"heal {struck}", "run 25s"):
-        player.do(line)
+        player.play(line)
     taken = last(player, "LeadershipAcquired")
 
     assert taken.at > seconds(61) and taken.fact.leader.partition("/")[0] not in struck

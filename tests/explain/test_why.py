@@ -20,7 +20,7 @@ def played(*lines: str, **spec: object) -> Player:
     """A cluster on which these lines were played."""
     player = Player(Cluster(ClusterSpec(**{"seed": 7, **spec})))
     for line in lines:
-        player.do(line)
+        player.play(line)
     return player
 
 
@@ -44,7 +44,7 @@ def new_pod(player: Player, app: str = "api") -> str:
     """The pod of an app that was created last."""
     return [
         f"{change.fact.namespace}/{change.fact.name}"
-        for change in player.heard
+        for change in player.changes
         if type(change.fact).__name__ == "ObjectStored" and change.fact.resource == "pods"
         and change.fact.verb == "created" and change.fact.document["metadata"]["labels"]["app"] == app
     ][-1]  # fmt: skip
@@ -56,13 +56,13 @@ def new_pod(player: Player, app: str = "api") -> str:
 def test_a_replacement_is_here_because_of_the_cut_and_every_link_names_its_parents():
     player = lost_worker()
     created = next(
-        change for change in player.heard
+        change for change in player.changes
         if type(change.fact).__name__ == "ObjectStored" and change.at > seconds(400)
         and change.fact.resource == "pods" and change.fact.verb == "created"
     )  # fmt: skip
     key = f"shop/{created.fact.name}"
     old = next(
-        change.fact.name for change in player.heard
+        change.fact.name for change in player.changes
         if type(change.fact).__name__ == "ObjectStored" and change.fact.resource == "pods"
         and change.fact.what.startswith("marked for deletion") and change.number < created.number
         and change.fact.name.rpartition("-")[0] == created.fact.name.rpartition("-")[0]
@@ -194,7 +194,7 @@ def test_a_pod_that_goes_waits_for_its_kubelet_and_one_that_is_gone_tells_when()
     assert messages_of(answer)[-1] == "You cut the power of worker-2"
 
     player = played("run 40s", "kubectl delete pods -l app=web -n shop", "run 60s")
-    gone = next(change.fact.name for change in player.heard
+    gone = next(change.fact.name for change in player.changes
                 if type(change.fact).__name__ == "ObjectStored" and change.fact.resource == "pods"
                 and change.fact.verb == "deleted")  # fmt: skip
     for of in (f"pods/shop/{gone}", f"missing/object/pods/shop/{gone}"):
@@ -217,13 +217,13 @@ def test_a_write_without_a_majority_names_the_stage_and_what_took_the_majority()
         "kubectl scale deployment web --replicas=5 -n shop",
         "run 60s",
     )
-    printed = [change.number for change in player.heard if type(change.fact).__name__ == "TerminalPrinted"][
+    printed = [change.number for change in player.changes if type(change.fact).__name__ == "TerminalPrinted"][
         -1
     ]
     assert messages_of(because(player.cluster, f"change/{printed}"))[-1].startswith(
         "You cut the power of cp-"
     )
-    number = next(change.number for change in player.heard if type(change.fact).__name__ == "RoutineRefused"
+    number = next(change.number for change in player.changes if type(change.fact).__name__ == "RoutineRefused"
                   and change.fact.stage == "etcd" and change.fact.code == 500)  # fmt: skip
     answer = because(player.cluster, f"change/{number}")
     stages = answer["links"][0]["evidence"][0]
@@ -241,7 +241,7 @@ def test_a_write_that_breaks_a_rule_names_validation_and_who_asked():
         "run 2s",
         control_planes=1, workers=1, zones=1, app="none",
     )  # fmt: skip
-    change = next(change for change in player.heard if type(change.fact).__name__ == "RequestRefused")
+    change = next(change for change in player.changes if type(change.fact).__name__ == "RequestRefused")
     answer = because(player.cluster, f"change/{change.number}")
     stages = answer["links"][0]["evidence"][0]
 
@@ -265,7 +265,7 @@ def test_a_refused_update_claims_no_stage_that_it_did_not_pass(name, reason, pas
     )  # fmt: skip
     change = next(
         change
-        for change in player.heard
+        for change in player.changes
         if type(change.fact).__name__ in ("RequestRefused", "RoutineRefused")
         and (change.fact.verb, change.fact.resource) == ("update", "namespaces")
     )
@@ -292,7 +292,7 @@ def test_admission_names_its_plugin():
         control_planes=1, workers=1, zones=1, app="none",
     )  # fmt: skip
     change = next(
-        change for change in reversed(player.heard) if type(change.fact).__name__ == "RequestRefused"
+        change for change in reversed(player.changes) if type(change.fact).__name__ == "RequestRefused"
     )
 
     assert change.fact.stage == "admission: NamespaceLifecycle"
@@ -303,7 +303,7 @@ def test_admission_names_its_plugin():
 
 def test_a_failed_request_names_the_rules_the_endpoint_and_why_it_was_still_named():
     player = lost_worker()
-    failed = next(change for change in player.heard
+    failed = next(change for change in player.changes
                   if type(change.fact).__name__ == "RequestFailed" and change.fact.at_pod)  # fmt: skip
     answer = because(player.cluster, f"request/{failed.fact.request}")
     rows = dict(answer["tables"][0]["rows"])
@@ -318,7 +318,7 @@ def test_a_failed_request_names_the_rules_the_endpoint_and_why_it_was_still_name
 def test_an_answered_request_shows_each_leg():
     player = lost_worker()
     answered = next(
-        change for change in reversed(player.heard) if type(change.fact).__name__ == "RequestAnswered"
+        change for change in reversed(player.changes) if type(change.fact).__name__ == "RequestAnswered"
     )
     answer = because(player.cluster, f"request/{answered.fact.request}")
     rows = answer["tables"][0]["rows"]
@@ -332,7 +332,7 @@ def test_an_answered_request_shows_each_leg():
 
 def test_etcd_has_another_leader_because_of_the_cut_and_shows_who_voted():
     player = played("run 30s", "fault power_off machine={etcd-leader}", "run 10s")
-    struck = player.that
+    struck = player.runner.fill_placeholders("{that}")
     leader = player.view.etcd_leader()
     answer = because(player.cluster, "leader/etcd")
     votes = answer["links"][0]["evidence"][0]
@@ -351,7 +351,7 @@ def test_a_lease_has_another_holder_because_the_one_before_fell_silent(lease, pr
     player = played(
         "run 30s", f"fault kill_process machine={{{process}-leader}} process={process}", "run 60s"
     )
-    struck = player.that
+    struck = player.runner.fill_placeholders("{that}")
     answer = because(player.cluster, f"leader/{lease}")
 
     assert answer["links"][0]["fact"] == "LeadershipAcquired" and answer["links"][0]["at"] > seconds(30)
@@ -559,7 +559,7 @@ def test_asking_changes_nothing():
         because(asked.cluster, of)
     caused(asked.cluster, "change/1")
     for player in (asked, unasked):
-        player.do("run 60s")
+        player.play("run 60s")
 
     assert asked.cluster.digest == unasked.cluster.digest
 

@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 
 from k8sarch.cluster import typed_in
-from k8sarch.explain.story import story_from
+from k8sarch.explain.story import parse_story
 
 STORIES = Path(__file__).parent.parent / "stories"
 APPLY = "kubectl apply -f - "
@@ -100,7 +100,7 @@ PATHS = (
 def stories() -> list[list[str]]:
     """The commands and the `run` lines of each story that types something."""
     found = (
-        [line.text for line in story_from(path.read_text()).lines[1:]]
+        [line.text for line in parse_story(path.read_text()).lines[1:]]
         for path in sorted(STORIES.rglob("*.story"))
     )
     commands = ([line for line in lines if not line.startswith(("must ", "why "))] for lines in found)

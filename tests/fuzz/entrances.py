@@ -16,7 +16,7 @@ from k8sarch.cluster.api.schema import shapes
 from k8sarch.explain.completion import completions
 from k8sarch.explain.manifest_fields import fields_at
 from k8sarch.explain.manifest_problems import problems_in
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.gateway import protobuf
 from k8sarch.sandbox.limits import (
     CLIENT_BODY_BYTES_MAX,

@@ -38,10 +38,10 @@ from courses.models import (
     Submission,
     TaskPass,
 )
-from k8sarch.cluster import Cluster
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.experiments import Recording
-from k8sarch.sandbox.engine.jobs import experiment_runs
+from k8sarch.sandbox.engine.jobs.pool import jobs, make_key
+from k8sarch.sandbox.engine.jobs.replays import record_experiment
 from tests.support.authoring import published
 
 PERSONS = ("anonymous", "learner", "stranger", "account", "instructor", "assistant", "outsider", "staff")
@@ -195,7 +195,7 @@ def played_slider() -> str:
     lesson = next(each for each in catalogue.current().lessons if each.sliders)
     slider = lesson.sliders[0]
     spec, experiment = setup_at(lesson, slider, slider.start)
-    experiment_runs.kept[experiment_runs.key_of(spec, experiment)] = experiment.record(Cluster(spec))
+    jobs.cache[make_key(record_experiment, spec, experiment)] = record_experiment(spec, experiment)
     return slider.name
 
 

@@ -14,8 +14,8 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import Change, CommandError, Tape, WorldSnapshot, parse_duration, seconds
+from k8sarch.sandbox.engine.jobs.trial import RUN, Trial
 from k8sarch.sandbox.limits import TURN_WITHIN
-from k8sarch.sandbox.web.trial import RUN, Trial
 
 RETURNS_MAX = 3  # times that a learner goes back before giving up
 STRIDE = seconds(20)  # between two looks at the page, at least

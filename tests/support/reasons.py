@@ -19,7 +19,7 @@ from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.causes import Records, chain
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.explain.view import ClusterView
 from tests.support.swarm import RECOVERY, STORM, Storm, spec_of
 

@@ -12,7 +12,7 @@ from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, command_from, seconds
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.jobs import replays
+from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
@@ -120,13 +120,18 @@ async def create_moment(*, until: int = 31_000_000) -> Moment:
     return await engine_moments.keep(host, record.id, "a", "nodes/worker-2")
 
 
+async def wait_for_jobs() -> None:
+    """Wait until all jobs of this process have finished."""
+    for job in list(jobs.running.values()):
+        await jobs.wait(job)
+
+
 async def post_and_wait(client: AsyncClient, url: str, form: dict | None = None) -> Any:
     """Post a form that starts a replay, and return the response once the replay has ended."""
     response = await client.post(url, form)
     while response.status_code == 200 or "playing" in getattr(response, "url", ""):
         url = getattr(response, "url", url)
-        [play] = [each for each in replays.plays.known.values() if str(each.id) in url]
-        await replays.plays.wait(play)
+        await wait_for_jobs()
         response = await client.get(url)
     return response
 

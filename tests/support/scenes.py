@@ -5,6 +5,8 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
+import orjson
+
 from courses import catalogue
 from courses.catalogue.point import points_in
 from courses.catalogue.tour import TourStep, tour_of
@@ -13,10 +15,10 @@ from k8sarch.cluster import parse_duration
 from k8sarch.sandbox.checks import locate
 from k8sarch.sandbox.engine.core.frames import projection_of
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
+from k8sarch.sandbox.engine.jobs.tours import record_tour
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection.turning_points import COMMAND
 from k8sarch.sandbox.requests import ShowScene
-from k8sarch.sandbox.web.tour_recording import record
-from k8sarch.sandbox.web.trial import Trial
 
 
 def sample(trial: Trial, scene: str, focus: str = "", *, system: bool = False) -> dict[str, Any]:
@@ -76,5 +78,7 @@ def recorded_steps(number: str) -> list[tuple[TourStep, dict[str, Any]]]:
     """Each step of a tour with its recording."""
     lesson = catalogue.current().numbered(number)
     tour = tour_of(lesson)
-    recording = record(catalogue.current().clusters[lesson.cluster], tour.setup, tour.shots(lesson))
+    recording = orjson.loads(
+        record_tour(catalogue.current().clusters[lesson.cluster], tour.setup, tour.shots(lesson))
+    )
     return list(zip(tour.steps, recording, strict=True))

@@ -18,7 +18,7 @@ from k8sarch.cluster.kernel.impairments import SENTENCES
 from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.invariants.availability import DEPLOYED_WITHIN, SETTLED_WITHIN
 from tests.support.invariants.cluster import Invariants

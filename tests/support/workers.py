@@ -4,8 +4,8 @@ from uuid import UUID
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from
 from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.engine.jobs.trial import templates
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.web.trial import templates
 
 # Each spec needs a warm-up of its own, so use one of these unless the size of the cluster matters.
 SMALL = ClusterSpec(control_planes=1, workers=2, zones=1)

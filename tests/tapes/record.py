@@ -18,7 +18,7 @@ from k8sarch.cluster import (
     seconds,
 )
 from k8sarch.explain import ClusterView
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.explain.script import PLACEHOLDER
 
 FOLDER = Path(__file__).parent
 AFTER_LAST = 10  # seconds for which a tape goes on after its last command

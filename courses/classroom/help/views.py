@@ -25,7 +25,7 @@ from courses.errors import Refused
 from courses.formats import in_seconds
 from courses.models import Classroom, Hand, Help, Membership, Offer
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import CannotPlay, CannotSend, Position
+from k8sarch.sandbox.api import CannotSend, JobError, Position
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.sandbox.web.moment_views import playing
@@ -57,7 +57,7 @@ async def help_open(request: HtmxRequest, class_id: int) -> HttpResponse:
     if existing is not None:
         return redirect(copy_url(existing, of))
 
-    def opened(sandbox_id: UUID) -> str:
+    def on_created(sandbox_id: UUID) -> str:
         created = copies.open_copy(
             by=user, membership=membership, source=source, position=position, sandbox=sandbox_id
         )
@@ -65,22 +65,22 @@ async def help_open(request: HtmxRequest, class_id: int) -> HttpResponse:
 
     record = await sync_to_async(sandboxes.record_of)(source)
     try:
-        play = await sandboxes.copy_at(
+        job = await sandboxes.copy_at(
             source=source,
             position=position,
             owner=copies.owner_of(user),
             browser=await sync_to_async(owner_of)(request.session),
             name=record.name if record else "",  # permalinks made there show it
-            opened=opened,
+            on_created=on_created,
         )
-    except CannotPlay as error:
+    except JobError as error:
         refusal = str(error)
     else:
-        if not play.ended:
-            return redirect("courses:help_playing", class_id=class_id, play_id=play.id)
-        if play.address:
-            return redirect(play.address)
-        refusal = play.refusal
+        if not job.is_done:
+            return redirect("courses:help_playing", class_id=class_id, play_id=job.id)
+        if job.result:
+            return redirect(job.result.url)
+        refusal = job.error
     messages.error(request, refusal)
     return redirect(console_url(membership.classroom, membership))
 

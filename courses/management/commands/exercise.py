@@ -7,12 +7,11 @@ from pathlib import Path
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from courses.catalogue import exercises, prose, yaml_text
-from courses.catalogue.exercise_problems import problems_of
 from courses.catalogue.exercises import Exercise
+from courses.catalogue.proofs import find_problems
 from courses.catalogue.variant import Variant
-from k8sarch.sandbox.checks.exercises import Copy, finish
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.limits import GC_THRESHOLDS
-from k8sarch.sandbox.web.exercise_trial import played, prepared
 
 
 class Command(BaseCommand):
@@ -45,7 +44,7 @@ class Command(BaseCommand):
                     name = f"{path.stem}, variant {each.number}"
                     self.stdout.write(self.style.MIGRATE_HEADING(name))
                     if action == "check":
-                        problems += [f"{name}: {problem}" for problem in problems_of(each)]
+                        problems += [f"{name}: {problem}" for problem in find_problems(each)]
                     elif action == "play":
                         self.play(each, getattr(each, way, ()), is_blind=False)
                     else:
@@ -60,25 +59,26 @@ class Command(BaseCommand):
         self.stdout.write(variant.goal)
         if is_blind and not lines:
             return
-        start = prepared(variant.spec)
+        headless = HeadlessCluster.prepare(variant.spec)
         if not is_blind:
-            self.print_terminal("Setup", start)
-        copy = played(start, lines)
-        self.print_terminal("Commands", copy)
-        found = finish(copy.assess(variant.criteria))
+            self.print_terminal("Setup", headless, since=0)
+        setup_count = len(headless.printed)
+        headless.play(lines)
+        self.print_terminal("Commands", headless, since=setup_count)
+        command_count = len(headless.printed)
+        assessment = headless.assess(variant.criteria)
         if not is_blind:
-            self.print_terminal("Probes", copy)
-        for say, is_met in found.results:
+            self.print_terminal("Probes", headless, since=command_count)
+        for say, is_met in assessment.results:
             self.stdout.write(f"[{'x' if is_met else ' '}] {say}")
-        self.stdout.write(f"{'Passed' if found.is_passed else 'Failed'}: {found.message}")
+        self.stdout.write(f"{'Passed' if assessment.is_passed else 'Failed'}: {assessment.message}")
 
-    def print_terminal(self, title: str, copy: Copy) -> None:
-        """Print the first line of each command since the last call, and its output."""
-        self.stdout.write(self.style.MIGRATE_LABEL(f"--- {title}, until {copy.cluster.now / 1e6:.0f} s"))
-        for fact in copy.printed:
-            first = fact.line.removeprefix("(\n").partition("\n")[0]
-            self.stdout.write(f"$ {first}\n{fact.text}")
-        copy.printed.clear()
+    def print_terminal(self, title: str, headless: HeadlessCluster, since: int) -> None:
+        """Print the first line and the output of each command, from the index `since` on."""
+        self.stdout.write(self.style.MIGRATE_LABEL(f"--- {title}, until {headless.cluster.now / 1e6:.0f} s"))
+        for fact in headless.printed[since:]:
+            first_line = fact.line.removeprefix("(\n").partition("\n")[0]
+            self.stdout.write(f"$ {first_line}\n{fact.text}")
 
 
 def exercise_in(path: Path) -> Exercise:

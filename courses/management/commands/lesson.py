@@ -1,5 +1,6 @@
 """`manage.py lesson`: check or preview a lesson file, and list the names that lessons can use."""
 
+import json
 import os
 import subprocess
 import sys
@@ -13,20 +14,18 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from courses import catalogue
 from courses.catalogue import chains, keys, lesson_file, sliders
-from courses.catalogue.challenge_trials import trials_of
 from courses.catalogue.durations import unproven
 from courses.catalogue.fences import GIVEN
 from courses.catalogue.lesson import Lesson, LessonError
+from courses.catalogue.proofs import prove
 from courses.catalogue.tour import tour_of
 from courses.learning.chain_cards import solution, told
 from courses.learning.challenges import challenge_of
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import Cluster
 from k8sarch.cluster import CommandError as ClusterError
+from k8sarch.sandbox.api import Trial, tours
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, EVENTS, LINKS, MEASURES
-from k8sarch.sandbox.requests import RequestError
-from k8sarch.sandbox.web.tour_recording import record
-from k8sarch.sandbox.web.trial import Trial
 
 
 class Command(BaseCommand):
@@ -57,15 +56,17 @@ class Command(BaseCommand):
                 if action == "chain":
                     self.save_chain(lesson, clusters, path.parents[1] / "chains.yaml")
                 elif action == "check" and (challenge := challenge_of(lesson)):
-                    for line, is_expected in trials_of(challenge):
-                        self.stdout.write(line if is_expected else self.style.ERROR(line))
-                        problems += not is_expected
+                    for result in prove(challenge.variant, challenge=challenge):
+                        self.stdout.write(
+                            str(result) if result.is_expected else self.style.ERROR(str(result))
+                        )
+                        problems += not result.is_expected
                 elif action == "sliders":
                     problems += self.check_sliders(lesson)
                 else:
                     problems += self.report(unknown_misconceptions(lesson, path))
                     problems += self.check_lesson(lesson, clusters, path)
-            except (LessonError, OSError, ClusterError, RequestError) as error:
+            except (LessonError, OSError, ClusterError) as error:
                 raise CommandError(str(error)) from error
         if problems:
             raise CommandError(f"{problems} problem{'s' * (problems > 1)} found.")
@@ -142,7 +143,9 @@ class Command(BaseCommand):
         if lesson.cluster not in clusters:
             raise CommandError(f"There is no cluster {lesson.cluster!r}. There are: {', '.join(clusters)}.")
         if tour := tour_of(lesson):
-            recording = record(clusters[lesson.cluster], tour.setup, tour.shots(lesson))
+            recording = json.loads(
+                tours.record_tour(clusters[lesson.cluster], tour.setup, tour.shots(lesson))
+            )
             for step, recorded in zip(tour.steps, recording, strict=True):
                 self.stdout.write(f"{recorded['frames'][-1]['now'] / 1e6:9.3f}  {step.title}")
                 for command, output in recorded["terminal"]:

@@ -24,6 +24,7 @@ from k8sarch.sandbox.checks.measures import MEASURES
 from k8sarch.sandbox.checks.parts import CHECKS, Judge, Part
 from k8sarch.sandbox.checks.pointing import FIELD, Located, locate
 from k8sarch.sandbox.checks.status import is_subject
+from k8sarch.sandbox.projection.commands import is_read_only as is_read_only
 from k8sarch.sandbox.projection.turning_points import EVENTS as EVENTS
 from k8sarch.sandbox.projection.turning_points import OF as OF
 from k8sarch.sandbox.projection.turning_points import POD as POD

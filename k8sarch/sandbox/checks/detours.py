@@ -11,13 +11,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from k8sarch.cluster import RESOURCES, Change, typed_in
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.explain.script import PLACEHOLDER
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.history import is_colleagues, is_inspection, is_own
 from k8sarch.sandbox.checks.rounds import is_move
 from k8sarch.sandbox.checks.status import quoted
 
-RUN = "run "  # begins a line of an answer in which time passes
 COMPARED_MAX = 300  # characters of a command
 COMMANDS_MAX = 200  # the latest ones are compared
 FROM_EDITOR = frozenset({"kubectl", "apply", "-f", "-"})

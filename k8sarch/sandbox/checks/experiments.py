@@ -1,30 +1,27 @@
 """An experiment: commands and faults that are played in a cluster, while gauges measure it every second.
 
-Sliders and design challenges are experiments. `engine/jobs/experiment_runs.py` plays them in the background.
+Sliders and design challenges are experiments. `engine/jobs/replays.py` plays them as jobs.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from fnmatch import fnmatchcase
 from itertools import groupby
 from typing import Any
 
-from k8sarch.cluster import Change, Cluster, CommandError, command_from, parse_duration, seconds
+from k8sarch.cluster import Change, Cluster, seconds
 from k8sarch.explain import ClusterView
-from k8sarch.explain.story import PLACEHOLDER
-from k8sarch.sandbox.checks.detours import RUN
+from k8sarch.explain.script import Mark, Observer, Runner, Wait, parse_script, sum_waits
 from k8sarch.sandbox.checks.gauges import GAUGES, Second
 
-MARK, HEAL = "mark ", "heal"
 STATISTICS: dict[str, Callable[[Sequence[float]], float]] = {
     "min": min,
     "max": max,
     "first": lambda values: values[0],
     "last": lambda values: values[-1],
     "total": sum,
-    "seconds_above_zero": lambda values: sum(each > 0 for each in values),
-    "percent": lambda values: 1000 * sum(each > 0 for each in values) // len(values) / 10,
-    "seconds_at_zero": lambda values: sum(each == 0 for each in values),
+    "seconds_above_zero": lambda values: sum(value > 0 for value in values),
+    "percent": lambda values: 1000 * sum(value > 0 for value in values) // len(values) / 10,
+    "seconds_at_zero": lambda values: sum(value == 0 for value in values),
 }
 
 
@@ -95,7 +92,7 @@ class Metric:
         return f"{f'{self.at_least} to' if self.at_least else '≤'} {self.at_most} {self.unit}"
 
     def value(self, recording: Recording) -> float:
-        values = [max(0, each - (self.above or 0)) for each in recording.series[self.series]]
+        values = [max(0, value - (self.above or 0)) for value in recording.series[self.series]]
         if self.during is not None:
             edges = [0, *(at for at, _ in recording.marks), len(values)]
             values = values[edges[self.during] : edges[self.during + 1]]
@@ -108,8 +105,7 @@ class Metric:
 
 @dataclass(frozen=True, slots=True)
 class Experiment:
-    """`prepare` and `run` have commands with placeholders, "run 30s", "mark TEXT" and "heal". Only `run` is
-    measured."""
+    """`prepare` and `run` are scripts whose waits are whole seconds. Only `run` is measured."""
 
     prepare: tuple[str, ...]
     run: tuple[str, ...]
@@ -118,85 +114,37 @@ class Experiment:
     @property
     def length(self) -> int:
         """Its cluster time, in microseconds."""
-        waits = (line for line in (*self.prepare, *self.run) if line.startswith(RUN))
-        return sum(parse_duration(line.removeprefix(RUN)) for line in waits)
+        return sum_waits(parse_script((*self.prepare, *self.run)))
 
-    def record(self, cluster: Cluster) -> Recording:
-        """Play it without a pause. Raises CommandError."""
-        recorder = Recorder(self, cluster)
-        for _ in recorder.playing():
-            pass
-        return recorder.recording
+    def record(self, cluster: Cluster, *observers: Observer) -> Recording:
+        """Play it in a cluster, from now or from the learner's arrival. Raises CommandError."""
+        changes: list[Change] = []  # of the current second
+        runner = Runner(cluster, changes.append, *observers)
+        if cluster.now < cluster.spec.arrival:
+            runner.run_until(cluster.spec.arrival)
+            changes.clear()
+        for step in parse_script(self.prepare):
+            runner.play(step)
+            if isinstance(step, Wait):
+                changes.clear()
+        recording = Recording({series.name: [] for series in self.series})
+        start = cluster.now
+        for step in parse_script(self.run):
+            if isinstance(step, Mark):
+                recording.marks.append(((cluster.now - start) // seconds(1), step.label))
+            elif isinstance(step, Wait):
+                for _ in range(step.duration // seconds(1)):
+                    runner.play(Wait(seconds(1)))
+                    self._measure(runner, changes, recording)
+                    changes.clear()
+            else:
+                runner.play(step)
+        recording.lines.extend((at, command.line()) for at, command in runner.executed)
+        return recording
 
-
-class Recorder:
-    """Plays an experiment in a cluster, from now or from the learner's arrival."""
-
-    def __init__(self, experiment: Experiment, cluster: Cluster) -> None:
-        self.recording = Recording({each.name: [] for each in experiment.series})
-        self._experiment, self._cluster, self._view = experiment, cluster, ClusterView(cluster)
-        self._faults: list[str] = []
-        self._typed: set[str] = set()
-        self._measured = 0  # seconds
-
-    def playing(self) -> Iterator[None]:
-        """Yield after each event of the cluster. Raises CommandError."""
-        yield from self._wait(self._cluster.spec.arrival - self._cluster.now, is_measured=False)
-        for lines, is_measured in ((self._experiment.prepare, False), (self._experiment.run, True)):
-            for line in lines:
-                if line.startswith(RUN):
-                    yield from self._wait(parse_duration(line.removeprefix(RUN)), is_measured=is_measured)
-                elif line.startswith(MARK):
-                    self.recording.marks.append((self._measured, line.removeprefix(MARK)))
-                else:
-                    yield from map(self._execute, self._commands(line))
-
-    def _wait(self, duration: int, *, is_measured: bool) -> Iterator[None]:
-        cluster, end = self._cluster, self._cluster.now + duration
-        while cluster.now < end:
-            until = min(cluster.now + seconds(1), end)
-            while cluster.run(until, 1):
-                yield
-            changes = cluster.take_changes()
-            if is_measured:
-                yield from self._measure(changes)
-
-    def _measure(self, changes: list[Change]) -> Iterator[None]:
-        second = Second(self._view, changes, self._typed)
-        self._measured += 1
-        for each in self._experiment.series:
-            self.recording.series[each.name].append(GAUGES[each.gauge](second, **each.arguments))
-            yield
-
-    def _commands(self, line: str) -> list[str]:
-        """Return the commands for which a line stands now."""
-        if line == HEAL:
-            faults, self._faults = self._faults, []
-            return [each.replace("fault", HEAL, 1) for each in faults]
-        try:
-            line = PLACEHOLDER.sub(lambda match: self._view.word(match[1]), line)
-        except LookupError as error:
-            raise CommandError(str(error)) from error
-        return self._faults_of(line) if line.startswith("fault ") else [line]
-
-    def _faults_of(self, line: str) -> list[str]:
-        """Return a fault for each machine that is in the line's `zone` and matches its `machine`."""
-        _, name, *words = line.split()
-        settings = dict(word.partition("=")[::2] for word in words)
-        if "zone" not in settings and not {"*", "["} & set(line):
-            return [line]
-        zone, pattern = settings.pop("zone", "*"), settings.pop("machine", "*")
-        others = "".join(f" {key}={value}" for key, value in settings.items())
-        return [
-            f"fault {name} machine={each.name}{others}"
-            for each in self._cluster.world.machines.values()
-            if each.role != "outside" and fnmatchcase(each.zone, zone) and fnmatchcase(each.name, pattern)
-        ]
-
-    def _execute(self, line: str) -> None:
-        command = command_from(line)
-        self._cluster.execute(command)
-        self.recording.lines.append((self._cluster.now, command.line()))
-        self._typed.add(getattr(command, "typed", ""))
-        if line.startswith("fault "):
-            self._faults.append(line)
+    def _measure(self, runner: Runner, changes: list[Change], recording: Recording) -> None:
+        """Add the values of the second with these changes."""
+        typed = {getattr(command, "typed", "") for _at, command in runner.executed}
+        second = Second(ClusterView(runner.cluster), changes, typed)
+        for series in self.series:
+            recording.series[series.name].append(GAUGES[series.gauge](second, **series.arguments))

@@ -9,13 +9,14 @@ answer takes, its state names a command and the instant to go back to; see `deto
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from itertools import takewhile
 from typing import Any
 
-from k8sarch.cluster import parse_duration, seconds
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.cluster import seconds
+from k8sarch.explain.script import PLACEHOLDER, Execute, Step, parse_script, sum_waits
 from k8sarch.sandbox.checks import accidents, detours, general, leaders, machines, rounds, status, workloads
-from k8sarch.sandbox.checks.detours import RUN, Given
+from k8sarch.sandbox.checks.detours import Given
 from k8sarch.sandbox.checks.evidence import DONE, MISSED, TO_DO, WORKING, Evidence, PartState, missed
 from k8sarch.sandbox.checks.history import is_own, key_of, stored
 from k8sarch.sandbox.projection.commands import is_read_only
@@ -62,7 +63,7 @@ CHECKS: dict[str, Callable[..., PartState]] = {
 """Each takes the evidence, the instant at which the part before was done, and its arguments."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Part:
     """One part of a task: the name of its check, and the arguments.
 
@@ -83,10 +84,15 @@ class Part:
     is_early: bool = False
     is_goal: bool = False
 
+    @cached_property
+    def steps(self) -> tuple[Step, ...]:
+        """The answer, parsed."""
+        return parse_script(self.answer)
+
     @property
     def commands(self) -> tuple[str, ...]:
         """The answer without its waits."""
-        return tuple(line for line in self.answer if not line.startswith(RUN))
+        return tuple(step.line for step in self.steps if isinstance(step, Execute))
 
     @property
     def is_round(self) -> bool:
@@ -96,7 +102,7 @@ class Part:
     @property
     def takes(self) -> int:
         """The time that passes in the answer, in microseconds."""
-        return sum(parse_duration(line.removeprefix(RUN)) for line in self.answer if line.startswith(RUN))
+        return sum_waits(self.steps)
 
     def state(self, evidence: Evidence, since: int) -> PartState:
         """Return where the part stands. `since`: when the part before it was done."""

@@ -1,4 +1,4 @@
-"""Checkpoints: a saved cluster, so that opening a sandbox does not replay its whole tape.
+"""Saves checkpoints, so that opening a sandbox does not replay its whole tape.
 
 A checkpoint is signed with the server's key and the release, and only this server can read it, because
 unpickling foreign bytes would run them. Without a usable checkpoint the tape is replayed from its
@@ -7,134 +7,53 @@ beginning.
 
 import hmac
 import logging
-import pickle
-from collections.abc import Sequence
-from dataclasses import dataclass
 from hashlib import sha256
 from types import ModuleType
-from typing import NamedTuple
 from uuid import UUID
 
-import brotli
 from django.conf import settings
 
-from k8sarch.cluster import Change, Cluster, PackedSnapshot, Tape, WorldSnapshot, release
-from k8sarch.sandbox.limits import CHECKPOINT_ROUTINE_KEPT, CHECKPOINTS_BYTES_MAX
-from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.cluster import Tape, release
+from k8sarch.sandbox.limits import CHECKPOINTS_BYTES_MAX
 from k8sarch.sandbox.storage import checkpoint_files, checkpoint_rows
-from k8sarch.sandbox.timeline.snapshot_file import take_snapshot
+from k8sarch.sandbox.timeline.checkpoint import Restored, restore_checkpoint
 
 log = logging.getLogger(__name__)
-SIGNATURE = 32
-LAYOUT = b"2"  # of the pickled tuple
+SIGNATURE_BYTES = 32
+LAYOUT = b"2"  # of a packed checkpoint
 
 
-class Restored(NamedTuple):
-    """The cluster of a checkpoint, its projection, and both as a snapshot."""
-
-    cluster: Cluster
-    projection: Projection
-    world: PackedSnapshot
-
-
-def _signature_of(body: bytes) -> bytes:
-    """Sign `body` and the release."""
-    return hmac.digest(settings.SECRET_KEY.encode(), release().encode() + LAYOUT + body, sha256)
-
-
-def _verified(content: bytes) -> tuple[Restored, bytes] | None:
-    """Return what a checkpoint holds, and the name of its tape; None if the bytes are damaged, or signed by
-    another server or release."""
-    signature, body = content[:SIGNATURE], content[SIGNATURE:]
-    if not hmac.compare_digest(signature, _signature_of(body)):
-        return None
-    try:
-        world, changes, name = pickle.loads(body)  # noqa: S301 - signed by this server
-        cluster, projection = world.restore()
-        recent = pickle.loads(brotli.decompress(changes))  # noqa: S301
-    except (ImportError, AttributeError):  # the release covers the cluster only; another class has moved
-        return None
-    assert isinstance(cluster, Cluster) and isinstance(projection, Projection), (
-        "a checkpoint holds a cluster and its projection"
-    )
-    fresh = Projection()
-    parts = (
-        (vars(projection), vars(fresh)),
-        (vars(projection.turning_points), vars(fresh.turning_points)),
-        (projection.tables, fresh.tables),
-    )
-    if any(old.keys() != new.keys() for old, new in parts):
-        return None  # written by another release
-    cluster.world.journal.recall(recent)
-    return Restored(cluster, projection, world), name
-
-
-@dataclass(frozen=True, slots=True)
-class Checkpoint:
-    """A checkpoint in memory. Writing it takes longer and can be done in another thread."""
-
-    world: WorldSnapshot | PackedSnapshot
-    recent: tuple[Change, ...]
-    name: bytes
-
-    def packed(self) -> bytes:
-        """Return the cluster, its projection, the recent changes and the name of the tape, signed. The
-        changes answer questions after a restart."""
-        changes = brotli.compress(pickle.dumps(worth_keeping(self.recent)), quality=1)
-        body = pickle.dumps((self.world.packed(), changes, self.name))
-        return _signature_of(body) + body
-
-
-def worth_keeping(changes: Sequence[Change]) -> list[Change]:
-    """Return the newest changes, all that are not routine, and their causes. The others would take a third of
-    the time to write and to open a checkpoint. A question about them replays the tape."""
-    kept: list[Change] = []
-    causes: set[int] = set()
-    for age, change in enumerate(reversed(changes)):
-        if age < CHECKPOINT_ROUTINE_KEPT or change.number in causes or not change.fact.routine:
-            kept.append(change)
-            causes.update(change.because)
-    return kept[::-1]
-
-
-def take(cluster: Cluster, projection: Projection, tape: Tape) -> Checkpoint:
-    """Take a checkpoint of a cluster that plays `tape`. The projection must have all its changes."""
-    world = take_snapshot(cluster, projection)
-    return Checkpoint(world, cluster.world.journal.recent(), _name_of(tape, cluster.given))
-
-
-def _name_of(tape: Tape, given: int) -> bytes:
-    """Name the first `given` commands of a tape. Branches that share these commands have the same name."""
-    return sha256(repr((tape.spec.plain(), tape.lines[:given])).encode()).digest()
-
-
-def shelf() -> ModuleType:
-    """Where checkpoints are kept: in the database if other processes may need them, or else in files."""
-    return checkpoint_rows if settings.IS_SHARDED else checkpoint_files
-
-
-def write(sandbox_id: UUID, checkpoint: Checkpoint) -> None:
-    """Save a checkpoint, and remove the oldest ones if all together are too large. Their sandboxes are
+def write(sandbox_id: UUID, packed: bytes) -> None:
+    """Save a packed checkpoint, and remove the oldest ones if all together are too large. Their sandboxes are
     replayed from their tapes. So is this one if its file cannot be written."""
     try:
-        shelf().save(sandbox_id, checkpoint.packed())
+        get_backend().save(sandbox_id, _sign(packed) + packed)
     except OSError as error:
         log.warning("the checkpoint of sandbox %s was not written: %s", sandbox_id, error)
-    shelf().remove_surplus(CHECKPOINTS_BYTES_MAX)
+    get_backend().remove_surplus(CHECKPOINTS_BYTES_MAX)
+
+
+def read(sandbox_id: UUID) -> bytes:
+    """Return the packed checkpoint of a sandbox; b"" if it is missing, damaged, or signed by another server
+    or release."""
+    content = get_backend().read(sandbox_id)
+    signature, packed = content[:SIGNATURE_BYTES], content[SIGNATURE_BYTES:]
+    return packed if hmac.compare_digest(signature, _sign(packed)) else b""
 
 
 def load(sandbox_id: UUID, tape: Tape, position: int) -> Restored | None:
-    """Restore the sandbox's checkpoint. Returns None if there is none, if another release wrote it, or if it
-    is not on the way to `position` of `tape`."""
-    found = _verified(shelf().read(sandbox_id))
-    if found is None:
-        return None
-    restored, name = found
-    cluster = restored.cluster
-    is_on_the_way = cluster.now <= position and name == _name_of(tape, cluster.given)
-    is_complete = not any(at < cluster.now for at, _ in tape.lines[cluster.given : cluster.given + 1])
-    return restored if is_on_the_way and is_complete else None
+    """Restore the checkpoint of a sandbox, if it has a usable one on the way to `position` of `tape`."""
+    return restore_checkpoint(read(sandbox_id), tape, position)
 
 
 def remove(sandbox_ids: list[UUID]) -> None:
-    shelf().remove(sandbox_ids)
+    get_backend().remove(sandbox_ids)
+
+
+def get_backend() -> ModuleType:
+    """Return where checkpoints are kept: in the database if other processes may need them, else in files."""
+    return checkpoint_rows if settings.IS_SHARDED else checkpoint_files
+
+
+def _sign(packed: bytes) -> bytes:
+    return hmac.digest(settings.SECRET_KEY.encode(), release().encode() + LAYOUT + packed, sha256)

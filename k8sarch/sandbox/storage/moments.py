@@ -13,7 +13,6 @@ signature.
 import zlib
 from collections.abc import Callable, Iterator
 from datetime import timedelta
-from hashlib import blake2b
 from typing import Any
 from uuid import UUID
 
@@ -25,7 +24,7 @@ from django.db.models import Count, F, Sum
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Change, Tape, release, spec_from
+from k8sarch.cluster import Tape, release, spec_from
 from k8sarch.sandbox.limits import (
     MOMENT_ANSWERS_MAX,
     MOMENT_BYTES_MAX,
@@ -40,9 +39,9 @@ from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.rows import Tables
 from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.timeline.digests import CHANGE_HASH_BYTES
 
 ASKABLE = ("pods", "nodes", "machines", "components", "services", "workloads")
-PRINT_BYTES = 4
 Answer = dict[str, Any]
 
 
@@ -74,12 +73,6 @@ def found(token: str) -> Moment | None:
 # Content
 
 
-def print_of(change: Change) -> bytes:
-    """Return a short hash of a change: its instant, its content and its causes."""
-    written = orjson.dumps(change.row(), default=tuple, option=orjson.OPT_NON_STR_KEYS)
-    return blake2b(written, digest_size=PRINT_BYTES).digest()
-
-
 def packed_prints(prints: dict[int, bytes]) -> bytes:
     """Pack the hashes of changes as bytes. `prints` maps the number of a change to its hash."""
     return zlib.compress(b"".join(number.to_bytes(4) + mark for number, mark in sorted(prints.items())))
@@ -88,7 +81,7 @@ def packed_prints(prints: dict[int, bytes]) -> bytes:
 def prints_of(moment: Moment) -> dict[int, bytes]:
     """Map the numbers of the changes that the moment knows to their hashes."""
     content = zlib.decompress(moment.prints)
-    size = 4 + PRINT_BYTES
+    size = 4 + CHANGE_HASH_BYTES
     return {
         int.from_bytes(content[index : index + 4]): content[index + 4 : index + size]
         for index in range(0, len(content), size)
@@ -195,13 +188,6 @@ def create(
             size=len(content) + len(marks) + tape_size,
             **fields,
         )
-
-
-def packed_recording(frames: list[str]) -> bytes:
-    """Return frames as a compressed JSON list. If it is too large, the last frames are left out."""
-    # Frames repeat each other at a distance that is too long for zlib.
-    content: bytes = brotli.compress(f"[{','.join(frames)}]".encode(), quality=5)
-    return content if len(content) <= MOMENT_BYTES_MAX else packed_recording(frames[: len(frames) // 2])
 
 
 def save_recording(moment: Moment, content: bytes) -> None:

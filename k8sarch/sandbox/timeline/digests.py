@@ -4,14 +4,24 @@ which instant on it replays the tape differently (engine/host/upgrades.py).
 They are kept as bytes, because they are written with each position.
 """
 
+from hashlib import blake2b
 from struct import Struct
 from typing import NamedTuple, TypedDict
 
-from k8sarch.cluster import Cluster
+import orjson
+
+from k8sarch.cluster import Change, Cluster
 
 DIGESTS_MAX = 32  # of one branch, spread evenly over its history
 ALL_CHANGES = 2**32 - 1  # as `number`: after everything that happens at that instant
 PACKED = Struct(">QI4s")
+CHANGE_HASH_BYTES = 4
+
+
+def hash_change(change: Change) -> bytes:
+    """Return a short hash of a change: its instant, its content and its causes."""
+    serialized = orjson.dumps(change.row(), default=tuple, option=orjson.OPT_NON_STR_KEYS)
+    return blake2b(serialized, digest_size=CHANGE_HASH_BYTES).digest()
 
 
 class Digest(NamedTuple):

@@ -22,15 +22,13 @@ from django.views.decorators.clickjacking import xframe_options_exempt
 from django.views.decorators.http import require_GET
 
 from k8sarch.cluster import SpecError
-from k8sarch.sandbox.engine.jobs.moment_recordings import Recorder
-from k8sarch.sandbox.engine.jobs.moment_replays import NewSandbox
-from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
-from k8sarch.sandbox.limits import PLAY_KEPT
+from k8sarch.sandbox.engine.jobs.pool import ServerBusy, jobs
 from k8sarch.sandbox.requests import KeepMoment, Request, RequestError
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import OWNER
 from k8sarch.sandbox.web.moment_views import MISSING, context_of, moment_or_404
+from k8sarch.sandbox.web.replays import start_import, start_recording
 from k8sarch.sandbox.web.rights import DRIVE
 from k8sarch.site.proxies import network_of
 
@@ -66,16 +64,15 @@ async def recording(request: HttpRequest, token: str) -> HttpResponse:
     if not moment.recording:
         network = network_of(request.META.get("REMOTE_ADDR", "")) or "unknown"
         try:
-            recorder = await sync_to_async(Recorder.of)(moment, network)
-            play = plays.of(recorder.id, recorder.owner) or plays.begin(recorder, recorder.save)
-        except (CannotPlay, SpecError) as error:
+            job = start_recording(moment, network)
+        except (ServerBusy, SpecError) as error:
             return JsonResponse({"message": str(error)}, status=409)
-        await plays.wait(play)
-        if not play.ended:
+        await jobs.wait(job)
+        if not job.is_done:
             return JsonResponse({}, status=202)
         moment = await sync_to_async(moment_or_404)(token)
         if not moment.recording:
-            return JsonResponse({"message": play.refusal}, status=409)
+            return JsonResponse({"message": job.error}, status=409)
     headers = {"Content-Type": "application/json", "Vary": "Accept-Encoding"}
     if "br" in request.headers.get("Accept-Encoding", ""):
         return HttpResponse(moment.recording, headers=headers | {"Content-Encoding": "br"})
@@ -106,13 +103,14 @@ class EmbedConsumer(SandboxConsumer):
             raise RequestError(_(MISSING))
         try:
             tape = moments.tape_of(moment)
-            play = Play(tape, moment.at, self.owner, self.connection.network)
-            plays.begin(play, NewSandbox(self.owner, moment.name, tape).then)
-        except (CannotPlay, SpecError) as error:
+            job = start_import(
+                tape, moment.at, name=moment.name, owner=self.owner, network=self.connection.network
+            )
+        except (ServerBusy, SpecError) as error:
             raise RequestError(str(error)) from error
-        await plays.wait(play, patience=PLAY_KEPT)
-        if not play.address:
-            raise RequestError(play.refusal or _("The server is busy. Try again in a few minutes."))
+        await jobs.wait(job, timeout=None)
+        if job.error:
+            raise RequestError(job.error)
 
     async def carry_out(self, request: Request) -> None:
         if isinstance(request, KeepMoment):  # nobody could delete it again

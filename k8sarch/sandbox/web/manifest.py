@@ -1,7 +1,5 @@
 """Turns a manifest from the editor of a page into a command."""
 
-import re
-from collections.abc import Mapping
 from typing import Any
 
 import orjson
@@ -10,8 +8,6 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import NotYaml, documents_in_yaml
 from k8sarch.sandbox.limits import MANIFEST_LETTERS_MAX
 from k8sarch.sandbox.requests import APPLY, RequestError
-
-FILE = re.compile(r"\s(?:-f|--filename)(?:\s+|=)?(\S+)")  # what kubectl is told to read
 
 
 def command_line(text: Any) -> str:
@@ -29,17 +25,6 @@ def command_line(text: Any) -> str:
             f"error: error parsing STDIN: error converting YAML to JSON: yaml: {error}"
         ) from error
     return APPLY + written.decode().removeprefix("[")
-
-
-def with_documents(line: str, files: Mapping[str, str]) -> str:
-    """Return a kubectl command with the objects of the files that it names. Raises RequestError."""
-    found: list[Any] = []
-    for name in dict.fromkeys(FILE.findall(line)):
-        try:
-            found += _objects_in(files.get(name, ""))
-        except NotYaml as error:
-            raise RequestError(f"error: error parsing {name}: {error}") from error
-    return f"{line} {orjson.dumps(found).decode()}" if found else line
 
 
 def _objects_in(text: str) -> list[Any]:

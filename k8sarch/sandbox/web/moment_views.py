@@ -12,7 +12,6 @@ from asgiref.sync import sync_to_async
 from django.contrib import messages as notices
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 from django.views.decorators.http import require_GET, require_POST
@@ -21,8 +20,7 @@ from django_htmx.http import HttpResponseClientRedirect
 from k8sarch.cluster import SpecError, Tape, release
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.jobs.moment_replays import MomentReplay, NewSandbox, describe_outcome
-from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
+from k8sarch.sandbox.engine.jobs.pool import Destination, Job, ServerBusy, jobs
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.projection.summary import summary_of
@@ -30,6 +28,7 @@ from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.forms import TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor, owner_of
+from k8sarch.sandbox.web.replays import describe_outcome, start_comparison, start_import
 from k8sarch.sandbox.web.rights import right_to
 from k8sarch.sandbox.web.views import mine_page
 from k8sarch.sharding.models import PERSON
@@ -72,7 +71,7 @@ def show(request: HtmxRequest, token: str) -> HttpResponse:
 def tape(request: HtmxRequest, token: str) -> HttpResponse:
     """Return the tape that leads to the moment, as a text file."""
     moment = moment_or_404(token)
-    return tape_answer(moments.tape_of(moment), f"moment-{moment.at / 1_000_000:.0f}s")
+    return make_tape_response(moments.tape_of(moment), f"moment-{moment.at / 1_000_000:.0f}s")
 
 
 @require_GET
@@ -84,11 +83,11 @@ def picture(request: HtmxRequest, token: str) -> HttpResponse:
     return HttpResponse(b64decode(file), content_type="image/jpeg")
 
 
-def tape_answer(tape: Tape, name: str) -> HttpResponse:
+def make_tape_response(tape: Tape, name: str) -> HttpResponse:
     """Return a tape as a download. `name` must not need quoting."""
-    answer = HttpResponse(tape.text_lines(), content_type="text/plain; charset=utf-8")
-    answer["Content-Disposition"] = f'attachment; filename="{name}.tape.txt"'
-    return answer
+    response = HttpResponse(tape.text_lines(), content_type="text/plain; charset=utf-8")
+    response["Content-Disposition"] = f'attachment; filename="{name}.tape.txt"'
+    return response
 
 
 @require_POST
@@ -97,15 +96,14 @@ async def continue_from(request: HtmxRequest, token: str) -> HttpResponse:
     moment = await sync_to_async(moment_or_404)(token)
     owner = await sync_to_async(owner_of)(request.session)
     if not await sync_to_async(store.has_room)(owner):
-        return await sync_to_async(refused)(request, moment, token, store.sandbox_limit_text())
+        return await sync_to_async(render_refusal)(request, moment, token, store.sandbox_limit_text())
     try:
-        played = moments.tape_of(moment)
+        network = await network_of_visitor(request)
         name = f"{moment.name[:60]} ({moment.at / 1_000_000:.0f} s)"
-        play = Play(played, moment.at, owner, await network_of_visitor(request))
-        plays.begin(play, NewSandbox(owner, name, played).then)
-    except (CannotPlay, SpecError) as error:
-        return await sync_to_async(refused)(request, moment, token, str(error))
-    return await _ended_or_waiting(request, play)
+        job = start_import(moments.tape_of(moment), moment.at, name=name, owner=owner, network=network)
+    except (ServerBusy, SpecError) as error:
+        return await sync_to_async(render_refusal)(request, moment, token, str(error))
+    return await _redirect_to_job(request, job)
 
 
 @require_POST
@@ -113,57 +111,54 @@ async def play(request: HtmxRequest, token: str) -> HttpResponse:
     """Replay the tape with this release, unless that was already done, and show whether the result is the
     same."""
     moment = await sync_to_async(moment_or_404)(token)
-    address = reverse("sandbox:moment", args=[token])
     if moment.played_under == release() and "refused" not in (moment.outcome or {}):
-        return redirect(address)
+        return redirect("sandbox:moment", token)
     owner = await sync_to_async(owner_of)(request.session)
     try:
-        same = await sync_to_async(MomentReplay)(moment)  # unpacks the moment
-        network = await network_of_visitor(request)
-        play = Play(moments.tape_of(moment), moment.at, owner, network, same.comparison.see, address=address)
-        plays.begin(play, same.then)
-    except (CannotPlay, SpecError) as error:
-        return await sync_to_async(refused)(request, moment, token, str(error))
-    return await _ended_or_waiting(request, play)
+        job = start_comparison(moment, token, owner=owner, network=await network_of_visitor(request))
+    except (ServerBusy, SpecError) as error:
+        return await sync_to_async(render_refusal)(request, moment, token, str(error))
+    return await _redirect_to_job(request, job)
 
 
-def refused(request: HtmxRequest, moment: Moment, token: str, message: str) -> HttpResponse:
+def render_refusal(request: HtmxRequest, moment: Moment, token: str, message: str) -> HttpResponse:
     """Show the page of the moment with the reason why the request failed."""
     return render(
         request, "sandbox/moment.html", {**context_of(moment, token), "refusal": message}, status=400
     )
 
 
-async def _ended_or_waiting(request: HtmxRequest, play: Play) -> HttpResponse:
+async def _redirect_to_job(request: HtmxRequest, job: Job[Destination]) -> HttpResponse:
     """Redirect to the result of a replay if it ends soon, else to the page with its progress."""
-    await plays.wait(play)
-    if play.ended:
-        return await sync_to_async(arrived)(request, play)
-    await process.claim(f"{PERSON}{play.owner}")  # a new visitor must come back to this process
-    return redirect("sandbox:playing", play_id=play.id)
+    await jobs.wait(job)
+    if job.is_done:
+        return await sync_to_async(_show_result)(request, job)
+    await process.claim(f"{PERSON}{job.owner}")  # a new visitor must come back to this process
+    return redirect("sandbox:playing", play_id=job.id)
 
 
-def arrived(request: HtmxRequest, play: Play) -> HttpResponse:
+def _show_result(request: HtmxRequest, job: Job[Destination]) -> HttpResponse:
     """Redirect to the result of a replay, or show why it failed."""
-    if play.address:
-        if play.notice:
-            notices.success(request, play.notice)
-        return redirect(play.address)
-    return render(request, "sandbox/playing.html", {"play": play}, status=400)
+    if not isinstance(job.result, Destination):
+        return render(request, "sandbox/playing.html", {"job": job}, status=400)
+    if job.result.notice:
+        notices.success(request, job.result.notice)
+    return redirect(job.result.url)
 
 
 @require_GET
 async def playing(request: HtmxRequest, play_id: UUID) -> HttpResponse:
     """Show the progress of the visitor's replay, and redirect once it has ended."""
-    play = plays.of(play_id, await sync_to_async(known_owner)(request.session))
-    if play is None:
+    job = jobs.find(play_id)
+    is_own = job is not None and job.owner == await sync_to_async(known_owner)(request.session)
+    if job is None or not is_own:
         raise Http404(
             _("This replay does not exist, or it ended long ago. Nothing was lost; start it again.")
         )
-    if not play.ended:
-        return await sync_to_async(render)(request, "sandbox/playing.html", {"play": play})
-    answer = await sync_to_async(arrived)(request, play)
-    return HttpResponseClientRedirect(answer.get("Location", request.path)) if request.htmx else answer
+    if not job.is_done:
+        return await sync_to_async(render)(request, "sandbox/playing.html", {"job": job})
+    response = await sync_to_async(_show_result)(request, job)
+    return HttpResponseClientRedirect(response.get("Location", request.path)) if request.htmx else response
 
 
 @require_GET
@@ -182,7 +177,7 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
         status = 403 if isinstance(error, Hidden) else 503
         return HttpResponse(str(error), status=status, content_type="text/plain; charset=utf-8")
     async with host.worker.cpu.computing(sandbox.account):  # a tape can be several megabytes long
-        return tape_answer(tape, f"sandbox-{tape.end / 1_000_000:.0f}s")
+        return make_tape_response(tape, f"sandbox-{tape.end / 1_000_000:.0f}s")
 
 
 @require_POST
@@ -197,11 +192,11 @@ async def upload_tape(request: HtmxRequest) -> HttpResponse:
     tape = form.cleaned_data["file"]
     network = await network_of_visitor(request)
     try:
-        play = Play(tape, max(tape.end, *(at for at, _line in tape.lines), 0), owner, network)
-        plays.begin(play, NewSandbox(owner, form.cleaned_data["title"], tape).then)
-    except CannotPlay as error:
+        until = max(tape.end, *(at for at, _line in tape.lines), 0)
+        job = start_import(tape, until, name=form.cleaned_data["title"], owner=owner, network=network)
+    except ServerBusy as error:
         return await sync_to_async(mine_page)(request, brought=form, refusal=str(error))
-    return await _ended_or_waiting(request, play)
+    return await _redirect_to_job(request, job)
 
 
 @require_POST

@@ -21,6 +21,7 @@ from k8sarch.cluster import (
 )
 from k8sarch.explain import OF_MAX
 from k8sarch.explain.scenes import SCENES
+from k8sarch.explain.script import attach_documents
 from k8sarch.sandbox.engine.delivery import connection
 from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
@@ -64,7 +65,7 @@ from k8sarch.sandbox.requests import (
     encoded,
 )
 from k8sarch.sandbox.timeline.branches import LETTERS
-from k8sarch.sandbox.web.manifest import command_line, with_documents
+from k8sarch.sandbox.web.manifest import command_line
 from k8sarch.sandbox.web.preview_picture import is_preview
 
 NO_FILES: Mapping[str, str] = MappingProxyType({})
@@ -219,7 +220,10 @@ def _command_typed(typed: str, files: Mapping[str, str]) -> Command:
     if not named or not isinstance(command, Kubectl | Script):
         return command
     if isinstance(command, Kubectl):
-        line = with_documents(command.typed, files)
+        try:
+            line = attach_documents(command.typed, files)
+        except CommandError as error:
+            raise RequestError(str(error)) from error
         if not needs_shell(line):
             return Kubectl(line)
     return Script(command.typed, named)

@@ -10,7 +10,8 @@ from k8sarch.cluster.api.flow_defaults import ALL
 from k8sarch.cluster.api.resources.flowcontrol import VERSION
 from k8sarch.cluster.apiserver.flow_control.levels import deal
 from k8sarch.explain.scenes import SCENES
-from k8sarch.explain.story import Player, sentences
+from k8sarch.explain.script import list_sentences
+from k8sarch.explain.story import Player
 
 # With api_speed=10, this list is several seconds of work.
 CURL = "curl -sk https://kubernetes.default.svc/apis/rbac.authorization.k8s.io/v1/clusterroles"
@@ -21,15 +22,15 @@ REJECTED = "(TooManyRequests): the server has received too many requests and has
 
 
 def play(player: Player, line: str, duration: str = "1s") -> str:
-    changes = player.do(line) + player.do(f"run {duration}")
-    return "\n".join(sentence for change in changes for sentence in sentences(change.fact))
+    changes = player.play(line) + player.play(f"run {duration}")
+    return "\n".join(sentence for change in changes for sentence in list_sentences(change.fact))
 
 
 def started(seats: int = 6) -> Player:
     player = Player(
         Cluster(ClusterSpec(control_planes=1, workers=1, app="none", api_seats=seats, api_speed=10))
     )
-    player.do("run 30s")
+    player.play("run 30s")
     play(
         player,
         "kubectl create clusterrolebinding a --clusterrole=cluster-admin --user=system:anonymous --user=bob",

@@ -7,7 +7,7 @@ from k8sarch.cluster.etcd.mvcc import TEXTS_MAX
 from k8sarch.explain.records import RECORDS
 from k8sarch.explain.scenes import SCENES
 from k8sarch.explain.view import ClusterView
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 SMALL = {"control_planes": 1, "workers": 1, "app": "none"}
 

@@ -126,7 +126,7 @@ def test_unused_data_is_listed_and_deleted(settings, tmp_path):
     old = store.create(owner="a", kind=SandboxRecord.OWN, name="Old one", spec=ClusterSpec())
     new = store.create(owner="a", kind=SandboxRecord.OWN, name="New one", spec=ClusterSpec())
     store.append(old.id, store.load(old.id).branches["A"], 1, "fault power_off machine=worker-1")
-    checkpoints.shelf().save(old.id, b"bytes")
+    checkpoints.get_backend().save(old.id, b"bytes")
     SandboxRecord.objects.filter(id=old.id).update(used_at=before("sandboxes", 1))
     SandboxRecord.objects.filter(id=new.id).update(used_at=before("sandboxes", -1))
 
@@ -137,7 +137,7 @@ def test_unused_data_is_listed_and_deleted(settings, tmp_path):
     assert "would remove Old one" in tried and "removed Old one" in done
     assert "New one" not in done
     assert list(SandboxRecord.objects.values_list("name", flat=True)) == ["New one"]
-    assert not TapeLine.objects.exists() and not checkpoints.shelf().read(old.id)
+    assert not TapeLine.objects.exists() and not checkpoints.get_backend().read(old.id)
 
 
 def test_old_moments_are_deleted():

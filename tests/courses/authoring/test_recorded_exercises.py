@@ -6,7 +6,8 @@ import pytest
 
 from courses.authoring import recording, texts
 from courses.authoring.forms import TaskForm
-from courses.authoring.proofs import prove
+from courses.authoring.proofs import run_proof
+from courses.authoring.recording_views import analyse
 from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, Tape, TerminalPrinted, seconds
 from k8sarch.sandbox.checks.exercises import command_of
 from k8sarch.sandbox.web.manifest import command_line
@@ -38,14 +39,14 @@ class Instructor:
 
     async def solved(self, words=""):
         """Tick every proposed check, and prove the second variant. Returns their sentences."""
-        self.found = await recording.analyse(self.tape, *self.mark, self.cluster.now, "ines")
+        self.found = await analyse(self.tape, *self.mark, self.cluster.now, "ines")
         ticks = {f"check_{index}": "on" for index in range(len(self.found["proposals"]))}
         data = {"title": "Broken", "goal": "Repair it.", "minutes": 5, "varies_seed": "on", "words": words}
         form = TaskForm(data | ticks, self.found, {})
         assert form.is_valid(), (form.errors, self.found)
         self.text = form.text()
         self.variant = texts.read(self.text).variant(1)
-        proof = await prove(self.variant, "ines")
+        proof = await run_proof(self.variant, "ines")
         assert not proof.problem and self.variant.spec["seed"] == 2, proof
         return {each["check"].get("say"): each["is_ticked"] for each in self.found["proposals"]}
 
@@ -101,7 +102,7 @@ async def test_checks_wait_for_a_retry_and_can_protect_a_quota():
     assert checks["A new Deployment gets its pod."] is False
     assert ines.variant.criteria.settle > recording.BACK_OFF
     replacing = ("kubectl delete quota budget", "kubectl create quota budget --hard=pods=6", untaint)
-    proof = await prove(replace(ines.variant, solution=replacing), "ines")
+    proof = await run_proof(replace(ines.variant, solution=replacing), "ines")
     assert "you deleted the ResourceQuota budget" in proof.advice
 
 

@@ -25,12 +25,12 @@ from k8sarch.cluster.kernel import journal
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks import evidence
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.jobs.replays import plays
 from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.web.rights import WATCH, right_to
 from tests.courses.sockets import open_socket, receive_kind
 from tests.support.exams import EXERCISE, window
+from tests.support.sandboxes import wait_for_jobs
 
 pytestmark = pytest.mark.django_db(transaction=True)
 MINUTE = timedelta(minutes=1)
@@ -265,7 +265,7 @@ async def test_evidence_outlasts_the_sandbox(exam, task, amara, signed_in, room)
     assert SOLUTION in (await get(f"{exam.results_url}members/{member.pk}/")).text
     assert tape_from((await get(f"{replay}file/")).text).lines == sandbox.tape.lines
     await sync_to_async(signed_in.post)(replay)
-    await plays.wait(list(plays.known.values())[-1], patience=None)
+    await wait_for_jobs()
     assert "as it was handed in" in (await get(replay)).text
     copy = await host.open((await Help.objects.aget()).sandbox)
     assert copy.tape.lines == sandbox.tape.lines

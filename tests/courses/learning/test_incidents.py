@@ -12,9 +12,9 @@ from courses.learning import incidents, mastery, progress
 from courses.models import QuizAnswer, TaskPass
 from k8sarch.cluster import spec_from
 from k8sarch.sandbox.api import Position, record_of
-from k8sarch.sandbox.engine.jobs.replays import plays
+from k8sarch.sandbox.engine.jobs.trial import answer_tape
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.web.trial import answer_tape
+from tests.support.sandboxes import wait_for_jobs
 
 pytestmark = pytest.mark.django_db(transaction=True)
 OWNER = "a" * 32
@@ -60,9 +60,7 @@ async def test_the_page_shows_marks_and_both_timelines_once_the_clusters_are_com
 
     assert (await client.get(f"{page}post-mortem/")).status_code == 404
     waiting = (await client.get(f"{page}incident/")).content.decode()
-    [play] = [each for each in plays.known.values() if each.owner == owner]
-    while not play.ended:
-        await plays.wait(play)
+    await wait_for_jobs()
     judged = (await client.get(f"{page}incident/")).content.decode()
 
     assert "hx-trigger" in waiting and "hx-trigger" not in judged

@@ -1,7 +1,7 @@
 """The request that the opened API server draws."""
 
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 READ = "kubectl get pods -n shop --as=system:serviceaccount:shop:bot"
 ROLE = "kubectl create role reader --verb=list --resource=pods -n shop"

@@ -1,7 +1,7 @@
 """The caches that the Cluster scene compares with the stored pods."""
 
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 
 def test_cache_of_a_disconnected_kubelet_is_stale_until_it_reconnects():

@@ -1,7 +1,7 @@
 """The steps after a command, and the holders of the Leases."""
 
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 CREATE = "kubectl create deployment hello --image=shop/web"
 

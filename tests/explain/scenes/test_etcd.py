@@ -2,7 +2,7 @@
 
 from k8sarch.explain.records.raft_log import describe_command
 from k8sarch.explain.scenes import etcd
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 
 def rows_after(*lines, hides=False, **spec):

@@ -1,7 +1,7 @@
 """The request that the Network scene draws."""
 
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 FREEZE = "fault freeze machine=worker-1 process=kube-proxy"
 DENY = """

@@ -7,7 +7,7 @@ import pytest
 
 from courses import catalogue
 from k8sarch.explain.scenes import node
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 
 def after(number, *lines):

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8sarch.explain.scenes import objects
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from tests.support.scenes import lesson_stops
 from tests.support.workers import SMALL
 

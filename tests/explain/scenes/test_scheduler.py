@@ -3,7 +3,7 @@
 import pytest
 
 from k8sarch.explain.scenes import scheduler
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 LARGE = """
 apiVersion: v1

@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.core.tasks import Asked
-from k8sarch.sandbox.web.trial import Trial
+from k8sarch.sandbox.engine.jobs.trial import Trial
 
 FAULTS = [
     "fault kill_process machine=worker-2 process=kubelet",

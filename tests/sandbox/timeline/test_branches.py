@@ -18,6 +18,7 @@ from k8sarch.sandbox.requests import Compare, DropBranch, Go, Live, RequestError
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline import branches
 from k8sarch.sandbox.timeline.branches import LETTERS, Snapshots
+from k8sarch.sandbox.timeline.checkpoint import take_checkpoint
 from k8sarch.sandbox.timeline.playing import play_through
 from k8sarch.sandbox.web.protocol import request_from
 from tests.support.workers import SMALL, TINY, clone_warm_cluster, new_worker, replay
@@ -180,7 +181,7 @@ def test_checkpoint_of_another_branch_is_not_loaded(fresh, settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     sandbox = fresh.sandbox
     end, tape = fresh.now, sandbox.tape
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, tape).pack())
     fresh.move(Go(tape.lines[0][0] + seconds(10)))
     fresh.act("heal power_off machine=worker-2")
 

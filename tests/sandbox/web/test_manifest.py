@@ -8,7 +8,7 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import APPLY, RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
-from k8sarch.sandbox.web.manifest import command_line, with_documents
+from k8sarch.sandbox.web.manifest import command_line
 
 
 @pytest.mark.parametrize(
@@ -90,26 +90,6 @@ def test_long_manifests_are_limited_per_person(monkeypatch):
 
     store.start_over(record.id)  # removes the earlier attempts, which filled it
     store.append(record.id, store.load(record.id).branches["A"], 1, long)
-
-
-def test_kubectl_reads_lesson_files():
-    files = {"one.yaml": "kind: ConfigMap\n---\nkind: Secret\n", "two.yaml": "kind: Service"}
-
-    line = with_documents("kubectl apply -n shop -f one.yaml --filename=two.yaml", files)
-
-    assert line.endswith(' [{"kind":"ConfigMap"},{"kind":"Secret"},{"kind":"Service"}]')
-    assert with_documents("kubectl apply -f other.yaml", files) == "kubectl apply -f other.yaml"
-
-
-def test_empty_yaml_document_is_skipped():
-    files = {"one.yaml": "# A comment\n---\nkind: Pod\n---\n"}
-
-    assert with_documents("kubectl apply -f one.yaml", files).endswith(' [{"kind":"Pod"}]')
-
-
-def test_parse_error_names_its_file():
-    with pytest.raises(RequestError, match=r"error parsing two\.yaml"):
-        with_documents("kubectl apply -f one.yaml -f two.yaml", {"one.yaml": "kind: Pod", "two.yaml": "a: ["})
 
 
 def test_tape_with_a_long_script_can_be_uploaded():

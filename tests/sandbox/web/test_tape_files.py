@@ -2,13 +2,11 @@
 
 import orjson
 import pytest
-from asgiref.sync import async_to_sync, sync_to_async
+from asgiref.sync import sync_to_async
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import AsyncClient, Client
-from django.utils.translation import gettext, override
 
 from k8sarch.cluster import (
-    Cluster,
     ClusterSpec,
     Tape,
     TapeError,
@@ -20,12 +18,12 @@ from k8sarch.cluster import (
 )
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.jobs import replays
+from k8sarch.sandbox.engine.jobs.pool import jobs
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
 from tests.support.sandboxes import client_of, post_and_wait
-from tests.support.workers import SMALL, TINY
+from tests.support.workers import SMALL
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 HEADER = b'cluster {"control_planes": 1, "workers": 1, "zones": 1, "app": "none"}\n'
@@ -249,24 +247,12 @@ async def test_tape_with_the_maximum_number_of_commands_is_replayed():
 
 
 async def test_replay_above_the_time_limit_is_aborted(monkeypatch):
-    monkeypatch.setattr(replays, "PLAY_SECONDS_MAX", 0.05)
+    monkeypatch.setattr(limits, "JOB_CPU_SECONDS_MAX", 0.05)
     client = await client_of("a")
     response = await client.post("/sandboxes/bring/", upload(HEADER + b"end 86400s\n"))
 
-    assert response.status_code == 400 and "more than 0 s of computing" in response.content.decode()
+    assert response.status_code == 400 and "more computing time" in response.content.decode()
     assert not await SandboxRecord.objects.aexists()
-
-
-async def test_slice_ends_after_the_event_that_exhausts_it(monkeypatch):
-    monkeypatch.setattr(replays, "SLICE", 0)
-    spec, until = TINY, 60_000_000
-    play, same = replays.Play(Tape(spec), until, "a", cluster=Cluster(spec)), Cluster(spec)
-
-    for _ in range(200):
-        assert not play.run_slice(until)
-        same.run(until, 1)
-
-    assert (play.cluster.now, play.cluster.digest) == (same.now, same.digest)
 
 
 async def test_upload_error_names_the_failing_command():
@@ -303,82 +289,12 @@ async def test_upload_error_names_the_failing_command():
 )
 async def test_unusual_commands_do_not_crash_the_replay(line):
     client = await client_of("a")
-    response = await client.post("/sandboxes/bring/", upload(HEADER + f"@31s {line}\nend 60s\n".encode()))
-    if response.status_code == 302 and "playing" in response.url:
-        url = response.url
-        while (
-            response.status_code == 200 or getattr(response, "url", "") == url
-        ):  # it is still being replayed
-            await replays.plays.wait(next(iter(replays.plays.known.values())))
-            response = await client.get(url)
+    tape = HEADER + f"@31s {line}\nend 60s\n".encode()
+    response = await post_and_wait(client, "/sandboxes/bring/", upload(tape))
 
     assert response.status_code in (302, 400)
     if response.status_code == 400:
-        assert "a bug stopped" not in response.content.decode()
-
-
-async def test_replays_are_limited_per_person_and_in_total(monkeypatch):
-    monkeypatch.setattr(replays, "PLAYS_WAITING_MAX", 2)
-    others = replays.Plays()
-
-    async def then(play):
-        """Nothing comes of it."""
-
-    def begin(owner: str):
-        return others.begin(replays.Play(Tape(TINY), 1_000_000, owner), then)
-
-    first = begin("a")
-    with pytest.raises(replays.CannotPlay, match="already"):
-        begin("a")
-    second = begin("b")
-    with pytest.raises(replays.CannotPlay, match="2 tapes are already waiting"):
-        begin("c")
-    await others.wait(first, 30)
-    await others.wait(second, 30)
-
-    assert first.digest == second.digest and not first.refusal and others.of(first.id, "b") is None
-
-
-async def test_replay_queue_favours_members_and_is_fair_between_networks(monkeypatch):
-    monkeypatch.setattr(replays, "PLAYS_A_NETWORK", 3)
-    monkeypatch.setattr(replays, "PLAYS_WAITING_MAX", 4)
-    others, ended = replays.Plays(), []
-
-    async def then(play):
-        ended.append(play.owner)
-
-    def begin(owner: str, network: str = ""):
-        """Long tapes of visitors, and a short one of a member. So their order does not depend on threads."""
-        end = 30_000_000 if network else 1
-        return others.begin(replays.Play(Tape(TINY), end, owner, network), then)
-
-    flood = [begin(owner, "here") for owner in "abc"]
-    with pytest.raises(replays.CannotPlay, match="3 tapes are already waiting"):
-        begin("d", "here")
-    neighbour = begin("neighbour", "elsewhere")
-    with pytest.raises(replays.CannotPlay, match="4 tapes are already waiting"):
-        begin("e", "somewhere")
-    member = begin("member")
-    for play in (*flood, neighbour, member):
-        await others.wait(play, 60)
-
-    assert ended.index("member") < ended.index("neighbour") < ended.index("c")
-
-
-async def test_replay_outlives_its_request_and_keeps_its_language():
-    others, translated = replays.Plays(), []
-
-    async def then(play):
-        translated.append(await sync_to_async(gettext)("Monday"))
-
-    async def ask():
-        with override("de"):
-            return others.begin(replays.Play(Tape(TINY), 1_000_000, "a"), then)
-
-    play = await sync_to_async(async_to_sync(ask), thread_sensitive=False)()  # a page's thread, gone by now
-    await others.wait(play, 30)
-
-    assert translated == ["Montag"]
+        assert "A bug stopped" not in response.content.decode()
 
 
 async def test_tapes_and_replays_of_other_owners_return_404():
@@ -386,16 +302,12 @@ async def test_tapes_and_replays_of_other_owners_return_404():
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(control_planes=1, workers=1, zones=1)
     )
     stranger = await client_of("b")
-    play = replays.plays.begin(replays.Play(Tape(TINY), 1_000_000, "a"), no_op)
+    job = jobs.start(lambda job: job.compute(int), owner="a")
 
     assert (await stranger.get(f"/sandboxes/{record.id}/tape/")).status_code == 404
     assert (await AsyncClient().get(f"/sandboxes/{record.id}/tape/")).status_code == 404
-    assert (await stranger.get(f"/sandboxes/playing/{play.id}/")).status_code == 404
-    await replays.plays.wait(play)
-
-
-async def no_op(play):
-    """Stand in for the callback of a finished replay."""
+    assert (await stranger.get(f"/sandboxes/playing/{job.id}/")).status_code == 404
+    await jobs.wait(job)
 
 
 async def test_upload_respects_the_sandbox_limit():

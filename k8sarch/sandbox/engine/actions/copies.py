@@ -4,24 +4,27 @@ A copy only reads its source. Sending back adds a branch to the source, or creat
 owner, and changes nothing else.
 """
 
+import asyncio
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import SpecError, Tape, release, spec_from
+from k8sarch.cluster import Tape, release, spec_from
 from k8sarch.sandbox.engine.core.frames import branches_of
 from k8sarch.sandbox.engine.host.host import Host
-from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
+from k8sarch.sandbox.engine.jobs.pool import Destination, Job, jobs
+from k8sarch.sandbox.engine.jobs.replays import Replay, replay_to_checkpoint
 from k8sarch.sandbox.limits import HELPS_A_PERSON, SANDBOXES_A_PERSON
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import encoded
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import free_letter
+from k8sarch.sandbox.timeline.checkpoint import take_checkpoint
 from k8sarch.sandbox.timeline.received_branches import Fork
 
 
@@ -32,84 +35,66 @@ class CannotSend(Exception):
 # From the learner to the helper
 
 
-@dataclass(slots=True)
-class Copy:
-    """What to do with a replay that becomes a copy for `owner`. `opened` is called with the ID of the copy,
-    in a database thread, and returns the URL of its page."""
-
-    host: Host
-    owner: str
-    name: str
-    tape: Tape
-    at: int
-    opened: Callable[[UUID], str]
-    is_revealed: bool = False
-
-    async def then(self, play: Play) -> None:
-        """Save the copy. The oldest copies above the limit are deleted."""
-        if play.refusal:
-            return
-        gone, play.address = await sync_to_async(self.keep)(play)
-        for sandbox_id in gone:
-            await self.host.lifecycle.close_deleted(sandbox_id)
-
-    def keep(self, play: Play) -> tuple[list[UUID], str]:
-        """Save the copy, with the replayed cluster as its checkpoint. Returns the IDs of copies that were
-        deleted to make room, and the URL of the copy."""
-        with transaction.atomic():
-            others = SandboxRecord.objects.filter(owner=self.owner, kind=SandboxRecord.HELP).order_by(
-                "-used_at"
-            )
-            gone = [record.id for record in others[HELPS_A_PERSON - 1 :]]
-            for sandbox_id in gone:
-                store.delete(sandbox_id)
-            record = store.create_played(
-                owner=self.owner,
-                kind=SandboxRecord.HELP,
-                name=self.name,
-                tape=self.tape,
-                position=self.at,
-                end=play.until,
-                is_revealed=self.is_revealed,
-            )
-            address = self.opened(record.id)
-        play.projection.take_patch()
-        checkpoints.write(record.id, checkpoints.take(play.running_cluster, play.projection, self.tape))
-        return gone, address
+async def pack_nearest_snapshot(
+    host: Host, sandbox_id: UUID, attempt: int, branch: str, tape: Tape, at: int
+) -> bytes:
+    """Return the last snapshot of a branch before the instant `at` as a packed checkpoint, or b"" if none is
+    in memory. `tape` is that of the branch."""
+    sandbox = host.worker.sandboxes.get(sandbox_id)
+    if sandbox is None:
+        return b""
+    async with host.worker.cpu.computing(sandbox.account):
+        nearest = host.worker.nearest(sandbox_id, attempt, branch, at)
+        checkpoint = take_checkpoint(*nearest, tape) if nearest else None
+    return await asyncio.to_thread(checkpoint.pack) if checkpoint else b""
 
 
-async def copy_at(
+def start_copy(
     host: Host,
-    *,
-    source: UUID,
-    attempt: int,
-    branch: str,
+    tape: Tape,
     at: int,
+    checkpoint: bytes,
+    *,
     owner: str,
     browser: str,
     name: str,
-    opened: Callable[[UUID], str],
-) -> Play:
-    """Replay the tape of a branch up to the instant `at` (microseconds) into a copy for `owner`. Uses the
-    nearest snapshot if the source is in memory.
+    on_created: Callable[[UUID], str],
+    is_revealed: bool = False,
+) -> Job[Destination]:
+    """Start a job that replays a tape into a copy for `owner`, and deletes the oldest copies above the limit.
 
-    Returns when the replay has ended, or after PLAY_PATIENCE seconds. `browser` identifies who may ask for
-    its progress. Raises CannotPlay.
+    `browser` identifies who may ask for its progress. `on_created` is called with the ID of the copy, in a
+    database thread, and returns the URL of its page. Raises ServerBusy.
     """
-    try:
-        whole = await sync_to_async(store.tape_of)(source, attempt, branch)
-    except SpecError as error:
-        raise CannotPlay(str(error)) from error
-    if whole is None:
-        raise CannotPlay(_("This moment no longer exists: its sandbox or branch was deleted."))
-    tape = replace(whole.cut(at), release=release())
-    play = Play(tape, max(at, tape.spec.arrival), browser)
-    nearest = host.worker.nearest(source, attempt, branch, at)
-    if nearest is not None:
-        play.cluster, play.projection = nearest
-    plays.begin(play, Copy(host, owner, name, tape, at, opened).then)
-    await plays.wait(play)
-    return play
+    until = max(at, tape.spec.arrival)
+
+    def save(replay: Replay) -> tuple[list[UUID], str]:
+        with transaction.atomic():
+            copies = SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.HELP).order_by("-used_at")
+            deleted = [record.id for record in copies[HELPS_A_PERSON - 1 :]]
+            for sandbox_id in deleted:
+                store.delete(sandbox_id)
+            record = store.create_played(
+                owner=owner,
+                kind=SandboxRecord.HELP,
+                name=name,
+                tape=tape,
+                position=at,
+                end=until,
+                is_revealed=is_revealed,
+            )
+            url = on_created(record.id)
+        checkpoints.write(record.id, replay.checkpoint)
+        return deleted, url
+
+    async def create_copy(job: Job[Destination]) -> Destination:
+        replay = await job.compute(replay_to_checkpoint, tape, until, checkpoint)
+        deleted, url = await sync_to_async(save)(replay)
+        for sandbox_id in deleted:
+            await host.lifecycle.close_deleted(sandbox_id)
+        return Destination(url)
+
+    return jobs.start(create_copy, owner=browser)
 
 
 # From the helper to the learner

@@ -23,6 +23,7 @@ from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
 from k8sarch.sandbox.storage import moments, store
+from k8sarch.sandbox.timeline.digests import hash_change
 
 DEFAULT_SCENE = ShowScene("cluster")
 
@@ -164,7 +165,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         await pauses.pause_if_over()
     prints = {}
     for change in cluster.world.journal.recent():
-        prints[change.number] = moments.print_of(change)
+        prints[change.number] = hash_change(change)
         await pauses.pause_if_over()
     acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
     caused = {}

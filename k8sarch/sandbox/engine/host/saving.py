@@ -33,6 +33,7 @@ from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.storage.writer import writing
 from k8sarch.sandbox.timeline.branches import work_of
+from k8sarch.sandbox.timeline.checkpoint import Checkpoint, take_checkpoint
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, World
 
 log = logging.getLogger(__name__)
@@ -223,7 +224,7 @@ class Saver:
         state = sandbox.cluster, sandbox.projection, sandbox.tape
         try:
             with meter.span("checkpoint"), collector.disabled():
-                taken = self.worker.answer(sandbox, checkpoints.take, *state, charged_from=LONG_SLICE)
+                taken = self.worker.answer(sandbox, take_checkpoint, *state, charged_from=LONG_SLICE)
         except RequestError:  # the tape is enough
             return
         snapshot = sandbox.branch.snapshots.add(sandbox.cluster, taken.world)
@@ -233,10 +234,10 @@ class Saver:
         write = sync_to_async(self._write_both, thread_sensitive=False, executor=WRITERS)
         snapshot.world = await write(sandbox.id, taken)
 
-    def _write_both(self, sandbox_id: UUID, taken: checkpoints.Checkpoint) -> World:
+    def _write_both(self, sandbox_id: UUID, taken: Checkpoint) -> World:
         """Write a checkpoint, and return its snapshot on the disk."""
         packed = taken.world.packed()
-        checkpoints.write(sandbox_id, replace(taken, world=packed))
+        checkpoints.write(sandbox_id, replace(taken, world=packed).pack())
         return self.snapshot_file.store(packed)
 
     async def _pack_snapshots(self) -> None:

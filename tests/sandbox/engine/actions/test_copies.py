@@ -6,7 +6,7 @@ from asgiref.sync import sync_to_async
 from k8sarch.cluster import ClusterSpec, Tape, command_from
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import limits
-from k8sarch.sandbox.api import CannotPlay, CannotSend, Position
+from k8sarch.sandbox.api import CannotSend, JobFailed, Position
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.core.frames import branches_of, verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
@@ -26,19 +26,19 @@ async def open_copy(record: SandboxRecord, position: Position, owner: str = "use
     """Copy the sandbox at that position and open the copy."""
     found = []
 
-    def opened(sandbox_id):
+    def on_created(sandbox_id):
         found.append(sandbox_id)
         return "/there/"
 
-    play = await sandboxes.copy_at(
+    job = await sandboxes.copy_at(
         source=record.id,
         position=position,
         owner=owner,
         browser=f"browser of {owner}",
         name="Copy",
-        opened=opened,
+        on_created=on_created,
     )
-    assert play.ended and not play.refusal and play.address == "/there/"
+    assert job.result.url == "/there/"
     return await host.open(found[0])
 
 
@@ -121,7 +121,7 @@ async def test_position_in_an_earlier_attempt_can_be_copied():
 
 async def test_copy_of_a_missing_branch_is_refused():
     record = await sandbox_after(until=40)
-    with pytest.raises(CannotPlay, match="no longer exists"):
+    with pytest.raises(JobFailed, match="no longer exists"):
         await open_copy(record, Position(attempt=1, branch="C", at=40 * SECOND))
 
 

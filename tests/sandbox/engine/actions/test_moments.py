@@ -1,6 +1,5 @@
 """Moments: public links to a saved instant, with stored causal chains, replay and limits."""
 
-import asyncio
 import struct
 import zlib
 from base64 import b64encode
@@ -12,13 +11,11 @@ from asgiref.sync import sync_to_async
 from django.test import AsyncClient, Client
 from django.utils import timezone
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from
+from k8sarch.cluster import ClusterSpec, command_from
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.host.host import host
-from k8sarch.sandbox.engine.jobs import replays
-from k8sarch.sandbox.engine.jobs.replays import Play
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.disclosure import Hidden
@@ -36,7 +33,6 @@ from tests.support.sandboxes import (
     post_and_wait,
     sandbox_of,
 )
-from tests.support.workers import TINY
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 
@@ -382,24 +378,6 @@ async def test_moment_forms_require_a_csrf_token():
     for place in ("play", "continue"):
         assert (await sync_to_async(strict.post)(f"/moments/{token}/{place}/")).status_code == 403
     assert (await sync_to_async(strict.post)("/sandboxes/bring/")).status_code == 403
-
-
-async def test_replay_of_many_commands_yields_to_other_tasks(monkeypatch):
-    monkeypatch.setattr(replays, "SLICE", 0.001)
-    lines = tuple((20_000_000 + index * 40_000, "kubectl get pods") for index in range(200))
-    play = Play(Tape(TINY, lines), 29_000_000, "a")
-    turns = set()
-
-    async def others() -> None:
-        while True:
-            turns.add(play.cluster and play.cluster.given)
-            await asyncio.sleep(0)
-
-    task = asyncio.create_task(others())
-    await play.run()
-    task.cancel()
-
-    assert len(turns - {None, 0, len(lines)}) > 5
 
 
 async def test_moment_limit_is_checked_before_computing(monkeypatch):

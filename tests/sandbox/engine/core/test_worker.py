@@ -17,6 +17,7 @@ from k8sarch.sandbox.limits import LONG_SLICE, REASONS_BURST, WARM_UP, reasons_b
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.storage import checkpoints
+from k8sarch.sandbox.timeline.checkpoint import select_changes, take_checkpoint
 from tests.support.faults import compute_for
 from tests.support.workers import ID, SPEC, TINY, act, new_worker, opened
 
@@ -245,7 +246,7 @@ def test_checkpoint_drops_old_routine_changes_except_causes(lost_worker):
     _, sandbox = lost_worker
     recent = sandbox.cluster.world.journal.recent()
 
-    kept = checkpoints.worth_keeping(recent)
+    kept = select_changes(recent)
 
     numbers = {change.number for change in kept}
     assert len(kept) < 0.8 * len(recent) and kept[-100:] == list(recent[-100:])
@@ -258,7 +259,7 @@ def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(30))
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape).pack())
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(60))
     now = sandbox.cluster.now
     again = new_worker().open(ID, sandbox.tape, now, checkpoints.load(ID, sandbox.tape, now))
@@ -330,7 +331,8 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     _, sandbox = opened()
     tape, now = sandbox.tape, sandbox.cluster.now
-    content = checkpoints.take(sandbox.cluster, sandbox.projection, tape).packed()
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, tape).pack())
+    content = checkpoints.get_backend().read(ID)
     for damaged in (
         b"",
         content[:40],
@@ -338,9 +340,9 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
         bytes(32) + content[32:],
         content[:100] + b"x" + content[101:],
     ):
-        checkpoints.shelf().save(ID, damaged)
+        checkpoints.get_backend().save(ID, damaged)
         assert checkpoints.load(ID, tape, now) is None
-    checkpoints.shelf().save(ID, content)
+    checkpoints.get_backend().save(ID, content)
     assert checkpoints.load(ID, tape, now) is not None
     settings.SECRET_KEY = "another server's key"
     assert checkpoints.load(ID, tape, now) is None
@@ -349,10 +351,10 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
 def test_checkpoint_with_a_missing_table_is_refused(settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     _, sandbox = opened()
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape).pack())
     assert checkpoints.load(ID, sandbox.tape, sandbox.cluster.now) is not None
     del sandbox.projection.tables["visitors"]
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape).pack())
 
     assert checkpoints.load(ID, sandbox.tape, sandbox.cluster.now) is None
 

@@ -436,7 +436,7 @@ async def test_checkpoint_is_written_only_when_it_saves_enough_work(monkeypatch)
         host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
         sandbox.rests_until = 0.0  # on a slow machine, the last slice was a long one
         await host.saver.save_checkpoints()
-        return bool(await sync_to_async(checkpoints.shelf().read)(record.id))
+        return bool(await sync_to_async(checkpoints.get_backend().read)(record.id))
 
     assert not await is_written_after(seconds=1)
     assert await is_written_after(seconds=30)
@@ -475,7 +475,7 @@ async def test_handover_skips_the_checkpoint_if_replaying_is_faster(seconds, has
     await host.lifecycle.hand_over(sandbox.id)
     again = await host.open(sandbox.id)
 
-    assert bool(await sync_to_async(checkpoints.shelf().read)(sandbox.id)) == has_checkpoint
+    assert bool(await sync_to_async(checkpoints.get_backend().read)(sandbox.id)) == has_checkpoint
     assert (again.cluster.now, again.cluster.digest) == left
 
 
@@ -485,7 +485,7 @@ async def test_stopped_sandbox_gets_no_checkpoint():
 
     await host.saver.write_checkpoint(sandbox)
 
-    assert not await sync_to_async(checkpoints.shelf().read)(sandbox.id)
+    assert not await sync_to_async(checkpoints.get_backend().read)(sandbox.id)
 
 
 async def test_positions_are_saved_less_often_under_load(monkeypatch):

@@ -12,6 +12,7 @@ from k8sarch.cluster import command_from, seconds
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord
 from k8sarch.sandbox.storage import checkpoint_files, checkpoints
+from k8sarch.sandbox.timeline.checkpoint import take_checkpoint
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from tests.support.sandboxes import saved_sandbox, travel_to
 
@@ -30,10 +31,10 @@ def files_up_to(size: int) -> Iterator[None]:
 
 async def test_a_checkpoint_that_does_not_fit_leaves_nothing_and_a_snapshot_stays_in_memory(tmp_path):
     sandbox = await host.open((await saved_sandbox()).id)
-    taken, file = checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape), SnapshotFile(tmp_path)
+    taken, file = take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape), SnapshotFile(tmp_path)
 
     with files_up_to(1000):
-        await sync_to_async(checkpoints.write)(sandbox.id, taken)
+        await sync_to_async(checkpoints.write)(sandbox.id, taken.pack())
         kept = file.store(taken.world)
 
     assert not list(checkpoint_files.folder().glob(f"{sandbox.id.hex}*"))

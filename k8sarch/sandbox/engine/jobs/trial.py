@@ -1,79 +1,68 @@
-"""Plays commands in a new cluster and judges a lesson's task, without a browser and a database.
+"""Plays a script in a new sandbox and judges a lesson's task, without a browser and a database.
 
 Authors check their lessons with it, and tests all lessons.
 """
 
-import re
 from collections.abc import Iterable, Mapping
 from itertools import pairwise
 from typing import Any
 from uuid import UUID
 
-from k8sarch.cluster import ClusterSpec, Solved, Tape, command_from, parse_duration, spec_from
-from k8sarch.explain import ClusterView
-from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.cluster import Solved, Tape, spec_from
+from k8sarch.explain.script import Execute, Runner, Wait, parse_script
 from k8sarch.sandbox.checks import Evidence, Incident, IncidentMark
 from k8sarch.sandbox.checks.accidents import right_cause
-from k8sarch.sandbox.checks.detours import RUN
 from k8sarch.sandbox.checks.evidence import DONE
-from k8sarch.sandbox.checks.exercises import Assessment, Copy, finish
+from k8sarch.sandbox.checks.exercises import Assessment
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.incidents import Baseline, judge
 from k8sarch.sandbox.engine.core.frames import verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
-from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, told
-from k8sarch.sandbox.web.manifest import with_documents
 
-templates: dict[bytes, Template] = {}  # warm clusters, for all trials of this process
-
-
-def answer_tape(spec: ClusterSpec, lines: Iterable[str], files: Mapping[str, str]) -> Tape:
-    """Return the tape of a lesson's answer. Its commands still contain placeholders. Raises RequestError."""
-    at, given = spec.arrival, []
-    for line in lines:
-        if line.startswith(RUN):
-            at += parse_duration(line.removeprefix(RUN))
-        else:
-            given.append((at, with_documents(line, files)))
-    return Tape(spec, tuple(given), end=at)
+templates = Worker().templates  # warm clusters, for all trials of this process
 
 
 class Trial:
-    """A sandbox after `lines`: commands, and "run 30s". A command can contain placeholders such as {pod:web}
-    and name `files`. Raises SpecError, CommandError and RequestError."""
+    """A sandbox after the script `lines`, whose commands can name `files`. Raises SpecError and
+    CommandError."""
 
     def __init__(
         self, spec: Mapping[str, Any], asked: Asked | None, lines: Iterable[str], files: Mapping[str, str]
     ) -> None:
-        self._worker, self._files = Worker(), files
-        self._worker.templates = templates
-        self.sandbox = self._worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
+        worker = Worker()
+        worker.templates = templates
+        sandbox = self.sandbox = worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
         if asked is not None:
-            self._worker.watch_task(self.sandbox, asked)
+            worker.watch_task(sandbox, asked)
+        self.runner = Runner(
+            sandbox.cluster,
+            sandbox.projection.fold,
+            sandbox.note,
+            files=files,
+            placeholders={"cause": self._right_cause},
+        )
         self.play(lines)
 
     def play(self, lines: Iterable[str]) -> None:
-        """Continue with more lines."""
-        cluster = self.sandbox.cluster
-        view = ClusterView(cluster)
-
-        def word(match: re.Match[str]) -> str:
-            return self._right_cause() if match[1] == "cause" else view.word(match[1])
-
-        for line in lines:
-            if line.startswith(RUN):
-                self._worker.run_folding(self.sandbox, cluster.now + parse_duration(line.removeprefix(RUN)))
-            elif line != Solved.verb or self.assess().is_passed:
-                filled = PLACEHOLDER.sub(word, line)
-                self._worker.give(self.sandbox, command_from(with_documents(filled, self._files)))
+        """Continue with more lines. The line "solved" counts only if the checks of the exercise pass."""
+        for step in parse_script(lines):
+            if step != Execute(Solved.verb) or self.assess().is_passed:
+                self.runner.play(step)
+        branch = self.sandbox.branch
+        branch.tape = Tape(
+            branch.tape.spec, tuple((at, command.line()) for at, command in self.runner.executed)
+        )
 
     def assess(self) -> Assessment:
-        """Run the checks of the exercise. The line "solved" counts only if they pass."""
+        """Run the checks of the exercise in a copy of the cluster."""
         sandbox = self.sandbox
         assert sandbox.task is not None, "the checks are those of the task"
-        copy = Copy.of(sandbox.cluster, sandbox.projection, sandbox.cluster.world.journal.recent())
-        return finish(copy.assess(sandbox.task.asked.parts[0].arguments["criteria"]))
+        copy = HeadlessCluster(
+            sandbox.cluster, sandbox.projection, sandbox.cluster.world.journal.recent()
+        ).copy()
+        return copy.assess(sandbox.task.asked.parts[0].arguments["criteria"])
 
     def _right_cause(self) -> str:
         """The value of the placeholder {cause}: what a part of the task wants to hear now."""
@@ -126,6 +115,6 @@ class Trial:
         """The marks for an incident, compared with the same cluster without these commands."""
         sandbox = self.sandbox
         assert sandbox.task is not None, "only a trial with a task collects evidence"
-        idle = [f"run {sandbox.now - sandbox.cluster.spec.arrival}us"]
+        idle = [str(Wait(sandbox.now - sandbox.cluster.spec.arrival))]
         without = Trial(sandbox.tape.spec.plain(), sandbox.task.asked, idle, {})
         return judge(incident, self.evidence, Baseline.of(without.evidence))

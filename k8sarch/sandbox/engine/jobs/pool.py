@@ -1,0 +1,312 @@
+"""Runs jobs in worker processes, and owns their order, their progress and the cache of their results.
+
+Checks and all other jobs have separate slots, so a learner's check never waits for a replay. Visitors who are
+in no class can use only some slots of each kind, and their networks take turns.
+"""
+
+import asyncio
+import logging
+import multiprocessing
+import signal
+from collections.abc import AsyncIterator, Awaitable, Callable
+from concurrent.futures.process import BrokenProcessPool
+from contextlib import AsyncExitStack, asynccontextmanager
+from contextvars import Context
+from ctypes import c_double
+from typing import Any, Generic, NamedTuple, TypeVar, TypeVarTuple
+from uuid import NAMESPACE_OID, UUID, uuid4, uuid5
+
+from asgiref.sync import ThreadSensitiveContext
+from cachetools import LRUCache, TTLCache
+from django.conf import settings
+from django.utils import translation
+from django.utils.translation import gettext as _
+from pebble import ProcessExpired, ProcessPool
+
+from k8sarch.cluster import CommandError
+from k8sarch.sandbox import limits
+from k8sarch.sandbox.engine.jobs import worker_process
+from k8sarch.sandbox.storage.writer import NOT_WRITTEN
+from k8sarch.site.fair_queue import FairQueue
+
+log = logging.getLogger(__name__)
+Arguments = TypeVarTuple("Arguments")
+Result = TypeVar("Result")
+Value = TypeVar("Value")
+
+TRANSLATION_SETTINGS = ("LANGUAGE_CODE", "LANGUAGES", "LOCALE_PATHS")
+OUT_OF_CPU_TIME = -getattr(signal, "SIGPROF", 0)  # the exit code of a worker; Windows has no such signal
+
+
+class JobError(Exception):
+    """A job has no result. The text tells the user why."""
+
+
+class ServerBusy(JobError):
+    """The job was not started. It can be tried again later."""
+
+
+class JobFailed(JobError):
+    """The job has ended without a result. Trying again does not help."""
+
+
+class Destination(NamedTuple):
+    """The result of a job that leads to a page: its URL, and a message to show there."""
+
+    url: str
+    notice: str = ""
+
+
+class WorkerProcess:
+    """A process that calls one function at a time, and is started by its first call.
+
+    Each has a pool of its own. So processes start only when they are needed, and one that is killed cannot
+    hold a lock that the others need.
+    """
+
+    def __init__(self) -> None:
+        context = multiprocessing.get_context("spawn")  # a fork would inherit sockets and locks
+        self.progress: c_double = context.RawValue(c_double)
+        translation_settings = {name: getattr(settings, name) for name in TRANSLATION_SETTINGS}
+        self._pool = ProcessPool(
+            max_workers=1,
+            initializer=worker_process.initialize,
+            initargs=(self.progress, translation_settings),
+            context=context,
+        )
+
+    async def call(self, function: Callable[..., Result], arguments: tuple[Any, ...]) -> Result:
+        """Return `function(*arguments)`. Raises its exception, or one of Pebble if the process has ended."""
+        self.progress.value = 0
+        call = (function, arguments, translation.get_language(), limits.JOB_CPU_SECONDS_MAX)
+        if not self._pool.active:
+            raise BrokenProcessPool
+        return await asyncio.wrap_future(
+            self._pool.schedule(worker_process.call, call, timeout=limits.JOB_TIMEOUT)
+        )
+
+    def stop(self) -> None:
+        """End the process, without waiting for that."""
+        self._pool.stop()
+        asyncio.get_running_loop().run_in_executor(None, self._pool.join)
+
+
+class Slots:
+    """Limits how many jobs of one kind compute at the same time."""
+
+    def __init__(self) -> None:
+        self._all = FairQueue(limits.JOB_SLOTS)
+        self._visitors = FairQueue(limits.VISITORS_JOB_SLOTS)
+
+    @asynccontextmanager
+    async def acquire(self, network: str) -> AsyncIterator[None]:
+        """Wait for a slot, and hold it during the block. `network` is "" for the members of classes."""
+        async with AsyncExitStack() as stack:
+            if network:
+                await stack.enter_async_context(self._visitors.acquire(network))
+            await stack.enter_async_context(self._all.acquire(network))
+            yield
+
+
+class Job(Generic[Result]):
+    """Work that outlives the request that began it. Once it `is_done`, it has a `result` or an `error`."""
+
+    def __init__(self, pool: "JobPool", job_id: UUID, owner: str, network: str, *, is_check: bool) -> None:
+        self.id = job_id
+        self.owner = owner
+        self.network = network  # only of a visitor who is in no class
+        self.is_check = is_check
+        self.result: Result | None = None
+        self.error = ""
+        self.task: asyncio.Task[None] | None = None  # while it runs
+        self._pool = pool
+        self._worker: WorkerProcess | None = None  # while it computes
+        self._percent = 0
+
+    @property
+    def is_done(self) -> bool:
+        return self.task is None
+
+    @property
+    def percent(self) -> int:
+        """How far it is, from 0 to 100. The value never decreases."""
+        if self._worker is not None:
+            self._percent = max(self._percent, min(100, int(100 * self._worker.progress.value)))
+        return self._percent
+
+    async def compute(
+        self, function: Callable[[*Arguments], Value], *arguments: *Arguments, cached: bool = False
+    ) -> Value:
+        """Return `function(*arguments)` from a worker process. If `cached`, arguments with the same `repr`
+        share one result. Raises JobFailed."""
+        pool = self._pool
+        key = make_key(function, *arguments) if cached else None
+        if key in pool.cache:
+            return pool.cache[key]
+        slots = pool.check_slots if self.is_check else pool.other_slots
+        async with slots.acquire(self.network):
+            if key in pool.cache:  # another job has computed it meanwhile
+                return pool.cache[key]
+            value = await self._call_or_explain(function, arguments)
+        if key is not None:
+            pool.cache[key] = value
+        return value
+
+    async def _call_or_explain(self, function: Callable[..., Value], arguments: tuple[Any, ...]) -> Value:
+        """Call the function in a worker. Raises JobFailed with a text for the user."""
+        try:
+            try:
+                return await self._call(function, arguments)
+            except (ProcessExpired, BrokenProcessPool) as error:  # perhaps it was killed from outside
+                log.warning("a worker process has ended (%r); its job is tried once more", error)
+                return await self._call(function, arguments)
+        except CommandError as error:
+            raise JobFailed(str(error)) from error
+        except TimeoutError as error:
+            raise JobFailed(_("This needs more computing time than this server allows.")) from error
+        except MemoryError as error:
+            raise JobFailed(_("This needs more memory than this server allows.")) from error
+        except Exception as error:
+            log.exception("the job %s failed", function.__qualname__)
+            raise JobFailed(_("A bug stopped the simulation. Nothing was changed.")) from error
+
+    async def _call(self, function: Callable[..., Value], arguments: tuple[Any, ...]) -> Value:
+        """Call the function in an idle or a new worker. One that may be damaged is not used again."""
+        idle_workers = self._pool.idle_workers
+        worker = self._worker = idle_workers.pop() if idle_workers else WorkerProcess()
+        try:
+            value = await worker.call(function, arguments)
+        except CommandError:
+            idle_workers.append(worker)
+            raise
+        except BaseException as error:
+            worker.stop()
+            if isinstance(error, ProcessExpired) and error.exitcode == OUT_OF_CPU_TIME:
+                raise TimeoutError from error
+            raise
+        finally:
+            self._worker = None
+        idle_workers.append(worker)
+        return value
+
+
+class JobPool:
+    """All jobs of this server process."""
+
+    def __init__(self) -> None:
+        self.running: dict[UUID, Job[Any]] = {}
+        self.finished: TTLCache[UUID, Job[Any]] = TTLCache(limits.FINISHED_JOBS_MAX, limits.FINISHED_JOB_TTL)
+        self.cache: LRUCache[UUID | None, Any] = LRUCache(limits.JOB_RESULTS_MAX)
+        self.check_slots = Slots()
+        self.other_slots = Slots()
+        self.idle_workers: list[WorkerProcess] = []
+
+    async def run(
+        self,
+        function: Callable[[*Arguments], Result],
+        *arguments: *Arguments,
+        owner: str,
+        network: str = "",
+        is_check: bool = False,
+        cached: bool = False,
+    ) -> Result:
+        """Start a job that computes `function(*arguments)`, and return its result. Raises JobError."""
+        key = make_key(function, *arguments) if cached else None
+        if key in self.cache:
+            return self.cache[key]
+        job: Job[Any] = self.start(
+            lambda job: job.compute(function, *arguments, cached=cached),
+            owner=owner,
+            network=network,
+            is_check=is_check,
+            job_id=key,
+        )
+        await self.wait(job, timeout=None)
+        self.forget(job)
+        if job.error:
+            raise JobFailed(job.error)
+        return job.result  # type: ignore[return-value]
+
+    def start(
+        self,
+        work: Callable[[Job[Result]], Awaitable[Result]],
+        *,
+        owner: str,
+        network: str = "",
+        is_check: bool = False,
+        job_id: UUID | None = None,
+    ) -> Job[Result]:
+        """Start a job, or return the known one with the ID `job_id`.
+
+        `work` runs in the event loop. It calls `Job.compute`, and can then save what it got. Raises
+        ServerBusy if too many jobs wait, or if `owner` has another job of this kind.
+        """
+        if known_job := self.find(job_id):
+            return known_job
+        job: Job[Result] = Job(self, job_id or uuid4(), owner, network, is_check=is_check)
+        self._admit(job)
+        self.running[job.id] = job
+        # Of the request's context, only the language is kept, because the request may end long before the
+        # job.
+        job.task = asyncio.create_task(self._run(job, work, translation.get_language()), context=Context())
+        job.task.add_done_callback(lambda _task: self._finish(job))
+        return job
+
+    def find(self, job_id: UUID | None) -> Job[Any] | None:
+        """Return the job with this ID if it runs or has finished recently."""
+        return self.running.get(job_id) or self.finished.get(job_id) if job_id else None
+
+    def forget(self, job: Job[Any]) -> None:
+        """Forget a job that has finished, so that its ID can be used again."""
+        self.finished.pop(job.id, None)
+
+    async def wait(self, job: Job[Any], timeout: float | None = limits.JOB_REQUEST_TIMEOUT) -> None:
+        """Return when the job has finished, or after `timeout` seconds."""
+        if job.task is not None:
+            await asyncio.wait([job.task], timeout=timeout)
+
+    def _admit(self, job: Job[Any]) -> None:
+        """Raise ServerBusy if the job may not wait now. Checks are limited only by their owners."""
+        others = [other for other in self.running.values() if other.is_check == job.is_check]
+        if any(other.owner == job.owner for other in others):
+            if job.is_check:
+                raise ServerBusy(_("Your work is already being checked. Try again in a moment."))
+            raise ServerBusy(
+                _("One of your tapes is already being replayed. Wait until it has ended, then try again.")
+            )
+        if job.is_check:
+            return
+        message = _("{count} tapes are already waiting, the maximum. Try again in a minute.")
+        networks = [other.network for other in others if bool(other.network) == bool(job.network)]
+        if job.network and networks.count(job.network) >= limits.JOBS_PER_NETWORK:
+            raise ServerBusy(message.format(count=limits.JOBS_PER_NETWORK))
+        if len(networks) >= limits.JOBS_WAITING_MAX:
+            raise ServerBusy(message.format(count=limits.JOBS_WAITING_MAX))
+
+    @staticmethod
+    async def _run(job: Job[Result], work: Callable[[Job[Result]], Awaitable[Result]], language: str) -> None:
+        translation.activate(language)
+        try:
+            async with ThreadSensitiveContext():  # its own thread: others wait in theirs for this job
+                job.result = await work(job)
+        except JobError as error:
+            job.error = str(error)
+        except Exception:
+            log.exception("the result of a job was not saved")
+            job.error = _(NOT_WRITTEN)
+
+    def _finish(self, job: Job[Any]) -> None:
+        if job.task is not None and job.task.cancelled():
+            job.error = _(NOT_WRITTEN)
+        else:
+            self.finished[job.id] = job
+        job.task = None
+        del self.running[job.id]
+
+
+def make_key(function: Callable[..., object], *arguments: object) -> UUID:
+    """Return the key under which the result of this call is cached."""
+    return uuid5(NAMESPACE_OID, repr((function.__module__, function.__qualname__, arguments)))
+
+
+jobs = JobPool()

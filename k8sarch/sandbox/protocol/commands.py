@@ -13,6 +13,7 @@ from k8sarch.cluster import (
     command_typed,
     needs_shell,
 )
+from k8sarch.explain.script import attach_documents
 from k8sarch.sandbox.protocol import manifest, requests
 from k8sarch.sandbox.protocol.requests import FAULT_SETTINGS, RequestError
 
@@ -20,23 +21,26 @@ from k8sarch.sandbox.protocol.requests import FAULT_SETTINGS, RequestError
 def build_command(request: requests.CommandRequest, files: Mapping[str, str]) -> Command:
     """Return the command of a request. `files` has the texts that kubectl can read, by name. Raises
     RequestError."""
-    match request:
-        case requests.Inject():
-            return _parse_command(f"fault {_format_fault(request)}")
-        case requests.Heal():
-            return _parse_command(f"heal {_format_fault(request)}")
-        case requests.RunLine(line):
-            return _build_terminal_command(line, files)
-        case requests.Apply(text):
-            return _parse_command(manifest.command_line(text))
-        case requests.InterruptLine(line):
-            return Interrupt(command_typed(line).typed)
-        case requests.SayCause(line):
-            return Say(line)
-        case requests.MakeMove(line):
-            return _parse_command(f"move {line}")
-        case requests.RemoveWorker(machine):
-            return _parse_command(f"machine remove {machine}")
+    try:
+        match request:
+            case requests.Inject():
+                return command_from(f"fault {_format_fault(request)}")
+            case requests.Heal():
+                return command_from(f"heal {_format_fault(request)}")
+            case requests.RunLine(line):
+                return _build_terminal_command(line, files)
+            case requests.Apply(text):
+                return command_from(manifest.command_line(text))
+            case requests.InterruptLine(line):
+                return Interrupt(command_typed(line).typed)
+            case requests.SayCause(line):
+                return Say(line)
+            case requests.MakeMove(line):
+                return command_from(f"move {line}")
+            case requests.RemoveWorker(machine):
+                return command_from(f"machine remove {machine}")
+    except CommandError as error:
+        raise RequestError(str(error)) from error
     raise NotImplementedError(request.do)
 
 
@@ -53,14 +57,7 @@ def _build_terminal_command(typed: str, files: Mapping[str, str]) -> Command:
     if not named_files:
         return command
     if isinstance(command, Kubectl):
-        line = manifest.with_documents(command.typed, files)
+        line = attach_documents(command.typed, files)
         if not needs_shell(line):
             return Kubectl(line)
     return Script(command.typed, named_files)
-
-
-def _parse_command(line: str) -> Command:
-    try:
-        return command_from(line)
-    except CommandError as error:
-        raise RequestError(str(error)) from error

@@ -26,6 +26,7 @@ from courses.limits import ATTENTION_SAVE_SECONDS, SEEK_DEBOUNCE_SECONDS
 from k8sarch.cluster import AddMachine, Command, SpecError, typed_in
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Asked
+from k8sarch.sandbox.protocol.messages import Verdict
 from k8sarch.sandbox.protocol.requests import (
     Approach,
     ComponentView,
@@ -132,7 +133,7 @@ class LessonConsumer(SandboxConsumer):
             self.skip_saved(verdict)
             await self.on_verdict(verdict)
 
-    def skip_saved(self, verdict: dict[str, Any]) -> None:
+    def skip_saved(self, verdict: Verdict) -> None:
         """Mark the results that an earlier socket has saved, so that a reconnect does not write them."""
         saved, self.saved = self.saved, None
         if saved is not None and verdict["measured"].keys() <= saved.scored:
@@ -146,7 +147,7 @@ class LessonConsumer(SandboxConsumer):
         """What to watch in this sandbox, or None."""
         return questions_of(self.lesson)
 
-    async def on_verdict(self, verdict: dict[str, Any]) -> None:
+    async def on_verdict(self, verdict: Verdict) -> None:
         """Save the measured results of the prediction, and that the task is passed."""
         position = sandboxes.position_of(self.sandbox_id)
         if verdict["measured"] != self.scored and position is not None:
@@ -304,7 +305,7 @@ class MasteryConsumer(LessonConsumer):
             return None
         return Asked(task.judged, turning_points=task.turning_points, scenes=task.scenes)
 
-    async def on_verdict(self, verdict: dict[str, Any]) -> None:
+    async def on_verdict(self, verdict: Verdict) -> None:
         if verdict["passed"] and not self.is_passed:
             await sync_to_async(mastery.record_pass)(
                 owner=self.owner,

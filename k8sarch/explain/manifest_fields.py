@@ -5,7 +5,6 @@ the cursor tell where it is.
 """
 
 import re
-from typing import Any
 
 from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import RESOURCES
@@ -18,21 +17,17 @@ from k8sarch.cluster.kubectl.verbs.explain import (
     structures,
     type_of,
 )
+from k8sarch.explain.replies import ManifestField, ManifestSuggestions
 
 FIELDS_MAX = 40
 HELP_MAX = 300  # characters
-Row = dict[str, Any]
 LINE = re.compile(r"^((?: |- )*)([\w./-]*)(:(?: +|$))?(.*)$")
 HEAD = ("apiVersion", "kind", "metadata")
 SET_BY_SERVER = ("status", "managedFields", "selfLink", "uid", "generation", "creationTimestamp")
 
 
-def fields_at(cluster: Cluster, text: str) -> dict[str, Any]:
-    """Return what can follow a text.
-
-    `place`: where it is, as `spec.template`. `fields`: rows of `name`, `type`, `help` and `needed`. If
-    `is_value`, `place` names the field whose value is written, `about` describes it, and names are values.
-    """
+def fields_at(cluster: Cluster, text: str) -> ManifestSuggestions:
+    """Return what can follow a text."""
     text = re.split(r"^---.*$", text, flags=re.MULTILINE)[-1]
     *above, last = text.split("\n")
     found = LINE.match(last)
@@ -91,7 +86,7 @@ def in_schema(
     siblings: list[str],
     begun: str,
     value: str | None,
-) -> dict[str, Any]:
+) -> ManifestSuggestions:
     """Return the fields at a path, or the values of the field `begun`."""
     group, _, version = kind.api_version.rpartition("/")
     place = f"/openapi/v3/apis/{kind.api_version}" if group else "/openapi/v3/api/v1"
@@ -118,7 +113,7 @@ def in_schema(
     return answer(path, sorted(rows, key=lambda each: (not each["needed"], each["name"])))
 
 
-def row(name: str, type: str = "", about: list[str] | None = None, is_needed: bool = False) -> Row:
+def row(name: str, type: str = "", about: list[str] | None = None, is_needed: bool = False) -> ManifestField:
     """Return one thing that can be written."""
     text = " ".join((about or [""])[0].split())
     text = text if len(text) <= HELP_MAX else f"{text[:HELP_MAX]}…"
@@ -126,8 +121,8 @@ def row(name: str, type: str = "", about: list[str] | None = None, is_needed: bo
 
 
 def answer(
-    path: list[str], rows: list[dict[str, Any]], about: dict[str, Any] | None = None
-) -> dict[str, Any]:
+    path: list[str], rows: list[ManifestField], about: ManifestField | None = None
+) -> ManifestSuggestions:
     """Return the answer for a place. `about`: the field whose value is written there."""
     return {
         "place": ".".join(path),

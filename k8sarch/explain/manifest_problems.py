@@ -5,7 +5,6 @@ The messages are those of the API server. Checks beyond the schema run only when
 
 import re
 from collections.abc import Iterator
-from typing import Any
 
 from k8sarch.cluster.api.custom_kinds import CustomResource
 from k8sarch.cluster.api.errors import BadRequest, shortened
@@ -14,23 +13,25 @@ from k8sarch.cluster.api.schema import conformed
 from k8sarch.cluster.api.yaml_documents import NotYaml, documents_in_yaml
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.cost import charge
+from k8sarch.explain.replies import ManifestProblem
 
 PROBLEMS_MAX = 20
 DOCUMENT_COST = 20
 SEPARATOR = re.compile(r"^---.*\n?", re.MULTILINE)
 
 
-def problems_in(cluster: Cluster, text: str) -> list[dict[str, Any]]:
-    """Return rows of `message` and `start`, the number of lines above the document that it is about."""
+def problems_in(cluster: Cluster, text: str) -> list[ManifestProblem]:
+    """Return the problems of a manifest, at most PROBLEMS_MAX."""
     try:
         documents_in_yaml(text)
     except NotYaml as error:
         return [{"start": 0, "message": shortened(f"yaml: {error}")}]
-    problems: list[dict[str, Any]] = []
+    problems: list[ManifestProblem] = []
     start = 0
     for part in SEPARATOR.split(text):
         charge(DOCUMENT_COST)
-        problems += ({"start": start, "message": shortened(each)} for each in _messages(cluster, part))
+        for message in _messages(cluster, part):
+            problems.append({"start": start, "message": shortened(message)})
         start += part.count("\n") + 1
     return problems[:PROBLEMS_MAX]
 

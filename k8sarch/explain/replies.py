@@ -70,6 +70,7 @@ class AbsentProcess(TypedDict):
 class Explanation(TypedDict):
     """Why something is in its present state."""
 
+    kind: Literal["because"]
     of: str  # what was asked
     title: str  # the question in words
     message: str  # the answer in a sentence
@@ -80,6 +81,12 @@ class Explanation(TypedDict):
     missing: str | None  # a sentence if there is no chain, or if it breaks off
     kept_from: int | None  # the instant from which changes are kept; null if all are
     command: int  # the number of the command at the end of the chain, or 0
+
+
+class RecordedExplanation(Explanation):
+    """An explanation from the changes that are still recorded."""
+
+    forgotten: int  # the number of the change at which the record ends, or 0; a caller may replay from there
 
 
 class ConsequenceNode(ChangeSummary):
@@ -93,6 +100,7 @@ class ConsequenceNode(ChangeSummary):
 class Consequences(TypedDict):
     """Everything that a change has caused so far."""
 
+    kind: Literal["caused"]
     of: str  # what was asked
     title: str  # the question in words
     message: str  # the answer in a sentence

@@ -44,7 +44,7 @@ from k8sarch.sandbox.engine.actions.scheduled_faults import Outcome as Outcome
 from k8sarch.sandbox.engine.actions.scheduled_faults import TooLate as TooLate
 from k8sarch.sandbox.engine.actions.undo import KEPT as KEPT
 from k8sarch.sandbox.engine.actions.undo import UNDONE as UNDONE
-from k8sarch.sandbox.engine.core.frames import summary_of, verdict_of
+from k8sarch.sandbox.engine.core.frames import summarize_sandbox, verdict_of
 from k8sarch.sandbox.engine.core.sandbox import Sandbox as Sandbox
 from k8sarch.sandbox.engine.core.tasks import Asked as Asked
 from k8sarch.sandbox.engine.delivery.connection import Connection
@@ -65,6 +65,7 @@ from k8sarch.sandbox.projection.commands import is_impersonal
 from k8sarch.sandbox.projection.commands import is_read_only as is_read_only
 from k8sarch.sandbox.projection.recovery import affected_nodes
 from k8sarch.sandbox.projection.turning_points import Named
+from k8sarch.sandbox.protocol.messages import Verdict
 from k8sarch.sandbox.protocol.requests import Go, RequestError, ToBranch
 from k8sarch.sandbox.storage import checkpoints, fault_rows, moments, owners, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
@@ -280,7 +281,7 @@ async def with_live_state(saved: dict[str, dict[str, Any]]) -> dict[str, dict[st
     found = dict(saved)
     for owner, summary in saved.items():
         if (sandbox := host.worker.sandboxes.get(summary["sandbox_id"])) is not None:
-            found[owner] = {**summary, "alive": True, **summary_of(sandbox)}
+            found[owner] = {**summary, "alive": True, **summarize_sandbox(sandbox)}
     return found
 
 
@@ -385,8 +386,8 @@ def watch_task(
     sandbox_id: UUID,
     connection: Connection,
     asked: Asked,
-    listener: Callable[[dict[str, Any]], Awaitable[None]],
-) -> dict[str, Any] | None:
+    listener: Callable[[Verdict], Awaitable[None]],
+) -> Verdict | None:
     """Judge the task of a lesson in a sandbox that `connection` has joined. Returns the verdict. `listener`
     is called with each later verdict until the connection closes."""
     sandbox = host.worker.sandboxes[sandbox_id]

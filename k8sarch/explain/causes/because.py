@@ -1,10 +1,9 @@
 """Answers "why?": the question in words, the answer, the timers to wait for, and the chain of causes."""
 
-from typing import Any
-
 from k8sarch.cluster.cluster import Cluster
 
 from ..knowledge import UNTIL
+from ..replies import RecordedExplanation
 from .chain import chain
 from .context import Answer, Context, UnknownReference
 from .records import Records
@@ -12,17 +11,8 @@ from .references import answer_question
 from .words import seconds_of
 
 
-def because(cluster: Cluster, of: str, records: Records | None = None) -> dict[str, Any]:
-    """Return the answer about `of` at this instant: {kind, of, title, message, tables, waits, absent, links,
-    missing, kept_from, command, forgotten}.
-
-    - `links`: from the change that gave the thing its state back to the first cause (see chain.py)
-    - `missing`: a sentence if there are no links
-    - `kept_from`: the instant from which decisions are kept; None if all are
-    - `command`: the number of the command at the end of the chain; 0 if there is none
-    - `forgotten`: the number of the change at which the record ends, or 0. A caller that can replay older
-      history may pass it in `records`.
-    """
+def because(cluster: Cluster, of: str, records: Records | None = None) -> RecordedExplanation:
+    """Explain the state of `of` at this instant. `records` may have older changes than the journal."""
     context = Context(cluster, records)
     try:
         answer = answer_question(context, of)

@@ -6,10 +6,9 @@ and the write that carries it out are one link. It has the number of the write, 
 evidence.
 """
 
-from typing import Any
-
 from k8sarch.cluster.kernel.journal import Change
 
+from ..replies import ChainLink, ChangeSummary
 from .evidence import evidence_of
 from .records import Records, is_stored, name_of
 from .sentences import describe, detail
@@ -35,10 +34,9 @@ MACHINE_FACTS = (
 CLOCK_FACTS = ("NodeSilent", "EvictionScheduled", "EvictionCancelled", "ContainerBackedOff", "LeaderLost")
 
 
-def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[dict[str, Any]]:
-    """Return the links from the change `number` back to its first cause, each {number, at, message, detail,
-    glyph, fact, beside, evidence}, and `decided` {number, at} if it carries out a decision."""
-    links: list[dict[str, Any]] = []
+def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[ChainLink]:
+    """Return the links from the change `number` back to its first cause."""
+    links: list[ChainLink] = []
     change, child = records.find(number), None
     while change is not None and len(links) < most:
         plan = plan_of(records, change)
@@ -69,7 +67,7 @@ def link(
     child: Change | None,
     others: list[Change],
     asked: bool,
-) -> dict[str, Any]:
+) -> ChainLink:
     """Return one link of the chain."""
     sign = glyph(change)
     return {
@@ -85,7 +83,7 @@ def link(
     }
 
 
-def brief(records: Records, change: Change) -> dict[str, Any]:
+def brief(records: Records, change: Change) -> ChangeSummary:
     """Return a change as a short line, for changes beside a link and for nodes of a tree."""
     plan = plan_of(records, change)
     return {

@@ -1,16 +1,15 @@
 """The tree of everything that a change has caused.
 
 Each change appears once, below its main cause. The whole tree is counted, but only part of it is shown:
-depth, number of nodes and children of a node are limited. A group of similar leaves is [kind, count, first
-instant, last instant].
+depth, number of nodes and children of a node are limited.
 """
 
 from collections import Counter
-from typing import Any
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change
 
+from ..replies import ConsequenceNode, Consequences
 from ..scope import Scope
 from .chain import DECISIONS, brief, plan_of
 from .context import records_of
@@ -24,13 +23,8 @@ CHILDREN_MAX = 12
 LEAVES_MAX = 3  # of one kind, before they become a group
 
 
-def caused(cluster: Cluster, of: str, records: Records | None = None) -> dict[str, Any]:
-    """Return what the change `of` ("change/N") has caused: {kind, of, title, message, total, counts, tree,
-    missing}.
-
-    `counts` are [kind, count] of all consequences. A node of `tree` is a short link with `children`, `more`
-    (how many consequences are not shown) and `groups` of leaves.
-    """
+def caused(cluster: Cluster, of: str, records: Records | None = None) -> Consequences:
+    """Return what the change `of` ("change/N") has caused."""
     records = records or records_of(cluster.world.journal)
     text = of.removeprefix("change/")
     number = (
@@ -118,17 +112,17 @@ KINDS = {
 }
 
 
-def counts_of(below: list[Change]) -> list[list[Any]]:
-    """Return [kind, count], the most frequent first."""
-    return [[kind, count] for kind, count in Counter(map(kind_of, below)).most_common()]
+def counts_of(below: list[Change]) -> list[tuple[str, int]]:
+    """Return how many changes there are of each kind, the most frequent first."""
+    return Counter(map(kind_of, below)).most_common()
 
 
 def tree_of(
     records: Records, scope: Scope, change: Change, sizes: dict[int, int], room: list[int], depth: int
-) -> dict[str, Any]:
+) -> ConsequenceNode:
     """Return a node with its consequences, as far as there is room. Many leaves of one kind become a group;
     routine ones always do."""
-    node = {**brief(records, change), "children": [], "groups": [], "more": 0}
+    node: ConsequenceNode = {**brief(records, change), "children": [], "groups": [], "more": 0}
     children = shown_children(records, change)
     if depth and not scope.omits(change.fact):  # side effects on system pods are only counted
         shown = [each for each in children if sizes[each.number] or not scope.omits(each.fact)]
@@ -141,7 +135,7 @@ def tree_of(
     folded = {
         kind: found for kind, found in leaves.items() if len(found) > LEAVES_MAX or found[0].fact.routine
     }
-    node["groups"] = [[kind, len(found), found[0].at, found[-1].at] for kind, found in folded.items()]
+    node["groups"] = [(kind, len(found), found[0].at, found[-1].at) for kind, found in folded.items()]
     for child in children:
         if not sizes[child.number] and kind_of(child) in folded:
             continue

@@ -3,7 +3,6 @@
 from bisect import bisect_left
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import BY_PLURAL
@@ -11,6 +10,7 @@ from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change, Journal
 
+from ..replies import AbsentProcess, EvidenceTable, RunningTimer
 from ..view import ClusterView
 from .records import Records
 
@@ -27,9 +27,9 @@ class Answer:
     title: str
     number: int = 0
     message: str = ""
-    tables: list[dict[str, Any]] = field(default_factory=list)
-    waits: list[dict[str, Any]] = field(default_factory=list)
-    absent: list[dict[str, Any]] = field(default_factory=list)
+    tables: list[EvidenceTable] = field(default_factory=list)
+    waits: list[RunningTimer] = field(default_factory=list)
+    absent: list[AbsentProcess] = field(default_factory=list)
     missing: str = ""
 
 

@@ -1,12 +1,8 @@
 """The tables behind a link: the scores of the scheduler, the plan of a controller, the stages and the Raft
 round of a write, the votes of an election.
-
-A table is {kind, title, head, rows, notes, mark}. Cells are text. `mark` is the index of the deciding row, or
-None.
 """
 
 from collections.abc import Iterable
-from typing import Any
 
 from k8sarch.cluster.apiserver.admission import plugin_names, refusing_stage
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
@@ -18,11 +14,11 @@ from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.scheduler.facts import PodScheduledTo
 
 from ..records.differences import differences
+from ..replies import EvidenceTable
 from .fields import shown
 from .records import Records, is_stored, name_of
 from .words import CONTROLLERS, author_of, counted, machine_names, program, seconds_of
 
-Table = dict[str, Any]
 DIFFERENCES_MAX = 12
 VERBS = {
     "create": "POST",
@@ -40,11 +36,11 @@ def table(
     rows: list[list[str]],
     notes: list[str] | None = None,
     mark: int | None = None,
-) -> Table:
+) -> EvidenceTable:
     return {"kind": kind, "title": title, "head": head, "rows": rows, "notes": notes or [], "mark": mark}
 
 
-def evidence_of(records: Records, change: Change, plan: Change | None = None) -> list[Table]:
+def evidence_of(records: Records, change: Change, plan: Change | None = None) -> list[EvidenceTable]:
     """Return the tables for a link, the most important first."""
     found = [*evidence_of(records, plan)] if plan is not None else []
     fact = change.fact
@@ -68,7 +64,7 @@ def evidence_of(records: Records, change: Change, plan: Change | None = None) ->
 # The scheduler
 
 
-def scores(fact: PodScheduledTo) -> list[Table]:
+def scores(fact: PodScheduledTo) -> list[EvidenceTable]:
     """Return a table of nodes and plugins, with each score times its weight, and a table of the refused
     nodes."""
     rows, found = [], []
@@ -101,7 +97,7 @@ def scores(fact: PodScheduledTo) -> list[Table]:
     return found
 
 
-def refusals(verdicts: Iterable[Iterable[str]], title: str) -> Table:
+def refusals(verdicts: Iterable[Iterable[str]], title: str) -> EvidenceTable:
     """Return a table of nodes, plugins and reasons."""
     return table("refusals", title, ["node", "plugin", "reason"], [list(verdict) for verdict in verdicts])
 
@@ -109,7 +105,7 @@ def refusals(verdicts: Iterable[Iterable[str]], title: str) -> Table:
 # Controllers
 
 
-def comparison(change: Change) -> Table:
+def comparison(change: Change) -> EvidenceTable:
     """Return what a controller compared, and its steps."""
     fact: PlanMade = change.fact
     rows = [[what, desired, observed] for what, desired, observed in fact.compared]
@@ -131,7 +127,7 @@ def comparison(change: Change) -> Table:
 # A write
 
 
-def request(change: Change) -> list[Table]:
+def request(change: Change) -> list[EvidenceTable]:
     """Return the stages that a write has passed."""
     fact: ObjectStored = change.fact
     if not fact.request:
@@ -166,7 +162,7 @@ def request(change: Change) -> list[Table]:
     return [table("request", "The stages of the request", ["stage", "outcome"], rows, notes)]
 
 
-def round_(records: Records, change: Change) -> list[Table]:
+def round_(records: Records, change: Change) -> list[EvidenceTable]:
     """Return the log entry, and the members that had it when it was committed."""
     fact: ObjectStored = change.fact
     if not fact.round:
@@ -188,7 +184,7 @@ def round_(records: Records, change: Change) -> list[Table]:
     return [table("round", "The Raft round", ["what", "value"], rows, notes)]
 
 
-def votes(records: Records, change: Change) -> Table:
+def votes(records: Records, change: Change) -> EvidenceTable:
     """Return who voted for a leader, and when."""
     fact: LeaderElected = change.fact
     given = {
@@ -218,7 +214,7 @@ def votes(records: Records, change: Change) -> Table:
     )
 
 
-def refused(change: Change) -> Table:
+def refused(change: Change) -> EvidenceTable:
     """Return the stages that a refused write has passed, and the one that refused it."""
     fact: RequestRefused = change.fact
     ended, _, plugin = fact.stage.partition(": ")
@@ -248,7 +244,7 @@ def refused(change: Change) -> Table:
     return table("request", "The stages of the request", ["stage", "outcome"], rows, notes, len(rows) - 1)
 
 
-def diff(records: Records, change: Change) -> Table | None:
+def diff(records: Records, change: Change) -> EvidenceTable | None:
     """Return the fields that differ from the previous revision."""
     fact: ObjectStored = change.fact
     if fact.verb != "updated":

@@ -1,7 +1,5 @@
 """Explains why something is missing: a node for a pod, or an endpoint of a Service."""
 
-from typing import Any
-
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import Pod
 from k8sarch.cluster.api.selectors import from_map, selects
@@ -11,6 +9,7 @@ from k8sarch.cluster.scheduler.facts import PodUnschedulable
 from k8sarch.cluster.scheduler.queue import back_off
 from k8sarch.cluster.scheduler.scheduler import Scheduler
 
+from ..replies import EvidenceTable
 from .context import Answer, Context
 from .evidence import refusals, table
 from .records import name_of
@@ -199,7 +198,7 @@ def why_never_listed(
     return answer
 
 
-def by_node(context: Context, service: str, pod: str) -> dict[str, Any]:
+def by_node(context: Context, service: str, pod: str) -> EvidenceTable:
     """Return what the rules of each node say about a pod."""
     document = context.object("pods", pod)
     ip = Pod(document).ip if document is not None else ""

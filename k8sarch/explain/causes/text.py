@@ -1,14 +1,13 @@
 """Formats an answer as text for a terminal."""
 
-from typing import Any
-
+from ..replies import EvidenceTable, Explanation
 from .words import seconds_of
 
 GLYPHS = {"you": "●", "asked": "◆", "object": "■", "clock": "◔", "machine": "◇", "gone": "✕"}
 CELL_MAX = 60
 
 
-def as_lines(answer: dict[str, Any], evidence: bool = True) -> list[str]:
+def as_lines(answer: Explanation, evidence: bool = True) -> list[str]:
     """Return the lines of an answer of because.py. `evidence`: include the tables."""
     lines = [answer["title"]]
     if answer["message"]:
@@ -36,7 +35,7 @@ def as_lines(answer: dict[str, Any], evidence: bool = True) -> list[str]:
     return lines
 
 
-def in_columns(table: dict[str, Any], margin: str) -> list[str]:
+def in_columns(table: EvidenceTable, margin: str) -> list[str]:
     """Return a table as lines with aligned columns, below its title."""
     rows = [table["head"], *table["rows"]] if table["rows"] else []
     cells = [[clipped(cell) for cell in row] for row in rows]
@@ -54,7 +53,7 @@ def clipped(cell: str) -> str:
     return cell if len(cell) <= CELL_MAX else cell[: CELL_MAX - 1] + "…"
 
 
-def in_brief(answer: dict[str, Any]) -> list[str]:
+def in_brief(answer: Explanation) -> list[str]:
     """Return the lines of an answer for a story: without change numbers and tables."""
     lines = [answer["message"]] if answer["message"] else []
     for link in answer["links"]:

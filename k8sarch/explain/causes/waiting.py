@@ -1,12 +1,11 @@
 """Explains why nothing has happened yet: the running timers with their ends and consequences, and the
 processes that are missing or unreachable, with what the cluster believes about them."""
 
-from typing import Any
-
 from k8sarch.cluster.api.conditions import condition_status
 from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.kernel.component import FROZEN
 
+from ..replies import AbsentProcess, RunningTimer
 from ..timers import ROUTINE, WAIT, Timer, timers_of
 from .context import Context
 from .stops import last_obstacle
@@ -16,8 +15,8 @@ WAITS_MAX = 40
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
 
 
-def waits(context: Context, about: tuple[str, ...] = ()) -> list[dict[str, Any]]:
-    """Return the running timers: {owner, timer, about, since, due, then, number, yours, routine}. Those
+def waits(context: Context, about: tuple[str, ...] = ()) -> list[RunningTimer]:
+    """Return the running timers. Those
     caused by a command of the learner come first, then the soonest; routine ones are last. `about`: only
     timers that concern one of these things."""
     if context.records.hides:
@@ -31,7 +30,7 @@ def waits(context: Context, about: tuple[str, ...] = ()) -> list[dict[str, Any]]
     return found[:WAITS_MAX]
 
 
-def wait(context: Context, timer: Timer) -> dict[str, Any]:
+def wait(context: Context, timer: Timer) -> RunningTimer:
     """Return one timer as plain data."""
     change = next((found for found in map(context.records.find, timer.because) if found is not None), None)
     component = context.world.process(timer.owner)
@@ -51,7 +50,7 @@ def wait(context: Context, timer: Timer) -> dict[str, Any]:
     }
 
 
-def names(wait: dict[str, Any], word: str) -> bool:
+def names(wait: RunningTimer, word: str) -> bool:
     """Whether a timer concerns the thing with that name: it is about it, or its text contains the name as a
     whole word."""
     text = f"{wait['about']} {wait['timer']} {wait['then']}"
@@ -71,10 +70,10 @@ def is_part(letter: str) -> bool:
 
 def absent(
     context: Context, programs: tuple[str, ...] = (), machines: tuple[str, ...] = ()
-) -> list[dict[str, Any]]:
-    """Return the processes that are missing or unreachable: {process, so, believed, since, number}.
+) -> list[AbsentProcess]:
+    """Return the processes that are missing or unreachable.
     `programs` and `machines` limit the search if they are not empty."""
-    found: list[dict[str, Any]] = []
+    found: list[AbsentProcess] = []
     if context.records.hides:
         return found
     for machine in context.world.machines.values():
@@ -135,12 +134,12 @@ def believed(context: Context, machine: str, name: str) -> str:
     return "nothing is stored about it"
 
 
-def because_of_absence(context: Context, missing: list[dict[str, Any]]) -> int:
+def because_of_absence(context: Context, missing: list[AbsentProcess]) -> int:
     """Return the newest change that stopped one of these processes."""
     return max((each["number"] for each in missing), default=0)
 
 
-def first_wait(found: list[dict[str, Any]], now: int) -> str:
+def first_wait(found: list[RunningTimer], now: int) -> str:
     """Describe the first timer in a sentence."""
     first = found[0]
     who = capital(program(first["owner"])) if first["owner"] else "The cluster"

@@ -1,16 +1,12 @@
-"""Events of programs and their machines, as marks in a sequence diagram.
-
-A mark is {at, on, message, change, you, kind}. `on`: the address of its lifeline. `you`: the learner did it.
-`kind`: act, fault, leads, follows, silence or asks.
-"""
-
-from typing import Any
+"""Events of programs and their machines, as marks in a sequence diagram."""
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd import facts as etcd
 from k8sarch.cluster.kernel import facts as kernel
 from k8sarch.cluster.kernel.clock import Instant
 from k8sarch.cluster.kernel.journal import Change, Fact, Journal
+
+from ..replies import SequenceMark
 
 MACHINE_MESSAGES = {
     kernel.CableCut: ("you pull its cable", "its cable is cut"),
@@ -26,7 +22,7 @@ MACHINE_MESSAGES = {
 }
 
 
-def marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[dict[str, Any]]:
+def marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[SequenceMark]:
     """Return the marks on these lifelines since `since`, oldest first."""
     found = []
     journal = cluster.world.journal
@@ -42,7 +38,7 @@ def marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[
     return found[::-1]
 
 
-def mark_of(journal: Journal, change: Change, line: str) -> dict[str, Any] | None:
+def mark_of(journal: Journal, change: Change, line: str) -> SequenceMark | None:
     """Return the mark of a change on the lifeline `line`, or None."""
     fact = change.fact
     message = MACHINE_MESSAGES.get(type(fact))

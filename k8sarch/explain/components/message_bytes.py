@@ -1,8 +1,7 @@
 """One message as bytes: its text, and the bytes of each field.
 
-`{row, text, size, fields, upstream}`: `text` is what is sent, canonical JSON in UTF-8 (keys in the order of
-the message, no spaces), cut at BYTES_MAX. A field is {name, value, at, from, to, depth}; `from` and `to` are
-offsets in bytes, with `to` exclusive. A watch response has one JSON object per line, as in the API. A request
+The text is canonical JSON in UTF-8 (keys in the order of the message, no spaces), cut at BYTES_MAX.
+A watch response has one JSON object per line, as in the API. A request
 or response has method, path, code and body. Messages of etcd have the field names of our code.
 
 Simplified: upstream's programs use HTTP/2 and, for known types, protobuf with the API server. etcd's members
@@ -20,6 +19,7 @@ from k8sarch.cluster.kernel.component import ConnectionClosed, ConnectionRefused
 from k8sarch.cluster.kernel.cost import charge
 from k8sarch.cluster.runtime import messages as runtime
 
+from ..replies import AbsentView, BytesField, BytesView
 from . import messages as wire
 from .messages import Message, kind_of, row
 from .reference import UnknownPlace
@@ -73,7 +73,7 @@ METHODS = {
 }
 
 
-def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, Any]:
+def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> BytesView | AbsentView:
     """Return the view of the message "message/ID", or of the last message of a component. Raises
     UnknownPlace."""
     found = found_in(cluster, of, messages)
@@ -85,16 +85,18 @@ def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, An
         )
         return {"title": "Bytes", "absent": why}
     text, fields = written(lines_of(found.content))
+    previous_id, next_id = find_neighbours(found, messages)
     shown = text.encode()[:BYTES_MAX].decode(errors="ignore")
     return {
         "title": wire.describe(found.content),
         "facts": [
-            ["From", found.sender, ""],
-            ["To", found.to, ""],
-            ["Bytes", str(len(text.encode())), "as JSON"],
+            ("From", found.sender, ""),
+            ("To", found.to, ""),
+            ("Bytes", str(len(text.encode())), "as JSON"),
         ],
         "row": row(found),
-        **beside(found, messages),
+        "previous": previous_id,
+        "next": next_id,
         "text": shown,
         "size": len(text.encode()),
         "fields": fields[:FIELDS_MAX],
@@ -102,16 +104,15 @@ def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, An
     }
 
 
-def beside(message: Message, messages: list[Message]) -> dict[str, str]:
+def find_neighbours(message: Message, messages: list[Message]) -> tuple[str, str]:
     """Return the IDs of the previous and the next message between the same two programs; "" if there is
     none."""
     ends = {message.sender, message.to}
     same = [each.id for each in messages if {each.sender, each.to} == ends]
     index = same.index(message.id)
-    return {
-        "previous": same[index - 1] if index else "",
-        "next": same[index + 1] if index + 1 < len(same) else "",
-    }
+    previous_id = same[index - 1] if index else ""
+    next_id = same[index + 1] if index + 1 < len(same) else ""
+    return previous_id, next_id
 
 
 def found_in(cluster: Cluster, of: str, messages: list[Message]) -> Message | None:
@@ -190,10 +191,10 @@ def path_of(request: api.Request) -> str:
     return "/" + "/".join(parts)
 
 
-def written(lines: list[Any]) -> tuple[str, list[dict[str, Any]]]:
+def written(lines: list[Any]) -> tuple[str, list[BytesField]]:
     """Return the text of the lines, and the position of each field in its bytes."""
     parts: list[str] = []
-    fields: list[dict[str, Any]] = []
+    fields: list[BytesField] = []
     length = 0
 
     def put(text: str) -> None:
@@ -203,7 +204,7 @@ def written(lines: list[Any]) -> tuple[str, list[dict[str, Any]]]:
 
     def write(value: Any, name: str, depth: int, at: int) -> None:
         charge(VALUE_COST)
-        field = {"name": name, "value": "", "at": at, "from": length, "to": 0, "depth": depth}
+        field: BytesField = {"name": name, "value": "", "at": at, "from": length, "to": 0, "depth": depth}
         if depth >= 0:
             fields.append(field)
         if isinstance(value, dict):

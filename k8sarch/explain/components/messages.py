@@ -1,9 +1,6 @@
 """Messages between programs as rows of a sequence diagram.
 
-A row is {id, sent, arrives, from, to, kind, outcome, message, because}. Instants are in microseconds. `kind`
-is one of KINDS, `outcome` is way, done, refused or lost, `because` the number of the change that caused the
-message, or 0. The ID is the same in every replay: when it was sent, by whom, to whom, and a count. Raft's
-messages have the names of etcd (raftpb), which also appear in its logs.
+Raft's messages have the names of etcd (raftpb), which also appear in its logs.
 """
 
 import re
@@ -20,6 +17,7 @@ from k8sarch.cluster.kernel.journal import Causes
 from k8sarch.cluster.kernel.world import WireRecord
 from k8sarch.cluster.runtime import messages as runtime
 
+from ..replies import SequenceMessage
 from .entry_words import about, called, request_words
 
 KINDS = ("raft", "request", "response", "watch", "probe", "traffic")
@@ -58,7 +56,7 @@ def numbered(wire: Iterable[WireRecord], counts: dict[tuple[int, str, str], int]
     return found
 
 
-def row(message: Message) -> dict[str, Any]:
+def row(message: Message) -> SequenceMessage:
     return {
         "id": message.id,
         "sent": message.sent,

@@ -1,12 +1,7 @@
-"""A sequence diagram of the messages between programs and the events that affected them.
-
-`{lifelines, rows, bands, since}`: a lifeline is {address, name, program, here}. A row is a message
-(messages.py) or a mark (marks.py, with `on`), in the order of time. A band {on, from, to, kind, term} colours
-a part of a lifeline; its kind is leads or cut, and `to` is None if it still lasts.
-"""
+"""A sequence diagram of the messages between programs and the events that affected them."""
 
 from collections import Counter
-from typing import Any
+from operator import itemgetter
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd import raft
@@ -15,6 +10,7 @@ from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.kernel.clock import Instant, seconds
 from k8sarch.cluster.kernel.facts import CableCut, CableJoined
 
+from ..replies import Lifeline, SequenceBand, SequenceMark, SequenceMessage, SequenceView
 from . import messages as wire
 from .link import ends_of, touches
 from .marks import marks
@@ -29,24 +25,27 @@ LINES_MAX = 8
 
 def between(
     cluster: Cluster, of: str, lines: tuple[str, ...], kinds: tuple[str, ...], messages: list[Message]
-) -> dict[str, Any]:
+) -> SequenceView:
     """Return the view of the messages between the lifelines `lines`, or the default ones for `of`. `kinds`
     limits the messages if it is not empty. Raises UnknownPlace."""
     lines = lines or chosen(cluster, of, messages)
     found = among(messages, lines)
     counts = Counter(wire.kind_of(each.content) for each in found)
     kept = [each for each in found if not kinds or wire.kind_of(each.content) in kinds]
-    since = min([each.sent for each in kept[-ROWS_MAX:]], default=cluster.now)
+    since = min([cluster.now - WINDOW, *(message.sent for message in kept[-ROWS_MAX:])])
     here = of.removeprefix("components/")
     return {
         "title": "Messages",
         "facts": [
-            ["Kept", f"{len(found)} messages", ""],
-            ["First", f"at {min([each.sent for each in found], default=cluster.now) / 1e6:.1f} s", ""],
+            ("Kept", f"{len(found)} messages", ""),
+            ("First", f"at {min([each.sent for each in found], default=cluster.now) / 1e6:.1f} s", ""),
         ],
         "choices": choices(cluster),
         "kinds": {kind: counts.get(kind, 0) for kind in wire.KINDS},
-        **sequence(cluster, lines, kept, here, min(since, cluster.now - WINDOW)),
+        "lifelines": [describe_lifeline(line, is_subject=line == here) for line in lines],
+        "rows": list_rows(cluster, lines, kept, since),
+        "bands": bands(cluster, since, lines),
+        "since": since,
     }
 
 
@@ -106,39 +105,26 @@ def choices(cluster: Cluster) -> list[str]:
     return [f"{name}/{program}" for name in machines for program in machines[name].programs]
 
 
-def sequence(
-    cluster: Cluster,
-    lines: tuple[str, ...],
-    messages: list[Message],
-    here: str = "",
-    since: Instant | None = None,
-) -> dict[str, Any]:
-    """Return the last ROWS_MAX messages and marks on the lifelines."""
-    since = max(cluster.now - WINDOW, 0) if since is None else since
-    recent = [each for each in messages if each.sent >= since]
-    rows = [wire.row(each) for each in recent[-ROWS_MAX:]]
-    happened = marks(cluster, since, lines)
-    timed = [(row["sent"], 1, index, row) for index, row in enumerate(rows)]
-    timed += [(mark["at"], 0, index, mark) for index, mark in enumerate(happened)]
-    return {
-        "lifelines": [
-            {
-                "address": line,
-                "name": line.partition("/")[0],
-                "program": line.partition("/")[2],
-                "here": line == here,
-            }
-            for line in lines
-        ],
-        "rows": [row for _, _, _, row in sorted(timed, key=lambda each: each[:3])][-ROWS_MAX:],
-        "bands": bands(cluster, since, lines),
-        "since": since,
-    }
+def list_rows(
+    cluster: Cluster, lines: tuple[str, ...], messages: list[Message], since: Instant
+) -> list[SequenceMessage | SequenceMark]:
+    """Return the last ROWS_MAX messages and marks on the lifelines. At one instant, marks come first."""
+    recent = [message for message in messages if message.sent >= since]
+    timed: list[tuple[Instant, SequenceMessage | SequenceMark]] = []
+    timed += [(mark["at"], mark) for mark in marks(cluster, since, lines)]
+    timed += [(message.sent, wire.row(message)) for message in recent[-ROWS_MAX:]]
+    timed.sort(key=itemgetter(0))
+    return [row for _at, row in timed[-ROWS_MAX:]]
 
 
-def bands(cluster: Cluster, since: Instant, lines: tuple[str, ...]) -> list[dict[str, Any]]:
+def describe_lifeline(address: str, *, is_subject: bool) -> Lifeline:
+    machine, _, program = address.partition("/")
+    return {"address": address, "name": machine, "program": program, "here": is_subject}
+
+
+def bands(cluster: Cluster, since: Instant, lines: tuple[str, ...]) -> list[SequenceBand]:
     """Return when each program led, and when its cable was cut."""
-    found: list[dict[str, Any]] = []
+    found: list[SequenceBand] = []
     recent = []
     for change in cluster.world.journal.backwards():
         if change.at >= since:

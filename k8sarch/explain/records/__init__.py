@@ -1,20 +1,20 @@
 """Records for the drawer of the page: a stored object, its revisions, the events of a watch, the log of an
 etcd member.
 
-Each record has its own module with `view(cluster, of, before) -> dict`, which only reads and returns a
+Each record has its own module with `view(cluster, of, before) -> Record`, which only reads and returns a
 limited part. `before` asks for the part before it; 0 for the newest. Every view has `title` and, if there is
 nothing to show, `absent` with the reason.
 """
 
 from collections.abc import Callable
-from typing import Any
 
 from k8sarch.cluster.cluster import Cluster
 
 from ..components.reference import UnknownPlace
+from ..replies import Record
 from . import document, raft_log, revisions, watch_stream
 
-RECORDS: dict[str, Callable[..., dict[str, Any]]] = {
+RECORDS: dict[str, Callable[..., Record]] = {
     "document": document.view,
     "revisions": revisions.view,
     "watch": watch_stream.view,
@@ -22,7 +22,7 @@ RECORDS: dict[str, Callable[..., dict[str, Any]]] = {
 }
 
 
-def read(cluster: Cluster, what: str, of: str, before: int = 0) -> dict[str, Any]:
+def read(cluster: Cluster, what: str, of: str, before: int = 0) -> Record:
     """Return the record `what` of the reference `of`. Raises UnknownPlace."""
     if what not in RECORDS:
         raise UnknownPlace(f"There is no record {what[:40]!r}; there are {', '.join(RECORDS)}.")

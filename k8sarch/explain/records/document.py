@@ -1,20 +1,19 @@
 """A stored object as YAML, as kubectl prints it. Read from the etcd member that has applied the most, without
 a request."""
 
-from typing import Any
-
 from k8sarch.cluster.api.document import without
 from k8sarch.cluster.apiserver.storage import decoded
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kubectl.output import MANAGED_FIELDS
 from k8sarch.cluster.kubectl.printers import document_text
 
+from ..replies import AbsentView, DocumentRecord
 from ..view import ClusterView
 from .reference import Place, place_named
 
 
-def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
-    """`text` is YAML; `revision` the revision of the last write."""
+def view(cluster: Cluster, of: str, before: int = 0) -> DocumentRecord | AbsentView:
+    """Return the object as it is stored now."""
     place = place_named(cluster, of)
     if not isinstance(place, Place):
         return {"title": of, "absent": place}

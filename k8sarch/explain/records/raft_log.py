@@ -1,7 +1,5 @@
 """The newest log entries of an etcd member, and how far they are committed and applied."""
 
-from typing import Any
-
 from k8sarch.cluster.apiserver.storage import ROOT, writer_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.member import EtcdMember
@@ -9,13 +7,13 @@ from k8sarch.cluster.etcd.messages import Command, Delete, Entry, Put, Txn
 
 from ..components.entry_words import about
 from ..components.reference import address_of
+from ..replies import AbsentView, RaftLogEntry, RaftRecord
 
 WINDOW = 60
 
 
-def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
-    """`entries`, newest first, each {index, term, what, keys, by, state, change}; state is one of applied,
-    committed, appended."""
+def view(cluster: Cluster, of: str, before: int = 0) -> RaftRecord | AbsentView:
+    """Return the entries of the member `of`, or of the first member, before the index `before`."""
     members = [
         f"components/{name}/etcd"
         for name, machine in cluster.world.machines.items()
@@ -23,19 +21,18 @@ def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     ]
     address = address_of(cluster, of if of in members else members[0])
     member = cluster.world.process_as(address, EtcdMember)
-    shown = {
-        "title": f"Raft log of etcd on {address.partition('/')[0]}",
-        "of": f"components/{address}",
-        "choices": members,
-    }
+    title, reference = f"Raft log of etcd on {address.partition('/')[0]}", f"components/{address}"
     if member is None:
-        return {**shown, "absent": "This member does not run. What it had written is on its disk."}
+        reason = "This member does not run. What it had written is on its disk."
+        return {"title": title, "of": reference, "choices": members, "absent": reason}
     state, log = member.state, member.state.log
     last = min(before - 1, log.last_index) if before else log.last_index
     first = max(last - WINDOW + 1, log.offset + 1)
     entries = [row(log.entry(index), log.commit, member.applied) for index in range(last, first - 1, -1)]
     return {
-        **shown,
+        "title": title,
+        "of": reference,
+        "choices": members,
         "facts": f"{state.role}, term {state.term}, committed {log.commit}, applied {member.applied}",
         "entries": entries,
         "more": first > log.offset + 1,
@@ -43,16 +40,19 @@ def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     }
 
 
-def row(entry: Entry, commit: int, applied: int) -> dict[str, Any]:
+def row(entry: Entry, commit: int, applied: int) -> RaftLogEntry:
     """Return one entry."""
     what, by = describe_command(entry.command)
-    state = "applied" if entry.index <= applied else "committed" if entry.index <= commit else "appended"
     return {
         "index": entry.index,
         "term": entry.term,
         "what": what,
         "by": by,
-        "state": state,
+        "state": "applied"
+        if entry.index <= applied
+        else "committed"
+        if entry.index <= commit
+        else "appended",
         "change": entry.because[0] if entry.because else None,
     }
 

@@ -12,6 +12,7 @@ from k8sarch.cluster.apiserver.storage import decoded, writer_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.mvcc import Store
 
+from ..replies import AbsentView, RevisionEntry, RevisionsRecord
 from ..view import ClusterView
 from .differences import differences
 from .reference import Place, place_named
@@ -32,9 +33,8 @@ class Written(NamedTuple):
     change: int | None
 
 
-def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
-    """`revisions`, newest first, each {revision, verb, by, at, change, kept, fields: [[path, old, new]],
-    more}."""
+def view(cluster: Cluster, of: str, before: int = 0) -> RevisionsRecord | AbsentView:
+    """Return the revisions of an object before the revision `before`."""
     place = place_named(cluster, of)
     if not isinstance(place, Place):
         return {"title": of, "absent": place}
@@ -104,7 +104,7 @@ def from_history(cluster: Cluster, place: Place, store: Store) -> dict[int, Writ
     return found
 
 
-def row(written: Written, earlier: Written | None, is_kept: bool) -> dict[str, Any]:
+def row(written: Written, earlier: Written | None, is_kept: bool) -> RevisionEntry:
     """Return one revision as a row."""
     old = {} if earlier is None or earlier.verb == "deleted" else earlier.document
     found = [] if written.verb == "deleted" else list(differences(old, written.document))
@@ -119,7 +119,7 @@ def row(written: Written, earlier: Written | None, is_kept: bool) -> dict[str, A
         "kept": is_kept,
         "whole": earlier is None and written.verb != "created",
         "fields": [
-            [path, format_value(old_value), format_value(new_value)]
+            (path, format_value(old_value), format_value(new_value))
             for path, old_value, new_value in found[:FIELDS_MAX]
         ],
         "more": max(len(found) - FIELDS_MAX, 0),

@@ -15,15 +15,15 @@ from k8sarch.cluster.proxy.kube_proxy import KubeProxy
 from k8sarch.cluster.scheduler.scheduler import Scheduler
 
 from ..components.reference import UnknownPlace
+from ..replies import AbsentView, WatchRecord, WatchStreamEvent
 from .watching import events_for, freshest
 
 WINDOW = 60
 CLIENTS = ("scheduler", "controller-manager", "kubelet", "kube-proxy")
 
 
-def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
-    """`events`, newest first, each {revision, type, key, at, change, seen}. `of` is a watcher
-    ("watchers/worker-2/kubelet/pods"), or a component, for its first watcher."""
+def view(cluster: Cluster, of: str, before: int = 0) -> WatchRecord | AbsentView:
+    """Return the events of a watcher ("watchers/worker-2/kubelet/pods"), or of a component's first one."""
     watchers = watchers_of(cluster)
     if not watchers:
         return {"title": "Watch stream", "absent": "Nobody watches at this instant."}
@@ -42,30 +42,35 @@ def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
         chosen = names[0]
     informer = watchers[chosen]
     component = informer.client.component
-    shown = {
-        "title": f"What {component.address} is told of {informer.resource}",
-        "of": chosen,
-        "choices": names,
-        "selection": ", ".join(f"{name} {value}" for name, value in informer.selection.items())
-        or (f"namespace {informer.namespace}" if informer.namespace else "all"),
-    }
+    title = f"What {component.address} is told of {informer.resource}"
+    selectors = ", ".join(f"{name} {value}" for name, value in informer.selection.items())
+    selection = selectors or (f"namespace {informer.namespace}" if informer.namespace else "all")
     server = freshest(cluster)
     if server is None:
-        return {**shown, "absent": "No API server runs whose watch cache could be read."}
+        reason = "No API server runs whose watch cache could be read."
+        return {"title": title, "of": chosen, "choices": names, "selection": selection, "absent": reason}
     version = int(informer.version or 0)
     sent_events = events_for(server, informer)
     sent_events = [each for each in sent_events if not before or each["revision"] < before]
     recorded = stored_at(cluster, {each["revision"] for each in sent_events[-WINDOW:]})
-    events = [
-        {
-            **each,
-            **recorded.get(each["revision"], {"at": None, "change": None}),
-            "seen": each["revision"] <= version,
-        }
-        for each in reversed(sent_events[-WINDOW:])
-    ]
+    events: list[WatchStreamEvent] = []
+    for event in reversed(sent_events[-WINDOW:]):
+        at, change = recorded.get(event["revision"], (None, None))
+        events.append(
+            {
+                "revision": event["revision"],
+                "type": event["type"],
+                "key": event["key"],
+                "at": at,
+                "change": change,
+                "seen": event["revision"] <= version,
+            }
+        )
     return {
-        **shown,
+        "title": title,
+        "of": chosen,
+        "choices": names,
+        "selection": selection,
         "events": events,
         "version": version,
         "newest": server.cache.revision,
@@ -89,10 +94,10 @@ def watchers_of(cluster: Cluster) -> dict[str, Any]:
     return found
 
 
-def stored_at(cluster: Cluster, revisions: set[int]) -> dict[int, dict[str, int]]:
+def stored_at(cluster: Cluster, revisions: set[int]) -> dict[int, tuple[int, int]]:
     """Return the instant and the change of each of these revisions that is still recorded."""
     return {
-        change.fact.revision: {"at": change.at, "change": change.number}
+        change.fact.revision: (change.at, change.number)
         for change in cluster.world.journal.recent()
         if isinstance(change.fact, ObjectStored) and change.fact.revision in revisions
     }

@@ -4,19 +4,23 @@ from collections.abc import Iterable
 from copy import deepcopy
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
-from typing import Any
+from typing import Any, Final
 
 from k8sarch.cluster import Change, Cluster, Document
 from k8sarch.explain import ClusterView, Scope, StoredObjects
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.rows import Tables
+from k8sarch.sandbox.protocol import messages
+from k8sarch.sandbox.protocol.rows import Tables
 
 CHANGES_KEPT = 20_000
 # the same as DECISIONS_SIZE_MAX of the journal, which has the same changes
 CHANGES_SIZE_MAX = 8 * 1024 * 1024
 
 
-TO_DO, WORKING, DONE, MISSED = "todo", "working", "done", "missed"
+TO_DO: Final = "todo"
+WORKING: Final = "working"
+DONE: Final = "done"
+MISSED: Final = "missed"
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,12 +32,12 @@ class PartState:
     is the start of the part, not a command.
     """
 
-    name: str
+    name: messages.Progress
     message: str = ""
     at: int | None = None
     is_restart: bool = False
 
-    def plain(self) -> dict[str, Any]:
+    def plain(self) -> messages.PartState:
         return {"state": self.name, "message": self.message, "at": self.at, "restart": self.is_restart}
 
 
@@ -68,7 +72,7 @@ class Measured:
     change: int
     message: str
 
-    def plain(self) -> dict[str, Any]:
+    def plain(self) -> messages.Measurement:
         return {"value": self.value, "begun": self.begun, "at": self.at, "message": self.message}
 
 
@@ -88,7 +92,7 @@ class Evidence:
     changes: list[Change] = field(default_factory=list)
     # name of a fact, or "stored RESOURCE" → its changes
     kinds: dict[str, list[Change]] = field(default_factory=dict)
-    now: Tables = field(default_factory=dict)
+    now: Tables = field(default_factory=Tables)
     turning_points: dict[str, dict[str, Any]] = field(default_factory=dict)  # all, by number of the change
     # numbers of commands that failed at once and changed nothing
     failed: set[int] = field(default_factory=set)
@@ -100,11 +104,16 @@ class Evidence:
     @classmethod
     def opening(cls, cluster: Cluster, projection: Projection) -> "Evidence":
         """Start collecting evidence. Decisions that are still in the journal count, too."""
+        tables = projection.tables
+        compared_tables: Tables = {
+            "pods": tables["pods"],
+            "nodes": tables["nodes"],
+            "components": tables["components"],
+            "workloads": tables["workloads"],
+            "services": tables["services"],
+        }
         evidence = cls(
-            {
-                name: deepcopy(projection.tables[name])
-                for name in ("pods", "nodes", "components", "workloads", "services")
-            },
+            deepcopy(compared_tables),
             cluster.spec.arrival,
             scope=projection.scope,
         )

@@ -1,12 +1,14 @@
 """Answers the requests of a drawer: a record of the cluster, or its routine timers. Computed only on
 request."""
 
-from typing import Any, Protocol
+from typing import Protocol
 
 from k8sarch.cluster import Cluster, cost
 from k8sarch.explain import UNTIL, records
+from k8sarch.explain.replies import Record
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import routine_rows
+from k8sarch.sandbox.protocol.messages import ReadMessage, TimersRecord
 from k8sarch.sandbox.protocol.requests import Read, RequestError
 
 OBJECTS = ("document", "revisions")  # records that the API server has
@@ -23,12 +25,11 @@ class Readable(Protocol):
     def hides(self) -> bool: ...
 
 
-def answer_to(sandbox: Readable, request: Read) -> dict[str, Any]:
-    """Return {kind: "read", what, of, before, at, given, view} at the sandbox's instant. Raises
-    RequestError."""
+def answer_to(sandbox: Readable, request: Read) -> ReadMessage:
+    """Read a record at the sandbox's instant. Raises RequestError."""
     cluster = sandbox.cluster
     if sandbox.hides and request.what not in OBJECTS:
-        view: dict[str, Any] = {"title": request.of, "absent": UNTIL}
+        view: Record | TimersRecord = {"title": request.of, "absent": UNTIL}
     elif request.what == "timers":
         view = {"title": "Timers", "timers": routine_rows(cluster, sandbox.projection)}
     else:

@@ -1,14 +1,11 @@
-"""The types of the projection. Rows, patches and segments are JSON, and are sent to the page."""
+"""Helpers for the code that builds rows. `protocol/rows.py` has their types."""
 
 from collections.abc import Callable
 from typing import Any
 
 from k8sarch.sandbox.limits import ROW_LETTERS_MAX
 
-Row = dict[str, Any]
-Tables = dict[str, dict[str, Row]]  # name of the table → key → row
-Patch = list[list[Any]]  # of [table, key, the changed fields or None for a removed row]
-Segment = list[Any]  # of a track in the timeline: [start, end or None, state, text]
+Row = dict[str, Any]  # of any table
 Fold = Callable[..., None]  # (projection, change, fact); see the package `folds`
 
 

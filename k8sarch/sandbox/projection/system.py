@@ -4,12 +4,13 @@ They are sent with the rows of a scene, as `system_pods`, `system_nodes` and so 
 objects and from the projection that the page has, so they reveal nothing that an incident hides.
 """
 
+from typing import Any
+
 from k8sarch.cluster import Cluster
 from k8sarch.explain import NODE_PROGRAMS, ClusterView
 from k8sarch.sandbox.projection.folds.api_server import add_object
 from k8sarch.sandbox.projection.folds.processes import add_component
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.rows import Tables
 
 RESOURCES = ("nodes", "pods", "deployments", "replicasets", "services", "endpointslices")
 TABLES = ("nodes", "pods", "workloads", "services", "components")
@@ -18,19 +19,19 @@ HUE = 7  # of all system pods
 BORN = 2**50  # so they are drawn after all other pods
 
 
-def system_tables(cluster: Cluster, shown: Projection) -> Tables:
+def system_tables(cluster: Cluster, shown: Projection) -> dict[str, Any]:
     """Return the rows that `shown` lacks."""
     view, rest = ClusterView(cluster), Projection("all")
     machines = rest.tables["machines"] = shown.tables["machines"]
     for resource in RESOURCES:
         for document in view.omitted(resource)[:OBJECTS_MAX]:
             add_object(rest, resource, document)
-    for row in rest.tables["pods"].values():
-        row.update(shape=HUE, hue=HUE, born=BORN)
-    for name, row in rest.tables["nodes"].items():
-        row["renewed"] = view.last_heartbeat(name)
+    for pod in rest.tables["pods"].values():
+        pod.update({"shape": HUE, "hue": HUE, "born": BORN})
+    for name, node in rest.tables["nodes"].items():
+        node["renewed"] = view.last_heartbeat(name)
     for name in filter(shown.scope.omits_node, machines):
         for program in NODE_PROGRAMS:
             if f"{name}/{program}" not in shown.tables["components"]:
                 add_component(rest, name, program, running=machines[name]["power"])
-    return {f"system_{name}": rest.tables[name] for name in TABLES}
+    return {f"system_{name}": rows for name, rows in rest.tables.items() if name in TABLES}

@@ -14,8 +14,6 @@ its own kubelet has reported it ready, its containers run, its machine has power
 marked for deletion. The track `up` of the timeline shows the same.
 """
 
-from typing import Any
-
 from k8sarch.cluster import (
     Change,
     ContainerStopped,
@@ -25,7 +23,7 @@ from k8sarch.cluster import (
     ObjectStored,
     condition_status,
 )
-from k8sarch.sandbox.projection.rows import Tables
+from k8sarch.sandbox.protocol.rows import PodRow, Tables, TallyRow
 
 SHOP = "shop/"
 OBJECTS = ("ObjectStored", "RoutineStored")
@@ -51,7 +49,7 @@ class Tally:
         self.anew = 0
         self.refused = 0
 
-    def take(self, change: Change, tables: Tables) -> dict[str, Any] | None:
+    def take(self, change: Change, tables: Tables) -> TallyRow | None:
         """Return the row after `change`, or None if the change does not matter."""
         fact = change.fact
         name = type(fact).__name__
@@ -86,7 +84,7 @@ class Tally:
         elif isinstance(fact, MachineWentDown | MachineRemoved):
             self.reported_ready -= {key for key, pod in tables["pods"].items() if pod["node"] == fact.machine}
 
-    def _row(self, at: int, tables: Tables) -> dict[str, Any]:
+    def _row(self, at: int, tables: Tables) -> TallyRow:
         up = sum(
             1 for key, pod in tables["pods"].items() if key.startswith(SHOP) and self._is_up(key, pod, tables)
         )
@@ -107,7 +105,7 @@ class Tally:
             "refused": self.refused,
         }
 
-    def _is_up(self, key: str, pod: dict[str, Any], tables: Tables) -> bool:
+    def _is_up(self, key: str, pod: PodRow, tables: Tables) -> bool:
         """Whether the pod belongs to a Deployment and really works."""
         machine = tables["machines"].get(pod["node"])
         return (

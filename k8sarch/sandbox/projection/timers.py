@@ -7,13 +7,12 @@ follows from it.
 """
 
 from functools import cached_property
-from typing import Any
 
 from k8sarch.cluster import Cluster, CommandGiven
 from k8sarch.explain import STATIC_PODS, Timer, TimerWatcher, timers_of
 from k8sarch.sandbox.limits import TIMERS_PERIOD, TIMERS_SHOWN
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.rows import Patch, Row
+from k8sarch.sandbox.protocol.rows import RowPatch, TimerRow
 
 ENDED_KEPT = 60_000_000  # microseconds for which the row of a timer that ran out stays
 REACHES_KEPT = 50_000
@@ -36,10 +35,11 @@ class Candidate:
         self.is_tied = is_tied
         self.first = min(members, key=lambda timer: (timer.due, timer.key))
 
-    def row(self, projection: Projection) -> Row:
+    def row(self, projection: Projection) -> TimerRow:
         row = _row_of(projection, self.first, self.is_tied)
         if len(self.members) > 1:
-            row.update(text=f"{row['text']}, +{len(self.members) - 1}", members=len(self.members))
+            row["text"] += f", +{len(self.members) - 1}"
+            row["members"] = len(self.members)
         return row
 
 
@@ -49,7 +49,7 @@ class Timers:
     def __init__(self) -> None:
         self.cluster: Cluster | None = None
         self.watcher: TimerWatcher | None = None
-        self.rows: dict[str, Row] = {}
+        self.rows: dict[str, TimerRow] = {}
         self.seen: dict[str, Timer] = {}  # timers with their own row at the last update
         self.ended: dict[str, Timer] = {}
         self.acts: dict[int, bool] = {}  # number of a change → whether a command is among its causes
@@ -63,7 +63,7 @@ class Timers:
         timers.show(other)
         return timers
 
-    def show(self, other: "Timers") -> Patch:
+    def show(self, other: "Timers") -> list[RowPatch]:
         """Take the rows of timers that were read elsewhere in the same history; returns what changed."""
         self.detach()
         self.seen, self.ended, self.at = other.seen, dict(other.ended), other.at
@@ -84,34 +84,34 @@ class Timers:
         wall: float,
         period: float = TIMERS_PERIOD,
         hides: bool = False,
-    ) -> Patch:
-        """Return the changed rows, [table, key, fields or None] each, if `period` real seconds have passed
+    ) -> list[RowPatch]:
+        """Return the changed rows if `period` real seconds have passed
         since the last update."""
         if cluster is self.cluster and (cluster.now == self.at or wall - self.updated_at < period):
             return []
         self.updated_at = wall
         return self.look(cluster, projection, hides)
 
-    def look(self, cluster: Cluster, projection: Projection, hides: bool = False) -> Patch:
+    def look(self, cluster: Cluster, projection: Projection, hides: bool = False) -> list[RowPatch]:
         """Update the rows; returns what changed. `hides`: only the timers that the cluster can know."""
         if not self.are_of(cluster) or cluster.now < self.at:
             self.seen, self.ended, self.acts = {}, {}, {}
         self.cluster, self.at = cluster, cluster.now
         return self._replace_rows(self._folded(cluster, projection, hides))
 
-    def _replace_rows(self, wanted: dict[str, Row]) -> Patch:
-        patch: Patch = [["timers", key, None] for key in self.rows if key not in wanted]
+    def _replace_rows(self, wanted: dict[str, TimerRow]) -> list[RowPatch]:
+        patch: list[RowPatch] = [("timers", key, None) for key in self.rows if key not in wanted]
         for key, row in wanted.items():
             known = self.rows.get(key)
             if known is None:
-                patch.append(["timers", key, row])
+                patch.append(("timers", key, row))
             elif known != row:
                 news = {name: value for name, value in row.items() if known.get(name) != value}
-                patch.append(["timers", key, news])
+                patch.append(("timers", key, news))
         self.rows = wanted
         return patch
 
-    def _folded(self, cluster: Cluster, projection: Projection, hides: bool) -> dict[str, Row]:
+    def _folded(self, cluster: Cluster, projection: Projection, hides: bool) -> dict[str, TimerRow]:
         """Return the rows by key: those tied to a command first, then by time. The others are one number."""
         if self.watcher is None or self.watcher.cluster is not cluster:
             self.watcher = TimerWatcher(cluster)
@@ -224,13 +224,13 @@ class Followers:
         return of_subjects.get(timer.about.partition("/")[2], -1) >= timer.due
 
 
-def routine_rows(cluster: Cluster, projection: Projection) -> list[dict[str, Any]]:
+def routine_rows(cluster: Cluster, projection: Projection) -> list[TimerRow]:
     """Return the routine timers, soonest first."""
     rows = [_row_of(projection, timer, False) for timer in timers_of(cluster) if timer.kind == "routine"]
     return sorted(rows, key=lambda row: (row["due"], row["owner"], row["text"]))
 
 
-def _row_of(projection: Projection, timer: Timer, is_tied: bool) -> Row:
+def _row_of(projection: Projection, timer: Timer, is_tied: bool) -> TimerRow:
     """Return a timer as the page shows it, with pods by their names."""
     return {
         "owner": timer.owner,

@@ -73,6 +73,7 @@ from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, shortened
+from k8sarch.sandbox.protocol.rows import StopPicture, Tables, TurningPointRow
 
 COMMAND = "command"
 TIME = "time"
@@ -131,7 +132,7 @@ def _is_after(point: Row, named: Named) -> bool:
     return set(named.command.split()) <= set(point["line"].split())
 
 
-def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str, Row]:
+def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str, TurningPointRow]:
     """Return the rows as pages get them: the commands, and the turning points at which the clock stops, up to
     the instant `until`."""
     return {number: _as_told(rows[number], stop) for number, stop in stops_in(rows, named).items()} | {
@@ -139,12 +140,22 @@ def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str
     }
 
 
-def _as_told(row: Row, stop: Named) -> Row:
-    shown = row | ({"wait": stop.wait} if stop.wait else {})
-    pod = shown.pop("pod", "")
-    message = _with_timeout(stop.message, shown.pop("timeout", 0))
-    message = message.replace(POD, short_name(pod)) or row["message"]
-    return shown | {"message": message} | _picture_of(stop, row["of"], pod)
+def _as_told(row: Row, stop: Named) -> TurningPointRow:
+    pod = row.get("pod", "")
+    message = _with_timeout(stop.message, row.get("timeout", 0)).replace(POD, short_name(pod))
+    shown: TurningPointRow = {
+        "at": row["at"],
+        "event": row["event"],
+        "of": row["of"],
+        "after": row["after"],
+        "message": message or row["message"],
+        **_picture_of(stop, row["of"], pod),
+    }
+    if "line" in row:
+        shown["line"] = row["line"]
+    if stop.wait:
+        shown["wait"] = stop.wait
+    return shown
 
 
 def _with_timeout(message: str, timeout: int) -> str:
@@ -157,7 +168,7 @@ def _with_timeout(message: str, timeout: int) -> str:
     )
 
 
-def _picture_of(stop: Named, of: str, pod: str = "") -> Row:
+def _picture_of(stop: Named, of: str, pod: str = "") -> StopPicture:
     """Return the `scene`, `focus` and `names` of a stop whose subject is `of`, with the key of its pod."""
     own = {OF: of, POD: f"pods/{pod}" if pod else ""}
     names = [name for each in stop.names.split() or [OF] if (name := own.get(each, each))]
@@ -173,7 +184,7 @@ def clock_start(rows: dict[str, Row], spec: ClusterSpec) -> int:
     return spec.arrival if spec.hidden else next(commands, spec.arrival)
 
 
-def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Row]:
+def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, TurningPointRow]:
     """Return the turning points in time after each command. Some may be in the future. Repairing something
     cancels those to come, because then nothing lasts any more."""
     commands = {number: row for number, row in rows.items() if row["event"] == COMMAND}
@@ -195,10 +206,10 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Row]:
     }
 
 
-def stops_after(since: int, shown: dict[str, Row]) -> list[Row]:
+def stops_after(since: int, shown: dict[str, TurningPointRow]) -> list[TurningPointRow]:
     """Return the turning points after the instant `since`. Where several happen at the same instant, the
     clock stops once."""
-    stops: dict[int, Row] = {}
+    stops: dict[int, TurningPointRow] = {}
     for row in sorted(shown.values(), key=lambda row: row["at"]):
         if row["event"] != COMMAND and row["at"] > since:
             stops.setdefault(row["at"], row)
@@ -221,7 +232,7 @@ class TurningPoints:
     """The turning points of one cluster. Call `take` with each change after the `tables` of the projection
     were updated."""
 
-    def __init__(self, tables: dict[str, dict[str, Row]]) -> None:
+    def __init__(self, tables: Tables) -> None:
         self.tables = tables
         self.rows: dict[str, Row] = {}
         self.seen: set[tuple[str, str]] = set()  # events since the last command
@@ -329,7 +340,7 @@ class TurningPoints:
 
     def _has_stale_rules(self) -> bool:
         """Whether the rules of a node that can be reached lead nowhere, or to a pod that cannot answer."""
-        machines, pods, proxies = (self.tables[name] for name in ("machines", "pods", "proxies"))
+        machines, pods, proxies = self.tables["machines"], self.tables["pods"], self.tables["proxies"]
         reached = {name for name, row in machines.items() if row["power"] and row["cable"]}
         answering = {row["ip"] for row in pods.values() if row["node"] in reached and not row["stopped"]}
         rules = [

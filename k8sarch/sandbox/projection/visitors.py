@@ -9,13 +9,12 @@ So a steady hour is one row, and a page is only sent what changed in the last on
 has many runs. Then old ones are joined, and have both numbers.
 """
 
-from typing import Any
+from k8sarch.sandbox.protocol.rows import VisitorsRow
 
 RUNS_MAX = 200
-Runs = dict[str, dict[str, Any]]
 
 
-def runs_to_join(runs: Runs, now: int) -> tuple[str, str]:
+def runs_to_join(runs: dict[str, VisitorsRow], now: int) -> tuple[str, str]:
     """Return the neighbours that are missed least as two: they are short, compared with their age. The scale
     of the timeline grows with the age, too."""
     keys = list(runs)

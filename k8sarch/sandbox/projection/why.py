@@ -11,6 +11,7 @@ from k8sarch.explain import records_of
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import shortened
+from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage
 
 OLDER = 2_000  # changes before the first recorded one that are replayed at once
 History = Callable[[int, int], list[Change]]
@@ -18,25 +19,26 @@ History = Callable[[int, int], list[Change]]
 
 def because(
     cluster: Cluster, projection: Projection, of: str, history: History | None = None, hides: bool = False
-) -> dict[str, Any]:
-    """Explain the state of the thing `of` at the instant of `cluster`. See explain/causes/because.py for
-    the result, and explain/causes/references.py for valid references. `history(first, last)` replays changes
-    that the journal no longer has. `hides`: tell only what the cluster can know."""
-    answer = because_of(cluster, of, records_of(cluster.world.journal, hides))
-    number = answer.pop("forgotten")
+) -> BecauseMessage:
+    """Explain the state of the thing `of` at the instant of `cluster`; see explain/causes/references.py.
+    `history(first, last)` replays changes that the journal no longer has. `hides`: tell only what the cluster
+    can know."""
+    journal = cluster.world.journal
+    answer = because_of(cluster, of, records_of(journal, hides))
+    number = answer["forgotten"]
     if number and history is not None:
         older = {change.number: change for change in history(max(number - OLDER, 1), number)}
-        journal = cluster.world.journal
         known = dict(sorted({**older, **journal.kept}.items()))
         answer = because_of(cluster, of, Recorded(known, journal.count, hides))
-        del answer["forgotten"]
-    return {**_named(answer, projection), "kind": "because", "of": of}
+    message = _named(answer, projection) | {"of": of}
+    del message["forgotten"]
+    return message
 
 
-def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = False) -> dict[str, Any]:
-    """Return what the change `of` ("change/N") has caused so far; see explain/causes/consequences.py."""
+def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = False) -> CausedMessage:
+    """Return what the change `of` ("change/N") has caused so far."""
     answer = caused_by(cluster, of, records_of(cluster.world.journal, hides))
-    return {**_named(answer, projection), "kind": "caused", "of": of}
+    return _named(answer, projection) | {"of": of}
 
 
 def _named(content: Any, projection: Projection) -> Any:

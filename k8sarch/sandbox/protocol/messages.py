@@ -21,6 +21,7 @@ from k8sarch.explain.replies import (
 from k8sarch.sandbox.protocol.requests import Right, ViewLevel
 from k8sarch.sandbox.protocol.rows import BandRow, RowPatch, Tables, TimerRow, TurningPointRow
 
+Progress = Literal["todo", "working", "done", "missed"]
 ShownMessage = tuple[str, str, str, int, int, str, str]  # shape, from, to, sent, arrives, outcome, label
 # What a page that reconnects has missed: so many changes, after the one with the number `from`.
 Resumed = TypedDict("Resumed", {"changes": int, "from": int})
@@ -42,7 +43,7 @@ class Fault(TypedDict):
 class PartState(TypedDict):
     """Where one part of a lesson's task stands."""
 
-    state: Literal["todo", "working", "done", "missed"]
+    state: Progress
     message: str
     at: int | None  # when it was done, or else the instant to go back to
     restart: bool  # whether that instant is the start of the part, and not a command
@@ -211,13 +212,9 @@ class PrintedMessage(TypedDict):
 class BecauseMessage(Explanation):
     """The answer to `why`."""
 
-    kind: Literal["because"]
-
 
 class CausedMessage(Consequences):
     """The answer to `caused`."""
-
-    kind: Literal["caused"]
 
 
 class SceneMessage(TypedDict):
@@ -333,6 +330,7 @@ ServerMessage = (
     | ErrorMessage
     | BeatMessage
 )
+Notice = BranchesMessage | BesideMessage | PrintedMessage  # sent to all viewers, after the next frame
 MESSAGE_TYPES = {get_args(get_type_hints(message)["kind"])[0]: message for message in get_args(ServerMessage)}
 
 

@@ -1,78 +1,96 @@
-"""The rows of the projection, as a page receives them.
+"""The rows of the projection, as the folds write them and as a page receives them.
 
 Instants and durations are microseconds. `change` is the number of the change that last gave a row its state.
 """
 
 from collections.abc import Mapping
-from typing import Literal, NotRequired, TypedDict
+from typing import Any, Literal, NotRequired, TypedDict, get_origin, get_type_hints
 
 RowPatch = tuple[str, str, Mapping[str, object] | None]  # table, key, and fields or None for a removed row
+Segment = tuple[int, int | None, str, str]  # start, end or None while it lasts, state, text
+MachineRole = Literal["control-plane", "worker", "outside"]
+# Why a component does not run; see projection/folds/processes.py.
+StopReason = Literal["", "stopped", "starting", "failed", "gone", "invalid", "image", "exited", "unhealthy"]
 
 
-class MachineRow(TypedDict):
-    role: Literal["control-plane", "worker", "outside"]
+def complete_when_sent(row_type: Any) -> Any:
+    """Promise a page all fields of a row, except those that are marked `NotRequired`.
+
+    A fold sets a few fields at a time, so for mypy such a row needs `total=False`.
+    """
+    fields = get_type_hints(row_type, include_extras=True)
+    required = [name for name, field_type in fields.items() if get_origin(field_type) is not NotRequired]
+    row_type.__required_keys__ = frozenset(required)
+    return row_type
+
+
+@complete_when_sent
+class MachineRow(TypedDict, total=False):
+    role: MachineRole
     zone: str
     power: bool
     cable: bool
     slow: bool
     impairments: NotRequired[list[str]]
-    since: int
+    since: int  # when its power or its cable last changed
     change: int
 
 
-class ComponentRow(TypedDict):
+@complete_when_sent
+class ComponentRow(TypedDict, total=False):
     machine: str
     program: str
     running: bool
     frozen: bool
     leads: bool
-    term: int | None
-    word: str
+    term: int | None  # only of an etcd member
+    word: str  # its state, as a page shows it; empty before its first start
     change: int
-    left_out: NotRequired[bool]
-    why: NotRequired[
-        Literal["", "stopped", "starting", "failed", "gone", "invalid", "image", "exited", "unhealthy"]
-    ]
+    left_out: NotRequired[bool]  # whether the load balancer has stopped using this API server
+    why: NotRequired[StopReason]
     error: NotRequired[str]
 
 
-class NodeRow(TypedDict):
+@complete_when_sent
+class NodeRow(TypedDict, total=False):
     ready: Literal["True", "False", "Unknown"]
-    taints: list[str]
+    taints: list[str]  # each as key:effect
     unschedulable: bool
     revision: int
-    since: int
+    since: int  # when `ready` last changed
     change: int
-    renewed: NotRequired[int | None]
+    renewed: NotRequired[int | None]  # when its Lease was last renewed
     lease_change: NotRequired[int]
 
 
-class PodRow(TypedDict):
+@complete_when_sent
+class PodRow(TypedDict, total=False):
     app: str
-    shape: int
-    version: str
-    hue: int
+    shape: int  # 1 to 8, by application
+    version: str  # the tag of its image
+    hue: int  # 1 to 8, by application and version
     node: str
     phase: str
     ready: bool
-    word: str
-    deleting: int | None
+    word: str  # its state, as a page shows it
+    deleting: int | None  # when it was marked for deletion
     restarts: int
     ip: str
     created: int
-    bound: int | None
-    owner: str
-    replaces: str | None
-    stopped: bool
+    bound: int | None  # when it got its node
+    owner: str  # kind and name
+    replaces: str | None  # the key of a pod that was being deleted when this one was created
+    stopped: bool  # whether its containers really do not run, whatever the cluster believes
     uid: str
     revision: int
     change: int
-    born: int
-    grace: NotRequired[int]
-    replaced: NotRequired[str]
+    born: int  # the number of the change that created it
+    grace: NotRequired[int]  # the grace period of its deletion
+    replaced: NotRequired[str]  # the key of the pod that replaces it
 
 
-class WorkloadRow(TypedDict):
+@complete_when_sent
+class WorkloadRow(TypedDict, total=False):
     kind: str
     desired: int
     ready: int
@@ -81,21 +99,23 @@ class WorkloadRow(TypedDict):
     change: int
 
 
-class ServiceRow(TypedDict):
+@complete_when_sent
+class ServiceRow(TypedDict, total=False):
     cluster_ip: str
-    ready: list[str]
+    ready: list[str]  # the keys of pods
     not_ready: list[str]
     change: int
 
 
-class ProxyRow(TypedDict):
-    rules: dict[str, list[str]]
+@complete_when_sent
+class ProxyRow(TypedDict, total=False):
+    rules: dict[str, list[str]]  # the endpoints of each Service
     change: int
 
 
 class PodTraffic(TypedDict):
-    rate: float
-    failed: NotRequired[float]
+    rate: float  # answered requests per second
+    failed: NotRequired[float]  # failed ones per second
 
 
 class TrafficRow(TypedDict):
@@ -104,22 +124,22 @@ class TrafficRow(TypedDict):
 
 
 class MetricsRow(TypedDict, total=False):
-    writable: bool
-    full: bool
-    servers: int
-    voters: int
+    writable: bool  # whether the control plane accepts writes
+    full: bool  # whether etcd has run out of space
+    servers: int  # API servers that respond
+    voters: int  # etcd members that respond
     members: int
-    desired: int
+    desired: int  # pods of the shop
     ready: int
-    success: int | None
-    low: int | None
+    success: int | None  # per cent of the requests of the last ten seconds
+    low: int | None  # the lowest `success` since the last command
     answered: int
     failed: int
-    latency: int | None
-    last_failure: int
-    act: int
-    did: str
-    before: tuple[int, int]
+    latency: int | None  # 95th percentile
+    last_failure: int  # the number of its change
+    act: int  # the instant of the last command
+    did: str  # that command, in words
+    before: tuple[int, int]  # `answered` and `failed` at that command
 
 
 class EventRow(TypedDict):
@@ -127,15 +147,20 @@ class EventRow(TypedDict):
     at: int
     text: str
     kind: str
-    subject: str
+    subject: str  # a reference
     type: Literal["Normal", "Warning"]
 
 
-class BandRow(TypedDict):
-    segments: list[tuple[int, int | None, str, str]]
+@complete_when_sent
+class BandRow(TypedDict, total=False):
+    """A track of the timeline."""
+
+    segments: list[Segment]
 
 
 class TallyRow(TypedDict):
+    """See projection/tally.py."""
+
     up: int
     desired: int
     stood: int | None
@@ -146,12 +171,17 @@ class TallyRow(TypedDict):
 
 
 class SwitchRow(TypedDict):
+    """A program, or a controller of it, that is switched off."""
+
     process: str
     part: str
     change: int
 
 
-class VisitorsRow(TypedDict):
+@complete_when_sent
+class VisitorsRow(TypedDict, total=False):
+    """See projection/visitors.py."""
+
     start: int
     end: int
     served: int
@@ -174,7 +204,15 @@ class TimerRow(TypedDict, total=False):
     count: int
 
 
-class TurningPointRow(TypedDict):
+class StopPicture(TypedDict, total=False):
+    """What a page shows at a turning point."""
+
+    scene: str
+    focus: str
+    names: list[str]  # references of what its caption is about
+
+
+class TurningPointRow(StopPicture):
     at: int
     event: str
     of: str
@@ -182,9 +220,6 @@ class TurningPointRow(TypedDict):
     message: str
     line: NotRequired[str]
     wait: NotRequired[str]
-    scene: NotRequired[str]
-    focus: NotRequired[str]
-    names: NotRequired[list[str]]
     pod: NotRequired[str]
 
 

@@ -11,7 +11,7 @@ signature.
 """
 
 import zlib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
@@ -37,12 +37,11 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
-from k8sarch.sandbox.projection.rows import Tables
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import BecauseMessage, encode
+from k8sarch.sandbox.protocol.rows import Tables
 from k8sarch.sandbox.timeline.digests import CHANGE_HASH_BYTES
 
 ASKABLE = ("pods", "nodes", "machines", "components", "services", "workloads")
-Answer = dict[str, Any]
 
 
 class NoMoment(Exception):
@@ -88,11 +87,14 @@ def prints_of(moment: Moment) -> dict[int, bytes]:
     }
 
 
-def answers(ask: Callable[[str], Answer], tables: Tables, of: str | None) -> Iterator[tuple[str, Answer]]:
+def answers(
+    ask: Callable[[str], BecauseMessage], tables: Tables, of: str | None
+) -> Iterator[tuple[str, BecauseMessage]]:
     """Yield (reference, answer) of the Why? tab for `of`, for everything else that can be selected, and
     for each change in an answer. The most useful ones come first, at most MOMENT_ANSWERS_MAX."""
     waiting = [of] if of else []
-    waiting += [f"{table}/{key}" for table in ASKABLE for key in tables.get(table, {})]
+    keys_by_table: Mapping[str, Any] = tables
+    waiting += [f"{table}/{key}" for table in ASKABLE for key in keys_by_table.get(table, {})]
     waiting += [row["subject"] for row in reversed(tables["events"].values())]
     asked: set[str] = set()
     for reference in waiting:  # the list grows during the loop
@@ -107,7 +109,7 @@ def answers(ask: Callable[[str], Answer], tables: Tables, of: str | None) -> Ite
         yield reference, answer
 
 
-def shared(answered: dict[str, Answer]) -> dict[str, Any]:
+def shared(answered: dict[str, BecauseMessage]) -> dict[str, Any]:
     """Return answers as plain data in which each step of a chain is stored once: {links, answers}. The links
     of an answer are indexes into `links`."""
     places: dict[str, int] = {}

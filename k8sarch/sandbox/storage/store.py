@@ -24,10 +24,11 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, StuckStep, TapeLine
 from k8sarch.sandbox.policy import get_policy
+from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
-from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Difference, Digest
+from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
 from k8sarch.sandbox.watchdog import Place as StepPlace
 from k8sarch.sharding.process import reload_elsewhere
 

@@ -188,17 +188,12 @@ class Branch:
         """Add the digest of `cluster`, which is at the end of this branch."""
         self.digests = digests.extended(self.digests, cluster)
 
-    def as_message(self) -> dict[str, Any]:
-        """Return the branch as pages get it."""
-        first = next(iter(self.tape.lines[self.own_from :]), None)
-        return {
-            "letter": self.letter,
-            "parent": self.parent,
-            "forked_at": self.forked_at,
-            "end": self.end,
-            "first": shortened(command_from(first[1]).describe()) if first else "",
-            "bands": self.bands,
-        }
+    def describe_first_command(self) -> str:
+        """Return the first command that it does not share with its parent in words, or ""."""
+        if self.own_from >= len(self.tape.lines):
+            return ""
+        _at, line = self.tape.lines[self.own_from]
+        return shortened(command_from(line).describe())
 
 
 def is_instructors(branch: Branch, branches: Mapping[str, Branch]) -> bool:

@@ -6,7 +6,7 @@ They are kept as bytes, because they are written with each position.
 
 from hashlib import blake2b
 from struct import Struct
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple
 
 import orjson
 
@@ -35,15 +35,6 @@ class Digest(NamedTuple):
     def of(cls, cluster: Cluster) -> "Digest":
         journal = cluster.world.journal
         return cls(cluster.now, journal.count, journal.digest[:4])
-
-
-class Difference(TypedDict):
-    """The history of `branch` is the same up to the instant `after` (0: not at any instant that is known),
-    and differs at the instant `by`. That is None if no later digest was saved, so that it may differ."""
-
-    branch: str
-    after: int
-    by: int | None
 
 
 def unpack(packed: bytes) -> list[Digest]:

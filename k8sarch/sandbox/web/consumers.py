@@ -22,7 +22,7 @@ from k8sarch.explain.manifest_problems import problems_in
 from k8sarch.sandbox.engine.actions import moments as engine_moments
 from k8sarch.sandbox.engine.actions import questions, undo
 from k8sarch.sandbox.engine.core.cpu_shares import Account
-from k8sarch.sandbox.engine.core.frames import branches_of, comparison_of
+from k8sarch.sandbox.engine.core.frames import describe_branches, describe_comparison
 from k8sarch.sandbox.engine.core.guard import NOT_ANSWERED
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.connection import Connection
@@ -376,7 +376,7 @@ class SandboxConsumer(PromptConsumer):
         """Send one frame with all that the page has missed. Returns False if that is no longer kept."""
         if hello.since is None or hello.stream is None:
             return False
-        frame = host.connections.gap(self.sandbox_id, hello.since, hello.stream)
+        frame = host.connections.merge_missed_frames(self.sandbox_id, hello.since, hello.stream)
         if frame is None:
             return False
         frame["resumed"] = {"changes": frame["number"] - frame["after"], "from": hello.since}
@@ -415,10 +415,10 @@ class SandboxConsumer(PromptConsumer):
 
     async def _send_branches(self, sandbox: Sandbox) -> None:
         """Send the list of branches, and the compared one."""
-        await self.send_message(host.worker.answer(sandbox, branches_of, sandbox))
+        await self.send_message(host.worker.answer(sandbox, describe_branches, sandbox))
         comparison = sandbox.timeline.comparison
         if comparison is None or comparison.is_sent:
-            await self.send_message(comparison_of(sandbox))
+            await self.send_message(describe_comparison(sandbox))
 
     async def _send_output_since(self, print_number: int | None) -> None:
         for output in host.connections.streams[self.sandbox_id].printed_since(print_number):

@@ -15,7 +15,7 @@ from uuid import UUID
 import orjson
 
 from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, minutes, seconds
-from k8sarch.sandbox.engine.core.frames import projection_after_jump
+from k8sarch.sandbox.engine.core.frames import take_projection_after_jump
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
@@ -61,7 +61,7 @@ def seek(worker: Worker, sandbox: Sandbox, at: int) -> tuple[float, float]:
     worker.go(sandbox, at)
     while sandbox.timeline.seek is not None:
         worker.run_slice(sandbox, time.perf_counter() + 1)
-    orjson.dumps(projection_after_jump(sandbox))
+    orjson.dumps(take_projection_after_jump(sandbox))
     return time.process_time() - begun, time.perf_counter() - wall
 
 

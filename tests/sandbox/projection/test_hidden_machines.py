@@ -64,7 +64,7 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
     sent = [without_numbers(frames.projection_of(sandbox))]
     for second in range(31, 150):
         worker.run_folding(sandbox, seconds(second))
-        sent.append(without_numbers(frames.frame_of(sandbox, float(second))))
+        sent.append(without_numbers(frames.take_frame(sandbox, float(second))))
     answers = [worker.because(sandbox, of) for of in REFERENCES]
     answers += [
         answer_to(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
@@ -75,7 +75,7 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
     tables = frames.projection_of(sandbox)["tables"]
     return (
         without_numbers(tables),
-        [*sent, without_numbers(frames.branches_of(sandbox))],
+        [*sent, without_numbers(frames.describe_branches(sandbox))],
         without_numbers(answers),
     )
 
@@ -110,13 +110,13 @@ def test_causal_chain_ends_before_hidden_changes():
 def test_machines_are_revealed_when_the_task_is_done():
     worker, sandbox = opened(CABLE)
     worker.watch_task(sandbox, Asked((Part("power_cut", {"machine": "worker-3"}),)))
-    frames.frame_of(sandbox, 1.0)
+    frames.take_frame(sandbox, 1.0)
     assert frames.projection_of(sandbox)["tables"]["machines"]["worker-2"]["cable"]
 
     worker.give(sandbox, command_from("fault power_off machine=worker-3"))
-    frames.frame_of(sandbox, 9.0)
+    frames.take_frame(sandbox, 9.0)
 
     assert sandbox.timeline.has_jumped  # so the next frame is a whole projection
-    tables = frames.projection_after_jump(sandbox)["tables"]
+    tables = frames.take_projection_after_jump(sandbox)["tables"]
     assert not tables["machines"]["worker-2"]["cable"]
     assert any("pulled the cable" in row["text"] for row in tables["events"].values())

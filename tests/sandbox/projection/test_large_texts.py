@@ -7,7 +7,7 @@ import pytest
 
 from k8sarch.cluster import ApiCall, ClusterSpec, Say, Tape, cost, seconds
 from k8sarch.explain.records.differences import differences
-from k8sarch.sandbox.engine.core.frames import branches_of, projection_of
+from k8sarch.sandbox.engine.core.frames import describe_branches, projection_of
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.engine.host.host import host
@@ -28,11 +28,11 @@ def test_search_for_pod_names_is_linear():
 
 
 def test_long_command_does_not_grow_the_projection(sandbox):
-    before = len(encode(projection_of(sandbox))) + len(encode(branches_of(sandbox)))
+    before = len(encode(projection_of(sandbox))) + len(encode(describe_branches(sandbox)))
 
     host.worker.give(sandbox, Say("x" * 30_000))
 
-    assert len(encode(projection_of(sandbox))) + len(encode(branches_of(sandbox))) < before + 3_000
+    assert len(encode(projection_of(sandbox))) + len(encode(describe_branches(sandbox))) < before + 3_000
 
 
 def test_number_beyond_64_bits_is_sent():

@@ -7,7 +7,7 @@ import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
 from k8sarch.explain import ClusterView, TimerWatcher, timers_of
-from k8sarch.sandbox.engine.core.frames import frame_of
+from k8sarch.sandbox.engine.core.frames import take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.projection.timers import Timers, routine_rows
 from tests.support.workers import new_worker
@@ -151,10 +151,10 @@ def test_timer_patches_are_incremental_and_throttled():
 
 def test_frame_of_a_clock_that_has_just_stopped_has_the_timers_of_that_instant():
     sandbox = sandbox_at(45, (40, "fault power_off machine=worker-2"))
-    frame_of(sandbox, 100.0)
+    take_frame(sandbox, 100.0)
     run(sandbox, 120)
     sandbox.playback.pause(sandbox.cluster.now)
-    frame_of(sandbox, 100.01)
+    take_frame(sandbox, 100.01)
 
     assert sandbox.output.timers.at == seconds(120)
 

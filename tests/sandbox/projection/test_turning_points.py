@@ -8,7 +8,7 @@ import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.core.frames import projection_of, turning_points_patch, verdict_of
+from k8sarch.sandbox.engine.core.frames import projection_of, take_turning_points_patch, verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
@@ -266,7 +266,7 @@ def test_patches_deliver_the_same_turning_points_as_the_projection():
     sandbox.viewers = 1
     for _ in range(8):
         clock.worker.run_folding(sandbox, sandbox.cluster.now + seconds(1))
-        for table, key, row in turning_points_patch(sandbox):
+        for table, key, row in take_turning_points_patch(sandbox):
             assert table == "turning_points"
             shown[key] = row
         assert shown == projection_of(sandbox)["tables"]["turning_points"]

@@ -10,7 +10,7 @@ import pytest
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, WorldSnapshot, command_from, seconds
 from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.sandbox.engine.core import worker as worker_module
-from k8sarch.sandbox.engine.core.frames import branches_of
+from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host import memory, travel_requests
 from k8sarch.sandbox.limits import BRANCH_LETTERS, WARM_UP
 from k8sarch.sandbox.projection.projection import SEGMENTS_SHOWN, Projection
@@ -233,7 +233,7 @@ def test_branches_message_covers_the_whole_history_while_in_the_past(fresh):
     shown = sandbox.projection.tables["bands"]["acts"]["segments"]
     cut_at = sandbox.tape.lines[0][0]
     fresh.move(Go(cut_at + seconds(1)))
-    message = branches_of(sandbox)
+    message = describe_branches(sandbox)
     branch = message["branches"][0]
 
     assert len(shown) == SEGMENTS_SHOWN < len(commands)

@@ -14,13 +14,12 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Tape, release, spec_from
-from k8sarch.sandbox.engine.core.frames import branches_of
+from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.engine.jobs.pool import Destination, Job, jobs
 from k8sarch.sandbox.engine.jobs.replays import Replay, replay_to_checkpoint
 from k8sarch.sandbox.limits import HELPS_A_PERSON, SANDBOXES_A_PERSON
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import free_letter
@@ -153,7 +152,7 @@ async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fo
             return await sync_to_async(_own_sandbox)(source, fork, name)
         if alive is not None:
             alive.timeline.branches[letter] = received
-            await host.connections.send_all(source, encode(branches_of(alive)))
+            await host.connections.broadcast(source, describe_branches(alive))
         return Sent(source, letter, received_branches.shown_first(fork, received.forked_at))
 
 

@@ -21,7 +21,7 @@ from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import LONG_SLICE, MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import BecauseMessage, encode
 from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.timeline.digests import hash_change
@@ -148,7 +148,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     selected = await questions.explain(host, sandbox, of) if of else None
     answered, spent = {}, 0.0
 
-    def ask(reference: str) -> dict[str, Any]:
+    def ask(reference: str) -> BecauseMessage:
         nonlocal spent
         if selected is not None and reference == of:
             return selected

@@ -4,7 +4,6 @@ shows. Each sandbox has a budget of computing time for them."""
 import time
 from collections.abc import Generator, Iterator
 from contextlib import contextmanager, nullcontext
-from typing import Any
 from uuid import UUID
 
 from django.utils.translation import gettext as _
@@ -14,6 +13,7 @@ from k8sarch.explain import components
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import Host
+from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage
 from k8sarch.sandbox.protocol.requests import ComponentView, RequestError, ShowScene
 
 
@@ -57,12 +57,12 @@ async def _joined(host: Host, sandbox_id: UUID, connection: Connection) -> Sandb
     return await host.open(sandbox_id)
 
 
-async def because(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
+async def because(host: Host, sandbox_id: UUID, of: str) -> BecauseMessage:
     """Explain the state of something. Raises RequestError."""
     return await explain(host, await host.open(sandbox_id), of)
 
 
-async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
+async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:
     """Explain the state of something in an open sandbox. If the journal no longer has the causes, history
     is replayed in slices, so that other work continues. Raises RequestError."""
     cluster, asked = sandbox.cluster, []
@@ -93,7 +93,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
     )
 
 
-async def caused(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
+async def caused(host: Host, sandbox_id: UUID, of: str) -> CausedMessage:
     """Return what a change has caused so far. Raises RequestError."""
     sandbox = await host.open(sandbox_id)
     with _reasoning(sandbox):

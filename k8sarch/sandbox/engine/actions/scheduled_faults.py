@@ -38,8 +38,9 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.prepared import prepared_of
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import Named, Row, stops_after, told
+from k8sarch.sandbox.projection.turning_points import Named, stops_after, told
 from k8sarch.sandbox.protocol.requests import RequestError
+from k8sarch.sandbox.protocol.rows import TurningPointRow
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault, instructor_line
 from k8sarch.sandbox.storage.writer import writing
@@ -318,7 +319,9 @@ def lead(sandbox: Sandbox, events: int, named: tuple[Named, ...]) -> None:
     sandbox.playback.run_to_next(sandbox.now, seconds, passes=events - 1, is_for_class=True)
 
 
-def events_since(sandbox: Sandbox, branch: Branch, at: int, named: tuple[Named, ...]) -> list[Row]:
+def events_since(
+    sandbox: Sandbox, branch: Branch, at: int, named: tuple[Named, ...]
+) -> list[TurningPointRow]:
     """Return the turning points of a branch after the instant `at`, up to its end."""
     end = end_of_branch(sandbox, branch)
     if end is None:

@@ -7,7 +7,7 @@ was noted, so code that changes a sandbox does not have to wake it.
 
 from math import inf
 
-from k8sarch.sandbox.engine.core.frames import state_of
+from k8sarch.sandbox.engine.core.frames import read_clock_state
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 
 
@@ -39,7 +39,7 @@ def _inputs_of(sandbox: Sandbox) -> tuple[object, ...]:
     output, task = sandbox.output, sandbox.task
     return (
         (sandbox.now, sandbox.timeline.number, sandbox.acted_at),
-        (state_of(sandbox), sandbox.playback.is_paused, sandbox.turning_points),
+        (read_clock_state(sandbox), sandbox.playback.is_paused, sandbox.turning_points),
         (sandbox.viewers, output.has_chatter, output.messages is None),
         task and (task.evaluated_at, task.last, task.settled),
     )

@@ -1,9 +1,7 @@
-"""Builds the messages that show a sandbox: whole projections after a jump, and frames with the changes.
+"""Builds the messages that show a sandbox: whole projections after a jump, and frames with the changes."""
 
-`docs/reference/protocol.md` describes them.
-"""
-
-from typing import Any
+from math import inf
+from typing import NotRequired, TypedDict
 
 from k8sarch.cluster import FAULTS
 from k8sarch.explain import ClusterView
@@ -11,141 +9,169 @@ from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.shown_messages import messages_shown
 from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD
 from k8sarch.sandbox.projection.commands import READING
-from k8sarch.sandbox.projection.rows import Patch
-from k8sarch.sandbox.projection.turning_points import Row, timed, told
+from k8sarch.sandbox.projection.turning_points import timed, told
+from k8sarch.sandbox.protocol import messages
+from k8sarch.sandbox.protocol.messages import (
+    BesideMessage,
+    BranchesMessage,
+    BranchPatch,
+    ClockState,
+    Fault,
+    FrameMessage,
+    ProjectionMessage,
+    ShownMessage,
+    Verdict,
+)
 from k8sarch.sandbox.protocol.requests import FAULT_SETTINGS
-from k8sarch.sandbox.timeline.branches import is_instructors
+from k8sarch.sandbox.protocol.rows import MachineRole, RowPatch, TurningPointRow
+from k8sarch.sandbox.timeline.branches import Branch, is_instructors
 
-Message = dict[str, Any]
+
+class Frame(FrameMessage):
+    """A frame inside the server. The delivery removes these keys."""
+
+    chatter: NotRequired[list[ShownMessage]]  # routine messages, which only the closest level of detail gets
+    judged: NotRequired[Verdict]  # a new verdict; the page gets it as `verdict` once it is saved
 
 
-def projection_of(sandbox: Sandbox) -> Message:
-    """Everything that may be shown, for a connection that has nothing yet."""
-    timeline, output, hides = sandbox.timeline, sandbox.output, sandbox.hides
-    if not output.timers.are_of(timeline.cluster) and not sandbox.stopped:
-        output.timers.look(timeline.cluster, timeline.projection, hides)
+Update = Frame | ProjectionMessage
+
+
+class SandboxSummary(TypedDict):
+    """A sandbox on the console of a class."""
+
+    is_open: bool  # whether a page shows it
+    attempt: int
+    branch: str
+    control_planes: list[bool]  # whether each machine has power and network
+    workers: list[bool]
+    success: int | None  # per cent of the shop's recent requests
+    ready: int  # pods of the shop
+    desired: int
+    at: int
+
+
+# Projections
+
+
+def projection_of(sandbox: Sandbox) -> ProjectionMessage:
+    """Return everything that may be shown, for a connection that has nothing yet."""
+    timeline, timers = sandbox.timeline, sandbox.output.timers
+    if not timers.are_of(timeline.cluster) and not sandbox.stopped:
+        timers.look(timeline.cluster, timeline.projection, hides=sandbox.hides)
     return {
         "kind": "projection",
         "tables": {
             **sandbox.shown.tables,
-            "timers": output.timers.rows,
-            "turning_points": _turning_points_of(sandbox),
+            "timers": timers.rows,
+            "turning_points": _collect_turning_points(sandbox),
         },
         "at": timeline.now,
         "number": timeline.cluster.world.journal.count,
         "spec": sandbox.disclosure.spec(timeline.tape.spec.plain()),
-        "faults": fault_menu(hides=hides),
-        "reading": READING,
+        "faults": list_faults(hides=sandbox.hides),
+        "reading": list(READING),
         "digest": sandbox.disclosure.digest(timeline.cluster.digest),
         "differs": sandbox.differs,
         "verdict": verdict_of(sandbox, always=True),
         "end": timeline.end,
         "branch": timeline.branch.letter,
-        **state_of(sandbox),
+        **read_clock_state(sandbox),
         "stopped": sandbox.stopped,
     }
 
 
-def projection_after_jump(sandbox: Sandbox) -> Message:
-    """The whole projection of another instant. The branches follow it."""
+def take_projection_after_jump(sandbox: Sandbox) -> ProjectionMessage:
+    """Return the whole projection of another instant, and let the next frame start from it. The branches
+    follow as a notice."""
     timeline, output = sandbox.timeline, sandbox.output
     timeline.has_jumped = False
     timeline.projection.take_patch()
-    turning_points_patch(sandbox)
-    output.timers.look(timeline.cluster, timeline.projection, sandbox.hides)
+    take_turning_points_patch(sandbox)
+    output.timers.look(timeline.cluster, timeline.projection, hides=sandbox.hides)
     output.last_change = timeline.cluster.world.journal.count
     output.last_state = ()
-    output.notices.append(branches_of(sandbox))
+    output.notices.append(describe_branches(sandbox))
     return {**projection_of(sandbox), "jumped": True}
 
 
-def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | None:
-    """Return what changed since the last frame, or None. `now` is the real clock. `patience`: real seconds
-    between two evaluations of its timers and its task, if that is more than usual. `judged` is a new verdict;
-    the page gets it as `verdict` once it is saved."""
+def list_faults(*, hides: bool = False) -> list[Fault]:
+    """Return the faults for the menus."""
+    return [
+        {
+            "name": fault.name,
+            "label": fault.label,
+            "preview": fault.preview,
+            "needs": [key for key in FAULT_SETTINGS if key in fault.__dataclass_fields__],
+            "hidden": hides,
+        }
+        for fault in FAULTS
+    ]
+
+
+# Frames
+
+
+def take_frame(sandbox: Sandbox, now: float, evaluation_period: float = 0.0) -> Frame | None:
+    """Return what has changed since the last frame, or None if that is not worth a frame.
+
+    `now` is the real clock. `evaluation_period`: real seconds between two evaluations of the timers and the
+    task, if that is more than usual.
+    """
     sandbox.absorb()
     timeline, output, task = sandbox.timeline, sandbox.output, sandbox.task
-    rows = sandbox.projection.take_patch(sandbox.hides) + turning_points_patch(sandbox)
-    # The frame that says that the clock stands must have the timers of that instant.
-    period = 0.0 if sandbox.playback.stands else max(TIMERS_PERIOD, patience)
-    if timeline.player is None or sandbox.playback.stands:
-        rows += output.timers.patch(timeline.cluster, sandbox.projection, now, period, sandbox.hides)
-    elif output.timers.rows is not timeline.player.sample.timers.rows:
-        rows += output.timers.show(timeline.player.sample.timers)
-    messages, chatter = messages_shown(sandbox)
-    judged = verdict = None
+    rows = sandbox.projection.take_patch(hides=sandbox.hides)
+    rows += take_turning_points_patch(sandbox)
+    rows += _take_timers_patch(sandbox, now, evaluation_period)
+    shown_messages, chatter = messages_shown(sandbox)
+    new_verdict = saved_verdict = None
     if task is not None:
-        verdict = task.take_settled()
-        if now - task.evaluated_at >= max(STILL_PERIOD, patience):
+        saved_verdict = task.take_settled()
+        if now - task.evaluated_at >= max(STILL_PERIOD, evaluation_period):
             task.evaluated_at = now
-            judged = verdict_of(sandbox)
-    state = state_of(sandbox)
+            new_verdict = verdict_of(sandbox)
+    state = read_clock_state(sandbox)
+    comparison = _take_comparison_patch(sandbox)
+
+    has_rows = rows or (comparison and comparison["rows"])
+    has_news = has_rows or output.notices or shown_messages or chatter or new_verdict or saved_verdict
+    has_new_state = output.last_state[1:] != (state,)
     has_moved = output.last_state[:1] != (timeline.now,)
-    compared = _comparison_patch(sandbox)
-    if (
-        not rows
-        and not (compared and compared["rows"])
-        and not output.notices
-        and not messages
-        and not chatter
-        and judged is None
-        and verdict is None
-        and output.last_state[1:] == (state,)
-        and (not has_moved or now - output.last_frame_at < STILL_PERIOD)
-    ):
+    is_clock_due = has_moved and now - output.last_frame_at >= STILL_PERIOD
+    if not (has_news or has_new_state or is_clock_due):
         return None
-    output.last_frame_at, output.last_state = now, (timeline.now, state)
-    frame: Message = {
-        "kind": "frame",
-        "rows": rows,
-        "at": timeline.now,
-        "number": timeline.number,
-        "after": output.last_change,
-        "messages": messages,
-        "chatter": chatter,
-        **state,
-    }
+
+    frame = build_empty_frame(sandbox, state)
+    frame.update({"rows": rows, "messages": shown_messages, "chatter": chatter})
+    if new_verdict is not None:
+        frame["judged"] = new_verdict
+    if saved_verdict is not None:
+        frame["verdict"] = saved_verdict
+    if comparison is not None:
+        frame["beside"] = comparison
+    output.last_frame_at = now
+    output.last_state = (timeline.now, state)
     output.last_change = frame["number"]
-    if judged is not None:
-        frame["judged"] = judged
-    if verdict is not None:
-        frame["verdict"] = verdict
-    if compared is not None:
-        frame["beside"] = compared
     return frame
 
 
-def _turning_points_of(sandbox: Sandbox) -> dict[str, Row]:
-    """The commands, and the turning points at which the clock of this sandbox stops, up to now."""
-    return told(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.now)
+def build_empty_frame(sandbox: Sandbox, state: ClockState) -> Frame:
+    """Return a frame that has only the position and the state of the clock."""
+    return {
+        "kind": "frame",
+        "rows": [],
+        "at": sandbox.now,
+        "number": sandbox.timeline.number,
+        "after": sandbox.output.last_change,
+        "messages": [],
+        "sent": 0,  # the stream sets it
+        **state,
+    }
 
 
-def turning_points_patch(sandbox: Sandbox) -> Patch:
-    """What changed in them since the last frame. A row never changes."""
-    output, now, named = sandbox.output, sandbox.now, sandbox.turning_points
-    rows = sandbox.projection.turning_points.rows
-    origin = rows, next(reversed(rows), ""), named
-    if output.turning_points_from == origin and now < output.next_turning_point:
-        return []  # as in nearly every frame
-    output.turning_points_from = origin
-    coming = [row["at"] for row in timed(rows, named).values() if row["at"] > now]
-    output.next_turning_point = min(coming, default=float("inf"))
-    shown = _turning_points_of(sandbox)
-    sent, output.turning_points = output.turning_points, shown
-    gone = [["turning_points", number, None] for number in sent.keys() - shown.keys()]
-    return gone + [["turning_points", number, row] for number, row in shown.items() if number not in sent]
-
-
-def last_frame_of(sandbox: Sandbox) -> Message:
-    """The frame of a sandbox that has stopped: its state, without rows."""
-    place = {"at": sandbox.now, "number": sandbox.timeline.number, "after": sandbox.output.last_change}
-    return {"kind": "frame", "rows": [], "messages": [], **state_of(sandbox), **place}
-
-
-def state_of(sandbox: Sandbox) -> Message:
-    """The state of the clock."""
+def read_clock_state(sandbox: Sandbox) -> ClockState:
     playback = sandbox.playback
-    state = {
+    state: ClockState = {
         "speed": playback.shown_speed(sandbox.now),
         "paused": playback.stands,
         "searching": playback.search is not None,
@@ -156,17 +182,58 @@ def state_of(sandbox: Sandbox) -> Message:
         "read_only": playback.is_read_only,
         "undone": sandbox.undone,
     }
-    return state | ({"stopped": sandbox.stopped} if sandbox.stopped else {})
+    if sandbox.stopped:
+        state["stopped"] = sandbox.stopped
+    return state
 
 
-def verdict_of(sandbox: Sandbox, *, always: bool = False) -> Message | None:
-    """Return the verdict of the open task if it is new (or `always`). In the past it stays as it was. An
-    instructor's branch does not count."""
+def _take_timers_patch(sandbox: Sandbox, now: float, evaluation_period: float) -> list[RowPatch]:
+    """Return the changed timers: those of the cluster, or those of the recording that is being played."""
+    player, timers = sandbox.timeline.player, sandbox.output.timers
+    is_paused = sandbox.playback.stands
+    if player is None or is_paused:
+        # The frame that announces a pause must have the timers of that instant.
+        period = 0.0 if is_paused else max(TIMERS_PERIOD, evaluation_period)
+        return timers.patch(sandbox.cluster, sandbox.projection, now, period, hides=sandbox.hides)
+    if timers.rows is not player.sample.timers.rows:
+        return timers.show(player.sample.timers)
+    return []
+
+
+def _collect_turning_points(sandbox: Sandbox) -> dict[str, TurningPointRow]:
+    """Return the commands, and the turning points at which the clock of this sandbox stops, up to now."""
+    return told(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.now)
+
+
+def take_turning_points_patch(sandbox: Sandbox) -> list[RowPatch]:
+    """Return the turning points that were added or removed since the last frame. A row never changes."""
+    output, stops = sandbox.output, sandbox.turning_points
+    recorded = sandbox.projection.turning_points.rows
+    newest_key = next(reversed(recorded), "")
+    inputs = (recorded, newest_key, stops)
+    if output.turning_points_from == inputs and sandbox.now < output.next_turning_point:
+        return []  # as in nearly every frame
+    output.turning_points_from = inputs
+    upcoming = [row["at"] for row in timed(recorded, stops).values() if row["at"] > sandbox.now]
+    output.next_turning_point = min(upcoming, default=inf)
+    before, after = output.turning_points, _collect_turning_points(sandbox)
+    output.turning_points = after
+    patch: list[RowPatch] = [("turning_points", key, None) for key in before.keys() - after.keys()]
+    patch += [("turning_points", key, row) for key, row in after.items() if key not in before]
+    return patch
+
+
+# Verdicts
+
+
+def verdict_of(sandbox: Sandbox, *, always: bool = False) -> Verdict | None:
+    """Judge the open task, and return the verdict if it is new, or `always`. A passed task reveals what the
+    cluster hides. In the past the verdict stays as it was, and an instructor's branch has none."""
     task = sandbox.task
     if task is None or sandbox.stopped or is_instructors(sandbox.branch, sandbox.timeline.branches):
         return None
-    is_known = task.last is not None and task.branch == sandbox.branch.letter
-    if sandbox.is_past and is_known:
+    is_branch_judged = task.last is not None and task.branch == sandbox.branch.letter
+    if sandbox.is_past and is_branch_judged:
         return task.last if always else None
     player = sandbox.timeline.player
     objects = player.sample.objects if player else ClusterView(sandbox.cluster)
@@ -180,94 +247,91 @@ def verdict_of(sandbox: Sandbox, *, always: bool = False) -> Message | None:
     return verdict
 
 
-def branches_of(sandbox: Sandbox) -> Message:
-    """All branches, for the timeline: {letter, parent, forked_at, end, first, bands, instructors}. The bands
-    are those at the end of the branch. `instructors`: an instructor sent the branch, so it does not count for
-    the lesson. In the past, the shown branch also has the `turning_points` that were recorded after it."""
-    timeline = sandbox.timeline
-    branches = {
-        branch.letter: branch.as_message() | {"instructors": is_instructors(branch, timeline.branches)}
-        for branch in timeline.branches.values()
+# Branches
+
+
+def describe_branches(sandbox: Sandbox) -> BranchesMessage:
+    """Return all branches, for the timeline."""
+    branches = [_describe_branch(sandbox, branch) for branch in sandbox.timeline.branches.values()]
+    return {"kind": "branches", "current": sandbox.branch.letter, "branches": branches}
+
+
+def _describe_branch(sandbox: Sandbox, branch: Branch) -> messages.Branch:
+    timeline, comparison = sandbox.timeline, sandbox.timeline.comparison
+    is_shown = branch.letter == timeline.branch.letter
+    end, bands = branch.end, branch.bands
+    # A branch that is running has gone past what was noted of it.
+    if is_shown:
+        end = timeline.end
+        if not timeline.is_past:
+            bands = timeline.projection.whole_bands()
+    if comparison and comparison.branch is branch and comparison.cluster.now > branch.end:
+        end, bands = comparison.cluster.now, comparison.projection.whole_bands()
+    description: messages.Branch = {
+        "letter": branch.letter,
+        "parent": branch.parent,
+        "forked_at": branch.forked_at,
+        "end": end,
+        "first": branch.describe_first_command(),
+        "bands": {track: band for track, band in bands.items() if track != "turning_points"},
+        "instructors": is_instructors(branch, timeline.branches),
     }
-    branches[timeline.branch.letter]["end"] = timeline.end
-    if not timeline.is_past:
-        branches[timeline.branch.letter]["bands"] = timeline.projection.whole_bands()
-    other = timeline.comparison
-    if other is not None and other.cluster.now > other.branch.end:
-        branches[other.branch.letter] |= {"end": other.cluster.now, "bands": other.projection.whole_bands()}
-    for letter, branch in branches.items():
-        rows = branch["bands"].get("turning_points", {})
-        branch["bands"] = {track: row for track, row in branch["bands"].items() if track != "turning_points"}
-        if letter == timeline.branch.letter and timeline.is_past:
-            branch["turning_points"] = told(rows, sandbox.turning_points, timeline.end)
-    return {"kind": "branches", "current": timeline.branch.letter, "branches": list(branches.values())}
+    if is_shown and timeline.is_past:
+        description["turning_points"] = told(bands.get("turning_points", {}), sandbox.turning_points, end)
+    return description
 
 
-def comparison_of(sandbox: Sandbox) -> Message:
-    """The compared branch with all its tables; `branch` is None when none is compared."""
-    other = sandbox.timeline.comparison
-    if other is None:
+def describe_comparison(sandbox: Sandbox) -> BesideMessage:
+    """Return the compared branch with all its tables."""
+    comparison = sandbox.timeline.comparison
+    if comparison is None:
         return {"kind": "beside", "branch": None}
     return {
         "kind": "beside",
-        "branch": other.branch.letter,
-        "tables": sandbox.disclosure.projection(other.projection).tables,
-        "at": other.cluster.now,
-        "number": other.cluster.world.journal.count,
+        "branch": comparison.branch.letter,
+        "tables": sandbox.disclosure.projection(comparison.projection).tables,
+        "at": comparison.cluster.now,
+        "number": comparison.cluster.world.journal.count,
     }
 
 
-def _comparison_patch(sandbox: Sandbox) -> Message | None:
-    """What changed in the compared branch since the last frame. The first time all of it is sent as a
-    notice."""
-    other = sandbox.timeline.comparison
-    if other is None or sandbox.timeline.comparison_lags:
+def _take_comparison_patch(sandbox: Sandbox) -> BranchPatch | None:
+    """Return what has changed in the compared branch since the last frame. The first time, all of it is sent
+    as a notice instead."""
+    comparison = sandbox.timeline.comparison
+    if comparison is None or sandbox.timeline.comparison_lags:
         return None
-    patch = other.projection.take_patch(sandbox.hides)
-    if not other.is_sent:
-        other.is_sent = True
-        sandbox.output.notices.append(comparison_of(sandbox))
+    rows = comparison.projection.take_patch(hides=sandbox.hides)
+    if not comparison.is_sent:
+        comparison.is_sent = True
+        sandbox.output.notices.append(describe_comparison(sandbox))
         return None
     return {
-        "branch": other.branch.letter,
-        "rows": patch,
-        "at": other.cluster.now,
-        "number": other.cluster.world.journal.count,
+        "branch": comparison.branch.letter,
+        "rows": rows,
+        "at": comparison.cluster.now,
+        "number": comparison.cluster.world.journal.count,
     }
 
 
-def summary_of(sandbox: Sandbox) -> Message:
-    """Summarize a sandbox for the console of a class."""
-    tables = sandbox.shown.tables
-    machines = tables["machines"]
-    metrics = tables["metrics"].get("shop", {})
+# The console of a class
 
-    def are_up(role: str) -> list[bool]:
-        return [row["power"] and row["cable"] for row in machines.values() if row["role"] == role]
+
+def summarize_sandbox(sandbox: Sandbox) -> SandboxSummary:
+    machines = sandbox.shown.tables["machines"].values()
+    metrics = sandbox.shown.tables["metrics"].get("shop", {})
+
+    def list_up_states(role: MachineRole) -> list[bool]:
+        return [machine["power"] and machine["cable"] for machine in machines if machine["role"] == role]
 
     return {
         "is_open": sandbox.viewers > 0,
         "attempt": sandbox.attempt,
         "branch": sandbox.branch.letter,
-        "control_planes": are_up("control-plane"),
-        "workers": are_up("worker"),
+        "control_planes": list_up_states("control-plane"),
+        "workers": list_up_states("worker"),
         "success": metrics.get("success"),
         "ready": metrics.get("ready", 0),
         "desired": metrics.get("desired", 0),
         "at": sandbox.now,
     }
-
-
-def fault_menu(*, hides: bool = False) -> list[Message]:
-    """The faults for the menus. `needs`: the settings of each; one without `machine` affects all. `hidden`:
-    the menu must not tell whether a machine has the fault."""
-    return [
-        {
-            "name": fault.name,
-            "label": fault.label,
-            "preview": fault.preview,
-            "needs": [key for key in FAULT_SETTINGS if key in fault.__dataclass_fields__],
-            "hidden": hides,
-        }
-        for fault in FAULTS
-    ]

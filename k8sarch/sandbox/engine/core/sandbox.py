@@ -3,7 +3,7 @@
 import asyncio
 import time
 from dataclasses import dataclass, field
-from typing import Any, Protocol
+from typing import Protocol
 from uuid import UUID
 
 from django.utils.translation import gettext as _
@@ -34,11 +34,12 @@ from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import shortened
 from k8sarch.sandbox.projection.timers import Timers
-from k8sarch.sandbox.projection.turning_points import Named, Row
+from k8sarch.sandbox.projection.turning_points import Named
+from k8sarch.sandbox.protocol.messages import Difference, Notice, PrintedMessage
 from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
+from k8sarch.sandbox.protocol.rows import TurningPointRow
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline.branches import Branch
-from k8sarch.sandbox.timeline.digests import Difference
 from k8sarch.sandbox.timeline.look_ahead import LookAhead, Spare
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
@@ -65,12 +66,12 @@ class ClientApi(Protocol):
 class Output:
     """What was sent to the viewers, and what is still to be sent."""
 
-    notices: list[dict[str, Any]] = field(default_factory=list)  # sent after the next frame
+    notices: list[Notice] = field(default_factory=list)  # sent after the next frame
     last_change: int = 0  # number of the last change in a frame
     last_state: tuple[object, ...] = ()  # instant and state in the last frame
     last_frame_at: float = 0.0  # real clock
     timers: Timers = field(default_factory=Timers)
-    turning_points: dict[str, Row] = field(default_factory=dict)  # that were sent
+    turning_points: dict[str, TurningPointRow] = field(default_factory=dict)  # that were sent
     turning_points_from: tuple[
         object, ...
     ] = ()  # the recorded ones, the newest of them, and those that the lesson names
@@ -254,13 +255,25 @@ class Sandbox:
         if not asked and not self.disclosure.shows_output(self.tape.spec, fact.line):
             return
         request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
-        notice = {"kind": "printed", "line": in_short(fact.line)[0], "id": request_id, "more": more}
+        line = in_short(fact.line)[0]
         for earlier in self.output.notices if more else ():
-            if {**earlier, "text": ""} == {**notice, "text": ""}:
+            if (
+                earlier["kind"] == "printed"
+                and earlier["more"]
+                and (earlier["line"], earlier["id"]) == (line, request_id)
+            ):
                 earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LETTERS_MAX)
                 return
+        notice: PrintedMessage = {
+            "kind": "printed",
+            "line": line,
+            "id": request_id,
+            "more": more,
+            "text": shortened(fact.text, PRINTED_LETTERS_MAX),
+            "print": 0,  # the stream numbers it
+        }
         if isinstance(fact, TerminalPrinted):
             notice["failed"] = fact.exit_code != 0 and str(asked) not in self.projection.turning_points.rows
             if fact.directory is not None:
                 notice["directory"] = fact.directory
-        self.output.notices.append({**notice, "text": shortened(fact.text, PRINTED_LETTERS_MAX)})
+        self.output.notices.append(notice)

@@ -11,9 +11,10 @@ from typing import Any
 from k8sarch.cluster import Change, RequestFailed
 from k8sarch.explain import Scope
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
-from k8sarch.sandbox.projection.rows import Tables
+from k8sarch.sandbox.protocol.messages import ShownMessage
+from k8sarch.sandbox.protocol.rows import Tables
 
-ShownMessage = list[Any]  # [shape, from, to, sent, arrives, outcome, label]
+UnlabelledMessage = tuple[str, str, str, int, int, str, Any]  # has the message in place of its label
 SHOWN_MAX = 12
 SHOWN_UP_TO = 10  # cluster seconds a second; nobody could follow a message at a higher speed
 RAFT_MAX = 3
@@ -29,7 +30,7 @@ SHAPES = {
 
 
 def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMessage]]:
-    """Return [shape, from, to, sent, arrives, outcome, label] of the messages since the last frame: those
+    """Return the messages since the last frame: those
     that are news, and the routine ones. Records messages only while somebody watches. If the cluster
     hides its machines, these are only the messages of people: others would reveal which machine is down."""
     world = sandbox.timeline.computed.world
@@ -47,8 +48,8 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
         return [], []
     components = sandbox.projection.tables["components"]
     failed = [found for each in failures if (found := _failed_request(each, sandbox.shown.tables))]
-    shown: list[ShownMessage] = []
-    chatter: list[ShownMessage] = []
+    shown: list[UnlabelledMessage] = []
+    chatter: list[UnlabelledMessage] = []
     raft, has_chatter = 0, sandbox.output.has_chatter
     for sent, arrives, sender, to, message, outcome, _ in wire:
         shape = SHAPES.get(type(message).__name__)
@@ -69,7 +70,7 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
                 continue
         if shape is not None:
             list_ = chatter if outcome == "done" and _is_routine(shape, message) else shown
-            list_.append([shape, sender, to, sent, arrives, outcome, message])
+            list_.append((shape, sender, to, sent, arrives, outcome, message))
     shown.sort(key=_rank)
     chatter.sort(key=_rank)
     news = failed + _labelled(shown[: SHOWN_MAX - len(failed)])
@@ -86,12 +87,12 @@ def _failed_request(change: Change, tables: Tables) -> ShownMessage | None:
     if fact.entry and not fact.by:
         there = (key for key, row in tables["pods"].items() if (row["app"], row["node"]) == (app, fact.entry))
         to = next(there, "")
-    return ["traffic", source, f"pods/{to}", change.at, change.at, "lost", ""] if to else None
+    return ("traffic", source, f"pods/{to}", change.at, change.at, "lost", "") if to else None
 
 
-def _labelled(rows: list[ShownMessage]) -> list[ShownMessage]:
+def _labelled(rows: list[UnlabelledMessage]) -> list[ShownMessage]:
     """Replace the message at the end of each row by its label."""
-    return [[*row, label(message)] for *row, message in rows]
+    return [(*row[:-1], label(row[-1])) for row in rows]
 
 
 def _is_routine(shape: str, message: Any) -> bool:
@@ -127,7 +128,7 @@ def _is_omitted(scope: Scope, message: Any) -> bool:
     )
 
 
-def _rank(shown: ShownMessage) -> tuple[bool, bool, bool]:
+def _rank(shown: UnlabelledMessage) -> tuple[bool, bool, bool]:
     """Sort key: lost messages first, then a person's own, and Raft last."""
     shape, sender, to, _, _, outcome, _ = shown
     return outcome == "done", not is_of_person(sender, to), shape == "raft"

@@ -14,6 +14,7 @@ from k8sarch.sandbox.checks.links import Find
 from k8sarch.sandbox.limits import INCIDENT_FORECAST_MAX, LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import Named, clock_start
+from k8sarch.sandbox.protocol.messages import Measurement, Verdict
 from k8sarch.sandbox.timeline.look_ahead import Forecast
 
 
@@ -37,11 +38,11 @@ class OpenTask:
     asked: Asked
     evidence: Evidence
     judge: Judge = field(init=False)
-    last: dict[str, Any] | None = None  # the last verdict
+    last: Verdict | None = None  # the last verdict
     branch: str = ""  # that it is about
-    settled: dict[str, Any] | None = None  # the last verdict that is saved and not shown yet
+    settled: Verdict | None = None  # the last verdict that is saved and not shown yet
     evaluated_at: float = 0.0  # real clock of the last evaluation, which costs some milliseconds
-    measured: dict[str, dict[str, Any]] = field(default_factory=dict)  # decided once and never changed
+    measured: dict[str, Measurement] = field(default_factory=dict)  # decided once and never changed
     begun: int | None = None  # the instant from which the predicted number counts, once it is known
     has_chain: bool = False  # the causal chain has happened; this may be after the task is passed
     tried: int = 0  # no effect up to the change with this number has the whole chain behind it
@@ -54,11 +55,8 @@ class OpenTask:
         self.evidence.begin_again(changes)
         self.judge = Judge(self.asked.parts)
 
-    def verdict(self, projection: Projection, find: Find) -> dict[str, Any]:
-        """Judge the evidence, as plain data. `parts`: the states of the parts that are done and of the next
-        one. `measured`: the results, by kind of question. `begun`: from when the predicted number counts.
-        `undecided`: the last turning point at which that number was not decided, as an instant. `explained`:
-        whether the question about causes can be asked. `scene`: that of the last of `parts`."""
+    def verdict(self, projection: Projection, find: Find) -> Verdict:
+        """Judge the evidence."""
         parts = [state.plain() for state in self.judge.look(self.evidence)]
         for kind, (name, arguments) in self.asked.measures.items():
             if kind not in self.measured:
@@ -70,14 +68,17 @@ class OpenTask:
         latest = max((point["at"] for point in self.evidence.turning_points.values()), default=0)
         if self.judge.is_passed and not self.has_chain:
             self.has_chain = self.find_chain(find)
-        return {
+        verdict: Verdict = {
             "passed": self.judge.is_passed,
             "parts": parts,
             "measured": dict(self.measured),
             "begun": self.begun,
             "undecided": 0 if "number" in self.measured else latest,
             "explained": self.has_chain,
-        } | ({"scene": list(self.asked.scenes[len(parts) - 1])} if self.asked.scenes else {})
+        }
+        if self.asked.scenes:
+            verdict["scene"] = self.asked.scenes[len(parts) - 1]
+        return verdict
 
     def forecast(self, cluster: Cluster) -> Forecast:
         """Return what judges a future of the present history. It does not change this task."""
@@ -91,7 +92,7 @@ class OpenTask:
             evidence.look(cluster, projection)
             parts = future.verdict(projection, cluster.world.journal.find)["parts"][done:]
             instants = (part["at"] for part in parts if part["state"] == DONE)
-            return max((at for at in instants if at <= last), default=None)
+            return max((at for at in instants if at is not None and at <= last), default=None)
 
         return Forecast(when_done, cluster.now + self.judge.wait_max)
 
@@ -115,7 +116,7 @@ class OpenTask:
         self.tried = newest
         return False
 
-    def take_settled(self) -> dict[str, Any] | None:
+    def take_settled(self) -> Verdict | None:
         """Return the verdict that may be shown now, once."""
         verdict, self.settled = self.settled, None
         return verdict

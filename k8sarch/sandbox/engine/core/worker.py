@@ -53,6 +53,7 @@ from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.known import projection_for
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.protocol.messages import BecauseMessage, CausedMessage, ProjectionMessage
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, play_through, playing_through
@@ -289,7 +290,7 @@ class Worker:
             return self.answer(sandbox, sandbox.task.cards, sandbox.cluster, sandbox.projection, seed)
         return None
 
-    def because(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> dict[str, Any]:
+    def because(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> BecauseMessage:
         """Explain the state of something at the instant that is shown. Changes that the journal no longer
         has come from `history`, or are replayed, at most once in OLDER_PERIOD for each sandbox."""
         history = history or partial(self.older, sandbox)
@@ -320,7 +321,7 @@ class Worker:
                 return
             yield changes
 
-    def caused(self, sandbox: Sandbox, of: str) -> dict[str, Any]:
+    def caused(self, sandbox: Sandbox, of: str) -> CausedMessage:
         return why.caused(sandbox.cluster, sandbox.projection, of, hides=sandbox.hides)
 
     # Timeline
@@ -353,20 +354,20 @@ class Worker:
         timeline = sandbox.timeline
         timeline.end_comparison()
         if branch is None:
-            sandbox.output.notices.append(frames.comparison_of(sandbox))
+            sandbox.output.notices.append(frames.describe_comparison(sandbox))
         else:
             now = sandbox.now
             self.run_guarded(sandbox, timeline.compare, branch, lambda: self._beginning(branch, now))
 
     # Time
 
-    def tick(self, real_seconds: float, budget: float = TICK_BUDGET) -> dict[UUID, dict[str, Any]]:
+    def tick(self, real_seconds: float, budget: float = TICK_BUDGET) -> dict[UUID, frames.Update]:
         """Let real time pass for all sandboxes without pauses; returns the new frames."""
         return dict(sent for sent in self.ticking(real_seconds, budget) if sent is not None)
 
     def ticking(
         self, real_seconds: float, budget: float = TICK_BUDGET
-    ) -> Iterator[tuple[UUID, dict[str, Any]] | None]:
+    ) -> Iterator[tuple[UUID, frames.Update] | None]:
         """Let real time pass for all sandboxes, in pieces of some milliseconds. Yields the new frames, and
         None where other work may run; sandboxes may be changed or closed there. `budget`: real seconds in
         which their clocks may run."""
@@ -430,23 +431,23 @@ class Worker:
         is_due = (sandbox.id.int + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
         return is_own or is_due or (sandbox.is_steady and not sandbox.is_behind)
 
-    def projection(self, sandbox: Sandbox) -> dict[str, Any]:
+    def projection(self, sandbox: Sandbox) -> ProjectionMessage:
         """Return the whole projection. If that fails, the sandbox stops, and the projection says so."""
         with suppress(RequestError):
             return self.change(sandbox, frames.projection_of, sandbox)
         return self.answer(sandbox, frames.projection_of, sandbox)
 
-    def framed(self, sandbox: Sandbox, now: float) -> dict[str, Any] | None:
+    def framed(self, sandbox: Sandbox, now: float) -> frames.Update | None:
         """Return its frame, or its projection after a jump. If the sandbox has stopped, its viewers get one
         last frame."""
         if not sandbox.stopped:
             patience = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
             with suppress(RequestError):
                 if sandbox.timeline.has_jumped:
-                    return self.change(sandbox, frames.projection_after_jump, sandbox)
-                return self.change(sandbox, frames.frame_of, sandbox, now, patience, charged_from=SLICE)
+                    return self.change(sandbox, frames.take_projection_after_jump, sandbox)
+                return self.change(sandbox, frames.take_frame, sandbox, now, patience, charged_from=SLICE)
         was_mute, sandbox.is_mute = sandbox.is_mute, True
-        return None if was_mute else frames.last_frame_of(sandbox)
+        return None if was_mute else frames.build_empty_frame(sandbox, frames.read_clock_state(sandbox))
 
     def share_out(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
         """Run sandboxes in turn, slice by slice, until all are done or `budget` real seconds are used up,
@@ -728,7 +729,7 @@ class Worker:
             sandbox.absorb()
         if has_arrived and timeline.is_past and cluster.now >= branch.end:
             timeline.reach_end()
-            sandbox.output.notices.append(frames.branches_of(sandbox))
+            sandbox.output.notices.append(frames.describe_branches(sandbox))
         elif has_arrived and playback.search is not None:
             if playback.is_search_granted:
                 playback.finish(cluster.now)

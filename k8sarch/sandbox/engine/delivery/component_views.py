@@ -4,14 +4,15 @@ from collections.abc import Callable
 from typing import Any
 
 from k8sarch.explain import UNTIL, components
+from k8sarch.explain.replies import AbsentView, BytesView, SequenceView
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import RING_SPEED_MAX
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import ComponentViewMessage, encode
 from k8sarch.sandbox.protocol.requests import ComponentView, RequestError
 from k8sarch.sandbox.timeline.messages import Ring
 
-View = dict[str, Any]
+View = SequenceView | BytesView | AbsentView
 TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
 # texts in which pods appear by their names
 SPOKEN = ("what", "message", "so", "believed", "title", "words")
@@ -34,8 +35,14 @@ class ComponentFeed:
             view = absent(request.of, str(error))
         if view == self.view:
             return None
-        message = {"kind": "component_view", "level": request.level, "of": request.of}
-        self.view, self.text = view, encode({**message, "at": sandbox.now, "view": view})
+        message: ComponentViewMessage = {
+            "kind": "component_view",
+            "level": request.level,
+            "of": request.of,
+            "at": sandbox.now,
+            "view": view,
+        }
+        self.view, self.text = view, encode(message)
         return self.text
 
     def whole(self) -> str | None:
@@ -56,6 +63,7 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
         return absent(request.of, UNTIL)
     cluster, ring = sandbox.cluster, sandbox.output.messages
     messages = [] if ring is None else ring.messages()
+    view: View
     try:
         if ring is None:
             view = absent(request.of, TOO_FAST)
@@ -68,7 +76,7 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
     return _with_pod_names(view, sandbox.projection.called)
 
 
-def absent(of: str, why: str) -> View:
+def absent(of: str, why: str) -> AbsentView:
     """An empty view with the reason why there is nothing to show."""
     return {"title": of.partition("/")[2], "absent": why}
 

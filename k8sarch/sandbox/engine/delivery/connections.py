@@ -7,31 +7,32 @@ for all connections that get it.
 import time
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Any
 from uuid import UUID
 
+from k8sarch.sandbox.engine.core.frames import Frame
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.delivery.streams import Streams
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import Notice, ProjectionMessage, ServerMessage, encode
 from k8sarch.sandbox.protocol.requests import DetailLevel
 from k8sarch.site.limits import TRY_AGAIN
 
-Message = dict[str, Any]
-
 
 class Connections:
-    """All connections of this process. `on_lost` is called with each one that is or will be closed."""
+    """All connections of this process. `on_lost` is called with each one that is or will be closed.
+
+    `now` is always the real clock of `time.monotonic`.
+    """
 
     def __init__(self, on_lost: Callable[[UUID, Connection], None]) -> None:
         self._on_lost = on_lost
-        self.by_sandbox: dict[UUID, dict[Connection, None]] = {}  # in the order in which they joined
+        self.by_sandbox: dict[UUID, dict[Connection, None]] = {}  # ordered sets, oldest connection first
         self.streams: dict[UUID, Streams] = {}
 
     def __bool__(self) -> bool:
         return any(self.by_sandbox.values())
 
     def of(self, sandbox_id: UUID) -> dict[Connection, None]:
-        """The connections that see the sandbox."""
+        """Return the connections that see the sandbox. Copy them for a loop that awaits."""
         return self.by_sandbox.get(sandbox_id, {})
 
     def add(self, sandbox_id: UUID, connection: Connection) -> None:
@@ -43,6 +44,8 @@ class Connections:
         if not connections:
             self.by_sandbox.pop(sandbox_id, None)
 
+    # Closing
+
     async def close_all(self, sandbox_id: UUID, code: int = TRY_AGAIN) -> None:
         """Close the sockets of a sandbox. With TRY_AGAIN, its pages reconnect."""
         connections = list(self.of(sandbox_id))
@@ -52,29 +55,40 @@ class Connections:
             with suppress(RuntimeError):  # it closed in the meantime
                 await connection.close(code)
 
+    async def close_silent(self, now: float) -> None:
+        """Close the connections that have acknowledged nothing for too long."""
+        for sandbox_id, connections in list(self.by_sandbox.items()):
+            for connection in list(connections):
+                if connection.is_silent(now):
+                    self._on_lost(sandbox_id, connection)
+                    await connection.close(TRY_AGAIN)
+
     # Sending
 
     async def send(self, sandbox_id: UUID, connection: Connection, text: str) -> None:
-        """Send a text to one connection, unless it is closed or behind."""
+        """Send an encoded message to one connection, unless it is closed or behind."""
         if connection in self.of(sandbox_id) and not connection.is_behind:
             try:
                 await connection.send(text)
             except RuntimeError:  # it closed while we were sending
                 self._on_lost(sandbox_id, connection)
 
-    async def send_all(self, sandbox_id: UUID, text: str) -> None:
+    async def broadcast(self, sandbox_id: UUID, message: ServerMessage) -> None:
+        """Send a message to all connections of a sandbox."""
+        text = encode(message)
         for connection in list(self.of(sandbox_id)):
             await self.send(sandbox_id, connection, text)
 
-    async def send_projection(self, sandbox_id: UUID, projection: Message) -> None:
+    async def send_projection(self, sandbox_id: UUID, projection: ProjectionMessage) -> None:
         """Send a whole projection to all connections. Later frames build on it."""
         streams = self.streams[sandbox_id]
         streams.restart()
         for connection in self.of(sandbox_id):
             connection.shown = projection["number"]
-        await self.send_all(sandbox_id, encode({**projection, "stream": streams.id}))
+        projection = {**projection, "stream": streams.id}
+        await self.broadcast(sandbox_id, projection)
 
-    async def send_notices(self, sandbox_id: UUID, notices: list[Message], now: float) -> None:
+    async def send_notices(self, sandbox_id: UUID, notices: list[Notice], now: float) -> None:
         """Send notices to all connections, after the frames that belong before them. A connection that is
         behind gets the output of kubectl when it has caught up."""
         if not notices:
@@ -84,60 +98,59 @@ class Connections:
         await self.send_frames(sandbox_id, now)
         for notice in map(streams.numbered, notices):
             for connection in self.of(sandbox_id):
-                if "print" in notice and not connection.is_behind:
+                if notice["kind"] == "printed" and not connection.is_behind:
                     connection.printed = notice["print"]
-            await self.send_all(sandbox_id, encode(notice))
+            await self.broadcast(sandbox_id, notice)
 
-    def add_frame(self, sandbox_id: UUID, frame: Message, now: float) -> None:
+    # Frames
+
+    def add_frame(self, sandbox_id: UUID, frame: Frame, now: float) -> None:
         """Put a frame into the stream. `send_frames` sends it when it is due."""
-        self.streams[sandbox_id].add(frame, now, self.levels_of(sandbox_id))
+        self.streams[sandbox_id].add(frame, now, self.get_detail_levels(sandbox_id))
 
-    def levels_of(self, sandbox_id: UUID) -> set[str]:
+    def get_detail_levels(self, sandbox_id: UUID) -> set[DetailLevel]:
         return {connection.level for connection in self.of(sandbox_id)}
 
-    def with_due_frames(self, now: float) -> list[UUID]:
-        """The sandboxes for which `send_frames` has something to do."""
+    def list_due_sandboxes(self, now: float) -> list[UUID]:
+        """Return the sandboxes for which `send_frames` has something to do."""
         return [sandbox_id for sandbox_id, streams in self.streams.items() if streams.due_at <= now]
 
     async def send_frames(self, sandbox_id: UUID, now: float) -> None:
-        """Send what is due to the connections of each level."""
+        """Send the frames that are due, each to the connections of its level of detail."""
         streams = self.streams.get(sandbox_id)
-        for level, frame in streams.due(now) if streams is not None else ():
-            followers = [
+        if streams is None:
+            return
+        for level, frame in streams.due(now):
+            recipients = [
                 connection
                 for connection in self.of(sandbox_id)
                 # a frame needs a projection to build on
                 if connection.level == level and connection.shown is not None
             ]
-            text = encode(frame) if followers else ""
-            for connection in followers:
+            if not recipients:
+                continue
+            text = encode(frame)
+            for connection in recipients:
                 if connection in self.of(sandbox_id):  # it did not close in the meantime
                     connection.shown = frame["number"]
                     await self.send(sandbox_id, connection, text)
 
-    # Level of detail
-
-    async def attend(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
+    async def set_detail_level(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
         """Change the level of detail of a connection, and send it at once what it has missed."""
         if connection not in self.of(sandbox_id) or connection.level == level:
             return
         connection.level = level
-        if connection.shown is not None and not connection.is_behind:
-            frame = self.gap(sandbox_id, connection.shown)
-            if frame is not None:
-                connection.shown = frame["number"]
-                await self.send(sandbox_id, connection, encode(frame))
+        if connection.shown is None or connection.is_behind:
+            return
+        frame = self.merge_missed_frames(sandbox_id, connection.shown)
+        if frame is not None:
+            connection.shown = frame["number"]
+            await self.send(sandbox_id, connection, encode(frame))
 
-    def gap(self, sandbox_id: UUID, since: int, stream: str | None = None) -> Message | None:
-        """Return the changes after number `since` of this stream (or of `stream`) as one frame, if they are
-        still kept."""
+    def merge_missed_frames(self, sandbox_id: UUID, since: int, stream_id: str | None = None) -> Frame | None:
+        """Return the changes after the number `since` as one frame. Returns None if they are no longer kept,
+        or if that number belongs to an earlier stream."""
         streams = self.streams[sandbox_id]
-        return streams.gap(since, time.monotonic()) if stream in (None, streams.id) else None
-
-    async def close_silent(self, now: float) -> None:
-        """Close the connections that have acknowledged nothing for too long."""
-        for sandbox_id, connections in list(self.by_sandbox.items()):
-            for connection in list(connections):
-                if connection.is_silent(now):
-                    self._on_lost(sandbox_id, connection)
-                    await connection.close(TRY_AGAIN)
+        if stream_id is not None and stream_id != streams.id:
+            return None
+        return streams.gap(since, time.monotonic())

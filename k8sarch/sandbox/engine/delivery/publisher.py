@@ -1,17 +1,15 @@
 """Sends the frames, verdicts and views of the sandboxes to their connections."""
 
 import time
-from typing import Any
 from uuid import UUID
 
-from k8sarch.sandbox.engine.core.frames import branches_of, comparison_of
+from k8sarch.sandbox.engine.core.frames import Update, describe_branches, describe_comparison
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.connection import CLOSER
 from k8sarch.sandbox.engine.delivery.connections import Connections
 from k8sarch.sandbox.engine.delivery.verdicts import Verdicts
 from k8sarch.sandbox.engine.delivery.views import Views
-from k8sarch.sandbox.protocol.messages import encode
 
 
 class Publisher:
@@ -24,10 +22,10 @@ class Publisher:
         """Send the whole projection and all branches to every connection."""
         sandbox, connections = self._worker.sandboxes[sandbox_id], self._connections
         await connections.send_projection(sandbox_id, self._worker.projection(sandbox))
-        await connections.send_all(sandbox_id, encode(self._worker.answer(sandbox, branches_of, sandbox)))
-        await connections.send_all(sandbox_id, encode(comparison_of(sandbox)))
+        await connections.broadcast(sandbox_id, self._worker.answer(sandbox, describe_branches, sandbox))
+        await connections.broadcast(sandbox_id, describe_comparison(sandbox))
 
-    async def send_frame(self, sandbox_id: UUID, frame: dict[str, Any], now: float) -> None:
+    async def send_frame(self, sandbox_id: UUID, frame: Update, now: float) -> None:
         """Send a frame of the worker, or a projection after a jump, with the notices and the verdict that
         belong to it."""
         if sandbox_id not in self._connections.streams:  # deleted in the meantime
@@ -43,7 +41,7 @@ class Publisher:
         sandbox = self._worker.sandboxes.get(sandbox_id)
         if sandbox is None:  # deleted in the meantime
             return
-        sandbox.output.has_chatter = CLOSER in self._connections.levels_of(sandbox_id)
+        sandbox.output.has_chatter = CLOSER in self._connections.get_detail_levels(sandbox_id)
         notices, sandbox.output.notices = sandbox.output.notices, []
         await self._connections.send_notices(sandbox_id, notices, now)
         if verdict is not None:
@@ -60,7 +58,7 @@ class Publisher:
 
     async def send_due(self, now: float) -> None:
         """Send the frames that are due at `now` (monotonic), and what is new in the views."""
-        for sandbox_id in self._connections.with_due_frames(now):
+        for sandbox_id in self._connections.list_due_sandboxes(now):
             await self._connections.send_frames(sandbox_id, now)
         for sandbox_id, text, connections in self._views.due():
             for connection in connections:

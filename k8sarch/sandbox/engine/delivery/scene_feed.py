@@ -6,8 +6,9 @@ from k8sarch.explain.scenes import Tables
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.samples import scene_tables
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import SceneMessage, encode
 from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
+from k8sarch.sandbox.protocol.rows import RowPatch
 
 
 def tables_of(sandbox: Sandbox, request: ShowScene) -> Tables:
@@ -48,15 +49,22 @@ class SceneFeed:
         return self._message({}, whole=True) if self.has_begun else None
 
     def _message(self, before: Tables, *, whole: bool) -> str:
-        rows = [
-            [name, key, table.get(key)]
+        rows: list[RowPatch] = [
+            (name, key, table.get(key))
             for name, table in (self.tables or {}).items()
             for key in before.get(name, {}) | table
             if table.get(key) != before.get(name, {}).get(key)
         ]
-        message = {"kind": "scene", "name": self.request.name, "focus": self.request.focus, "rows": rows}
-        names = {"tables": None if self.tables is None else list(self.tables)} if whole else {}
-        return encode({**message, "whole": whole, **names})
+        message: SceneMessage = {
+            "kind": "scene",
+            "name": self.request.name,
+            "focus": self.request.focus,
+            "rows": rows,
+            "whole": whole,
+        }
+        if whole:
+            message["tables"] = None if self.tables is None else list(self.tables)
+        return encode(message)
 
 
 def _keeps_order(before: dict[str, Any], after: dict[str, Any]) -> bool:

@@ -10,13 +10,14 @@ seconds. Each text is encoded once for all viewers of a level.
 import secrets
 import time
 from collections import deque
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from math import inf
-from typing import Any, NamedTuple
+from typing import NamedTuple, cast
 
 import orjson
 
+from k8sarch.sandbox.engine.core.frames import Frame
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, LEVELS, MAP
 from k8sarch.sandbox.limits import (
     HIDDEN_PERIOD,
@@ -29,23 +30,12 @@ from k8sarch.sandbox.limits import (
     STILL_PERIOD,
     VISITORS_PERIOD,
 )
-from k8sarch.sandbox.projection.rows import Patch, Row
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import ClockState, Notice, PrintedMessage, encode
+from k8sarch.sandbox.protocol.requests import DetailLevel
+from k8sarch.sandbox.protocol.rows import RowPatch
 
-Frame = dict[str, Any]
-# Fields of a frame that are sent only after they have changed
-STATE = (
-    "speed",
-    "paused",
-    "searching",
-    "approaching",
-    "over",
-    "past",
-    "held",
-    "read_only",
-    "stopped",
-    "undone",
-)
+Fields = Mapping[str, object]
+CLOCK_STATE = frozenset(ClockState.__annotations__)  # keys of a frame that are sent only when they change
 # Columns of the metrics strip whose changes are news
 MISFORTUNE = frozenset({"failed", "success", "low", "last_failure", "writable", "servers", "voters"})
 RENEWAL = frozenset({"renewed", "lease_change"})  # columns of a node that change when its lease is renewed
@@ -63,7 +53,7 @@ class Kept(NamedTuple):
     text: str
 
 
-RowPatch = tuple[bool, Row | None]  # whether the old row is removed, and the fields that were set since
+MergedPatch = tuple[bool, Fields | None]  # whether the old row is removed, and the fields that were set since
 
 
 @dataclass(slots=True)
@@ -71,25 +61,26 @@ class Pending:
     """The unsent frames of one level, merged into one, and what was sent last."""
 
     frame: Frame | None = None
-    rows: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
+    rows: dict[tuple[str, str], MergedPatch] = field(default_factory=dict)
     # row patches of the compared branch
-    beside: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
+    beside: dict[tuple[str, str], MergedPatch] = field(default_factory=dict)
     wait: float = 0.0  # real seconds after the last frame until it is due
     sent_at: float = float("-inf")
-    state: dict[str, Any] = field(default_factory=dict)
+    state: dict[str, object] = field(default_factory=dict)
 
     def add(self, frame: Frame, wait: float) -> None:
         """Merge a frame. It is due `wait` seconds after the last one that was sent, or earlier if the pending
         one is."""
         before = self.frame
         self.wait = wait if before is None else min(self.wait, wait)
-        messages = [*(before["messages"] if before else ()), *frame["messages"]]
-        self.frame = {**(before or {}), **frame, "messages": messages}
-        if before is not None:
-            self.frame["after"] = before["after"]
+        if before is None:
+            self.frame = frame.copy()
+        else:
+            messages = [*before["messages"], *frame["messages"]]
+            self.frame = {**before, **frame, "messages": messages, "after": before["after"]}
         for table, key, fields in frame["rows"]:
             self.rows[table, key] = _folded(self.rows.get((table, key)), fields)
-        for table, key, fields in frame.get("beside", {}).get("rows", ()):
+        for table, key, fields in _get_beside_rows(frame):
             self.beside[table, key] = _folded(self.beside.get((table, key)), fields)
 
     def take(self, now: float) -> Frame:
@@ -100,17 +91,23 @@ class Pending:
         if "beside" in frame:
             frame["beside"] = {**frame["beside"], "rows": _unfolded(self.beside)}
             self.beside = {}
-        state = {name: frame[name] for name in STATE if name in frame}
-        for name, value in state.items():
-            if self.state.get(name) == value:
-                del frame[name]
-        self.state |= state
         if not frame["messages"]:
             del frame["messages"]
-        return frame
+        state = _get_clock_state(frame)
+        unchanged = {name for name, value in state.items() if self.state.get(name) == value}
+        self.state |= state
+        return cast(Frame, {name: value for name, value in frame.items() if name not in unchanged})
 
 
-def _folded(before: RowPatch | None, fields: Row | None) -> RowPatch:
+def _get_clock_state(frame: Frame) -> dict[str, object]:
+    return {name: value for name, value in frame.items() if name in CLOCK_STATE}
+
+
+def _get_beside_rows(frame: Frame) -> list[RowPatch]:
+    return frame["beside"]["rows"] if "beside" in frame else []
+
+
+def _folded(before: MergedPatch | None, fields: Fields | None) -> MergedPatch:
     """Merge two patches of a row."""
     if fields is None:
         return True, None
@@ -118,7 +115,7 @@ def _folded(before: RowPatch | None, fields: Row | None) -> RowPatch:
     return was_removed, {**(known or {}), **fields}
 
 
-def _unfolded(rows: dict[tuple[str, str], RowPatch]) -> Patch:
+def _unfolded(rows: dict[tuple[str, str], MergedPatch]) -> list[RowPatch]:
     """The merged patches of all rows."""
     return [
         row
@@ -127,10 +124,12 @@ def _unfolded(rows: dict[tuple[str, str], RowPatch]) -> Patch:
     ]
 
 
-def _patches(table: str, key: str, fields: Row | None, *, is_removed: bool) -> Patch:
+def _patches(table: str, key: str, fields: Fields | None, *, is_removed: bool) -> list[RowPatch]:
     """The patches to send for one row. A row that was removed and created again is removed first."""
-    removed = [[table, key, None]] if is_removed else []
-    return removed + ([[table, key, fields]] if fields is not None else [])
+    patches: list[RowPatch] = [(table, key, None)] if is_removed else []
+    if fields is not None:
+        patches.append((table, key, fields))
+    return patches
 
 
 class Streams:
@@ -138,7 +137,7 @@ class Streams:
     build on one another: after a jump in time, in a new branch, after a restart."""
 
     def __init__(self) -> None:
-        self.printed: deque[Frame] = deque(maxlen=PRINTED_KEPT)
+        self.printed: deque[PrintedMessage] = deque(maxlen=PRINTED_KEPT)
         self.printed_last = 0
         self.born = time.monotonic()
         self.restart()
@@ -150,16 +149,16 @@ class Streams:
         self.due_at = inf  # real clock; no frame is due before it
         self.kept: deque[Kept] = deque()
         self._kept_rows = 0
-        self.state: dict[str, Any] = {}
+        self.state: dict[str, object] = {}
 
-    def numbered(self, notice: Frame) -> Frame:
+    def numbered(self, notice: Notice) -> Notice:
         """Number a notice if it is output of kubectl, and keep it for pages that reconnect or are behind.
         Partial output is not kept, because the final notice repeats it. The numbers also grow across restarts
         of the server."""
         if notice["kind"] != "printed":
             return notice
         self.printed_last = max(self.printed_last + 1, int(time.time() * 1000))
-        kept = {**notice, "print": self.printed_last}
+        kept: PrintedMessage = {**notice, "print": self.printed_last}
         if not notice.get("more"):
             self.printed.append(kept)
             while (
@@ -169,7 +168,7 @@ class Streams:
                 self.printed.popleft()
         return kept
 
-    def printed_since(self, last: int | None) -> list[Frame]:
+    def printed_since(self, last: int | None) -> list[PrintedMessage]:
         """Return the output of kubectl after the number `last`; nothing for a page that never got any."""
         return [] if last is None else [notice for notice in self.printed if notice["print"] > last]
 
@@ -178,7 +177,7 @@ class Streams:
         page that changes to another level gets the changes from `gap`, or a whole projection."""
         chatter = frame.pop("chatter", [])
         self.keep(frame, now)
-        state = {name: frame[name] for name in STATE if name in frame}
+        state = _get_clock_state(frame)
         is_other, self.state = state != self.state, state
         for level in LEVELS:
             if level not in levels:
@@ -202,7 +201,7 @@ class Streams:
             pending.wait = 0.0
         self._note_due()
 
-    def due(self, now: float) -> list[tuple[str, Frame]]:
+    def due(self, now: float) -> list[tuple[DetailLevel, Frame]]:
         """Return the levels whose frame is due, with the frame."""
         frames = [
             (level, self._stamped(pending.take(now), now))
@@ -251,7 +250,7 @@ def _waiting_time(frame: Frame, quiet: float) -> float:
     seconds ago. News do not wait."""
     if frame["messages"] or frame.get("verdict") is not None or not frame["rows"] and frame["speed"] > 1:
         return 0.0
-    rows = (*frame["rows"], *frame.get("beside", {}).get("rows", ()))
+    rows = (*frame["rows"], *_get_beside_rows(frame))
     # Visitors who wait leave with the next one. A frame that left in between would carry an old instant, and
     # the clock of the page would stall.
     if (quiet >= VISITORS_PERIOD or frame["speed"] > 1) and any(row[0] == "visitors" for row in rows):
@@ -261,7 +260,7 @@ def _waiting_time(frame: Frame, quiet: float) -> float:
     return min([routine, *waits])
 
 
-def _row_waits(table: str, key: str, fields: Row | None) -> float:
+def _row_waits(table: str, key: str, fields: Fields | None) -> float:
     """How long (real seconds) a change of a row may wait. Only routine changes wait."""
     if table == "timers" and (fields is None or not fields.get("tied")):
         return SOON_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD

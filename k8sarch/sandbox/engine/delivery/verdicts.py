@@ -4,15 +4,14 @@ saved, because the page then asks for what was saved."""
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
-from typing import Any
 from uuid import UUID
 
 from django.db import DatabaseError
 
 from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.protocol.messages import Verdict
 
 log = logging.getLogger(__name__)
-Verdict = dict[str, Any]
 Listener = Callable[[Verdict], Awaitable[None]]
 
 

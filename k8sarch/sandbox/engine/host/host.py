@@ -51,7 +51,7 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
 from k8sarch.sandbox.projection.commands import is_read_only
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import ErrorMessage
 from k8sarch.sandbox.protocol.requests import (
     DetailLevel,
     DropBranch,
@@ -175,7 +175,7 @@ class Host:
         """Change the level of detail of a connection."""
         if level == CLOSER and sandbox_id in self.worker.sandboxes:
             self.worker.sandboxes[sandbox_id].output.has_chatter = True  # a paused cluster has no next frame
-        await self.connections.attend(sandbox_id, connection, level)
+        await self.connections.set_detail_level(sandbox_id, connection, level)
 
     # Commands
 
@@ -272,8 +272,8 @@ class Host:
                 sandbox.failed_at, sandbox.stopped, sandbox.is_mute = None, STOPPED, False
                 return
             for request_id in sandbox.output.kubectl.values():  # the terminal waits for their output
-                refusal = {"kind": "error", "message": _(UNDOING), "id": request_id}
-                await self.connections.send_all(sandbox_id, encode(refusal))
+                refusal: ErrorMessage = {"kind": "error", "message": _(UNDOING), "id": request_id}
+                await self.connections.broadcast(sandbox_id, refusal)
             try:
                 fresh = await self.lifecycle.reopen(sandbox)
             except (RequestError, DatabaseError):
@@ -345,7 +345,7 @@ class Host:
                 await self.saver.save_pace(sandbox)
         seek = sandbox.timeline.seek
         if seek is not None:
-            await self.connections.send_all(sandbox_id, encode({"kind": "seek", "at": seek.at}))
+            await self.connections.broadcast(sandbox_id, {"kind": "seek", "at": seek.at})
 
     async def settle(self, sandbox: Sandbox) -> None:
         """Process all events that are due now, with pauses. Otherwise the next command would process them

@@ -39,7 +39,6 @@ from k8sarch.sandbox.limits import (
     UNUSED_MAX,
 )
 from k8sarch.sandbox.meter import meter
-from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
@@ -252,9 +251,7 @@ class Lifecycle:
             async with self.lock(sandbox.id):
                 if not self._worker.has(sandbox):
                     continue
-                await self._connections.send_all(
-                    sandbox.id, encode({"kind": "error", "message": _(NO_MEMORY)})
-                )
+                await self._connections.broadcast(sandbox.id, {"kind": "error", "message": _(NO_MEMORY)})
                 await self._connections.close_all(sandbox.id, FULL)
                 async with self._closing(sandbox.id) as closed:
                     if closed is not None:
@@ -305,7 +302,7 @@ class Lifecycle:
     async def close_deleted(self, sandbox_id: UUID) -> None:
         """Close a sandbox whose rows were deleted, and notify its connections."""
         self.discard(sandbox_id)
-        await self._connections.send_all(sandbox_id, encode({"kind": "stopped", "message": GONE_MESSAGE}))
+        await self._connections.broadcast(sandbox_id, {"kind": "stopped", "message": GONE_MESSAGE})
         self._connections.by_sandbox.pop(sandbox_id, None)
         self._drop_state(sandbox_id)
 

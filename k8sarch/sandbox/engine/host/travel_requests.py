@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext as _
 
-from k8sarch.sandbox.engine.core.frames import branches_of
+from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import BRANCHES_MAX, SEEK_MAX
@@ -115,7 +115,7 @@ def drop_branch(worker: Worker, sandbox: Sandbox, letter: str) -> None:
     if timeline.comparison is not None and timeline.comparison.branch is branch:
         worker.compare(sandbox, None)
     timeline.drop(branch)
-    sandbox.output.notices.append(branches_of(sandbox))
+    sandbox.output.notices.append(describe_branches(sandbox))
 
 
 def fork_of(sandbox: Sandbox) -> Branch:

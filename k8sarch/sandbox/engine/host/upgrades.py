@@ -9,9 +9,10 @@ from collections.abc import Generator
 from k8sarch.cluster import Cluster
 from k8sarch.sandbox.engine.core.guard import guarded
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
-from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Difference, Digest
+from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore
 from k8sarch.sandbox.watchdog import StepFailed, watchdog

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from k8sarch.cluster import Change, Document, ObjectStored, find_condition
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
-from k8sarch.sandbox.projection.rows import Fold, Row, shortened
+from k8sarch.sandbox.projection.rows import Fold, shortened
+from k8sarch.sandbox.protocol.rows import PodRow, WorkloadRow
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -54,7 +55,7 @@ def _node_stored(
         return
     before = projection.tables["nodes"].get(key, {})
     condition = find_condition(document, "Ready")
-    ready = condition.get("status", "Unknown") if condition else "False"
+    ready: Any = condition.get("status", "Unknown") if condition else "False"
     taints = [
         f"{taint['key']}:{taint['effect']}" for taint in document["spec"].get("taints", [])[:TAINTS_SHOWN]
     ]
@@ -142,7 +143,7 @@ def _pod_stored(
         )
     states = status.get("containerStatuses", [])
     word = _pod_status(document, ready)
-    fields = {
+    fields: PodRow = {
         "node": node,
         "phase": status.get("phase", "Pending"),
         "ready": ready,
@@ -153,10 +154,12 @@ def _pod_stored(
         "stopped": bool(node) and not projection.tables["machines"].get(node, {"power": True})["power"],
     }
     if any(
-        before[name] != fields[name] for name in ("node", "phase", "ready", "word", "deleting", "restarts")
+        before.get(name) != fields.get(name)
+        for name in ("node", "phase", "ready", "word", "deleting", "restarts")
     ):
         projection.set("pods", key, change=change.number)
-    projection.set("pods", key, revision=fact.revision, **fields)
+    projection.set("pods", key, revision=fact.revision)
+    projection.set("pods", key, **fields)
     _count_ready(projection)
 
 
@@ -172,7 +175,9 @@ def _hue_of(projection: Projection, group: str, image: str) -> int:
     return projection.shapes.setdefault(key, len(projection.shapes) % 8 + 1)
 
 
-def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: str, metadata: Document) -> Row:
+def _add_pod(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, metadata: Document
+) -> PodRow:
     """Add a new pod. It may replace a pod that is being deleted."""
     app = shortened(app_of(metadata))
     group = f"{metadata['namespace']}/{app}"
@@ -222,7 +227,7 @@ def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: st
         born=change.number,
     )
     projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.name_of(key)} was created")
-    return dict(projection.tables["pods"][key])
+    return projection.tables["pods"][key].copy()
 
 
 def _workload_stored(
@@ -236,7 +241,7 @@ def _workload_stored(
         return
     status = document.get("status", {})
     desired = document["spec"].get("replicas", 1)
-    fields = {
+    fields: WorkloadRow = {
         "kind": kind,
         "desired": desired,
         "ready": status.get("readyReplicas", 0),
@@ -256,10 +261,8 @@ def _service_stored(
         projection.remove("services", key)
         return
     projection.set("services", key, cluster_ip=document["spec"].get("clusterIP", ""))
-    row = projection.tables["services"][key]
-    for name, value in (("ready", []), ("not_ready", []), ("change", change.number)):
-        if name not in row:
-            projection.set("services", key, **{name: value})
+    if "ready" not in projection.tables["services"][key]:  # it is new
+        projection.set("services", key, ready=[], not_ready=[], change=change.number)
 
 
 def _slice_stored(

@@ -19,7 +19,7 @@ def update_writable(projection: Projection, change: Change) -> None:
     voters = [key for key in members if _responds(projection, key)]
     has_majority = 2 * len(voters) > len(members)
     leading = [key for key in voters if components[key]["leads"]] if has_majority else []
-    leader = max(leading, key=lambda key: components[key]["term"], default=None)
+    leader = max(leading, key=lambda key: components[key]["term"] or 0, default=None)
     servers = [
         key
         for key, row in components.items()

@@ -26,7 +26,7 @@ def _command_given(projection: Projection, change: Change, fact: CommandGiven) -
             low=projection.tables["metrics"]["shop"]["success"],
             act=change.at,
             did=fact.describes,
-            before=list(projection.totals),
+            before=(projection.totals[0], projection.totals[1]),
         )
 
 

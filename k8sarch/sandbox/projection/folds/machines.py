@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from k8sarch.cluster import (
     CableCut,
@@ -22,6 +22,7 @@ from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.folds.processes import add_component
 from k8sarch.sandbox.projection.rows import Fold
+from k8sarch.sandbox.protocol.rows import MachineRole
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -33,7 +34,7 @@ def _machine_added(projection: Projection, change: Change, fact: MachineAdded) -
     projection.set(
         "machines",
         fact.machine,
-        role=fact.role,
+        role=cast(MachineRole, fact.role),
         zone=fact.zone,
         power=False,
         cable=True,

@@ -29,7 +29,8 @@ from k8sarch.cluster import (
 )
 from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS, component_of, component_with_manifest, without_header
 from k8sarch.sandbox.projection.folds.availability import update_writable
-from k8sarch.sandbox.projection.rows import Fold, Row, shortened
+from k8sarch.sandbox.projection.rows import Fold, shortened
+from k8sarch.sandbox.protocol.rows import ComponentRow, StopReason
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -60,7 +61,7 @@ def add_component(projection: Projection, machine: str, program: str, *, running
     )
 
 
-def _row_in_trouble(projection: Projection, machine: str, program: str) -> Row | None:
+def _row_in_trouble(projection: Projection, machine: str, program: str) -> ComponentRow | None:
     """Return the row of a component. A kubelet of the control plane gets one only when it has trouble."""
     rows, key = projection.tables["components"], f"{machine}/{program}"
     if key not in rows and program in NODE_PROGRAMS:
@@ -68,7 +69,7 @@ def _row_in_trouble(projection: Projection, machine: str, program: str) -> Row |
     return rows.get(key)
 
 
-def _set_why(projection: Projection, key: str, why: str, error: str = "") -> bool:
+def _set_why(projection: Projection, key: str, why: StopReason, error: str = "") -> bool:
     """Say why a component does not run. Returns whether that is news."""
     row = projection.tables["components"].get(key)
     if row is None or (row.get("why", ""), row.get("error", "")) == (why, shortened(error)):
@@ -94,8 +95,9 @@ def _process_stopped(projection: Projection, change: Change, fact: ProcessStoppe
     key = f"{fact.machine}/{fact.process}"
     if row := _row_in_trouble(projection, fact.machine, fact.process):
         word = "off" if fact.process in projection.tables["switches"] else "stopped"
-        fields = {"running": False, "frozen": False, "leads": False}
-        projection.set("components", key, **fields, word=word, change=change.number)
+        projection.set(
+            "components", key, running=False, frozen=False, leads=False, word=word, change=change.number
+        )
         is_stopped = fact.is_held or not fact.exit_code
         if word != "off" and not row.get("why") and (is_stopped or fact.exit_code != KILLED):
             _set_why(projection, key, "stopped" if is_stopped else "exited")

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal
 
 from k8sarch.cluster import Change, RequestAnswered, RequestFailed
 from k8sarch.sandbox.projection.rows import Fold
 from k8sarch.sandbox.projection.visitors import RUNS_MAX, runs_to_join
+from k8sarch.sandbox.protocol.rows import PodTraffic, VisitorsRow
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -37,21 +38,25 @@ def _request_failed(projection: Projection, change: Change, fact: RequestFailed)
     _count_traffic(projection, change)
 
 
-def count_visit(projection: Projection, at: int, outcome: str) -> None:
-    """Count a visitor who was "served", or whose request "failed"."""
+def count_visit(projection: Projection, at: int, outcome: Literal["served", "failed"]) -> None:
+    """Add a visitor to the last run, or begin a new one if the outcome differs."""
     runs = projection.tables["visitors"]
+    served, failed = (1, 0) if outcome == "served" else (0, 1)
     last = next(reversed(runs), None)
     if last is not None and runs[last][outcome]:
-        projection.set("visitors", last, end=at, **{outcome: runs[last][outcome] + 1})
+        _extend_run(projection, last, {"end": at, "served": served, "failed": failed})
         return
-    counts = {"served": 0, "failed": 0, outcome: 1}
-    projection.set("visitors", str(sum(projection.totals)), start=at, end=at, **counts)
+    projection.set("visitors", str(sum(projection.totals)), start=at, end=at, served=served, failed=failed)
     if len(runs) > RUNS_MAX:
         first, second = runs_to_join(runs, at)
-        joined = runs[second]
-        counts = {name: runs[first][name] + joined[name] for name in counts}
-        projection.set("visitors", first, end=joined["end"], **counts)
+        _extend_run(projection, first, runs[second])
         projection.remove("visitors", second)
+
+
+def _extend_run(projection: Projection, key: str, later: VisitorsRow) -> None:
+    run = projection.tables["visitors"][key]
+    served, failed = run["served"] + later["served"], run["failed"] + later["failed"]
+    projection.set("visitors", key, end=later["end"], served=served, failed=failed)
 
 
 def _count_traffic(projection: Projection, change: Change) -> None:
@@ -92,10 +97,11 @@ def _count_traffic(projection: Projection, change: Change) -> None:
             per_pod[HOPS.index(path[0])].setdefault(path[1], [0, 0])[1] += 1
     seconds = max(min(change.at, WINDOW) / 1_000_000, 1)
     for hop, counts in zip(HOPS, per_pod, strict=True):
-        pods = {
-            pod: {"rate": round(good / seconds, 1)} | ({"failed": round(bad / seconds, 1)} if bad else {})
-            for pod, (good, bad) in counts.items()
-        }
+        pods: dict[str, PodTraffic] = {}
+        for pod, (answered_count, failed_count) in counts.items():
+            pods[pod] = {"rate": round(answered_count / seconds, 1)}
+            if failed_count:
+                pods[pod]["failed"] = round(failed_count / seconds, 1)
         projection.set(
             "traffic", hop, rate=round(sum([row["rate"] for row in pods.values()]), 1), per_pod=pods
         )

@@ -24,7 +24,7 @@ from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace,
 from k8sarch.cluster import ClusterSpec, command_from, spec_from
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.engine.core.frames import branches_of
+from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, ScheduledFaultRecord, TapeLine
 from k8sarch.sandbox.protocol.requests import Go
@@ -183,7 +183,7 @@ async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_one, sig
     await until(is_over)
 
     async for record in SandboxRecord.objects.all():
-        told = branches_of(await host.open(record.id))
+        told = describe_branches(await host.open(record.id))
         branches = [(branch["letter"], branch["instructors"]) for branch in told["branches"]]
         assert (told["current"], branches) == ("B", [("A", False), ("B", False)])
 

@@ -8,7 +8,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.api import CannotSend, JobFailed, Position
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.core.frames import branches_of, verdict_of
+from k8sarch.sandbox.engine.core.frames import describe_branches, verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
@@ -370,5 +370,7 @@ async def test_instructor_branch_is_flagged_and_gets_no_verdict():
     await host.act(record.id, command_from(HEAL))
     counts["D"] = verdict_of(source, always=True) is not None
 
-    counted = {branch["letter"]: not branch["instructors"] for branch in branches_of(source)["branches"]}
+    counted = {
+        branch["letter"]: not branch["instructors"] for branch in describe_branches(source)["branches"]
+    }
     assert counted == counts == {"A": True, "B": False, "C": False, "D": True}

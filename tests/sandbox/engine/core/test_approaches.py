@@ -16,7 +16,7 @@ from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.actions.scheduled_faults import lead
 from k8sarch.sandbox.engine.core import approaches
 from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
-from k8sarch.sandbox.engine.core.frames import projection_of, summary_of, verdict_of
+from k8sarch.sandbox.engine.core.frames import projection_of, summarize_sandbox, verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
@@ -236,7 +236,12 @@ def test_periodic_work_does_not_compute_the_cluster():
     memory.check(sandbox)
     memory.of_sandbox(sandbox)
 
-    assert place_of(sandbox).position == summary_of(sandbox)["at"] == sandbox.now > page.timeline.computed.now
+    assert (
+        place_of(sandbox).position
+        == summarize_sandbox(sandbox)["at"]
+        == sandbox.now
+        > page.timeline.computed.now
+    )
 
 
 def test_next_look_ahead_continues_with_the_same_copy():

@@ -61,7 +61,7 @@ def test_dormant_sandbox_is_not_judged_but_sends_every_change():
         "speed": lambda: sandbox.playback.set_speed(sandbox.now, 10),
         "search": lambda: sandbox.playback.run_until(sandbox.now + seconds(1)),
         "hold": lambda: sandbox.playback.hold(sandbox.now, is_halted=True, speed=None),
-        "notice": lambda: sandbox.output.notices.append(frames.branches_of(sandbox)),
+        "notice": lambda: sandbox.output.notices.append(frames.describe_branches(sandbox)),
         "seek": lambda: worker.go(sandbox, sandbox.now - 1),
     }
     for name, change in changes.items():
@@ -70,7 +70,7 @@ def test_dormant_sandbox_is_not_judged_but_sends_every_change():
         judged_at = sandbox.task.evaluated_at
 
         assert not worker.tick(0.05) and sandbox.task.evaluated_at == judged_at, name
-        assert frames.frame_of(sandbox, judged_at) is None, name
+        assert frames.take_frame(sandbox, judged_at) is None, name
 
 
 def test_sandbox_stays_awake_for_a_postponed_verdict(monkeypatch):

@@ -10,7 +10,7 @@ import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds, spec_from
 from k8sarch.sandbox.engine.core import worker as worker_module
-from k8sarch.sandbox.engine.core.frames import fault_menu, frame_of, projection_of
+from k8sarch.sandbox.engine.core.frames import list_faults, projection_of, take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import LONG_SLICE, REASONS_BURST, WARM_UP, reasons_budget
@@ -128,7 +128,7 @@ def test_frame_contains_only_changes():
     worker.tick(0.05)
     before = pickle.loads(pickle.dumps(projection_of(sandbox)["tables"]))
     act(worker, sandbox, "fault power_off machine=worker-2")
-    frame = frame_of(sandbox, 1e9)
+    frame = take_frame(sandbox, 1e9)
     for table, key, fields in frame["rows"]:
         if fields is None:
             del before[table][key]
@@ -371,7 +371,7 @@ def test_reopening_catches_up_to_the_last_change_seen():
 
 
 def test_every_fault_in_the_menu_has_a_label_and_preview():
-    assert [fault["name"] for fault in fault_menu()] == [
+    assert [fault["name"] for fault in list_faults()] == [
         "power_off",
         "crash_process",
         "kill_process",
@@ -386,7 +386,7 @@ def test_every_fault_in_the_menu_has_a_label_and_preview():
         "switch_off",
         "switch_off_controller",
     ]
-    assert all(fault["label"] and fault["preview"].endswith(".") for fault in fault_menu())
+    assert all(fault["label"] and fault["preview"].endswith(".") for fault in list_faults())
 
 
 def test_failing_frame_stops_only_its_sandbox_and_is_reported_once():
@@ -508,11 +508,11 @@ def test_routine_messages_are_recorded_only_when_wanted():
     for has_chatter in (True, False):
         worker, sandbox = opened()
         sandbox.viewers, sandbox.output.has_chatter = 1, has_chatter
-        frame_of(sandbox, 0.0)
+        take_frame(sandbox, 0.0)
         act(worker, sandbox, "kubectl scale deployment web --replicas=4 -n shop")
         worker.run_folding(sandbox, sandbox.cluster.now + seconds(2))
         recorded[has_chatter] = len(sandbox.cluster.world.wire)
-        frames[has_chatter] = frame_of(sandbox, 1.0)
+        frames[has_chatter] = take_frame(sandbox, 1.0)
         digests.add(sandbox.cluster.digest)
 
     assert frames[False]["messages"] == frames[True]["messages"] != []

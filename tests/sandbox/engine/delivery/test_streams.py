@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from
-from k8sarch.sandbox.engine.core.frames import frame_of, projection_of
+from k8sarch.sandbox.engine.core.frames import projection_of, take_frame
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, MAP
 from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.limits import (
@@ -24,16 +24,16 @@ from k8sarch.sandbox.protocol.messages import encode
 from k8sarch.site.limits import DEFLATE_MEMORY_LEVEL, DEFLATE_WINDOW_BITS
 from tests.support.workers import new_worker
 
-RENEWAL = ["nodes", "worker-1", {"renewed": 5}]
-SERVED = ["visitors", "1", {"end": 2, "served": 5}]
-URGENT = ["pods", "shop/web-x", {"ready": False}]
+RENEWAL = ("nodes", "worker-1", {"renewed": 5})
+SERVED = ("visitors", "1", {"end": 2, "served": 5})
+URGENT = ("pods", "shop/web-x", {"ready": False})
 
 
-def frame(number: int, *rows: list, **more: Any) -> dict[str, Any]:
+def frame(number: int, *rows: tuple, **more: Any) -> dict[str, Any]:
     """A frame that leads from the number before to `number`."""
     state = {"speed": 1, "paused": False, "searching": False, "past": False}
     return {
-        "kind": "frame", "rows": [list(row) for row in rows], "at": number, "number": number,
+        "kind": "frame", "rows": list(rows), "at": number, "number": number,
         "after": number - 1,
         "messages": [], "chatter": [], **state, **more,
     }  # fmt: skip
@@ -137,7 +137,7 @@ def test_idle_page_receives_at_most_100_bytes_per_second():
     for tick in range(1, 1_201):
         now = tick / 20
         sandbox.cluster.run(begun + tick * 50_000)
-        if (made := frame_of(sandbox, now)) is not None:
+        if (made := take_frame(sandbox, now)) is not None:
             streams.add(made, now, {MAP})
         received += sum(size_of(sent) for _, sent in streams.due(now))
 
@@ -258,14 +258,14 @@ def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
 
     assert a_second[MAP] < 800 and a_second[HIDDEN] < a_second[MAP] < a_second[CLOSER] / 3
     worker.give(sandbox, command_from("fault power_off machine=worker-2"))
-    streams.add(frame_of(sandbox, 1e9), 30.0)
+    streams.add(take_frame(sandbox, 1e9), 30.0)
     sent_to = dict(streams.due(30.0))
-    assert ["machines", "worker-2"] in [row[:2] for row in sent_to[MAP]["rows"]]
+    assert ("machines", "worker-2") in [row[:2] for row in sent_to[MAP]["rows"]]
 
 
-def beside(number: int, *rows: list) -> dict[str, Any]:
+def beside(number: int, *rows: tuple) -> dict[str, Any]:
     """Return the part of a frame that describes the compared branch."""
-    return {"branch": "B", "rows": [list(row) for row in rows], "at": number, "number": number}
+    return {"branch": "B", "rows": list(rows), "at": number, "number": number}
 
 
 def test_patches_of_the_compared_branch_are_merged_without_loss():

@@ -1,6 +1,7 @@
 """All limits of the sandboxes, with their reasons. Tests check each limit and one beyond it.
 
-When a learner reaches a limit, the message says what the limit is and what to do.
+When a learner reaches a limit, the message says what the limit is and what to do. Comments give the units:
+real seconds pass on the server's clock, and microseconds on that of a cluster.
 """
 
 from dataclasses import dataclass
@@ -8,11 +9,10 @@ from string import ascii_uppercase
 
 from k8sarch.site.limits import CLUSTERS_MAX, FRAMES_A_SECOND, MESSAGE_BYTES_READ_MAX, WEB_BODY_BYTES_MAX
 
+# Ticks, and the computing time of each sandbox
+
 FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no frame is ever sent sooner
 IDLE_TICK_PERIOD = 0.5  # real seconds between two ticks while all sandboxes are dormant
-STILL_PERIOD = 0.5  # real seconds between frames in which only the clock has moved
-TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
-TIMERS_SHOWN = 24  # rows of timers; those tied to a command come first, the rest is only counted
 SLICE = 0.005  # real seconds that one sandbox may compute without a break while others wait
 TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sandboxes together
 # The budget during a failover. If the running clusters need more, their clocks slow down.
@@ -36,6 +36,12 @@ VISITORS_TICK_SHARE = 0.25  # the part of TICK_BUDGET that visitors get if membe
 # meter ends an event after about 0.1 s. So this limit only catches work that the meter has missed.
 STEP_SECONDS_MAX = 1.0
 REPORT_AFTER = 10.0  # real seconds in one step after which the process counts as stuck, should it then die
+BEHIND_MAX = 0.5  # real seconds of backlog after which the clock slows down instead of catching up
+SPEEDS = (0.1, 0.5, 1, 10, 60, 300, 1000)  # cluster seconds per real second
+RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
+
+# Many clusters at once
+
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
 CROWD = 10
@@ -46,11 +52,25 @@ QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts 
 # In a crowd, turns get rarer after a command: the wait is this fraction of the time since the command.
 WAITS_AFTER_COMMAND = 1 / 2
 QUIET_CHECK_TURNS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
+
+# Frames
+
+STILL_PERIOD = 0.5  # real seconds between frames in which only the clock has moved
+TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
+TIMERS_SHOWN = 24  # rows of timers; those tied to a command come first, the rest is only counted
 SOON_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
 ROUTINE_PERIOD = 2.0  # real seconds that rates and lease renewals may wait; the page runs its own clock
 # Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.
 VISITORS_PERIOD = 0.8
 HIDDEN_PERIOD = 5.0  # real seconds between two frames for a hidden tab
+KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
+KEPT_SECONDS = 120.0  # and for how long
+PRINTED_KEPT = 40  # outputs of kubectl kept for such a page; a page shows no more
+PRINTED_LETTERS_MAX = 1_000_000  # of one such output, and of all that are kept
+ROW_LETTERS_MAX = 600  # of a text in a row of the projection; a name has up to 253
+
+# Sockets
+
 UNSEEN_MAX = 256  # unacknowledged messages, after which a page gets a whole projection instead of a backlog
 UNSEEN_BYTES_MAX = 1024 * 1024
 SEEN_WAIT_MAX = 30.0  # real seconds that a message may stay unacknowledged until its connection is closed
@@ -59,13 +79,28 @@ SLOW_ANSWER = 1.0
 BEAT_PERIOD = 3.0  # real seconds of silence on a socket before a heartbeat; a page gives up after eight
 ACCEPT_WAIT_MAX = 30.0  # real seconds in which a socket gets heartbeats while it waits to be served
 EARLY_BYTES_MAX = 4_096  # a waiting socket may send this much; a page only says hello
+SOCKETS_A_SANDBOX = 40  # a class that watches one sandbox
+SOCKETS_A_PERSON = 5
+# For visitors without an account who are in no class. The system allows this process OPEN_FILES connections.
+SOCKETS_OF_VISITORS = 2_000
+SOCKETS_A_NETWORK = 1_000
+
+# Requests of a page
+
+MESSAGE_BYTES_MAX = 64 * 1024  # one WebSocket message from a page; the longest real one is a kubectl command
+LINE_LETTERS_MAX = 2_000  # one typed command
+MANIFEST_LETTERS_MAX = 32_000  # a whole tutorial application; its YAML is read in 40 ms
+MANIFEST_LINE_MAX = 2 * MANIFEST_LETTERS_MAX  # the same as a command, in which JSON escapes some characters
+COMMANDS_A_SECOND = 20  # nobody clicks faster; a script should use the API
+COMMANDS_BURST = 60
+READS_A_SECOND = 4  # requests of a drawer; an open one sends two a second while the clock runs
+READS_BURST = 12
 SEEN_A_SECOND = 20  # acknowledgements; a page sends one every few seconds
 SEEN_BURST = 60
-KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
-KEPT_SECONDS = 120.0  # and for how long
-PRINTED_KEPT = 40  # outputs of kubectl kept for such a page; a page shows no more
-PRINTED_LETTERS_MAX = 1_000_000  # of one such output, and of all that are kept
-ROW_LETTERS_MAX = 600  # of a text in a row of the projection; a name has up to 253
+START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
+
+# Questions, scenes and views of messages
+
 ANSWER_COST_MAX = 150_000  # units of the cost meter for one question, record or component view
 VIEW_PERIOD = 0.25  # real seconds between two updates of a scene or a view of messages
 MESSAGES_KEPT = 4_000  # of one cluster, while a view shows messages: 20 to 40 s of a quiet one
@@ -74,10 +109,16 @@ RING_WINDOW = 10_000_000  # microseconds before a view was opened whose messages
 RING_SPEED_MAX = 60  # cluster seconds a second; at a higher speed messages are not recorded
 REASONS_SPENT = 0.1  # real seconds of computing a second for the questions and component views of one sandbox
 REASONS_BURST = 1.0  # real seconds of computing that may be used at once
-LIFELINES_MAX = 8
+LIFELINES_MAX = 8  # programs in one view of messages
 VIEWS_BUDGET = 0.008  # real seconds of a tick's computing for all these views together
-BEHIND_MAX = 0.5  # real seconds of backlog after which the clock slows down instead of catching up
-SPEEDS = (0.1, 0.5, 1, 10, 60, 300, 1000)
+OLDER_PERIOD = 2.0  # real seconds between two replays of older history in a sandbox
+HISTORY_MAX = 20_000  # changes that are replayed at once for a question about older history
+REFERENCE_LETTERS_MAX = 600  # a kind, a namespace and a name of 253 letters at most each
+GRAPH_BOXES_MAX = 60  # of one ownership graph; the rest is counted in a sentence
+GRAPH_MORE_LINES_MAX = 10  # arrows from further owners; Graphviz needs minutes for thousands
+
+# Branches and snapshots
+
 BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and four fit below a timeline
 BRANCH_LETTERS = tuple(ascii_uppercase[:BRANCHES_MAX])
 SNAPSHOTS_MAX = 160  # snapshots of one branch: a little more than a busy hour
@@ -95,18 +136,32 @@ SNAPSHOT_FILE_BYTES_MAX = 2 * 1024 * 1024 * 1024  # those on disk: an hour of 70
 DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that snapshots leave to the database
 # snapshots compressed in a second at most; a hundred clusters at x1 take one in that time
 SNAPSHOTS_PACKED = 2
-OLDER_PERIOD = 2.0  # real seconds between two replays of older history in a sandbox
-HISTORY_MAX = 20_000  # changes that are replayed at once for a question about older history
+
+# Moving in time
+
+# Microseconds of cluster time after which a new sandbox opens, so that it has a running shop. The spec of an
+# incident can ask for more.
+WARM_UP = 30_000_000
+SEEK_MAX = 3_600_000_000  # "run to the next change" gives up after one hour of cluster time (microseconds)
 ARRIVAL_MAX = 20.0  # real seconds that a command waits for a seek to end
 UNDO_ARRIVAL_MAX = 300.0  # real seconds that undoing a class fault waits for a seek; no user is waiting
+TURN_WITHIN = 40_000_000  # microseconds that the clock runs after a move, at most
+# Microseconds for which a paused clock runs until kubectl has read something. It takes some milliseconds; the
+# connection to a dead API server would take half a minute.
+ANSWERED_WITHIN = 500_000
+# a fault for many sandboxes happens at a multiple of ten seconds (microseconds)
+FAULT_INSTANT_STEP = 10_000_000
+
+# Running to the next turning point
+
 # Turning points: the cluster runs to the next one in this many real seconds, and shows the last microseconds
 # before it at less than normal speed. With 0 it jumps there, for people who want to see little motion.
 APPROACH_SECONDS = (4, 2, 0)
 APPROACH_UNWATCHED = 0.1  # real seconds, for a cluster that follows its class while nobody watches it
 # A clock skips what is recorded of the way if the server needs this many times as long for it.
 APPROACH_LATE = 1.5
-SHOWN_SLOWLY = 1_000_000
-SLOW_SPEED = 2 / 3
+SHOWN_SLOWLY = 1_000_000  # microseconds before a turning point
+SLOW_SPEED = 2 / 3  # cluster seconds per real second
 SLOWER_SPEED = 1 / 6
 # Microseconds that the server looks ahead for the next turning point. It takes about a second of computing.
 LOOK_AHEAD_MAX = 600_000_000
@@ -121,20 +176,11 @@ SAMPLES_OF_A_STRETCH = 12
 SCENES_SAMPLED = 6
 RESTORE_WORK = SNAPSHOT_SPACING // 5  # work that takes as long as replacing a cluster by a snapshot
 SHARED_FROM = 20_000_000  # microseconds; a shared stretch of this length gets a snapshot near its end
-TURN_WITHIN = 40_000_000  # microseconds that the clock runs after a move, at most
 # How far the clock of an incident runs by itself until a part is done. The learner may know a faster repair,
 # and the time counts for a mark.
 INCIDENT_FORECAST_MAX = 60_000_000
-# Microseconds for which a paused clock runs until kubectl has read something. It takes some milliseconds; the
-# connection to a dead API server would take half a minute.
-ANSWERED_WITHIN = 500_000
-EXERCISES_KEPT = 32  # sandboxes of exercises that one person has; twice those of an exam
-SEEK_MAX = 3_600_000_000  # "run to the next change" gives up after one hour of cluster time (microseconds)
-# a fault for many sandboxes happens at a multiple of ten seconds (microseconds)
-FAULT_INSTANT_STEP = 10_000_000
-# Microseconds of cluster time after which a new sandbox opens, so that it has a running shop. The spec of an
-# incident can ask for more.
-WARM_UP = 30_000_000
+
+# Garbage collection
 
 # New objects between two collections. Python's collector finds next to nothing in a cluster. Checking 20,000
 # objects takes 25 ms and 2,500 take 3 ms, with the same total. Older objects are left to collector.py.
@@ -144,33 +190,13 @@ CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody w
 # may still use it until then.
 DISPOSED_AFTER = 5.0
 DISPOSED_APART = 0.2  # real seconds between two clusters of such a sandbox
-START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
 COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
 # Blocks of memory added since the last full collection. With more, an idle one delays pages too long.
 IDLE_BLOCKS_MAX = 500_000
 COLLECTIONS_MAX = 30_000  # the limit while a sandbox is watched: an hour of a class of a hundred
 
-TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec
-# Recorded changes in all of them together: about 100 MB. Most have a few hundred, but the cluster of an
-# uploaded tape can have thousands.
-TEMPLATES_CHANGES = 30_000
+# Sandboxes in memory
 
-MESSAGE_BYTES_MAX = 64 * 1024  # one WebSocket message from a page; the longest real one is a kubectl command
-LINE_LETTERS_MAX = 2_000  # one typed command
-MANIFEST_LETTERS_MAX = 32_000  # a whole tutorial application; its YAML is read in 40 ms
-MANIFEST_LINE_MAX = 2 * MANIFEST_LETTERS_MAX  # the same as a command, in which JSON escapes some characters
-COMMANDS_A_SECOND = 20  # nobody clicks faster; a script should use the API
-COMMANDS_BURST = 60
-TAPE_LINES_MAX = 2_000  # so that replaying a tape stays quick; after that the learner has to start over
-READS_A_SECOND = 4  # requests of a drawer; an open one sends two a second while the clock runs
-READS_BURST = 12
-SOCKETS_A_SANDBOX = 40  # a class that watches one sandbox
-SOCKETS_A_PERSON = 5
-# For visitors without an account who are in no class. The system allows this process OPEN_FILES connections.
-SOCKETS_OF_VISITORS = 2_000
-SOCKETS_A_NETWORK = 1_000
-SANDBOXES_A_PERSON = 3  # besides those for the home page and the lessons
-HELPS_A_PERSON = 6  # copies that a helper keeps: one for each learner helped in a quarter of an hour
 SANDBOXES_ALIVE_MAX = CLUSTERS_MAX
 # Visitors without an account who are in no class use at most half of the places, and one network at most a
 # quarter. So a visitor who opens page after page cannot lock out a class or other visitors.
@@ -189,7 +215,13 @@ IDLE_MAX = 1_800  # real seconds without a viewer until a sandbox is unloaded (i
 UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one takes about 25 MiB
 # real seconds without a viewer in which that limit does not apply: a class may be reloading
 UNUSED_KEPT = 60.0
-RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
+TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec
+# Recorded changes in all of them together: about 100 MB. Most have a few hundred, but the cluster of an
+# uploaded tape can have thousands.
+TEMPLATES_CHANGES = 30_000
+
+# Saving clocks and checkpoints
+
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
 # Up to CLOCKS_SAVED clocks are saved in every CLOCK_PERIOD. With more, quiet ones wait for up to
 # CLOCKS_WAIT_MAX periods. After a crash, each page reports how far its cluster had run.
@@ -210,6 +242,13 @@ CHECKPOINTS_BYTES_MAX = 2 * 1024 * 1024 * 1024
 # after a restart: microseconds to run at most, up to the last change that a page has shown
 CATCH_UP_MAX = 600_000_000
 CATCH_UP_SPENT = 0.25  # CPU seconds that catching up may take; not real seconds, as the machine may be busy
+
+# What one person can store
+
+SANDBOXES_A_PERSON = 3  # besides those for the home page and the lessons
+HELPS_A_PERSON = 6  # copies that a helper keeps: one for each learner helped in a quarter of an hour
+EXERCISES_KEPT = 32  # sandboxes of exercises that one person has; twice those of an exam
+TAPE_LINES_MAX = 2_000  # so that replaying a tape stays quick; after that the learner has to start over
 VISITOR_COMMANDS_MAX = 5_000  # in all clusters of a visitor who is in no class: 10 MB at most
 VISITOR_ATTEMPTS_MAX = 10  # earlier attempts that are kept for each cluster of such a visitor
 # Limits for members of a class and people with an account: a hundred times what the whole course takes. A
@@ -224,9 +263,8 @@ BRANCHES_PER_ATTEMPT = 100  # branches between two restarts, including dropped o
 # fork, so further branches list only their own.
 EXPORTED_TAPES_LETTERS_MAX = 4_000_000
 
-REFERENCE_LETTERS_MAX = 600  # a kind, a namespace and a name of 253 letters at most each
-GRAPH_BOXES_MAX = 60  # of one ownership graph; the rest is counted in a sentence
-GRAPH_MORE_LINES_MAX = 10  # arrows from further owners; Graphviz needs minutes for thousands
+# Moments
+
 MOMENTS_A_PERSON = 100  # a moment takes 10 to 100 kB of the database
 MOMENTS_A_DAY = 40  # for one person, in 24 hours
 MOMENTS_MAX = 20_000  # for all people, so that many new browsers cannot fill the disk
@@ -240,6 +278,8 @@ MOMENT_PATIENCE = 20.0  # real seconds that a moment waits for others, which are
 RECORDED_POINTS = 16  # turning points before a moment that its embed plays; twice as many in all
 MOMENT_ACTS_MAX = 20  # commands whose consequences are saved with a moment, the latest ones
 
+# Uploaded tapes
+
 TAPE_FILE_BYTES_MAX = 1024 * 1024  # an uploaded tape file
 TAPE_FILE_LINE_BYTES_MAX = 256 * 1024  # one line of it
 TAPE_FILE_INSTANT_MAX = 24 * 3_600_000_000  # a day of cluster time (microseconds)
@@ -247,9 +287,8 @@ TAPE_FILE_INSTANT_MAX = 24 * 3_600_000_000  # a day of cluster time (microsecond
 # Jobs (engine/jobs/pool.py)
 
 JOB_CPU_SECONDS_MAX = 60.0  # an hour of a cluster with 3+4 machines takes three or four, and most checks one
-JOB_TIMEOUT = (
-    600.0  # real seconds, for a job that hangs without computing; long, since the server may be busy
-)
+# Real seconds, for a job that hangs without computing. It is long, because the server may be busy.
+JOB_TIMEOUT = 600.0
 JOB_MEMORY_MAX = 2 * 1024**3  # bytes of a worker process, on Linux
 JOB_NICENESS = 5  # of a worker process, so that live clusters go first
 JOB_SLOTS = 2  # checks that compute at the same time, and as many other jobs; each needs a worker process
@@ -262,6 +301,8 @@ JOB_RESULTS_MAX = 1000  # in the cache, most of some kB; more than the sliders o
 SLIDER_TIMEOUT = 0.4  # real seconds that a request waits for an experiment before it shows the progress
 JOB_REQUEST_TIMEOUT = 5.0  # real seconds that a request waits for another job before it shows the progress
 
+# The Kubernetes API of the gateway
+
 API_BODY_BYTES_MAX = 3 * 1024 * 1024  # upstream's own limit for a request
 API_ANSWER_BYTES_MAX = 32 * 1024 * 1024  # one list; twice what etcd takes of large objects
 API_DEPTH_MAX = 64  # deeper than any Kubernetes object; deeply nested values can crash parsers
@@ -271,6 +312,7 @@ API_WATCHES_MAX = 200  # counted apart, so that open watches do not keep out oth
 API_SOCKETS_MAX = 50  # WebSockets of `kubectl exec`
 
 # Programs outside the site that use one sandbox, such as kubectl
+
 CLIENT_KEYS_MAX = 3  # keys of one sandbox
 CLIENT_KEY_HOURS = 8  # a working day; after that, people connect again
 CLIENT_BODY_BYTES_MAX = 1024 * 1024  # one request; the largest definition of Argo CD has a third of it
@@ -301,12 +343,12 @@ class Budget:
     rate: float
     burst: float
     spent: float = 0.0
-    seen: float = 0.0
+    updated_at: float = 0.0  # real clock
 
     def has_room(self, now: float) -> bool:
         """Whether some of the budget is left at the real time `now` (seconds)."""
-        self.spent = max(0.0, self.spent - (now - self.seen) * self.rate)
-        self.seen = now
+        self.spent = max(0.0, self.spent - (now - self.updated_at) * self.rate)
+        self.updated_at = now
         return self.spent < self.burst
 
     def delay(self, now: float) -> float:
@@ -323,10 +365,10 @@ def reasons_budget() -> Budget:
 
 def size_problem(value: object, nodes_max: int = API_NODES_MAX) -> str:
     """Return how a JSON value exceeds the limits of size and depth, as the end of a sentence, or ""."""
-    nodes, level = 0, [value]
+    count, level = 0, [value]
     for _ in range(API_DEPTH_MAX + 1):
-        nodes += len(level)
-        if nodes > nodes_max:
+        count += len(level)
+        if count > nodes_max:
             return f"has more than {nodes_max} values"
         level = [
             inner

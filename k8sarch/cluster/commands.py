@@ -48,7 +48,7 @@ class Command:
     verb: ClassVar[str]
 
     def line(self) -> str:
-        """The text form. The inverse is `command_from`."""
+        """Return the text form. The inverse is `command_from`."""
         raise NotImplementedError
 
     def describe(self) -> str:
@@ -77,7 +77,7 @@ class StartFault(Command):
         return self.fault.describe(heals=False)
 
     def check(self, cluster: Cluster) -> None:
-        _place(self.fault, cluster)
+        _check_fault(self.fault, cluster)
 
     def execute(self, cluster: Cluster) -> None:
         self.fault.start(cluster.world)
@@ -97,7 +97,7 @@ class EndFault(Command):
         return self.fault.describe(heals=True)
 
     def check(self, cluster: Cluster) -> None:
-        _place(self.fault, cluster)
+        _check_fault(self.fault, cluster)
 
     def execute(self, cluster: Cluster) -> None:
         self.fault.end(cluster.world)
@@ -133,13 +133,15 @@ class Script(Command):
     verb: ClassVar[str] = "shell"
 
     def line(self) -> str:
-        written = [self.typed, dict(self.files)] if self.files else self.typed
-        return f"{self.verb} {orjson.dumps(written).decode()}"
+        argument = [self.typed, dict(self.files)] if self.files else self.typed
+        return f"{self.verb} {orjson.dumps(argument).decode()}"
 
     def describe(self) -> str:
         machine, typed = unwrap(self.typed)
-        first, _, more = typed.partition("\n")
-        return f"You typed{machine and f' on {machine}'}: {first}{' …' if more else ''}"
+        first_line, _, other_lines = typed.partition("\n")
+        where = f" on {machine}" if machine else ""
+        ellipsis = " …" if other_lines else ""
+        return f"You typed{where}: {first_line}{ellipsis}"
 
     def execute(self, cluster: Cluster) -> None:
         kubectl = cluster.workstation_process("kubectl")
@@ -347,24 +349,23 @@ def command_from(line: str) -> Command:
     """Parse the text form of a command. Raises CommandError."""
     if len(line) > LINE_MAX or "\n" in line or "\r" in line:
         raise CommandError(f"A command is one line of at most {LINE_MAX} characters.")
-    words = line.split()
-    match words:
+    match line.split():
         case ["fault", name, *settings]:
-            return StartFault(_fault(name, settings))
+            return StartFault(_parse_fault(name, settings))
         case ["heal", name, *settings]:
-            return EndFault(_fault(name, settings))
+            return EndFault(_parse_fault(name, settings))
         case ["kubectl", *_]:
             return Kubectl(line.strip())
         case ["etcdctl" | "etcdutl" | "ssh" | "scp" | "ipmitool", *_]:
             return Script(line.strip())
         case ["shell", *_]:
-            return _script(line.strip().removeprefix("shell"))
+            return _parse_script(line.strip().removeprefix("shell"))
         case ["interrupt", *_]:
-            return Interrupt(_text(line.strip().removeprefix("interrupt")))
+            return Interrupt(_parse_string(line.strip().removeprefix("interrupt")))
         case ["solved"]:
             return Solved()
         case ["say", *_]:
-            return Say(_text(line.strip().removeprefix("say")))
+            return Say(_parse_string(line.strip().removeprefix("say")))
         case ["move", action, *names] if action in SENTENCES and len(names) <= 1:
             return Move(action, *names)
         case ["machine", "add", name, zone] if zone.startswith("zone="):
@@ -373,10 +374,11 @@ def command_from(line: str) -> Command:
             return RemoveMachine(name)
         case ["instructor", verb, *_] if verb != "instructor":
             return ByInstructor(command_from(line.strip().removeprefix("instructor").strip()))
-        case ["api", call, "HANGUP"] if is_number(call):
+        case ["api", call, "HANGUP"] if _is_call_number(call):
             return HangUp(int(call))
-        case ["api", call, method, path, content_type, *_] if is_number(call):
-            return ApiCall(int(call), method, path, _body(line.split(None, 5)[5:]), content_type)
+        case ["api", call, method, path, content_type, *rest] if _is_call_number(call):
+            body = _parse_body(line.split(maxsplit=5)[-1]) if rest else None
+            return ApiCall(int(call), method, path, body, content_type)
     raise CommandError(
         f"{line[:80]!r} is not a command. "
         "A command begins with fault, heal, kubectl, etcdctl, etcdutl or machine."
@@ -388,7 +390,8 @@ def command_typed(text: str) -> Kubectl | Script:
     text = text.strip()
     if begins_program(text):
         return Script(text)
-    text = text if text.split()[0] == "kubectl" else f"kubectl {text}"
+    if text.split()[0] != "kubectl":
+        text = f"kubectl {text}"
     return Script(text) if "\n" in text else Kubectl(text)
 
 
@@ -396,24 +399,23 @@ def typed_in(line: str) -> str:
     """Return what was typed into the terminal for a command on a tape, or ""."""
     line = line.removeprefix(f"{ByInstructor.verb} ")
     if line.startswith(f"{Script.verb} "):
-        return _script(line.removeprefix(Script.verb)).typed
+        return _parse_script(line.removeprefix(Script.verb)).typed
     return line if line.startswith((Kubectl.verb, "etcdctl ", "etcdutl ")) else ""
 
 
-def is_number(text: str) -> bool:
-    """Whether the text is a valid number of a call."""
+def _is_call_number(text: str) -> bool:
     return text.isascii() and text.isdigit() and len(text) <= 20
 
 
-def _body(rest: list[str]) -> Any:
+def _parse_body(text: str) -> Any:
     try:
-        return orjson.loads(rest[0]) if rest else None
+        return orjson.loads(text)
     except orjson.JSONDecodeError as error:
         raise CommandError(f"The body of the call is not JSON: {error}") from error
 
 
-def _script(written: str) -> Script:
-    match _json(written):
+def _parse_script(argument: str) -> Script:
+    match _parse_json(argument):
         case str(typed):
             return Script(typed)
         case [str(typed), dict(files)] if files and all(isinstance(text, str) for text in files.values()):
@@ -421,34 +423,35 @@ def _script(written: str) -> Script:
     raise CommandError("`shell` needs a JSON string, or a JSON list of a string and an object with files.")
 
 
-def _text(written: str) -> str:
-    found = _json(written)
-    if not isinstance(found, str):
+def _parse_string(argument: str) -> str:
+    value = _parse_json(argument)
+    if not isinstance(value, str):
         raise CommandError("`interrupt` and `say` need a JSON string.")
-    return found
+    return value
 
 
-def _json(written: str) -> Any:
+def _parse_json(argument: str) -> Any:
+    """Return the value, or None if the text is not JSON."""
     try:
-        return orjson.loads(written)
+        return orjson.loads(argument)
     except orjson.JSONDecodeError:
         return None
 
 
-def _fault(name: str, settings: list[str]) -> Fault:
-    pairs = {}
+def _parse_fault(name: str, settings: list[str]) -> Fault:
+    values = {}
     for setting in settings:
         key, equals, value = setting.partition("=")
-        if not equals or key in pairs:
+        if not equals or key in values:
             raise CommandError(f"{setting[:40]!r} is not a setting; write key=value, each key once.")
-        pairs[key] = value
+        values[key] = value
     try:
-        return fault_from(name, pairs)
+        return fault_from(name, values)
     except FaultError as error:
         raise CommandError(str(error)) from error
 
 
-def _place(fault: Fault, cluster: Cluster) -> None:
+def _check_fault(fault: Fault, cluster: Cluster) -> None:
     try:
         fault.check(cluster.world)
     except FaultError as error:

@@ -27,7 +27,7 @@ from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.protocol.messages import Difference
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline import digests
-from k8sarch.sandbox.timeline.branches import Branch
+from k8sarch.sandbox.timeline.branches import FIRST, Branch
 from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Digest
 from k8sarch.sandbox.watchdog import Place as StepPlace
 from k8sarch.sharding.process import reload_elsewhere
@@ -36,7 +36,7 @@ from k8sarch.sharding.process import reload_elsewhere
 SPEED_UNLESS_HELD = "CASE WHEN held THEN speed ELSE %s END"
 
 RECORD = Prepared(lambda id: SandboxRecord.objects.filter(id=id))
-RECORD_OF = Prepared(
+RECORD_BY_OWNER = Prepared(
     lambda owner, kind, lesson: SandboxRecord.objects.filter(owner=owner, kind=kind, lesson=lesson)
 )
 BRANCHES = Prepared(lambda sandbox, attempt: BranchRecord.objects.filter(sandbox=sandbox, attempt=attempt))
@@ -60,20 +60,20 @@ def sandbox_limit_text() -> str:
     )
 
 
-def _branch_limit_text() -> str:
+def _describe_branch_limit() -> str:
     return _(
         "This sandbox has had {count} branches, the maximum. Nothing was changed; start over to fork again."
     ).format(count=BRANCHES_PER_ATTEMPT)
 
 
-def _command_limit_text(count: int) -> str:
+def _describe_command_limit(count: int) -> str:
     return _(
         "Your clusters have {count} commands, the maximum. Nothing was changed. Start over to continue: this "
         "deletes the earlier attempts of this cluster."
     ).format(count=count)
 
 
-def _manifest_limit_text() -> str:
+def _describe_manifest_limit() -> str:
     return _(
         "The long manifests in your clusters can have {count} million characters in total. Nothing was "
         "changed. Start over to continue: this deletes the earlier attempts of this cluster."
@@ -108,29 +108,27 @@ class SavedSandbox:
         return self.branches[self.letter].tape
 
 
+class History(NamedTuple):
+    """The row of a branch, and its commands from the start of the cluster, each with its instant."""
+
+    row: BranchRecord
+    lines: tuple[tuple[int, str], ...]
+
+
+# Loading
+
+
 def load(sandbox_id: UUID) -> SavedSandbox | None:
     """Load a sandbox with its checkpoint; None if it does not exist."""
     record = RECORD.first(id=sandbox_id)
     if record is None:
         return None
     spec = spec_from(record.spec)
-    branches: dict[str, Branch] = {}
-    for branch, lines in _histories(record, record.attempt):
-        if not branch.dropped:
-            branches[branch.letter] = Branch(
-                letter=branch.letter,
-                tape=Tape(spec, lines, record.release),
-                parent=branch.parent.letter
-                if branch.parent is not None and not branch.parent.dropped
-                else None,
-                forked_at=branch.forked_at,
-                own_from=branch.shared,
-                end=branch.end,
-                bands=branch.bands,
-                digest=branch.digest if record.release == release() else "",
-                digests=bytes(branch.digests) if record.release == release() else _digests_of(branch),
-                is_sent=branch.is_sent,
-            )
+    branches = {
+        row.letter: _build_branch(row, Tape(spec, lines, record.release))
+        for row, lines in _load_histories(record, record.attempt)
+        if not row.dropped
+    }
     if record.branch not in branches:  # it was dropped before the switch to another one was saved
         record.branch = next(iter(branches))
         record.position = branches[record.branch].end
@@ -139,23 +137,39 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
     if tape.lines and position == branches[record.branch].end < tape.lines[-1][0]:
         position = tape.lines[-1][0]
     return SavedSandbox(
-        record.attempt,
-        branches,
-        record.branch,
-        position,
-        record.speed,
-        record.paused,
-        record.held,
-        record.halted,
-        record.read_only,
-        record.undone,
-        record.is_revealed,
-        record.differs,
-        checkpoints.load(sandbox_id, tape, position),
+        attempt=record.attempt,
+        branches=branches,
+        letter=record.branch,
+        position=position,
+        speed=record.speed,
+        paused=record.paused,
+        held=record.held,
+        halted=record.halted,
+        read_only=record.read_only,
+        undone=record.undone,
+        is_revealed=record.is_revealed,
+        differs=record.differs,
+        checkpoint=checkpoints.load(sandbox_id, tape, position),
     )
 
 
-def _digests_of(branch: BranchRecord) -> bytes:
+def _build_branch(row: BranchRecord, tape: Tape) -> Branch:
+    is_same_release = tape.release == release()
+    return Branch(
+        letter=row.letter,
+        tape=tape,
+        parent=row.parent.letter if row.parent is not None and not row.parent.dropped else None,
+        forked_at=row.forked_at,
+        own_from=row.shared,
+        end=row.end,
+        bands=row.bands,
+        digest=row.digest if is_same_release else "",
+        digests=bytes(row.digests) if is_same_release else _read_old_digests(row),
+        is_sent=row.is_sent,
+    )
+
+
+def _read_old_digests(branch: BranchRecord) -> bytes:
     """Return the digests that another release saved. Version 1.0.0 saved at most one, for its end."""
     if branch.digests or not branch.digest:
         return bytes(branch.digests)
@@ -171,14 +185,17 @@ def adopt_release(sandbox_id: UUID, branches: list[Branch], differs: Difference 
             rows.filter(letter=branch.letter).update(digest="", digests=branch.digests)
 
 
-def _histories(record: SandboxRecord, attempt: int) -> list[tuple[BranchRecord, tuple[tuple[int, str], ...]]]:
-    """Return the branches of an attempt, the oldest first and including dropped ones. Each comes with its
-    commands, from the start of the cluster."""
-    found: dict[int, tuple[BranchRecord, tuple[tuple[int, str], ...]]] = {}
-    for branch in BRANCHES.objects(sandbox=record.id, attempt=attempt):
-        branch.parent, lines = found[branch.parent_id] if branch.parent_id else (None, ())
-        found[branch.id] = branch, (*lines[: branch.shared], *LINES.rows(branch=branch.id))
-    return list(found.values())
+def _load_histories(record: SandboxRecord, attempt: int) -> list[History]:
+    """Return the branches of an attempt, the oldest first and including dropped ones."""
+    by_id: dict[int, History] = {}
+    for row in BRANCHES.objects(sandbox=record.id, attempt=attempt):
+        inherited_lines: tuple[tuple[int, str], ...] = ()
+        if row.parent_id:
+            parent = by_id[row.parent_id]
+            row.parent = parent.row  # saves a query
+            inherited_lines = parent.lines[: row.shared]
+        by_id[row.id] = History(row, (*inherited_lines, *LINES.rows(branch=row.id)))
+    return list(by_id.values())
 
 
 def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
@@ -187,10 +204,10 @@ def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     record = SandboxRecord.objects.filter(id=sandbox_id).first()
     if record is None:
         return None
-    named = [(branch, lines) for branch, lines in _histories(record, attempt) if branch.letter == letter]
-    if not named:
+    histories = [history for history in _load_histories(record, attempt) if history.row.letter == letter]
+    if not histories:
         return None
-    _branch, lines = next((each for each in named if not each[0].dropped), named[-1])
+    _row, lines = next((history for history in histories if not history.row.dropped), histories[-1])
     return Tape(spec_from(record.spec), lines, record.release)
 
 
@@ -199,19 +216,20 @@ def shown_tape(sandbox_id: UUID) -> Tape | None:
     record = RECORD.first(id=sandbox_id)
     if record is None:
         return None
-    kept = [each for each in _histories(record, record.attempt) if not each[0].dropped]
-    branch, lines = next((each for each in kept if each[0].letter == record.branch), kept[0])
+    histories = [history for history in _load_histories(record, record.attempt) if not history.row.dropped]
+    row, lines = next((history for history in histories if history.row.letter == record.branch), histories[0])
+    last_command_at = lines[-1][0] if lines else 0
     spec = spec_from(record.spec)
-    return Tape(spec, lines, record.release, max(spec.arrival, branch.end, *(at for at, _line in lines[-1:])))
+    return Tape(spec, lines, record.release, end=max(spec.arrival, row.end, last_command_at))
+
+
+# Creating
 
 
 def create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str = "") -> SandboxRecord:
     """Create a sandbox. Raises TooMany if the person already has SANDBOXES_A_PERSON of them."""
     with transaction.atomic():
-        if (
-            kind == SandboxRecord.OWN
-            and SandboxRecord.objects.filter(owner=owner, kind=kind).count() >= SANDBOXES_A_PERSON
-        ):
+        if kind == SandboxRecord.OWN and not has_room(owner):
             raise TooMany(sandbox_limit_text())
         record = SandboxRecord.objects.create(
             owner=owner, kind=kind, lesson=lesson, name=name, spec=spec.plain(), release=release()
@@ -235,11 +253,9 @@ def create_played(
     later). It shows the instant `position`. `kind` is one of MANY. Raises TooMany."""
     with transaction.atomic():
         record = create(owner=owner, kind=kind, lesson=lesson, name=name, spec=tape.spec)
-        record.position, record.paused, record.is_revealed = position, True, is_revealed
-        record.save(update_fields=["position", "paused", "is_revealed"])
+        _save_fields(record, position=position, paused=True, is_revealed=is_revealed)
         branch = branch_of(record, record.branch)
-        branch.end = max(position, end)
-        branch.save(update_fields=["end"])
+        _save_fields(branch, end=max(position, end))
         TapeLine.objects.bulk_create(
             TapeLine(branch=branch, index=index, at=at, line=line)
             for index, (at, line) in enumerate(tape.lines)
@@ -256,7 +272,7 @@ def has_room(owner: str | None) -> bool:
 
 def get_or_create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str = "") -> SandboxRecord:
     """Return this person's sandbox for the home page or a lesson; create it if there is none."""
-    if (record := RECORD_OF.first(owner=owner, kind=kind, lesson=lesson)) is not None:
+    if (record := RECORD_BY_OWNER.first(owner=owner, kind=kind, lesson=lesson)) is not None:
         return record
     with transaction.atomic():
         record, is_new = SandboxRecord.objects.get_or_create(
@@ -278,25 +294,28 @@ def branch_of(record: SandboxRecord, letter: str) -> BranchRecord:
     return branch
 
 
+# Commands and branches
+
+
 def _is_of_visitor(record: SandboxRecord) -> bool:
     """Whether the owner has no account and is in no class."""
     return record.kind != SandboxRecord.HELP and not get_policy().is_member(owner=record.owner)
 
 
-def _commands_max(record: SandboxRecord) -> int:
+def _get_command_limit(record: SandboxRecord) -> int:
     """Return how many commands all clusters of the owner may have."""
     return VISITOR_COMMANDS_MAX if _is_of_visitor(record) else MEMBER_COMMANDS_MAX
 
 
-def _has_all_commands(record: SandboxRecord) -> bool:
+def _has_reached_command_limit(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
     count = sum(count for _owner, count in COMMAND_COUNT.rows(owner=record.owner))
     # Most owners have few commands. For them, the limit is not queried.
-    return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= _commands_max(record)
+    return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= _get_command_limit(record)
 
 
-def _manifest_letters(record: SandboxRecord) -> int:
-    """The characters of all long commands in the owner's clusters."""
+def _count_manifest_characters(record: SandboxRecord) -> int:
+    """Count the characters of all long commands in the owner's clusters."""
     lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).annotate(letters=Length("line"))
     return lines.filter(letters__gt=LINE_LETTERS_MAX).aggregate(all=Sum("letters"))["all"] or 0
 
@@ -321,28 +340,34 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
             )
         row = branch_of(record, branch.letter)
         TapeLine.objects.create(branch=row, index=len(branch.tape.lines), at=at, line=line)
-        end = {"end": max(row.end, at), "digest": "", "id": row.id}
-        _update_each(BranchRecord, ("end", "digest"), ("id",), [end])
-        place = {"position": at, "branch": branch.letter, "used_at": timezone.now(), "id": sandbox_id}
-        _update_each(SandboxRecord, ("position", "branch", "used_at"), ("id",), [place])
+        branch_values = {"end": max(row.end, at), "digest": "", "id": row.id}
+        _update_rows(BranchRecord, ("end", "digest"), ("id",), [branch_values])
+        sandbox_values = {
+            "position": at,
+            "branch": branch.letter,
+            "used_at": timezone.now(),
+            "id": sandbox_id,
+        }
+        _update_rows(SandboxRecord, ("position", "branch", "used_at"), ("id",), [sandbox_values])
         if record.undone:  # the clock was stopped only because of that command
-            record.undone, record.paused = "", False
-            record.save(update_fields=["undone", "paused"])
+            _save_fields(record, undone="", paused=False)
         if record.differs:
-            record.differs = None
-            record.save(update_fields=["differs"])
+            _save_fields(record, differs=None)
 
 
 def _check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> None:
     """Raise TooMany if the sandbox may not have this command."""
     if refusal := get_policy().command_refusal(record):
         raise TooMany(refusal)
-    if _has_all_commands(record) and not get_policy().export_refusal(record):  # an exam must go on
-        raise TooMany(_command_limit_text(_commands_max(record)))
-    if len(line) > LINE_LETTERS_MAX and _manifest_letters(record) + len(line) > MANIFESTS_LETTERS_MAX:
-        raise TooMany(_manifest_limit_text())
+    if _has_reached_command_limit(record) and not get_policy().export_refusal(record):  # an exam must go on
+        raise TooMany(_describe_command_limit(_get_command_limit(record)))
+    if (
+        len(line) > LINE_LETTERS_MAX
+        and _count_manifest_characters(record) + len(line) > MANIFESTS_LETTERS_MAX
+    ):
+        raise TooMany(_describe_manifest_limit())
     if opens_branch and record.branches.filter(attempt=record.attempt).count() >= BRANCHES_PER_ATTEMPT:
-        raise TooMany(_branch_limit_text())
+        raise TooMany(_describe_branch_limit())
 
 
 def undo_command(place: StepPlace) -> bool:
@@ -355,14 +380,13 @@ def undo_command(place: StepPlace) -> bool:
         record = SandboxRecord.objects.filter(id=place.sandbox_id).first()
         if record is None:
             return False
-        for branch, lines in _histories(record, record.attempt):
+        for branch, lines in _load_histories(record, record.attempt):
             if branch.letter == place.branch and not branch.dropped and 0 < place.commands <= len(lines):
                 break
         else:
             return False
         at, line = lines[place.commands - 1]
-        branch.dropped = True
-        branch.save(update_fields=["dropped"])
+        _save_fields(branch, dropped=True)
         BranchRecord.objects.create(
             sandbox=record,
             attempt=record.attempt,
@@ -372,16 +396,17 @@ def undo_command(place: StepPlace) -> bool:
             shared=place.commands - 1,
             end=at,
         )
-        record.branch, record.position, record.paused, record.undone = branch.letter, at, True, line
-        record.save(update_fields=["branch", "position", "paused", "undone"])
+        _save_fields(record, branch=branch.letter, position=at, paused=True, undone=line)
     return True
 
 
 def has_gone_past(place: StepPlace) -> bool:
     """Whether the sandbox was saved beyond `place`, or with a later command."""
     record = SandboxRecord.objects.filter(id=place.sandbox_id).first()
-    tape = record and tape_of(record.id, record.attempt, place.branch)
-    return not record or not tape or record.position > place.at or len(tape.lines) > place.commands
+    if record is None:
+        return True
+    tape = tape_of(record.id, record.attempt, place.branch)
+    return tape is None or record.position > place.at or len(tape.lines) > place.commands
 
 
 def undo_stuck_command(sandbox_id: UUID) -> bool:
@@ -403,14 +428,13 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
     with transaction.atomic():
         record = SandboxRecord.objects.get(id=sandbox_id)
         if BranchRecord.objects.filter(sandbox=record, attempt=attempt).count() >= BRANCHES_PER_ATTEMPT:
-            raise TooMany(_branch_limit_text())
+            raise TooMany(_describe_branch_limit())
         assert branch.parent is not None, "a branch that comes from elsewhere forks from one of the sandbox"
         parent = BranchRecord.objects.get(
             sandbox=record, attempt=attempt, letter=branch.parent, dropped=False
         )
         if replaces_parent:
-            parent.dropped = True
-            parent.save(update_fields=["dropped"])
+            _save_fields(parent, dropped=True)
         row = BranchRecord.objects.create(
             sandbox=record,
             attempt=attempt,
@@ -424,10 +448,13 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
             bands=branch.bands,
             is_sent=branch.is_sent,
         )
-        own = enumerate(branch.tape.lines[branch.own_from :], start=branch.own_from)
+        own_lines = enumerate(branch.tape.lines[branch.own_from :], start=branch.own_from)
         TapeLine.objects.bulk_create(
-            TapeLine(branch=row, index=place, at=at, line=line) for place, (at, line) in own
+            TapeLine(branch=row, index=index, at=at, line=line) for index, (at, line) in own_lines
         )
+
+
+# Positions and clocks
 
 
 class End(NamedTuple):
@@ -457,7 +484,7 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
     often, so it uses two prepared statements. Rows of sandboxes that were deleted or restarted meanwhile
     do not match."""
     now = timezone.now()
-    ends = [
+    branch_rows = [
         {
             "end": end.at,
             "digest": end.digest,
@@ -470,7 +497,7 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
         for sandbox_id, place in places.items()
         for letter, end in place.ends.items()
     ]
-    spots = [
+    sandbox_rows = [
         {
             "position": place.position,
             "speed": place.speed,
@@ -483,11 +510,16 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
         }
         for sandbox_id, place in places.items()
     ]
+    fields: tuple[str, ...] = ("position", "speed", "paused", "branch", "is_revealed")
+    if are_used:
+        fields += ("used_at",)
     with transaction.atomic():
-        values = ("position", "speed", "paused", "branch", "is_revealed", *(["used_at"] if are_used else []))
-        _update_each(SandboxRecord, values, ("id", "attempt"), spots, speed=SPEED_UNLESS_HELD)
-        _update_each(
-            BranchRecord, ("end", "digest", "digests"), ("sandbox", "attempt", "letter", "dropped"), ends
+        _update_rows(SandboxRecord, fields, ("id", "attempt"), sandbox_rows, speed=SPEED_UNLESS_HELD)
+        _update_rows(
+            BranchRecord,
+            ("end", "digest", "digests"),
+            ("sandbox", "attempt", "letter", "dropped"),
+            branch_rows,
         )
         for sandbox_id, place in places.items():
             for letter, end in place.ends.items():
@@ -497,34 +529,43 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
                     ).update(bands=end.bands)
 
 
-def _update_each(
+def _save_fields(instance: Model, **values: Any) -> None:
+    """Set some fields of an instance, and save only those."""
+    for name, value in values.items():
+        setattr(instance, name, value)
+    instance.save(update_fields=list(values))
+
+
+def _update_rows(
     model: type[Model], values: tuple[str, ...], keys: tuple[str, ...], rows: list[dict[str, Any]], **sql: str
 ) -> None:
     """Set the fields `values` of each row that matches its `keys`, with one prepared statement. `sql` maps a
     field to an expression around its value."""
     connection = connections[DEFAULT_DB_ALIAS]  # the proxy in django.db would look it up for each value
     fields: list[Any] = [model._meta.get_field(name) for name in (*values, *keys)]
-    quoted = connection.ops.quote_name
-    columns = [f"{quoted(field.column)} = {sql.get(field.name, '%s')}" for field in fields]
-    wanted, where = ", ".join(columns[: len(values)]), " AND ".join(columns[len(values) :])
-    prepared = [[field.get_db_prep_save(row[field.name], connection) for field in fields] for row in rows]
+    quote = connection.ops.quote_name
+    columns = [f"{quote(field.column)} = {sql.get(field.name, '%s')}" for field in fields]
+    assignments = ", ".join(columns[: len(values)])
+    conditions = " AND ".join(columns[len(values) :])
+    parameters = [[field.get_db_prep_save(row[field.name], connection) for field in fields] for row in rows]
     with connection.cursor() as cursor:
-        cursor.executemany(f"UPDATE {quoted(model._meta.db_table)} SET {wanted} WHERE {where}", prepared)
+        cursor.executemany(
+            f"UPDATE {quote(model._meta.db_table)} SET {assignments} WHERE {conditions}", parameters
+        )
 
 
 def drop_branch(sandbox_id: UUID, letter: str) -> None:
     """Drop a branch. Commands that its forks share with it stay."""
     with transaction.atomic():
         row = branch_of(SandboxRecord.objects.get(id=sandbox_id), letter)
-        row.dropped = True
-        row.save(update_fields=["dropped"])
+        _save_fields(row, dropped=True)
 
 
 def remember_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
     row = {"speed": speed, "paused": paused, "undone": "", "id": sandbox_id}
     values = ("speed", "paused") if paused else ("speed", "paused", "undone")
-    _update_each(SandboxRecord, values, ("id",), [row], speed=SPEED_UNLESS_HELD)
+    _update_rows(SandboxRecord, values, ("id",), [row], speed=SPEED_UNLESS_HELD)
 
 
 def hold_clocks(
@@ -560,28 +601,31 @@ def held_clocks(owners: list[str]) -> list[tuple[str, str]]:
     return list(rows.values_list("owner", "lesson").order_by("owner", "lesson"))
 
 
+# Restarting and deleting
+
+
 def start_over(sandbox_id: UUID) -> int:
     """Start a new attempt with an empty tape, and return its number. Only the latest attempts are kept, or
     none if the owner has reached the limit of commands, or half of the limit for long manifests."""
     with transaction.atomic():
         record = SandboxRecord.objects.get(id=sandbox_id)
-        kept = VISITOR_ATTEMPTS_MAX if _is_of_visitor(record) else MEMBER_ATTEMPTS_MAX
-        if _has_all_commands(record) or _manifest_letters(record) > MANIFESTS_LETTERS_MAX // 2:
-            kept = 0
-        BranchRecord.objects.filter(sandbox=record, attempt__lte=record.attempt - kept).delete()
-        record.attempt, record.position, record.release, record.branch = record.attempt + 1, 0, release(), "A"
-        record.undone, record.is_revealed, record.differs = "", False, None
-        record.save(
-            update_fields=[
-                "attempt",
-                "position",
-                "release",
-                "branch",
-                "undone",
-                "is_revealed",
-                "differs",
-                "used_at",
-            ]
+        attempts_kept = VISITOR_ATTEMPTS_MAX if _is_of_visitor(record) else MEMBER_ATTEMPTS_MAX
+        if (
+            _has_reached_command_limit(record)
+            or _count_manifest_characters(record) > MANIFESTS_LETTERS_MAX // 2
+        ):
+            attempts_kept = 0
+        BranchRecord.objects.filter(sandbox=record, attempt__lte=record.attempt - attempts_kept).delete()
+        _save_fields(
+            record,
+            attempt=record.attempt + 1,
+            position=0,
+            release=release(),
+            branch=FIRST,
+            undone="",
+            is_revealed=False,
+            differs=None,
+            used_at=timezone.now(),
         )
         BranchRecord.objects.create(sandbox=record, attempt=record.attempt, letter=record.branch)
     checkpoints.remove([sandbox_id])
@@ -600,13 +644,14 @@ def delete_all(sandbox_ids: list[UUID]) -> None:
     reload_elsewhere(sandbox_ids)
 
 
+# Queries
+
+
 def of_owner(owner: str | None) -> list[SandboxRecord]:
     """Return the sandboxes that a person opened, newest first."""
-    return (
-        list(SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN).order_by("-created_at"))
-        if owner
-        else []
-    )
+    if not owner:
+        return []
+    return list(SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN).order_by("-created_at"))
 
 
 def owner_of(sandbox_id: UUID) -> str:
@@ -620,11 +665,13 @@ def kind_of(sandbox_id: UUID) -> str:
 
 
 def command_refusal(sandbox_id: UUID) -> str:
+    """Return why the sandbox takes no more commands, or ""."""
     record = RECORD.first(id=sandbox_id)
     return get_policy().command_refusal(record) if record else ""
 
 
 def export_refusal(sandbox_id: UUID) -> str:
+    """Return why the history of the sandbox may not leave the server, or ""."""
     record = RECORD.first(id=sandbox_id)
     return get_policy().export_refusal(record) if record else ""
 

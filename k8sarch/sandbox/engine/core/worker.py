@@ -7,7 +7,8 @@ from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import suppress
 from functools import partial
-from itertools import takewhile
+from itertools import chain, takewhile
+from math import ceil
 from typing import Any, TypeVar
 from uuid import UUID
 
@@ -64,18 +65,24 @@ from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
 log = logging.getLogger(__name__)
 Result = TypeVar("Result")
 UNFOLDED_MAX = 100  # changes that wait for the next frame; each takes up to a millisecond there
+EVENTS_PER_FOLD = 4_000  # so few that the journal cannot overflow between two folds
 
 
 class Worker:
-    """All sandboxes of this process."""
+    """All sandboxes of this process.
+
+    `now` and `deadline` are the real clock of `time.perf_counter`. `at`, `until` and `position` are instants
+    of a cluster, in microseconds.
+    """
 
     def __init__(self) -> None:
         gc.set_threshold(*GC_THRESHOLDS)
         self.sandboxes: dict[UUID, Sandbox] = {}
         self.cpu = CpuShares()
-        self.turn = self.ticks = 0
+        self.slice_count = 0
+        self.tick_count = 0
         self.closed = 0  # closed sandboxes that are still in memory
-        self.moving = 0  # sandboxes whose clocks may run
+        self.moving_count = 0  # sandboxes whose clocks may run
         self.is_failing_over = False  # see `Failover.is_under_way`
         self.shares = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
@@ -85,14 +92,14 @@ class Worker:
 
     # Opening and closing
 
-    def open(self, *arguments: Any, since: int | None = None, **named: Any) -> Sandbox:
+    def open(self, *arguments: Any, since: int | None = None, **options: Any) -> Sandbox:
         """Open a sandbox without a pause; see `opening` and `add`."""
-        steps = self.opening(*arguments, **named)
+        steps = self.opening(*arguments, **options)
         while True:
             try:
                 next(steps)
-            except StopIteration as end:
-                return self.add(end.value, since)
+            except StopIteration as stop:
+                return self.add(stop.value, since)
 
     def opening(
         self,
@@ -116,16 +123,19 @@ class Worker:
         branches = branches or {FIRST: Branch(FIRST, tape)}
         branch = branches[letter]
         spec, account = branch.tape.spec, network or sandbox_id
-        branch.end = max(branch.end, position, *(at for at, _ in branch.tape.lines[-1:]))
+        last_command_at = branch.tape.lines[-1][0] if branch.tape.lines else 0
+        branch.end = max(branch.end, position, last_command_at)
         is_past = position < branch.end
         if not is_past:
             branch.end = position = max(position, spec.arrival)
         template = yield from self.warming_up(sandbox_id, spec, network)
-        for each in branches.values():
-            each.snapshots = template.snapshots_for(each)
+        for any_branch in branches.values():
+            any_branch.snapshots = template.snapshots_for(any_branch)
         if checkpoint is None:
-            start = Place(sandbox_id, letter, 0, 0)
-            cluster, projection = self.step(account, start, self._beginning, branch, position, template)
+            start = Place(sandbox_id, letter, commands=0, at=0)
+            cluster, projection = self.step(
+                account, start, self._create_start_state, branch, position, template
+            )
         else:
             cluster, projection, world = checkpoint
             branch.snapshots.add(self_disposing(cluster), world)
@@ -137,9 +147,9 @@ class Worker:
         )
         sandbox = Sandbox(sandbox_id, timeline, playback, network=network)
         steps = playing_through(cluster, projection, branch, position)
-        is_there: bool | None = False
-        while not is_there:
-            is_there = self.compute(sandbox, next, steps, True)
+        has_arrived: bool | None = False
+        while not has_arrived:
+            has_arrived = self.compute(sandbox, lambda: next(steps, True))
             yield
         return sandbox
 
@@ -156,10 +166,11 @@ class Worker:
     @staticmethod
     def _run_to_change(sandbox: Sandbox, since: int) -> None:
         """Run up to the change `since`, within limits, because any page can send that number."""
-        cluster, ends = sandbox.cluster, time.thread_time() + CATCH_UP_SPENT
-        last = cluster.now + CATCH_UP_MAX
-        while cluster.world.journal.count < since and cluster.now < last and time.thread_time() < ends:
-            cluster.run(last, events_max=1)
+        cluster = sandbox.cluster
+        until = cluster.now + CATCH_UP_MAX
+        cpu_limit = time.thread_time() + CATCH_UP_SPENT
+        while cluster.world.journal.count < since and cluster.now < until and time.thread_time() < cpu_limit:
+            cluster.run(until, events_max=1)
             sandbox.absorb()
 
     def template(self, spec: ClusterSpec) -> Template:
@@ -167,7 +178,7 @@ class Worker:
         key = orjson.dumps(spec.plain())
         template = self.templates.pop(key, None) or Template(spec)
         self.templates[key] = template  # the last one is the latest used
-        changes = sum(len(each.changes) for each in self.templates.values())
+        changes = sum(len(template.changes) for template in self.templates.values())
         for oldest in list(self.templates)[:-1]:
             if len(self.templates) <= TEMPLATES_KEPT and changes <= TEMPLATES_CHANGES:
                 break
@@ -180,11 +191,12 @@ class Worker:
         """Prepare the template of that spec for a sandbox, in steps of some milliseconds, and return it."""
         template = self.template(spec)
         while not template.is_ready:
-            self.step(network or sandbox_id, Place(sandbox_id, FIRST, 0, 0), template.warm_up)
+            start = Place(sandbox_id, FIRST, commands=0, at=0)
+            self.step(network or sandbox_id, start, template.warm_up)
             yield
         return template
 
-    def _beginning(
+    def _create_start_state(
         self, branch: Branch, at: int, template: Template | None = None
     ) -> tuple[Cluster, Projection]:
         """Return the cluster from which a branch without a snapshot before the instant `at` is replayed: a
@@ -207,13 +219,11 @@ class Worker:
         """Restore the last snapshot of a branch before the instant `at`, with the changes that are still
         known. Returns None if the branch is not in memory or has no such snapshot."""
         sandbox = self.sandboxes.get(sandbox_id)
-        branch = (
-            sandbox.timeline.branches.get(letter)
-            if sandbox is not None and sandbox.attempt == attempt
-            else None
-        )
-        snapshot = branch.snapshots.best(at) if branch is not None else None
-        if sandbox is None or branch is None or snapshot is None:
+        if sandbox is None or sandbox.attempt != attempt or letter not in sandbox.timeline.branches:
+            return None
+        branch = sandbox.timeline.branches[letter]
+        snapshot = branch.snapshots.best(at)
+        if snapshot is None:
             return None
         cluster, projection = restore(snapshot.world)
         sandbox.timeline.recall(branch, cluster)
@@ -221,15 +231,16 @@ class Worker:
 
     @staticmethod
     def run_folding(sandbox: Sandbox, until: int) -> None:
-        """Run up to `until` without pauses."""
-        while sandbox.cluster.run(until, events_max=4_000) == 4_000:
-            sandbox.absorb()  # in between, so that the journal never overflows
+        """Run up to the instant `until` without pauses, and bring the projection up to date."""
+        while sandbox.cluster.run(until, events_max=EVENTS_PER_FOLD) == EVENTS_PER_FOLD:
+            sandbox.absorb()
         sandbox.absorb()
 
     def close(self, sandbox_id: UUID) -> Sandbox | None:
         """Remove a sandbox from memory and return it."""
         self.replayed.pop(sandbox_id, None)
-        self.closed += sandbox_id in self.sandboxes
+        if sandbox_id in self.sandboxes:
+            self.closed += 1
         return self.sandboxes.pop(sandbox_id, None)
 
     # Commands and questions
@@ -258,9 +269,9 @@ class Worker:
 
     def settle(self, sandbox: Sandbox) -> bool:
         """Process events that are due now, for one slice. Returns whether all of them are processed."""
-        cluster, ends = sandbox.cluster, time.perf_counter() + SLICE
+        cluster, deadline = sandbox.cluster, time.perf_counter() + SLICE
         while cluster.run(cluster.now, events_max=1):
-            if time.perf_counter() >= ends:
+            if time.perf_counter() >= deadline:
                 sandbox.absorb()
                 return False
         sandbox.absorb()
@@ -293,14 +304,14 @@ class Worker:
     def because(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> BecauseMessage:
         """Explain the state of something at the instant that is shown. Changes that the journal no longer
         has come from `history`, or are replayed, at most once in OLDER_PERIOD for each sandbox."""
-        history = history or partial(self.older, sandbox)
+        history = history or partial(self._replay_at_once, sandbox)
         return why.because(sandbox.cluster, sandbox.projection, of, history, hides=sandbox.hides)
 
-    def older(self, sandbox: Sandbox, first: int, last: int) -> list[Change]:
+    def _replay_at_once(self, sandbox: Sandbox, first: int, last: int) -> list[Change]:
         """Return the changes `first` to `last`, or none if the last such question was a moment ago."""
         if not self.may_replay(sandbox):
             return []
-        return [change for some in self.replay(sandbox, first, last) for change in some]
+        return [change for batch in self.replay(sandbox, first, last) for change in batch]
 
     def may_replay(self, sandbox: Sandbox) -> bool:
         """Whether history may be replayed for this sandbox now. If so, the next time is OLDER_PERIOD
@@ -314,9 +325,9 @@ class Worker:
     def replay(self, sandbox: Sandbox, first: int, last: int) -> Iterator[list[Change]]:
         """Replay the changes `first` to `last` in steps of about a millisecond. This takes some tenths of a
         second. Raises RequestError."""
-        steps = sandbox.timeline.history(first, last, lambda: self._beginning(sandbox.branch, 0))
+        steps = sandbox.timeline.history(first, last, lambda: self._create_start_state(sandbox.branch, 0))
         while True:
-            changes = self.answer(sandbox, next, steps, None, charged_from=LONG_SLICE)
+            changes = self.answer(sandbox, lambda: next(steps, None), charged_from=LONG_SLICE)
             if changes is None:
                 return
             yield changes
@@ -329,21 +340,20 @@ class Worker:
     def go(self, sandbox: Sandbox, at: int, letter: str | None = None) -> None:
         """Start a seek to the instant `at` of a branch, at most to its end. It takes one or more ticks."""
         timeline = sandbox.timeline
-        self.run_guarded(
-            sandbox, self.depart, sandbox, timeline.branches[letter] if letter else timeline.destination, at
-        )
+        branch = timeline.branches[letter] if letter else timeline.destination
+        self.run_guarded(sandbox, self._start_seek, sandbox, branch, at)
 
-    def depart(self, sandbox: Sandbox, branch: Branch, at: int) -> None:
+    def _start_seek(self, sandbox: Sandbox, branch: Branch, at: int) -> None:
         if not sandbox.is_past:
             sandbox.absorb()  # the next changes belong to another history
         sandbox.output.timers.cluster = sandbox.cluster  # so that they notice when it is replaced
         sandbox.playback.jump(sandbox.now)
         sandbox.drop_copies()
         if sandbox.timeline.depart(branch, at):
-            self.arrived(sandbox)
+            self._finish_seek(sandbox)
 
     @staticmethod
-    def arrived(sandbox: Sandbox) -> None:
+    def _finish_seek(sandbox: Sandbox) -> None:
         """Continue the clock and the evidence from the instant that is shown now."""
         sandbox.playback.jump(sandbox.now)
         if sandbox.task is not None:
@@ -357,13 +367,13 @@ class Worker:
             sandbox.output.notices.append(frames.describe_comparison(sandbox))
         else:
             now = sandbox.now
-            self.run_guarded(sandbox, timeline.compare, branch, lambda: self._beginning(branch, now))
+            self.run_guarded(sandbox, timeline.compare, branch, lambda: self._create_start_state(branch, now))
 
     # Time
 
     def tick(self, real_seconds: float, budget: float = TICK_BUDGET) -> dict[UUID, frames.Update]:
         """Let real time pass for all sandboxes without pauses; returns the new frames."""
-        return dict(sent for sent in self.ticking(real_seconds, budget) if sent is not None)
+        return dict(filter(None, self.ticking(real_seconds, budget)))
 
     def ticking(
         self, real_seconds: float, budget: float = TICK_BUDGET
@@ -374,18 +384,28 @@ class Worker:
         now = time.perf_counter()
         turns = self.whose_turn(real_seconds, now)
         for sandbox in turns:
-            waited, sandbox.waited = sandbox.waited, 0.0
-            sandbox.playback.grant(sandbox.now, waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past)
+            sandbox.playback.grant(
+                sandbox.now, sandbox.waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past
+            )
+            sandbox.waited = 0.0
             dormancy.wake_if_changed(sandbox)
-        turns = [each for each in turns if not each.is_dormant]
+        awake = [sandbox for sandbox in turns if not sandbox.is_dormant]
         # Decided now, or a neighbour in the network could use up the budget before each frame.
-        turns = sorted((each for each in turns if each.stopped or not self.rests(each)), key=_is_of_visitor)
-        yield from self.share_out(turns, budget)
-        piece = 0.0
-        for sandbox in turns:
-            if not self.has(sandbox) or (self.shares > 1 and not self._is_framed(sandbox, now)):
+        ready = [sandbox for sandbox in awake if sandbox.stopped or not self.rests(sandbox)]
+        ready.sort(key=_is_of_visitor)
+        yield from self.share_out(ready, budget)
+        yield from self._take_updates(ready, now)
+
+    def _take_updates(
+        self, sandboxes: list[Sandbox], now: float
+    ) -> Iterator[tuple[UUID, frames.Update] | None]:
+        """Yield the frames of these sandboxes, and None where other work may run."""
+        since_pause = 0.0
+        for sandbox in sandboxes:
+            if not self.has(sandbox) or (self.shares > 1 and not self._is_frame_due(sandbox, now)):
                 continue
-            begun, frame = time.perf_counter(), None
+            begun = time.perf_counter()
+            frame = None
             if (begun < sandbox.rests_until or approaches.must_catch_up(sandbox)) and not sandbox.stopped:
                 continue
             if sandbox.timeline.has_jumped or (sandbox.viewers and sandbox.timeline.seek is None):
@@ -393,27 +413,28 @@ class Worker:
                 if frame is None:
                     dormancy.note_empty_frame(sandbox, now)
                 meter.note("frame", time.perf_counter() - begun)
-            piece += time.perf_counter() - begun
+            since_pause += time.perf_counter() - begun
             if frame is not None:
                 yield sandbox.id, frame
-            if piece >= SLICE:
+            if since_pause >= SLICE:
                 yield None
-                piece = 0.0
+                since_pause = 0.0
 
     def whose_turn(self, real_seconds: float, now: float) -> list[Sandbox]:
         """Return the sandboxes that run in this tick: all, or in a crowd those that are in use or behind,
         and a share of the quiet ones. Each gets the time that has passed since its last turn."""
-        self.ticks += 1
-        self.moving = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
-        self.shares = min(QUIET_TURN_MAX, -(-self.moving // CROWD)) or 1
+        self.tick_count += 1
+        self.moving_count = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
         if self.is_failing_over:
             self.shares = QUIET_TURN_MAX
+        else:
+            self.shares = min(QUIET_TURN_MAX, ceil(self.moving_count / CROWD)) or 1
         turns = []
         for index, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
             age = now - sandbox.acted_at
             is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
-            is_due = (index + self.ticks) % self.shares == 0
+            is_due = (index + self.tick_count) % self.shares == 0
             if (
                 is_due
                 or is_in_use
@@ -423,13 +444,13 @@ class Worker:
                 turns.append(sandbox)
         return turns
 
-    def _is_framed(self, sandbox: Sandbox, now: float) -> bool:
+    def _is_frame_due(self, sandbox: Sandbox, now: float) -> bool:
         """Whether a sandbox that has a turn gets a frame in this tick of a crowd. One that runs fast towards
         a scheduled fault gets few frames, because it would never arrive otherwise."""
         is_changing = bool(sandbox.output.notices) or sandbox.timeline.has_jumped
-        is_own = now - sandbox.acted_at <= QUIET_AFTER or is_changing
-        is_due = (sandbox.id.int + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
-        return is_own or is_due or (sandbox.is_steady and not sandbox.is_behind)
+        is_in_use = now - sandbox.acted_at <= QUIET_AFTER or is_changing
+        is_due = (sandbox.id.int + self.tick_count) % min(self.shares, FAST_FRAME_MAX) == 0
+        return is_in_use or is_due or (sandbox.is_steady and not sandbox.is_behind)
 
     def projection(self, sandbox: Sandbox) -> ProjectionMessage:
         """Return the whole projection. If that fails, the sandbox stops, and the projection says so."""
@@ -441,49 +462,54 @@ class Worker:
         """Return its frame, or its projection after a jump. If the sandbox has stopped, its viewers get one
         last frame."""
         if not sandbox.stopped:
-            patience = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
+            period = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
             with suppress(RequestError):
                 if sandbox.timeline.has_jumped:
                     return self.change(sandbox, frames.take_projection_after_jump, sandbox)
-                return self.change(sandbox, frames.take_frame, sandbox, now, patience, charged_from=SLICE)
-        was_mute, sandbox.is_mute = sandbox.is_mute, True
-        return None if was_mute else frames.build_empty_frame(sandbox, frames.read_clock_state(sandbox))
+                return self.change(sandbox, frames.take_frame, sandbox, now, period, charged_from=SLICE)
+        if sandbox.is_mute:
+            return None
+        sandbox.is_mute = True
+        return frames.build_empty_frame(sandbox, frames.read_clock_state(sandbox))
 
     def share_out(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
         """Run sandboxes in turn, slice by slice, until all are done or `budget` real seconds are used up,
         with pauses in between. Visitors get VISITORS_TICK_SHARE of the time while members need the rest."""
         waiting = [sandbox for sandbox in sandboxes if self.lags(sandbox)]
-        members = self._in_turn(each for each in waiting if not each.network)
-        visitors = self._in_turn(each for each in waiting if each.network)
-        piece = spent = of_visitors = 0.0
+        members = self._take_turns(sandbox for sandbox in waiting if not sandbox.network)
+        visitors = self._take_turns(sandbox for sandbox in waiting if sandbox.network)
+        since_pause = spent = spent_on_visitors = 0.0
         while True:
-            is_owed = of_visitors < VISITORS_TICK_SHARE * spent
-            sandbox = (
-                (next(visitors, None) if is_owed else None) or next(members, None) or next(visitors, None)
-            )
+            are_visitors_due = spent_on_visitors < VISITORS_TICK_SHARE * spent
+            queues = (visitors, members) if are_visitors_due else (members, visitors)
+            sandbox = next(chain(*queues), None)
             if sandbox is None:
                 return
-            sandbox.last_turn = self.turn = self.turn + 1
+            self.slice_count += 1
+            sandbox.last_turn = self.slice_count
             with collector.disabled():  # the collector runs between two slices
-                begun, computed = time.perf_counter(), time.thread_time() if meter.is_on else 0.0
+                begun = time.perf_counter()
+                cpu_begun = time.thread_time() if meter.is_on else 0.0
                 self.run_slice(sandbox, begun + min(budget - spent, SLICE))
-                took = time.perf_counter() - begun
+                duration = time.perf_counter() - begun
             if meter.is_on:
-                meter.note("slice", took)
-                meter.note("slice computing", time.thread_time() - computed)
-            spent, piece = spent + took, piece + took
-            of_visitors += took if sandbox.network else 0.0
-            if piece >= SLICE:
+                meter.note("slice", duration)
+                meter.note("slice computing", time.thread_time() - cpu_begun)
+            spent += duration
+            since_pause += duration
+            if sandbox.network:
+                spent_on_visitors += duration
+            if since_pause >= SLICE:
                 yield
-                piece = 0.0
+                since_pause = 0.0
             if spent >= budget:
                 return
 
-    def _in_turn(self, sandboxes: Iterable[Sandbox]) -> Iterator[Sandbox]:
+    def _take_turns(self, sandboxes: Iterable[Sandbox]) -> Iterator[Sandbox]:
         """Yield the sandboxes again and again, until they have nothing to do. Accounts take turns, and so do
         the sandboxes of one account. Those that have waited longest come first."""
         by_account: dict[Account, deque[Sandbox]] = {}
-        for sandbox in sorted(sandboxes, key=lambda each: each.last_turn):
+        for sandbox in sorted(sandboxes, key=lambda sandbox: sandbox.last_turn):
             by_account.setdefault(sandbox.account, deque()).append(sandbox)
         queues = deque(sorted(by_account.values(), key=lambda queue: queue[-1].last_turn))
         while queues:
@@ -537,7 +563,7 @@ class Worker:
         This runs forty times a second for each sandbox, so it avoids context managers, which take twice as
         long.
         """
-        begun_at, begun = time.perf_counter(), time.thread_time()
+        begun, cpu_begun = time.perf_counter(), time.thread_time()
         if not watchdog.begin(*place):
             return guarded(function, *arguments)
         try:
@@ -545,14 +571,14 @@ class Worker:
         finally:
             watchdog.end()
             now = time.perf_counter()
-            self.cpu.note_step(now - begun_at)
+            self.cpu.note_step(now - begun)
             # CPU time is never longer than real time, and slow to read.
-            if now - begun_at > charged_from and (computed := time.thread_time() - begun) > charged_from:
-                self.cpu.charge(account, computed)
-                if sandbox is not None and computed > LONG_SLICE:
-                    sandbox.rests_until = now + RESTS * computed
+            if now - begun > charged_from and (cpu_seconds := time.thread_time() - cpu_begun) > charged_from:
+                self.cpu.charge(account, cpu_seconds)
+                if sandbox is not None and cpu_seconds > LONG_SLICE:
+                    sandbox.rests_until = now + RESTS * cpu_seconds
                     if not sandbox.network:
-                        self._busy_rest_until = now + BUSY_RESTS * computed
+                        self._busy_rest_until = now + BUSY_RESTS * cpu_seconds
 
     def compute(
         self,
@@ -585,14 +611,14 @@ class Worker:
         """Like `answer`, and within ANSWER_COST_MAX. `function` must not run a cluster: a budget would change
         its history."""
 
-        def within_budget() -> Result:
+        def call_within_budget() -> Result:
             try:
                 with cost.budget(ANSWER_COST_MAX):
                     return function(*arguments)
             except cost.TooExpensive:
                 raise RequestError(_("This is too large to be shown here.")) from None
 
-        return self.answer(sandbox, within_budget, charged_from=charged_from)
+        return self.answer(sandbox, call_within_budget, charged_from=charged_from)
 
     def change(
         self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
@@ -632,46 +658,53 @@ class Worker:
         """Whether the sandbox had a long slice lately."""
         return sandbox.rests_until > 0 and time.perf_counter() - sandbox.rests_until < BUSY_KEPT
 
-    def run_slice(self, sandbox: Sandbox, ends: float) -> None:
-        """Run one sandbox until the deadline `ends`. Taking a snapshot uses a slice of its own, because
+    def run_slice(self, sandbox: Sandbox, deadline: float) -> None:
+        """Run one sandbox until the deadline. Taking a snapshot uses a slice of its own, because
         it is as much work."""
         timeline = sandbox.timeline
         if timeline.seek is not None:
-            self.run_guarded(sandbox, self.travel, sandbox, ends)
+            self.run_guarded(sandbox, self.travel, sandbox, deadline)
         elif approaches.must_catch_up(sandbox):
-            self.run_guarded(sandbox, timeline.catch_up, ends)
+            self.run_guarded(sandbox, timeline.catch_up, deadline)
         elif timeline.comparison is not None and timeline.comparison_lags:
             branch = timeline.comparison.branch
-            self.run_guarded(sandbox, timeline.follow, ends, lambda: self._beginning(branch, sandbox.now))
-        elif self._looks_ahead(sandbox) and (self.turn % 2 or not sandbox.playback.has_time(timeline.now)):
-            self.run_guarded(sandbox, self.look_ahead, sandbox, ends)
+            self.run_guarded(
+                sandbox, timeline.follow, deadline, lambda: self._create_start_state(branch, sandbox.now)
+            )
+        elif self._looks_ahead(sandbox) and (
+            self.slice_count % 2 or not sandbox.playback.has_time(timeline.now)
+        ):
+            self.run_guarded(sandbox, self.look_ahead, sandbox, deadline)
         elif self.wants_snapshot(sandbox):
             self.run_guarded(sandbox, self._take_snapshot, sandbox)
         else:
-            self.run_guarded(sandbox, self.advance, sandbox, ends)
+            self.run_guarded(sandbox, self.advance, sandbox, deadline)
 
     def wants_snapshot(self, sandbox: Sandbox) -> bool:
-        ahead = sandbox.look_ahead
-        if sandbox.playback.approach is not None and (ahead is None or ahead.stretch is not None):
+        look_ahead = sandbox.look_ahead
+        if sandbox.playback.approach is not None and (look_ahead is None or look_ahead.stretch is not None):
             return False  # it gets those of the look-ahead
-        is_dense = self.moving <= SNAPSHOTS_DENSE_UP_TO
+        is_dense = self.moving_count <= SNAPSHOTS_DENSE_UP_TO
         return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense=is_dense)
 
-    def travel(self, sandbox: Sandbox, ends: float) -> None:
+    def travel(self, sandbox: Sandbox, deadline: float) -> None:
+        """Continue the seek of a sandbox until the deadline."""
         seek = sandbox.timeline.seek
         assert seek is not None, "there is no seek"
         is_restoring = seek.cluster is None
         with collector.disabled():
-            has_arrived = sandbox.timeline.travel(ends, lambda: self._beginning(seek.branch, seek.at))
+            has_arrived = sandbox.timeline.travel(
+                deadline, lambda: self._create_start_state(seek.branch, seek.at)
+            )
             if is_restoring:  # checking the new objects would take half as long as restoring them
                 collector.freeze()
         if has_arrived:
-            self.arrived(sandbox)
+            self._finish_seek(sandbox)
 
-    def look_ahead(self, sandbox: Sandbox, ends: float) -> None:
-        """Look for the next turning point until the deadline `ends`."""
+    def look_ahead(self, sandbox: Sandbox, deadline: float) -> None:
+        """Look for the next turning point until the deadline."""
         taken = sandbox.branch.snapshots.taken
-        self._look_aheads.run(sandbox, ends)
+        self._look_aheads.run(sandbox, deadline)
         if sandbox.branch.snapshots.taken != taken:
             self.bound_snapshots()
 
@@ -689,27 +722,27 @@ class Worker:
             for branch in sandbox.timeline.branches.values()
         ]
         total = sum(size for _, size, _ in all_snapshots)
-        for is_watched, size, snapshots in sorted(all_snapshots, key=lambda each: (each[0], -each[1])):
+        for is_watched, size, snapshots in sorted(all_snapshots, key=lambda entry: (entry[0], -entry[1])):
             if total <= SNAPSHOTS_BYTES_MAX:
                 return
-            snapshots.kept = snapshots.kept[:1] if not is_watched else snapshots.kept[::2]
+            snapshots.kept = snapshots.kept[::2] if is_watched else snapshots.kept[:1]
             total -= size - snapshots.size()
 
     def snapshot_to_pack(self) -> Snapshot | None:
-        """A snapshot that should be compressed, or None."""
+        """Return a snapshot that should be compressed, or None."""
         branches = (
             branch for sandbox in self.sandboxes.values() for branch in sandbox.timeline.branches.values()
         )
         return next(filter(None, (branch.snapshots.to_pack() for branch in branches)), None)
 
-    def advance(self, sandbox: Sandbox, ends: float) -> None:
+    def advance(self, sandbox: Sandbox, deadline: float) -> None:
         """Run the clock in the branch that is shown, past or live."""
         timeline, playback = sandbox.timeline, sandbox.playback
         stretch = approaches.recorded_stretch(sandbox)
         if stretch is not None and timeline.branch.snapshots.adopt(stretch.snapshots, timeline.now):
             self.bound_snapshots()
         if timeline.player is not None or approaches.start_playing(sandbox):
-            approaches.play(sandbox, ends)
+            approaches.play(sandbox, deadline)
             return
         if playback.approach is None:
             sandbox.drop_copies()
@@ -723,7 +756,7 @@ class Worker:
             if has_condition and cluster.world.journal.fresh and sandbox.absorb():
                 playback.finish(cluster.now)
                 return
-            if time.perf_counter() >= ends:
+            if time.perf_counter() >= deadline:
                 break
         if not sandbox.viewers or len(cluster.world.journal.fresh) > UNFOLDED_MAX:
             sandbox.absorb()

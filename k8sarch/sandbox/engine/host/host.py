@@ -69,6 +69,7 @@ from k8sarch.sandbox.protocol.requests import (
 )
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
+from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed
 from k8sarch.site.fair_queue import FairQueue
 
@@ -117,8 +118,9 @@ class Host:
     async def turn(self, sandbox: Sandbox) -> None:
         """Wait until a request may compute for this sandbox: after its rest, when its account has time, and
         when its cluster has caught up with a recording."""
-        if (rest := sandbox.rests_until - time.perf_counter()) > 0:
-            await asyncio.sleep(rest)
+        rest_seconds = sandbox.rests_until - time.perf_counter()
+        if rest_seconds > 0:
+            await asyncio.sleep(rest_seconds)
         await self.worker.cpu.turn(sandbox.account)
         self.wake()
         await self._catch_up(sandbox)
@@ -160,15 +162,15 @@ class Host:
         self.admission.leave(sandbox_id, connection)
         self.connections.remove(sandbox_id, connection)
         self.verdicts.leave(sandbox_id, connection)
-        others = self.connections.of(sandbox_id)
+        remaining = self.connections.of(sandbox_id)
         sandbox = self.worker.sandboxes.get(sandbox_id)
         if sandbox is not None:
-            sandbox.viewers = len(others)
+            sandbox.viewers = len(remaining)
             self.views.close(sandbox, connection)
-            if not others:
+            if not remaining:
                 sandbox.drop_copies()
                 self.lifecycle.unwatched_since[sandbox_id] = time.monotonic()
-        if not others:
+        if not remaining:
             self.failover.release_if_moved(sandbox_id, shard)
 
     async def attend(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
@@ -184,30 +186,24 @@ class Host:
         carries `request_id`. Returns the number of the command's change. Raises RequestError."""
         # A closing socket cancels its task. A command that is saved must be carried out all the same.
         try:
-            return await asyncio.shield(self._carry_out(sandbox_id, command, request_id))
+            return await asyncio.shield(self._save_and_execute(sandbox_id, command, request_id))
         except TAPE_MAY_DIFFER as error:
             log.warning("a command of sandbox %s may not be saved: %s", sandbox_id, error)
             message = _("The database did not confirm your change. Check whether it took effect.")
             raise RequestError(message) from error
 
-    async def _carry_out(self, sandbox_id: UUID, command: Command, request_id: str) -> int:
-        """Save a command and carry it out. Called by act(), which protects it from cancellation."""
+    async def _save_and_execute(self, sandbox_id: UUID, command: Command, request_id: str) -> int:
+        """Do the work of `act`, which protects it from cancellation."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             await sandbox.wait_for_arrival()
             await self.turn(sandbox)
-            if sandbox.stopped:
-                raise RequestError(_(sandbox.stopped))
+            is_change = not is_read_only(command.line())
+            _check_running(sandbox)
             if isinstance(command, ApiCall | HangUp):
                 _check_client(sandbox)
-            is_change = not is_read_only(command.line())
             if is_change:
                 _check_writable(sandbox)
-            if len(sandbox.tape.lines) >= TAPE_LINES_MAX:
-                raise LimitReached(
-                    _(
-                        "This sandbox has had {tape_lines} commands, the maximum. Start over to continue."
-                    ).format(tape_lines=TAPE_LINES_MAX)
-                )
+            _check_tape_length(sandbox)
             self.worker.answer(sandbox, command.check, sandbox.cluster)
             fork = travel_requests.fork_of(sandbox) if sandbox.is_past else None
             sandbox.is_saving = True
@@ -215,34 +211,16 @@ class Host:
                 await self.settle(sandbox)
                 self.worker.change(sandbox, self.worker.leave_output, sandbox)
                 await self.settle(sandbox)
-                async with self.saver.one_write if fork is not None else nullcontext():
-                    await writing.written(
-                        store.append,
-                        sandbox_id,
-                        fork or sandbox.branch,
-                        sandbox.now,
-                        command.line(),
-                        is_new=fork is not None,
-                    )
+                await self._save_command(sandbox, command, fork)
                 if fork is not None:
                     sandbox.timeline.enter(fork)
                     sandbox.playback.leave_past()
                 if sandbox.undone:  # the clock was stopped only because of that command
                     sandbox.undone = ""
                     sandbox.playback.play(sandbox.now)
-                await self.turn(
-                    sandbox
-                )  # again: the commands of a whole network may have been saved together
+                # Wait again: the commands of a whole network may have been saved together.
+                await self.turn(sandbox)
                 number = self.worker.change(sandbox, self.worker.give, sandbox, command, request_id)
-            except WriterFailed as error:
-                raise RequestError(str(error)) from error
-            except store.TooMany as error:
-                raise LimitReached(str(error)) from error
-            except TAPE_MAY_DIFFER:
-                raise
-            except DatabaseError as error:
-                log.warning("a command of sandbox %s was not saved", sandbox_id, exc_info=True)
-                raise RequestError(_(NOT_WRITTEN)) from error
             finally:
                 sandbox.is_saving = False
             if is_change and sandbox.playback.is_held and not isinstance(command, ApiCall):
@@ -251,6 +229,28 @@ class Host:
             COMMANDS.inc()
             await self._publisher.send_result(sandbox)
             return number
+
+    async def _save_command(self, sandbox: Sandbox, command: Command, fork: Branch | None) -> None:
+        """Append a command to the tape on disk. `fork` is the branch that it opens, if any.
+
+        Raises RequestError if it was not saved, and one of TAPE_MAY_DIFFER if that is not known.
+        """
+        is_fork = fork is not None
+        branch = fork or sandbox.branch
+        try:
+            async with self.saver.one_write if is_fork else nullcontext():
+                await writing.written(
+                    store.append, sandbox.id, branch, sandbox.now, command.line(), is_new=is_fork
+                )
+        except WriterFailed as error:
+            raise RequestError(str(error)) from error
+        except store.TooMany as error:
+            raise LimitReached(str(error)) from error
+        except TAPE_MAY_DIFFER:
+            raise
+        except DatabaseError as error:
+            log.warning("a command of sandbox %s was not saved", sandbox.id, exc_info=True)
+            raise RequestError(_(NOT_WRITTEN)) from error
 
     async def undo_failed_command(self, sandbox_id: UUID) -> None:
         """If a step of the sandbox has failed, undo its last command and show the instant before it. Returns
@@ -261,50 +261,64 @@ class Host:
                 return
             # An undo in the past costs all later commands, and they have worked before. So try again first.
             branch = sandbox.timeline.branches.get(sandbox.failed_at.branch, sandbox.branch)
-            tries_again = sandbox.failed_at.commands < len(branch.tape.lines) and not sandbox.is_second_try
+            has_later_commands = sandbox.failed_at.commands < len(branch.tape.lines)
+            is_retry = has_later_commands and not sandbox.is_second_try
             try:
                 async with self.saver.one_write:  # an earlier position must not be written later
-                    is_undone = tries_again or await sync_to_async(store.undo_command)(sandbox.failed_at)
+                    can_reopen = is_retry or await sync_to_async(store.undo_command)(sandbox.failed_at)
             except DatabaseError:
                 await asyncio.sleep(CLOCK_PERIOD)  # the next tick tries again
                 raise
-            if not is_undone:
-                sandbox.failed_at, sandbox.stopped, sandbox.is_mute = None, STOPPED, False
-                return
-            for request_id in sandbox.output.kubectl.values():  # the terminal waits for their output
-                refusal: ErrorMessage = {"kind": "error", "message": _(UNDOING), "id": request_id}
-                await self.connections.broadcast(sandbox_id, refusal)
-            try:
-                fresh = await self.lifecycle.reopen(sandbox)
-            except (RequestError, DatabaseError):
-                await self.connections.close_all(sandbox_id)  # the pages learn the reason when they reconnect
-                raise
-            fresh.is_second_try = tries_again
-            fresh.rests_until, fresh.turning_points = sandbox.rests_until, sandbox.turning_points
-            fresh.viewers, fresh.is_revealed = len(self.connections.of(sandbox_id)), sandbox.is_revealed
-            if fresh.viewers:
-                self.lifecycle.unwatched_since.pop(sandbox_id, None)
-            if sandbox.task is not None:
-                self.worker.watch_task(fresh, sandbox.task.asked)
-            await self._publisher.send_everything(sandbox_id)
+            if can_reopen:
+                await self._reopen_after_failure(sandbox, is_retry=is_retry)
+            else:
+                sandbox.failed_at = None
+                sandbox.stopped = STOPPED
+                sandbox.is_mute = False
+
+    async def _reopen_after_failure(self, failed: Sandbox, *, is_retry: bool) -> None:
+        """Replace a sandbox by what the database has of it, and show that to its viewers."""
+        for request_id in failed.output.kubectl.values():  # the terminal waits for their output
+            error: ErrorMessage = {"kind": "error", "message": _(UNDOING), "id": request_id}
+            await self.connections.broadcast(failed.id, error)
+        try:
+            reopened = await self.lifecycle.reopen(failed)
+        except (RequestError, DatabaseError):
+            await self.connections.close_all(failed.id)  # the pages learn the reason when they reconnect
+            raise
+        reopened.is_second_try = is_retry
+        reopened.rests_until = failed.rests_until
+        reopened.is_revealed = failed.is_revealed
+        self._transfer_viewers(failed, reopened)
+        if reopened.viewers:
+            self.lifecycle.unwatched_since.pop(reopened.id, None)
+        await self._publisher.send_everything(reopened.id)
+
+    def _transfer_viewers(self, old: Sandbox, new: Sandbox) -> None:
+        """Give a sandbox the viewers of the one that it replaces, with their turning points and task."""
+        new.viewers = len(self.connections.of(new.id))
+        new.turning_points = old.turning_points
+        if old.task is not None:
+            self.worker.watch_task(new, old.task.asked)
 
     def _undo_failed_commands(self) -> None:
         """Start a task for each sandbox whose step has failed, unless it has one."""
         for sandbox in self.worker.sandboxes.values():
             if sandbox.failed_at is not None and sandbox.id not in self._undoing:
                 self._undoing[sandbox.id] = self.run_in_background(self.undo_failed_command(sandbox.id))
-        self._undoing = {name: task for name, task in self._undoing.items() if not task.done()}
+        self._undoing = {sandbox_id: task for sandbox_id, task in self._undoing.items() if not task.done()}
 
     async def choose_worker_name(self, sandbox_id: UUID) -> str:
         """Return a name for a new worker. Its number is one higher than any on this branch's tape."""
         sandbox = await self.open(sandbox_id)
-        numbers = [0, sandbox.tape.spec.workers]
-        numbers += [
-            int(words[2].removeprefix("worker-"))
-            for _, line in sandbox.tape.lines
-            if (words := line.removeprefix(f"{ByInstructor.verb} ").split())[:2] == ["machine", "add"]
-        ]
+        numbers = [sandbox.tape.spec.workers]
+        for _at, line in sandbox.tape.lines:
+            match line.removeprefix(f"{ByInstructor.verb} ").split(maxsplit=3):
+                case ["machine", "add", name, _zone]:
+                    numbers.append(int(name.removeprefix("worker-")))
         return f"worker-{max(numbers) + 1}"
+
+    # Time
 
     async def pace(self, sandbox_id: UUID, request: PlaybackRequest) -> None:
         """Change the speed, pause or play, and save it."""
@@ -325,21 +339,23 @@ class Host:
     async def travel(self, sandbox_id: UUID, request: TravelRequest) -> None:
         """Move in time or between branches. Raises RequestError."""
         sandbox = await self.open(sandbox_id)
-        if not isinstance(request, Go | Live):
+        is_absolute = isinstance(
+            request, Go | Live
+        )  # its target does not depend on the instant that is shown
+        if not is_absolute:
             await sandbox.wait_for_arrival()  # a step starts where the last seek ends
         async with self.lifecycle.locked(sandbox_id) as sandbox:
-            if not isinstance(request, Go | Live):
+            if not is_absolute:
                 await self.turn(sandbox)
-            if sandbox.stopped:
-                raise RequestError(_(sandbox.stopped))
+            _check_running(sandbox)
             if isinstance(request, Go | Step | ToBranch) and sandbox.timeline.is_live:
                 await self.settle(sandbox)  # the end of a branch is kept with all events of its instant
-            was_paused, branch = sandbox.playback.is_paused, sandbox.branch
+            was_paused, branch_before = sandbox.playback.is_paused, sandbox.branch
             self.worker.change(sandbox, travel_requests.carry_out, self.worker, sandbox, request)
             sandbox.acted_at = time.perf_counter()
             if isinstance(request, DropBranch):
                 await sync_to_async(store.drop_branch)(sandbox_id, request.branch)
-            if sandbox.branch is not branch:
+            if sandbox.branch is not branch_before:
                 await self.saver.save_places([sandbox])
             if sandbox.playback.is_paused != was_paused:
                 await self.saver.save_pace(sandbox)
@@ -350,15 +366,15 @@ class Host:
     async def settle(self, sandbox: Sandbox) -> None:
         """Process all events that are due now, with pauses. Otherwise the next command would process them
         without a pause, and a hundred answers of kubectl can be among them. Raises RequestError."""
-        was_saving, sandbox.is_saving = sandbox.is_saving, True  # or the clock would bring more
+        was_saving = sandbox.is_saving
+        sandbox.is_saving = True  # stops the clock, which would bring more events
         try:
             while not sandbox.stopped and not self.worker.change(sandbox, self.worker.settle, sandbox):
                 await asyncio.sleep(0)
                 await self.turn(sandbox)
         finally:
             sandbox.is_saving = was_saving
-        if sandbox.stopped:
-            raise RequestError(_(sandbox.stopped))
+        _check_running(sandbox)
 
     async def start_over(self, sandbox_id: UUID) -> None:
         """Restart with the same machines and seed, and an empty tape."""
@@ -366,24 +382,25 @@ class Host:
             _check_writable(sandbox)
             await self.turn(sandbox)
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
-            attempt, network = await sync_to_async(store.start_over)(sandbox_id), sandbox.network
+            attempt = await sync_to_async(store.start_over)(sandbox_id)
+            spec, network, playback = sandbox.tape.spec, sandbox.network, sandbox.playback
             try:
-                await self.slicer.run(self.worker.warming_up(sandbox_id, sandbox.tape.spec, network), network)
+                await self.slicer.run(self.worker.warming_up(sandbox_id, spec, network), network)
             except StepFailed as error:
                 self.lifecycle.discard(sandbox_id)
                 await self.connections.close_all(sandbox_id)
                 raise RequestError(_(reason_of(error))) from error
             self.lifecycle.discard(sandbox_id)
-            playback, tape = sandbox.playback, Tape(sandbox.tape.spec, (), release())
-            fresh = self.worker.open(sandbox_id, tape, 0, is_held=playback.is_held, network=network)
-            fresh.attempt, fresh.viewers = attempt, len(self.connections.of(sandbox_id))
+            empty_tape = Tape(spec, lines=(), release=release())
+            restarted = self.worker.open(
+                sandbox_id, empty_tape, position=0, is_held=playback.is_held, network=network
+            )
+            restarted.attempt = attempt
             if playback.is_held:  # the instructor keeps holding the clock
-                fresh.playback.hold(fresh.now, is_halted=playback.is_halted, speed=playback.speed)
-            fresh.schedule(sandbox.fault)
-            fresh.turning_points = sandbox.turning_points
-            if sandbox.task is not None:
-                self.worker.watch_task(fresh, sandbox.task.asked)
-            self.saver.opened(fresh)
+                restarted.playback.hold(restarted.now, is_halted=playback.is_halted, speed=playback.speed)
+            restarted.schedule(sandbox.fault)
+            self._transfer_viewers(sandbox, restarted)
+            self.saver.opened(restarted)
         await self._publisher.send_everything(sandbox_id)
 
     # The clocks
@@ -405,8 +422,8 @@ class Host:
     def is_idle(self) -> bool:
         """Whether ticks have nothing to do, and no request has come lately."""
         return time.monotonic() - self._requested_at > QUIET_AFTER and all(
-            each.is_dormant or not (each.is_moving or self.worker.lags(each))
-            for each in self.worker.sandboxes.values()
+            sandbox.is_dormant or not (sandbox.is_moving or self.worker.lags(sandbox))
+            for sandbox in self.worker.sandboxes.values()
         )
 
     async def _wait_for_request(self) -> None:
@@ -451,35 +468,42 @@ class Host:
 
     async def run(self) -> None:
         """Run the clocks until nobody needs them: frames at each tick, and saves once a second."""
-        last = last_second = time.monotonic()
+        last_tick = last_upkeep = time.monotonic()
         while self._is_needed:
-            if self._requested_at < last and self.is_idle:  # a tick follows each request
+            if self._requested_at < last_tick and self.is_idle:  # a tick follows each request
                 await self._wait_for_request()
-                last = max(last, time.monotonic() - FRAME_PERIOD)  # no clock ran in the meantime
-            due = max(time.monotonic(), last + FRAME_PERIOD)
+                last_tick = max(last_tick, time.monotonic() - FRAME_PERIOD)  # no clock ran in the meantime
+            due = max(time.monotonic(), last_tick + FRAME_PERIOD)
             await asyncio.sleep(due - time.monotonic())
             await self.worker.cpu.pause()
             now = time.monotonic()
             meter.note("late", now - due)
             LATENESS.observe(now - due)
-            self.worker.is_failing_over = self.failover.is_under_way
-            budget = (
-                TICK_BUDGET_IN_FAILOVER if self.worker.is_failing_over else TICK_BUDGET - self.views.spent
-            )
-            for sent in self.worker.ticking(now - last, budget):
-                if sent is not None:
-                    await self._publisher.send_frame(*sent, now)
-                else:
-                    await asyncio.sleep(0)
-                    await self.worker.cpu.pause()
-            self._undo_failed_commands()
-            ticked.send(self)
-            last = now
-            meter.note("tick", time.monotonic() - now)
-            await self._publisher.send_due(now)
-            if now - last_second >= CLOCK_PERIOD:
-                last_second = now
-                await self._each_second(now)
+            await self._tick(now, elapsed=now - last_tick)
+            last_tick = now
+            if now - last_upkeep >= CLOCK_PERIOD:
+                last_upkeep = now
+                await self._do_upkeep(now)
+        await self._wind_down()
+
+    async def _tick(self, now: float, elapsed: float) -> None:
+        """Let `elapsed` real seconds pass for all sandboxes, and send what has changed."""
+        self.worker.is_failing_over = self.failover.is_under_way
+        budget = TICK_BUDGET_IN_FAILOVER if self.worker.is_failing_over else TICK_BUDGET - self.views.spent
+        for result in self.worker.ticking(elapsed, budget):
+            if result is None:  # other work may run here
+                await asyncio.sleep(0)
+                await self.worker.cpu.pause()
+            else:
+                sandbox_id, update = result
+                await self._publisher.send_frame(sandbox_id, update, now)
+        self._undo_failed_commands()
+        ticked.send(self)
+        meter.note("tick", time.monotonic() - now)
+        await self._publisher.send_due(now)
+
+    async def _wind_down(self) -> None:
+        """Save the clocks, and free memory, when nobody needs them any more."""
         self.worker.is_failing_over = False
         await self.saver.finish()
         await self.saver.save_clocks()
@@ -488,7 +512,8 @@ class Host:
         if not self.failover.postpones_collection:
             self.collector.collect(self.worker.closed, is_idle=True)
 
-    async def _each_second(self, now: float) -> None:
+    async def _do_upkeep(self, now: float) -> None:
+        """Do what is due once a second: free memory, close silent sockets, admit waiting pages, and save."""
         meter.flush()
         self.worker.cpu.forget_idle()
         if self.failover.postpones_collection:
@@ -502,14 +527,26 @@ class Host:
 
     def _bound_memory(self) -> None:
         """Stop the clusters that are too large, and start to close the sandboxes that do not fit."""
-        since, self._memory_checked_at = self._memory_checked_at, time.perf_counter()
+        last_check = self._memory_checked_at
+        self._memory_checked_at = time.perf_counter()
         for sandbox in self.worker.sandboxes.values():
-            if sandbox.dormant_since > since and sandbox.is_moving and not sandbox.is_saving:
+            if sandbox.dormant_since > last_check and sandbox.is_moving and not sandbox.is_saving:
                 self.worker.run_guarded(sandbox, memory.check, sandbox)
-        if (self._unloading is None or self._unloading.done()) and memory.surplus(
-            self.worker.sandboxes.values()
-        ):
+        is_unloading = self._unloading is not None and not self._unloading.done()
+        if not is_unloading and memory.surplus(self.worker.sandboxes.values()):
             self._unloading = self.run_in_background(self.lifecycle.unload_surplus())
+
+
+def _check_running(sandbox: Sandbox) -> None:
+    """Raise RequestError if the sandbox has stopped because of an error."""
+    if sandbox.stopped:
+        raise RequestError(_(sandbox.stopped))
+
+
+def _check_tape_length(sandbox: Sandbox) -> None:
+    if len(sandbox.tape.lines) >= TAPE_LINES_MAX:
+        message = _("This sandbox has had {count} commands, the maximum. Start over to continue.")
+        raise LimitReached(message.format(count=TAPE_LINES_MAX))
 
 
 def _check_writable(sandbox: Sandbox) -> None:

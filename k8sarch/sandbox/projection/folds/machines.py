@@ -1,4 +1,4 @@
-"""Machines and their cables."""
+"""Applies the facts about machines, their cables and the switches of their programs to a projection."""
 
 from __future__ import annotations
 
@@ -22,12 +22,17 @@ from k8sarch.explain import NODE_PROGRAMS, STATIC_PODS
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.folds.processes import add_component
 from k8sarch.sandbox.projection.rows import Fold
-from k8sarch.sandbox.protocol.rows import MachineRole
+from k8sarch.sandbox.protocol.rows import ComponentRow, MachineRole
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
-PROGRAMS = {"control-plane": (*STATIC_PODS, *NODE_PROGRAMS), "worker": NODE_PROGRAMS}
+PROGRAMS_BY_ROLE = {"control-plane": (*STATIC_PODS, *NODE_PROGRAMS), "worker": NODE_PROGRAMS}
+
+
+def _find_components(projection: Projection, machine: str) -> dict[str, ComponentRow]:
+    """Return the rows of a machine's components, by key."""
+    return {key: row for key, row in projection.tables["components"].items() if row["machine"] == machine}
 
 
 def _machine_added(projection: Projection, change: Change, fact: MachineAdded) -> None:
@@ -42,16 +47,14 @@ def _machine_added(projection: Projection, change: Change, fact: MachineAdded) -
         since=change.at,
         change=change.number,
     )
-    for program in PROGRAMS.get(fact.role, ()):
+    for program in PROGRAMS_BY_ROLE.get(fact.role, ()):
         if not projection.scope.omits_process(f"{fact.machine}/{program}"):
             add_component(projection, fact.machine, program)
 
 
 def _machine_removed(projection: Projection, change: Change, fact: MachineRemoved) -> None:
     projection.remove("machines", fact.machine)
-    for key in [
-        key for key, row in projection.tables["components"].items() if row["machine"] == fact.machine
-    ]:
+    for key in _find_components(projection, fact.machine):
         projection.remove("components", key)
     projection.remove("proxies", fact.machine)
     projection.add_event(change, "event", f"machines/{fact.machine}")
@@ -59,17 +62,11 @@ def _machine_removed(projection: Projection, change: Change, fact: MachineRemove
 
 def _machine_went_down(projection: Projection, change: Change, fact: MachineWentDown) -> None:
     projection.set("machines", fact.machine, power=False, since=change.at, change=change.number)
-    for key, row in projection.tables["components"].items():
-        if row["machine"] == fact.machine:
-            projection.set(
-                "components",
-                key,
-                running=False,
-                frozen=False,
-                leads=False,
-                word=row["word"] and "stopped",
-                change=change.number,
-            )
+    for key, component in _find_components(projection, fact.machine).items():
+        word = "stopped" if component["word"] else ""  # one that has never started has none
+        projection.set(
+            "components", key, running=False, frozen=False, leads=False, word=word, change=change.number
+        )
     for key, pod in projection.tables["pods"].items():
         if pod["node"] == fact.machine:
             projection.set("pods", key, stopped=True)
@@ -79,12 +76,12 @@ def _machine_went_down(projection: Projection, change: Change, fact: MachineWent
 
 def _machine_came_up(projection: Projection, change: Change, fact: MachineCameUp) -> None:
     projection.set("machines", fact.machine, power=True, since=change.at, change=change.number)
-    for key, row in projection.tables["components"].items():
-        if row["machine"] == fact.machine and row["program"] in fact.without:
+    for key, component in _find_components(projection, fact.machine).items():
+        if component["program"] in fact.without:
             projection.set("components", key, word="off", change=change.number)
-        elif row["machine"] == fact.machine and row["word"] == "stopped" and not row.get("why"):
+        elif component["word"] == "stopped" and not component.get("why"):
             projection.set("components", key, why="stopped")  # it has not crashed
-    if change.at:
+    if change.at:  # the start of the cluster is no event
         projection.add_event(change, "event", f"machines/{fact.machine}")
     update_writable(projection, change)
 
@@ -105,10 +102,13 @@ def _impairment_changed(
     projection: Projection, change: Change, fact: MachineImpaired | MachineRepaired
 ) -> None:
     before = projection.tables["machines"][fact.machine].get("impairments", [])
-    begins = isinstance(fact, MachineImpaired)
-    now = [*before, fact.impairment] if begins else [each for each in before if each != fact.impairment]
-    projection.set("machines", fact.machine, impairments=now, change=change.number)
-    projection.add_event(change, "event", f"machines/{fact.machine}", warning=begins)
+    is_impaired = isinstance(fact, MachineImpaired)
+    if is_impaired:
+        impairments = [*before, fact.impairment]
+    else:
+        impairments = [impairment for impairment in before if impairment != fact.impairment]
+    projection.set("machines", fact.machine, impairments=impairments, change=change.number)
+    projection.add_event(change, "event", f"machines/{fact.machine}", warning=is_impaired)
 
 
 def _switched(projection: Projection, change: Change, fact: Switched) -> None:

@@ -1,7 +1,9 @@
-"""The Django app, and a system check that reads every lesson."""
+"""The Django app, its periodic jobs, and a system check that reads every lesson."""
 
 from django.apps import AppConfig
 from django.core.checks import CheckMessage, Error, register
+
+from k8sarch.site.background import every, server_started
 
 
 class CoursesConfig(AppConfig):
@@ -21,6 +23,25 @@ class CoursesConfig(AppConfig):
         register_resolver(resolve_shard)
         sandboxes.register_policy(CoursesPolicy())
         sandboxes.on_fault_outcome(class_faults.record_outcomes)
+        server_started.connect(start_periodic_jobs)
+
+
+def start_periodic_jobs(**kwargs: object) -> None:
+    """Start the work that no request starts. Every process looks for it in the database."""
+    from courses import limits, preview
+    from courses.accounts import retention
+    from courses.exams import background as exams
+    from courses.lti import worker as lms
+
+    every(limits.EXAM_CHECK_SECONDS, exams.collect_all)
+    every(limits.EXAM_CHECK_SECONDS, exams.judge_all)
+    every(limits.EXAM_CHECK_SECONDS, exams.prove_all)
+    every(limits.LMS_CHECK_SECONDS, lms.start_deliveries)
+    every(limits.VISITOR_CHECK_SECONDS, retention.remove_idle_visitors)
+    every(limits.VISITOR_CHECK_SECONDS, retention.remove_surplus_visitors)
+    every(limits.VISITOR_CHECK_SECONDS, retention.remove_surplus_failures)
+    if preview.preview is not None:
+        every(preview.POLL_PERIOD, preview.preview.look)
 
 
 def lessons_can_be_read(**kwargs: object) -> list[CheckMessage]:

@@ -409,3 +409,4 @@ EXAM_ATTEMPTS_MAX = 5
 EXAM_MINUTES_MAX = 24 * 60
 EXAM_COMMANDS_SHOWN = 200  # of one task; the tape has all
 EXAM_CHECK_SECONDS = 3  # how often a process looks for exams to prove, collect or judge
+LMS_CHECK_SECONDS = 5  # how often a process looks for scores to send to an LMS

@@ -21,13 +21,13 @@ from channels.layers import BaseChannelLayer, get_channel_layer
 from k8sarch.sharding import broadcast
 from k8sarch.sharding.models import CLASS
 from k8sarch.sharding.process import process
+from k8sarch.site.background import spawn
 
 lock = threading.Lock()
 latest = 0  # number of the last notice about any class
 numbers: dict[str, int] = {}  # group → number of its last notice
 received: dict[int, int] = {}  # class → how many notices other processes have sent about it
 loop: asyncio.AbstractEventLoop | None = None  # runs the sockets of this process
-sending: set[asyncio.Task[None]] = set()  # an event loop keeps only weak references to its tasks
 
 
 def group_of(classroom_id: int) -> str:
@@ -123,9 +123,7 @@ def _notify(group: str, message_type: str) -> None:
 
 
 def _send(group: str, message_type: str) -> None:
-    task = asyncio.get_running_loop().create_task(layer().group_send(group, {"type": message_type}))
-    sending.add(task)
-    task.add_done_callback(sending.discard)
+    spawn(layer().group_send(group, {"type": message_type}))
 
 
 def layer() -> BaseChannelLayer:

@@ -20,6 +20,7 @@ from courses.errors import Refused
 from courses.limits import EXERCISE_VERSIONS_MAX, EXERCISES_AN_AUTHOR
 from courses.models import Assignment, AuthoredExercise, ExerciseVersion
 from k8sarch.sandbox import api as sandboxes
+from k8sarch.site.background import spawn
 
 running: dict[int, asyncio.Task[None]] = {}  # by author
 
@@ -61,7 +62,7 @@ def resume(author_id: int) -> asyncio.Task[None]:
     """Prove the drafts of an author one after the other, unless this process does so already."""
     task = running.get(author_id)
     if task is None or task.done() or task.get_loop() is not asyncio.get_running_loop():
-        task = running[author_id] = sandboxes.run_in_background(_prove_all(author_id))
+        task = running[author_id] = spawn(_prove_all(author_id))
     return task
 
 

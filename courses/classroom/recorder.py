@@ -27,6 +27,7 @@ from courses.limits import (
     SESSION_SECONDS_MAX,
 )
 from courses.models import Classroom
+from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
 running_session = followed(sessions.running)
@@ -68,7 +69,7 @@ class Recorder:
         attended.page_opened.set()
         if attended.task is None or attended.task.done():  # done after an error
             attended.changed_at = time.monotonic()
-            attended.task = loop.create_task(self.record(class_id, attended))
+            attended.task = spawn(self.record(class_id, attended))
 
     def leave(self, class_id: int, socket: object) -> None:
         """A page was closed. The session continues for a while, because this may be a reload."""

@@ -17,12 +17,12 @@ from asgiref.sync import sync_to_async
 from channels.generic.websocket import AsyncWebsocketConsumer
 
 from k8sarch.sandbox.meter import meter
+from k8sarch.site.background import spawn
 
 P = ParamSpec("P")
 R = TypeVar("R")
 
 THREAD = ThreadPoolExecutor(1, "walls")
-SENDING: set[asyncio.Task[None]] = set()  # an event loop keeps only weak references to its tasks
 
 
 def in_render_thread(render: Callable[P, R]) -> Callable[P, Coroutine[Any, Any, R]]:
@@ -52,10 +52,7 @@ def start_rendering(
 
     def done(task: asyncio.Task[None]) -> None:
         if not task.cancelled() and task.exception() is not None:
-            send = consumer.channel_layer.send(consumer.channel_name, {"type": "rendering.failed"})
-            sending = task.get_loop().create_task(send)
-            SENDING.add(sending)
-            sending.add_done_callback(SENDING.discard)
+            spawn(consumer.channel_layer.send(consumer.channel_name, {"type": "rendering.failed"}))
 
     task = asyncio.get_running_loop().create_task(updates)
     task.add_done_callback(done)

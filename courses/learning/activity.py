@@ -18,6 +18,7 @@ from courses import notices
 from courses.learning import needs
 from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT, ACTIONS_PERIOD_SECONDS, ACTIONS_WAITING_MAX
 from courses.models import Learner, LearnerAction, LessonProgress, Membership
+from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
 
@@ -45,7 +46,7 @@ class ActionQueue:
         del self.pending[:-ACTIONS_WAITING_MAX]
         task, loop = self.task, asyncio.get_running_loop()
         if task is None or task.done() or task.get_loop() is not loop:
-            self.task = asyncio.create_task(self.write_all())
+            self.task = spawn(self.write_all())
 
     async def write_all(self) -> None:
         """Write batches until the queue is empty."""

@@ -44,6 +44,7 @@ from k8sarch.sandbox.requests import (
 from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import DRIVE
+from k8sarch.site.background import spawn
 
 
 class LessonConsumer(SandboxConsumer):
@@ -110,7 +111,7 @@ class LessonConsumer(SandboxConsumer):
         self.attention.handle(request, time.monotonic())
         is_due = self.attention.seconds >= ATTENTION_SAVE_SECONDS
         if is_due and (self.writing is None or self.writing.done()):
-            self.writing = asyncio.get_running_loop().create_task(self.write_attention(self.attention))
+            self.writing = spawn(self.write_attention(self.attention))
 
     async def write_attention(self, attention: Attention) -> None:
         """Add the counted time to the learner's time in this lesson."""

@@ -17,6 +17,7 @@ import sqlite3
 import sys
 import tempfile
 import time
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from hashlib import sha256
@@ -98,38 +99,20 @@ def run(arguments: list[str]) -> int:
             load_site()
         build.result()
 
-    from twisted.internet.task import LoopingCall
-
     from courses import preview
-    from courses.accounts.retention import (
-        remove_idle_visitors,
-        remove_surplus_failures,
-        remove_surplus_visitors,
-    )
     from courses.catalogue import warming
-    from courses.exams.background import start_jobs
-    from courses.limits import EXAM_CHECK_SECONDS, VISITOR_CHECK_SECONDS
-    from courses.lti import worker as lms
     from k8sarch.asgi import application, body_refusal, router
-    from k8sarch.sandbox.engine.host.host import host
+    from k8sarch.site import background
     from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
     from k8sarch.site.monitoring import exit_if_blocked
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server
 
-    steps = warming.warming_up(warming.expected_lessons() if options.warm_up else [])
+    warm_up_steps = warming.warming_up(warming.expected_lessons() if options.warm_up else [])
 
-    def warm_up() -> None:
-        """Prepare shared data for some milliseconds. In between, the server answers requests."""
-        if host.lifecycle.opening:  # people are waiting for these clusters
-            return
-        ends = time.perf_counter() + WARMS_FOR
-        for _ in steps:
-            if time.perf_counter() > ends:
-                return
-        warms.stop()
-
-    warms = LoopingCall(warm_up)
+    def start_background_work() -> None:
+        background.server_started.send(Server)
+        background.spawn(warm_up(warm_up_steps))
 
     def ready() -> None:
         # Twisted's access log: nobody reads it, and it takes 2 % of the computing for a class
@@ -147,17 +130,7 @@ def run(arguments: list[str]) -> int:
         else:
             address = f"http://{LOOPBACK}:{port}{preview.address()}"
             print(f"Ready. Preview: {address}  Press Ctrl-C to stop.", flush=True)
-            LoopingCall(server.http_factory.reactor.callInThread, preview.preview.look).start(
-                preview.POLL_PERIOD
-            )
-        LoopingCall(start_jobs).start(EXAM_CHECK_SECONDS, now=False)
-        if options.warm_up:
-            warms.start(WARMS_EVERY, now=False)
-        LoopingCall(lms.Worker().tick).start(lms.TICK_SECONDS, now=False)
-        for remove in (remove_idle_visitors, remove_surplus_visitors, remove_surplus_failures):
-            LoopingCall(server.http_factory.reactor.callInThread, remove).start(
-                VISITOR_CHECK_SECONDS, now=False
-            )
+        asyncio.get_event_loop().call_soon(start_background_work)
 
     allow_open_files(OPEN_FILES)
     gc.freeze()
@@ -180,6 +153,23 @@ def run(arguments: list[str]) -> int:
     if router is not None and server.listening_addresses:
         shared_site.exit_at_once()
     return 0 if server.listening_addresses else 1
+
+
+async def warm_up(steps: Iterator[None]) -> None:
+    """Run the steps that prepare shared data, in short slices. In between, the server answers requests."""
+    from k8sarch.sandbox.engine.host.host import host
+
+    slice_end = 0.0
+    while True:
+        if time.perf_counter() > slice_end:
+            await asyncio.sleep(WARMS_EVERY)
+            if host.lifecycle.opening:  # people are waiting for these clusters
+                continue
+            slice_end = time.perf_counter() + WARMS_FOR
+        try:
+            next(steps)
+        except StopIteration:
+            return
 
 
 def parsed(arguments: list[str]) -> argparse.Namespace:

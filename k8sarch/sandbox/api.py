@@ -1,7 +1,7 @@
 """The interface of the sandboxes for other apps."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -526,7 +526,7 @@ async def go_to_event(
 ) -> None:
     """Let the sandboxes go to turning point number `event` after the fault at the instant `at`. Returns at
     once. A sandbox that is further stays where it is. With `at` None, `event` counts from where each is."""
-    host.run_in_background(scheduled_faults.go_to_event(host, sandbox_ids, at, event, turning_points))
+    host.spawn_with_clocks(scheduled_faults.go_to_event(host, sandbox_ids, at, event, turning_points))
 
 
 async def undo_fault(sandbox_ids: list[UUID], *, name: str, at: int) -> None:
@@ -695,11 +695,6 @@ async def execute(sandbox_id: UUID, command: Command) -> None:
     await host.act(sandbox_id, command)
 
 
-def run_in_background(work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
-    """Run `work` in a task that outlives the request."""
-    return host.run_in_background(work)
-
-
 def execute_in_background(sandbox_id: UUID, command: Command) -> None:
     """Save a command and carry it out in a task that outlives the caller. A refusal is ignored."""
 
@@ -707,7 +702,7 @@ def execute_in_background(sandbox_id: UUID, command: Command) -> None:
         with suppress(RequestError):
             await host.act(sandbox_id, command)
 
-    host.run_in_background(run())
+    host.spawn_with_clocks(run())
 
 
 async def read(sandbox: Sandbox, call: ApiCall, budget: limits.Budget) -> Fact | None:

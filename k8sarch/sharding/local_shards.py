@@ -4,7 +4,7 @@ import asyncio
 import logging
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
@@ -27,6 +27,7 @@ from k8sarch.sharding.models import CLASS
 from k8sarch.sharding.process import ownership_polled, process
 from k8sarch.sharding.resolver import Route, resolve
 from k8sarch.site.asgi_types import Message, Scope, Send
+from k8sarch.site.background import every
 from k8sarch.site.limits import MOVED, TRY_AGAIN
 
 log = logging.getLogger(__name__)
@@ -114,9 +115,12 @@ class LocalShards:
                 process.begin_failover()
 
     async def run(self) -> None:
-        """Run the background tasks until cancelled."""
+        """Run the periodic jobs until cancelled. While the database cannot be reached, open sockets stay as
+        they are."""
         await asyncio.gather(
-            _repeat_forever(self._clean_up), _repeat_forever(self._recheck), _repeat_forever(self._rebalance)
+            every(POLL_PERIOD, self._clean_up),
+            every(POLL_PERIOD, self._recheck),
+            every(POLL_PERIOD, self._rebalance),
         )
 
     async def _clean_up(self) -> None:
@@ -196,11 +200,3 @@ class LocalShards:
             await process.run_query(leases.release, process.me, ownership.shards)
             await process.run_query(leases.request_close_all, process.me)
             await asyncio.sleep(POLL_PERIOD)
-
-
-async def _repeat_forever(work: Callable[[], Awaitable[None]]) -> None:
-    """Repeat `work` until cancelled. While the database cannot be reached, open sockets stay as they are."""
-    while True:
-        await asyncio.sleep(POLL_PERIOD)
-        with suppress(DatabaseError):
-            await work()

@@ -10,6 +10,7 @@ from courses import notices
 from courses.models import Membership
 from courses.notices import learners_group_of, member_group_of
 from k8sarch.asgi import application
+from k8sarch.site import background
 from tests.support.communicators import WebsocketCommunicator
 from tests.support.patience import PATIENCE
 
@@ -60,9 +61,9 @@ async def count_notices(act) -> dict[str, int]:
     for member in members:
         await notices.listen(member_group_of(member.pk), member.nickname)
         await notices.listen(learners_group_of(member.classroom_id), member.nickname)
+    earlier_tasks = set(background.tasks)
     await sync_to_async(act)()
-    loop = asyncio.get_running_loop()  # an earlier test may have left a task of its own loop
-    await asyncio.gather(*(task for task in notices.sending if task.get_loop() is loop))
+    await asyncio.gather(*(background.tasks - earlier_tasks))
     for member in members:
         await layer.send(member.nickname, {"type": "nothing.more"})
         told[member.nickname] = 0

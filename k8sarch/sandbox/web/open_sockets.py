@@ -18,6 +18,7 @@ from django.contrib.sessions.backends.base import SessionBase
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sharding import broadcast
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send
+from k8sarch.site.background import spawn
 from k8sarch.site.limits import TRY_AGAIN
 
 SESSION = "session"  # the key for a value that no other session has, even of the same account
@@ -32,18 +33,15 @@ class OpenSocket:
     names: set[str] = field(default_factory=set)
     is_closed: bool = False
     is_forgotten: bool = False  # must not be registered any more
-    tasks: set[asyncio.Task[None]] = field(default_factory=set)
 
     def end(self) -> None:
         """Close the socket soon. Can be called from any thread."""
         if not self.loop.is_closed():
-            self.loop.call_soon_threadsafe(self._close)
+            self.loop.call_soon_threadsafe(lambda: spawn(self._close()))
 
-    def _close(self) -> None:
+    async def _close(self) -> None:
         if not self.is_closed:
-            task = asyncio.ensure_future(self.send({"type": "websocket.close", "code": TRY_AGAIN}))
-            self.tasks.add(task)
-            task.add_done_callback(self.tasks.discard)
+            await self.send({"type": "websocket.close", "code": TRY_AGAIN})
 
 
 open_under: dict[str, set[OpenSocket]] = defaultdict(set)

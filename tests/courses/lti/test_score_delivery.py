@@ -5,6 +5,7 @@ from datetime import timedelta
 from decimal import Decimal
 
 import pytest
+from asgiref.sync import async_to_sync
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
@@ -16,10 +17,10 @@ from courses.gradebook import feedback
 from courses.gradebook.deliveries import Deliveries, retry_now
 from courses.gradebook.scores import scores_of
 from courses.learning import progress
+from courses.lti import worker
 from courses.lti.http import PlatformError
 from courses.lti.scores import due_courses, reconcile
 from courses.lti.services import Services
-from courses.lti.worker import Worker
 from courses.models import Assignment, ClassExam, LineItem, LmsCourse, LmsMember, ScoreDelivery, ScoreSync
 from courses.term.assignments import assign
 from tests.support.patience import PATIENCE
@@ -214,20 +215,12 @@ def test_a_stalled_server_blocks_no_page_and_another_takes_over(linked, lms, sig
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_worker_rests_until_a_class_is_linked(lms, room):
-    worker = Worker()
-
-    def tick() -> list:
-        worker.tick()
-        worker.threads["lms"].join()
-        for thread in worker.threads.values():
-            thread.join()
-        return list(worker.threads.values())
-
-    assert tick() == tick()
-    linked = Linked(lms, room)
+def test_worker_sends_due_scores(linked):
     linked.give(6)
-    tick()
+
+    async_to_sync(worker.start_deliveries)()
+    for thread in worker.threads.values():
+        thread.join()
 
     assert linked.received() == {"amara": 6}
 

@@ -125,7 +125,7 @@ async def schedule(host: Host, sandbox_ids: list[UUID], fault: ScheduledFault) -
     for sandbox_id in sandbox_ids:
         if sandbox_id in host.worker.sandboxes:
             host.worker.sandboxes[sandbox_id].schedule(fault)
-    host.run_in_background(_open_all(host, sandbox_ids, fault.name))
+    host.spawn_with_clocks(_open_all(host, sandbox_ids, fault.name))
 
 
 async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
@@ -133,7 +133,7 @@ async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
     unaware = [sandbox_id for sandbox_id in sandbox_ids if not _knows(host, sandbox_id)]
     waiting = await sync_to_async(fault_rows.pending)(unaware) if unaware else {}
     for name in set(waiting.values()):
-        host.run_in_background(_open_all(host, [each for each in waiting if waiting[each] == name], name))
+        host.spawn_with_clocks(_open_all(host, [each for each in waiting if waiting[each] == name], name))
 
 
 def _knows(host: Host, sandbox_id: UUID) -> bool:
@@ -178,7 +178,7 @@ def on_tick(sender: Host, **kwargs: object) -> None:
         else:
             _move_on(host, sandbox, sandbox.fault)
     if due:
-        host.run_in_background(_carry_out_all(host, due))
+        host.spawn_with_clocks(_carry_out_all(host, due))
 
 
 def _is_due(sandbox: Sandbox, fault: ScheduledFault) -> bool:

@@ -45,7 +45,7 @@ async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
 def begin(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> None:
     """Undo the fault `name`, scheduled for the instant `at`, in each of the sandboxes. Returns at once; the
     listeners of scheduled faults get the outcomes."""
-    host.run_in_background(_undo_all(host, sandbox_ids, name, at))
+    host.spawn_with_clocks(_undo_all(host, sandbox_ids, name, at))
 
 
 async def _undo_all(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> None:

@@ -1,7 +1,6 @@
 """Passes the verdicts of a lesson's task to the listeners that save them. A verdict is shown only after it is
 saved, because the page then asks for what was saved."""
 
-import asyncio
 import logging
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -10,6 +9,7 @@ from uuid import UUID
 from django.db import DatabaseError
 
 from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
 Verdict = dict[str, Any]
@@ -23,7 +23,6 @@ class Verdicts:
         self.worker = worker
         self._listeners: dict[UUID, dict[object, Listener]] = {}
         self.waiting: dict[UUID, list[Verdict]] = {}
-        self._tasks: set[asyncio.Task[None]] = set()
 
     def listen(self, sandbox_id: UUID, viewer: object, listener: Listener) -> None:
         """Call `listener` with each verdict until the viewer leaves."""
@@ -46,9 +45,7 @@ class Verdicts:
             self.waiting[sandbox_id].append(verdict)
             return
         self.waiting[sandbox_id] = [verdict]
-        task = asyncio.get_running_loop().create_task(self.save(sandbox_id))
-        self._tasks.add(task)
-        task.add_done_callback(self._tasks.discard)
+        spawn(self.save(sandbox_id))
 
     async def save(self, sandbox_id: UUID) -> None:
         """Save all waiting verdicts, in order. One that cannot be saved is judged again later."""

@@ -25,9 +25,9 @@ class Failover:
         self,
         worker: Worker,
         lifecycle: Lifecycle,
-        run_in_background: Callable[[Coroutine[Any, Any, None]], object],
+        spawn: Callable[[Coroutine[Any, Any, None]], object],
     ) -> None:
-        self._worker, self._lifecycle, self._run_in_background = worker, lifecycle, run_in_background
+        self._worker, self._lifecycle, self._spawn = worker, lifecycle, spawn
         self._releasing: set[UUID] = set()
 
     @property
@@ -59,7 +59,7 @@ class Failover:
     def _start_release(self, sandbox_id: UUID, *, is_wanted: bool) -> None:
         if sandbox_id not in self._releasing:
             self._releasing.add(sandbox_id)
-            self._run_in_background(self._release(sandbox_id, is_wanted=is_wanted))
+            self._spawn(self._release(sandbox_id, is_wanted=is_wanted))
 
     async def _release(self, sandbox_id: UUID, *, is_wanted: bool) -> None:
         try:

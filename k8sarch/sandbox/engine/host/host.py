@@ -65,6 +65,7 @@ from k8sarch.sandbox.requests import (
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
 from k8sarch.sandbox.watchdog import StepFailed
+from k8sarch.site.background import spawn
 from k8sarch.site.fair_queue import FairQueue
 
 log = logging.getLogger(__name__)
@@ -86,7 +87,7 @@ class Host:
         self.slicer = Slicer(self.worker)
         self.lifecycle = Lifecycle(self.worker, self.saver, self.connections, self.slicer)
         self.admission = Admission(self.worker, self.lifecycle)
-        self.failover = Failover(self.worker, self.lifecycle, self.run_in_background)
+        self.failover = Failover(self.worker, self.lifecycle, self.spawn_with_clocks)
         self.collector = Collector()
         self.fault_lock = asyncio.Lock()  # scheduled faults compute one at a time
         self.moment_queue = FairQueue(1)  # so do moments
@@ -287,7 +288,7 @@ class Host:
         """Start a task for each sandbox whose step has failed, unless it has one."""
         for sandbox in self.worker.sandboxes.values():
             if sandbox.failed_at is not None and sandbox.id not in self._undoing:
-                self._undoing[sandbox.id] = self.run_in_background(self.undo_failed_command(sandbox.id))
+                self._undoing[sandbox.id] = self.spawn_with_clocks(self.undo_failed_command(sandbox.id))
         self._undoing = {name: task for name, task in self._undoing.items() if not task.done()}
 
     async def new_worker_name(self, sandbox_id: UUID) -> str:
@@ -433,13 +434,11 @@ class Host:
             is_moving or bool(self.connections) or self.admission.has_waiting or bool(self.background_tasks)
         )
 
-    def run_in_background(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
-        """Run `work` in a separate task, so that the clocks continue. It may outlive the request that started
-        it."""
-        task = asyncio.get_running_loop().create_task(work, context=contextvars.Context())
+    def spawn_with_clocks(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        """Spawn `work`, and keep the clocks running until it ends, even if no page is connected."""
+        task = spawn(work)
         self.background_tasks.add(task)
         task.add_done_callback(self.background_tasks.discard)
-        task.add_done_callback(_log_failure)
         self.start()
         return task
 
@@ -503,7 +502,7 @@ class Host:
         if (self._unloading is None or self._unloading.done()) and memory.surplus(
             self.worker.sandboxes.values()
         ):
-            self._unloading = self.run_in_background(self.lifecycle.unload_surplus())
+            self._unloading = self.spawn_with_clocks(self.lifecycle.unload_surplus())
 
 
 def _check_writable(sandbox: Sandbox) -> None:
@@ -520,11 +519,6 @@ def _check_client(sandbox: Sandbox) -> None:
         )
     if sandbox.playback.is_halted:
         raise RequestError(_("The instructor has paused the clock of this cluster. Until then, only read."))
-
-
-def _log_failure(task: asyncio.Task[None]) -> None:
-    if not task.cancelled() and (error := task.exception()) is not None:
-        log.error("a background task failed", exc_info=error)
 
 
 # A proxy, like Django's `default_storage`, so that each test can put a new host behind it.

@@ -19,9 +19,9 @@ from courses.authoring import drafts, library
 from courses.authoring.forms import ImportForm, SharingForm, TextForm
 from courses.catalogue import exercises
 from courses.catalogue.lesson import LessonError
-from courses.classroom.access import not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.errors import Refused
-from courses.models import Assignment, AuthoredExercise
+from courses.models import Assignment, AuthoredExercise, Classroom
 from courses.models.authoring import Sharing
 from courses.practice import attempts
 from courses.term import assignments
@@ -157,11 +157,10 @@ def share(request: HtmxRequest, authored: str) -> HttpResponse:
     return redirect(f"{row.url}#share")
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def assign(request: HtmxRequest, class_id: int, authored: str) -> HttpResponse:
-    classroom, row = own_class_or_404(request, class_id), library.own_or_404(request, authored)
+@class_view(role=Role.INSTRUCTOR)
+def assign(request: HtmxRequest, classroom: Classroom, authored: str) -> HttpResponse:
+    row = library.own_or_404(request, authored)
     week = next((each for each in classroom.weeks.all() if str(each.pk) == request.POST.get("week")), None)
     try:
         assignments.assign(classroom=classroom, by=row.author, exercise=row.slug, week=week)

@@ -1,18 +1,60 @@
-"""Look up a class or its members for a view. Raises Http404 or PermissionDenied."""
+"""Guards the views of a class: `class_view` checks the sign-in and the role, and loads the class."""
 
 from collections.abc import Callable
+from enum import Enum, auto
 from functools import wraps
-from typing import Any, TypeVar, cast
+from inspect import iscoroutinefunction
+from typing import Any
 
+from asgiref.sync import sync_to_async
+from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 from django.utils.functional import SimpleLazyObject
 
 from courses import rights
 from courses.models import Classroom, Membership
 
-View = TypeVar("View", bound=Callable[..., HttpResponseBase])
+View = Callable[..., Any]  # returns a response, or a coroutine that does
+
+
+class Role(Enum):
+    """The roles in the teaching team of a class. Each includes the rights of those before it."""
+
+    ASSISTANT = auto()
+    INSTRUCTOR = auto()
+    LEAD = auto()
+
+
+def class_view(*, role: Role) -> Callable[[View], View]:
+    """Restrict a view, which may be asynchronous, to the team members who have at least `role`.
+
+    The view gets the `Classroom` in place of the `class_id` of its URL. A visitor is redirected to the
+    sign-in page, a team member with a lesser role gets a 403, and everybody else gets a 404.
+    """
+
+    def decorate(view: View) -> View:
+        def guard(request: HttpRequest, class_id: int, **kwargs: object) -> Any:
+            return view(request, _load_class(request, class_id, role), **kwargs)
+
+        async def async_guard(request: HttpRequest, class_id: int, **kwargs: object) -> Any:
+            classroom = await sync_to_async(_load_class)(request, class_id, role)
+            return await view(request, classroom, **kwargs)
+
+        wrapper = async_guard if iscoroutinefunction(view) else guard
+        return login_required(wraps(view)(wrapper))
+
+    return decorate
+
+
+def _load_class(request: HttpRequest, class_id: int, role: Role) -> Classroom:
+    classroom = get_object_or_404(rights.taught_by(request.user), pk=class_id)
+    if role is Role.INSTRUCTOR and is_assistant(request):
+        raise PermissionDenied
+    if role is Role.LEAD and not classroom.is_led_by(request.user):
+        raise PermissionDenied
+    return classroom
 
 
 def is_assistant(request: HttpRequest) -> bool:
@@ -23,33 +65,9 @@ def is_assistant(request: HttpRequest) -> bool:
     return Classroom.objects.filter(pk=class_id, assistants=request.user.pk).exists()
 
 
-def not_for_assistants(view: View) -> View:
-    """Answer assistants with 403. The view still has to look up its class with `own_class_or_404`."""
-
-    @wraps(view)
-    def checked(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if is_assistant(request):
-            raise PermissionDenied
-        return view(request, *args, **kwargs)
-
-    return cast(View, checked)
-
-
 def role(request: HttpRequest) -> dict[str, object]:
     """Context processor: `is_assistant`, to leave out the controls that would be refused."""
     return {"is_assistant": SimpleLazyObject(lambda: is_assistant(request))}
-
-
-def own_class_or_404(request: HttpRequest, class_id: int) -> Classroom:
-    return get_object_or_404(rights.classrooms_of(request.user), pk=class_id)
-
-
-def led_class_or_403(request: HttpRequest, class_id: int) -> Classroom:
-    """A class that the user leads. Its other instructors get a 403, and everybody else a 404."""
-    classroom = own_class_or_404(request, class_id)
-    if not classroom.is_led_by(request.user):
-        raise PermissionDenied
-    return classroom
 
 
 def member_or_404(classroom: Classroom, membership_id: int | None) -> Membership:

@@ -11,13 +11,14 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from courses import rights
 from courses.classroom import classes, pace
-from courses.classroom.access import own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.classroom.console.console_parts import PacePart
 from courses.classroom.forms import ClassForm, HoldForm, JoiningForm, PaceForm
 from courses.classroom.parts import part_response
 from courses.errors import Refused
 from courses.identity import users
 from courses.learning import reports
+from courses.models import Classroom
 from courses.practice import attempts
 from k8sarch.site.htmx import HtmxRequest
 
@@ -52,10 +53,9 @@ def class_new(request: HtmxRequest) -> HttpResponse:
     )
 
 
-@login_required
 @require_POST
-def class_joining(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def class_joining(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = JoiningForm(request.POST)
     if form.is_valid():
         classes.set_open(classroom=classroom, **form.cleaned_data)
@@ -89,10 +89,9 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
     return render(request, "courses/classroom/watch_learner.html", context)
 
 
-@login_required
 @require_POST
-def set_pace(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def set_pace(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = PaceForm(request.POST)
     if not form.is_valid():
         return part_response(request, classroom, PacePart(), refusal=_("Choose one of the three paces."))
@@ -103,10 +102,9 @@ def set_pace(request: HtmxRequest, class_id: int) -> HttpResponse:
     return part_response(request, classroom, PacePart())
 
 
-@login_required
 @require_POST
-def set_clock(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def set_clock(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     try:
         pace.set_clock(classroom=classroom, is_paused=bool(request.POST.get("is_paused")))
     except Refused as refusal:
@@ -114,10 +112,9 @@ def set_clock(request: HtmxRequest, class_id: int) -> HttpResponse:
     return part_response(request, classroom, PacePart())
 
 
-@login_required
 @require_POST
-def set_hold(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def set_hold(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = HoldForm(request.POST)
     if not form.is_valid():
         return part_response(request, classroom, PacePart(), refusal=_("There is no such step."))

@@ -5,7 +5,6 @@ from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -13,12 +12,12 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from courses.classroom.access import member_or_404
+from courses.classroom.access import Role, class_view, member_or_404
 from courses.classroom.help import copies
 from courses.exams import results, submissions
-from courses.exams.views import own_exam_or_404, render_exam
+from courses.exams.views import exam_or_404, render_exam
 from courses.limits import EXAM_COMMANDS_SHOWN
-from courses.models import ClassExam, ExerciseAttempt, Membership, Submission
+from courses.models import ClassExam, Classroom, ExerciseAttempt, Membership, Submission
 from courses.practice import attempts
 from k8sarch.cluster import SpecError, release, seconds, typed_in
 from k8sarch.sandbox import api as sandboxes
@@ -28,11 +27,11 @@ from k8sarch.site.htmx import HtmxRequest
 
 
 @never_cache
-@login_required
 @require_safe
-def evidence(request: HtmxRequest, class_id: int, assignment_id: int, member_id: int) -> HttpResponse:
-    exam = own_exam_or_404(request, class_id, assignment_id)
-    member = member_or_404(exam.assignment.classroom, member_id)
+@class_view(role=Role.ASSISTANT)
+def evidence(request: HtmxRequest, classroom: Classroom, assignment_id: int, member_id: int) -> HttpResponse:
+    exam = exam_or_404(classroom, assignment_id)
+    member = member_or_404(classroom, member_id)
     own = list(exam.sittings.filter(learner=member.learner_id).order_by("pk"))
     context: dict[str, object] = {
         "member": member,
@@ -66,26 +65,22 @@ def _task(attempt: ExerciseAttempt) -> dict[str, object]:
     return task | facts | {"submission_id": submission.pk}
 
 
-def _found(
-    request: HtmxRequest, class_id: int, assignment_id: int, submission_id: int
+def _load_submission(
+    classroom: Classroom, assignment_id: int, submission_id: int
 ) -> tuple[ClassExam, Membership, Submission, str]:
-    """The last item is the page of the learner's work. Raises Http404."""
-    exam = own_exam_or_404(request, class_id, assignment_id)
+    """Return the exam, the learner, the submission and the URL of the learner's work. Raises Http404."""
+    exam = exam_or_404(classroom, assignment_id)
     submission = get_object_or_404(Submission, attempt__exam__class_exam=exam, pk=submission_id)
-    member = get_object_or_404(Membership, classroom=class_id, learner=submission.attempt.learner_id)
-    return (
-        exam,
-        member,
-        submission,
-        reverse("courses:exam_evidence", args=[class_id, assignment_id, member.pk]),
-    )
+    member = get_object_or_404(classroom.memberships, learner=submission.attempt.learner_id)
+    evidence_url = reverse("courses:exam_evidence", args=[classroom.pk, assignment_id, member.pk])
+    return exam, member, submission, evidence_url
 
 
 @never_cache
-@login_required
 @require_safe
-def tape(request: HtmxRequest, **ids: int) -> HttpResponse:
-    _exam, _member, submission, back = _found(request, **ids)
+@class_view(role=Role.ASSISTANT)
+def tape(request: HtmxRequest, classroom: Classroom, **ids: int) -> HttpResponse:
+    _exam, _member, submission, back = _load_submission(classroom, **ids)
     try:
         return tape_answer(submissions.tape_of(submission), f"exam-{submission.pk}")
     except SpecError as error:
@@ -94,13 +89,13 @@ def tape(request: HtmxRequest, **ids: int) -> HttpResponse:
 
 
 @never_cache
-@login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-async def replay(request: HtmxRequest, **ids: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> HttpResponse:
     """Show the instructor's read-only copy of the cluster. A POST makes it from the stored tape."""
     user = await request.auser()
-    assert isinstance(user, User), "login_required lets nobody else in"
-    exam, member, submission, back = await sync_to_async(_found)(request, **ids)
+    assert isinstance(user, User), "class_view lets nobody else in"
+    exam, member, submission, back = await sync_to_async(_load_submission)(classroom, **ids)
     # No sandbox has attempt 0, so a copy that was made to help is never taken for this one.
     source, position = submission.sandbox, sandboxes.Position(0, "A", submission.tape["end"])
     copy = await sync_to_async(copies.find_copy)(

@@ -3,7 +3,6 @@
 from math import ceil
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -14,11 +13,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from courses import rights
-from courses.classroom.access import not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.errors import Refused
 from courses.exams import overview, sittings, submissions
 from courses.exams.forms import ExamForm, ReopenForm
-from courses.models import Assignment, ClassExam
+from courses.models import Assignment, ClassExam, Classroom
 from courses.term.dates import dates_for
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.site.htmx import HtmxRequest
@@ -26,8 +25,8 @@ from k8sarch.site.htmx import HtmxRequest
 EXAMS = ClassExam.objects.select_related("assignment__classroom")
 
 
-def own_exam_or_404(request: HtmxRequest, class_id: int, assignment_id: int) -> ClassExam:
-    assignment = get_object_or_404(own_class_or_404(request, class_id).assignments.all(), pk=assignment_id)
+def exam_or_404(classroom: Classroom, assignment_id: int) -> ClassExam:
+    assignment = get_object_or_404(classroom.assignments, pk=assignment_id)
     return get_object_or_404(EXAMS, assignment=assignment)
 
 
@@ -70,13 +69,11 @@ def entrance(request: HtmxRequest, assignment_id: int) -> HttpResponse:
 
 
 @never_cache
-@login_required
-@not_for_assistants
 @require_http_methods(["GET", "HEAD", "POST"])
-def edit(request: HtmxRequest, class_id: int, assignment_id: int | None = None) -> HttpResponse:
-    assert isinstance(request.user, User), "login_required lets nobody else in"
-    classroom = own_class_or_404(request, class_id)
-    exam = None if assignment_id is None else own_exam_or_404(request, class_id, assignment_id)
+@class_view(role=Role.INSTRUCTOR)
+def edit(request: HtmxRequest, classroom: Classroom, assignment_id: int | None = None) -> HttpResponse:
+    assert isinstance(request.user, User), "class_view lets nobody else in"
+    exam = None if assignment_id is None else exam_or_404(classroom, assignment_id)
     week = next((each for each in classroom.weeks.all() if str(each.pk) == request.GET.get("week")), None)
     initial = {"week": week, "starts_at": week.starts_at, "due_at": week.due_at} if week else {}
     data = request.POST if request.method == "POST" else None
@@ -92,10 +89,10 @@ def edit(request: HtmxRequest, class_id: int, assignment_id: int | None = None) 
 
 
 @never_cache
-@login_required
 @require_safe
-def results(request: HtmxRequest, class_id: int, assignment_id: int) -> HttpResponse:
-    exam = own_exam_or_404(request, class_id, assignment_id)
+@class_view(role=Role.ASSISTANT)
+def results(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
+    exam = exam_or_404(classroom, assignment_id)
     context = overview.context_of(exam)
     if request.htmx and request.GET.get("shown") == context["digest"]:
         return HttpResponse(status=204)  # replacing the page would lose a click or a selection
@@ -103,12 +100,11 @@ def results(request: HtmxRequest, class_id: int, assignment_id: int) -> HttpResp
     return render_exam(request, exam, "results", context)
 
 
-@login_required
-@not_for_assistants
 @require_POST
-def act(request: HtmxRequest, class_id: int, assignment_id: int) -> HttpResponse:
+@class_view(role=Role.INSTRUCTOR)
+def act(request: HtmxRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
     """Release or withhold the results, end or reopen sittings, retry failed checks, or delete the exam."""
-    exam, now = own_exam_or_404(request, class_id, assignment_id), timezone.now()
+    exam, now = exam_or_404(classroom, assignment_id), timezone.now()
     try:
         match request.POST.get("do"):
             case "release" | "withhold" as action:
@@ -123,7 +119,7 @@ def act(request: HtmxRequest, class_id: int, assignment_id: int) -> HttpResponse
             case "delete" if request.POST.get("is_sure"):
                 sittings.delete_exam(exam)
                 messages.success(request, _("The exam is deleted."))
-                return redirect("courses:term", class_id)
+                return redirect("courses:term", classroom.pk)
     except Refused as refusal:
         messages.error(request, str(refusal))
     return redirect(exam.results_url)

@@ -1,7 +1,6 @@
 """The pages of certificates."""
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -9,22 +8,21 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from courses.classroom.access import led_class_or_403
+from courses.classroom.access import Role, class_view
 from courses.classroom.public_urls import reachable_url
 from courses.errors import Refused
 from courses.gradebook import certificates
 from courses.gradebook.certificate_forms import CertificateForm, HolderForm
-from courses.models import MarkKind
+from courses.models import Classroom, MarkKind
 from courses.qr import qr_svg
 from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 
-@login_required
 @require_POST
-def revoke_certificate(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.LEAD)
+def revoke_certificate(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Only the lead of the class can revoke a certificate."""
-    classroom = led_class_or_403(request, class_id)
     form = CertificateForm(request.POST)
     if form.is_valid():
         certificates.revoke(classroom=classroom, certificate_id=form.cleaned_data["certificate"])

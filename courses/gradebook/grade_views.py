@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -18,7 +17,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
-from courses.classroom.access import is_assistant, not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view, is_assistant
 from courses.classroom.help.offer_targets import sandbox_url
 from courses.classroom.help.views import copy_url, own_help_or_404
 from courses.errors import Refused
@@ -44,11 +43,11 @@ FILES = {
 
 
 @never_cache
-@login_required
 @require_safe
-def gradebook(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """The gradebook. For htmx, only the details of the selected cell."""
-    classroom, form = own_class_or_404(request, class_id), GradebookForm(request.GET)
+    form = GradebookForm(request.GET)
     score, query = _selected_score(request, classroom), urlencode(form.chosen(*FILTERS, "show"))
     with timezone.override(classroom.zone):
         context = {"classroom": classroom, "query": query, **(_details(classroom, score) if score else {})}
@@ -90,11 +89,10 @@ def _details(classroom: Classroom, score: Score) -> dict[str, Any]:
 
 
 @never_cache
-@login_required
 @require_safe
-def gradebook_file(request: HtmxRequest, class_id: int, kind: str) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def gradebook_file(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpResponse:
     """Download the rows and columns that the page shows. `kind` is a key of FILES."""
-    classroom = own_class_or_404(request, class_id)
     book = gradebook_of(classroom, **GradebookForm(request.GET).chosen(*FILTERS))
     export_as, content_type, ending = FILES[kind]
     with timezone.override(classroom.zone):
@@ -103,12 +101,10 @@ def gradebook_file(request: HtmxRequest, class_id: int, kind: str) -> HttpRespon
         return HttpResponse(export_as(book), content_type=content_type, headers=headers)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def change_score(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+@class_view(role=Role.INSTRUCTOR)
+def change_score(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     try:
         score, data = _assigned_score(request, classroom), _cleaned(ChangeForm(request.POST))
         feedback.change(score=score, points=data.get("points"), reason=data["reason"], by=request.user)
@@ -119,15 +115,15 @@ def change_score(request: HtmxRequest, class_id: int) -> HttpResponse:
     return _back(request, classroom)
 
 
-@login_required
 @require_POST
-def add_comment(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def add_comment(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Comment on the selected score, or on a moment in a copy of the learner's cluster."""
-    classroom, form = own_class_or_404(request, class_id), CommentForm(request.POST)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+    form = CommentForm(request.POST)
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     form.full_clean()
     copy_id = form.cleaned_data.get("help")
-    copy = own_help_or_404(request, class_id, copy_id) if copy_id else None
+    copy = own_help_or_404(request, classroom, copy_id) if copy_id else None
     try:
         score, data, moment = _assigned_score(request, classroom), _cleaned(form), None
         if copy is not None:
@@ -151,30 +147,26 @@ def add_comment(request: HtmxRequest, class_id: int) -> HttpResponse:
     return _back(request, classroom)
 
 
-@login_required
 @require_POST
-def delete_comment(request: HtmxRequest, class_id: int, comment_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def delete_comment(request: HtmxRequest, classroom: Classroom, comment_id: int) -> HttpResponse:
     """Assistants can delete only their own comments."""
-    classroom = own_class_or_404(request, class_id)
     found = ScoreComment.objects.filter(membership__classroom=classroom, pk=comment_id)
     (found.filter(by=request.user.pk) if is_assistant(request) else found).delete()
     return _back(request, classroom)
 
 
-@login_required
 @require_POST
-def retry_deliveries(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def retry_deliveries(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     deliveries.retry_now(classroom)
     messages.success(request, _("The scores are being sent. Reload this page in a minute."))
     return _back(request, classroom)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def set_rule(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.INSTRUCTOR)
+def set_rule(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     classroom.grades_predictions = "grades_predictions" in request.POST
     classroom.save(update_fields=["grades_predictions"])
     deliveries.send_soon(classroom)

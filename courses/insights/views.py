@@ -5,7 +5,6 @@ from math import ceil
 from typing import Any, NamedTuple
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -15,7 +14,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
-from courses.classroom.access import not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.errors import Refused
 from courses.insights import behind, misconceptions, questions, subjects
 from courses.insights.subjects import ClassWork, Segment
@@ -36,10 +35,9 @@ class WeekRow(NamedTuple):
 
 
 @never_cache
-@login_required
 @require_safe
-def overview(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def overview(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     work, context = _load(request, classroom)
     asked = request.GET.get("week", "")
     weeks = [each for each in work.weeks if str(each.number) == asked]
@@ -66,10 +64,10 @@ def overview(request: HttpRequest, class_id: int) -> HttpResponse:
 
 
 @never_cache
-@login_required
 @require_safe
-def subject_page(request: HttpRequest, class_id: int, subject: str) -> HttpResponse:
-    work, context = _load(request, own_class_or_404(request, class_id), only=subject)
+@class_view(role=Role.ASSISTANT)
+def subject_page(request: HttpRequest, classroom: Classroom, subject: str) -> HttpResponse:
+    work, context = _load(request, classroom, only=subject)
     found = next((each for each in work.subjects if each.key == subject), None)
     if found is None:
         raise Http404("This class has no such lesson or exercise.")
@@ -79,12 +77,10 @@ def subject_page(request: HttpRequest, class_id: int, subject: str) -> HttpRespo
     return render(request, "courses/insights/subject.html", context)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def ask_again(request: HttpRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.INSTRUCTOR)
+def ask_again(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """Put a quiz at the beginning of the next week's plan."""
-    classroom = own_class_or_404(request, class_id)
     week = classroom.weeks.filter(starts_at__gt=timezone.now()).first()
     lesson = catalogue.current().numbered(request.POST.get("lesson", ""))
     items = {each.key: each for each in questions.items_in(lesson) if each.is_askable} if lesson else {}
@@ -100,7 +96,7 @@ def ask_again(request: HttpRequest, class_id: int) -> HttpResponse:
         )
     except Refused as error:
         messages.error(request, str(error))
-    return redirect(reverse("courses:insights", args=[class_id], query=request.GET))
+    return redirect(reverse("courses:insights", args=[classroom.pk], query=request.GET))
 
 
 def _load(request: HttpRequest, classroom: Classroom, only: str = "") -> tuple[ClassWork, dict[str, Any]]:

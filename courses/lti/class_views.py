@@ -1,7 +1,6 @@
 """The tab "LMS" of a class: its roster, and which assignments have a line item."""
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.db import transaction
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -10,16 +9,15 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import rights
-from courses.classroom.access import led_class_or_403, not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.lti import links
 from courses.lti.refresh import refresh
 from courses.models import Classroom, LineItem, LmsCourse, LmsMember
 
 
-@login_required
 @require_safe
-def lms_page(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def lms_page(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     members = classroom.memberships.filter(is_rehearsal=False).order_by("name", "nickname")
     context = {
         "classroom": classroom,
@@ -33,27 +31,26 @@ def lms_page(request: HttpRequest, class_id: int) -> HttpResponse:
     return render(request, "courses/lti/class.html", context)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def refresh_now(request: HttpRequest, class_id: int) -> HttpResponse:
-    if course := LmsCourse.objects.filter(classroom=own_class_or_404(request, class_id)).first():
+@class_view(role=Role.INSTRUCTOR)
+def refresh_now(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    if course := LmsCourse.objects.filter(classroom=classroom).first():
         refresh(course)
-    return redirect("courses:lms", class_id)
+    return redirect("courses:lms", classroom.pk)
 
 
-@login_required
 @require_POST
+@class_view(role=Role.LEAD)
 @transaction.atomic
-def move(request: HttpRequest, class_id: int) -> HttpResponse:
+def move(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """Connect the course to a class that was prepared before, instead of the one that its launch created."""
-    classroom = Classroom.objects.select_for_update().get(pk=led_class_or_403(request, class_id).pk)
+    classroom = Classroom.objects.select_for_update().get(pk=classroom.pk)
     other = {str(each.pk): each for each in _replacements(request, classroom)}.get(request.POST.get("to", ""))
     if other is None or not LmsCourse.objects.filter(classroom=classroom).update(
         classroom=other, roster_tried_at=None
     ):
         messages.error(request, _("The course cannot be moved to that class. Nothing was changed."))
-        return redirect("courses:lms", class_id)
+        return redirect("courses:lms", classroom.pk)
     LineItem.objects.filter(assignment__classroom__in=(classroom, other)).delete()
     LmsMember.objects.filter(membership__classroom__in=(classroom, other)).delete()
     messages.success(request, _("The course now leads to this class."))

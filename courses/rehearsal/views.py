@@ -1,14 +1,14 @@
 """Start and end a rehearsal, and remove its learners."""
 
 from django.conf import settings
-from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
-from courses.classroom.access import own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.classroom.parts import part_response
 from courses.errors import Refused
+from courses.models import Classroom
 from courses.rehearsal import rehearsals
 from courses.rehearsal.console_parts import RehearsalPart
 from courses.rehearsal.forms import RehearsalForm
@@ -17,10 +17,9 @@ from k8sarch.site.htmx import HtmxRequest
 PART = RehearsalPart()
 
 
-@login_required
 @require_POST
-def rehearsal_begin(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def rehearsal_begin(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = RehearsalForm(request.POST)
     refusal = ""
     if not form.is_valid():
@@ -34,18 +33,16 @@ def rehearsal_begin(request: HtmxRequest, class_id: int) -> HttpResponse:
     return part_response(request, classroom, PART, refusal=refusal)
 
 
-@login_required
 @require_POST
-def rehearsal_end(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def rehearsal_end(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     rehearsals.end(classroom=classroom)
     return part_response(request, classroom, PART)
 
 
-@login_required
 @require_POST
-def rehearsal_remove(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def rehearsal_remove(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     rehearsals.remove(classroom=classroom)
     return part_response(request, classroom, PART)
 

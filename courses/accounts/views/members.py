@@ -3,7 +3,6 @@
 from contextlib import suppress
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -18,18 +17,18 @@ from courses.accounts.forms import ConfirmForm, MergeForm, NicknameForm
 from courses.accounts.roster_forms import EntryForm
 from courses.accounts.views.invitations import url_of
 from courses.classroom import classes, roster
-from courses.classroom.access import member_or_404, not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view, member_or_404
 from courses.errors import Refused
 from courses.identity import links, personal_codes
-from courses.models import Membership
+from courses.models import Classroom, Membership
 from courses.qr import qr_svg
 
 
 @never_cache
-@login_required
 @require_safe
-def member(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    return page(request, member_or_404(own_class_or_404(request, class_id), member_id))
+@class_view(role=Role.ASSISTANT)
+def member(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
+    return page(request, member_or_404(classroom, member_id))
 
 
 def page(request: HttpRequest, membership: Membership, **refused: object) -> HttpResponse:
@@ -65,11 +64,10 @@ def merge_candidates(membership: Membership) -> QuerySet[Membership]:
     )
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def edit(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    membership = member_or_404(own_class_or_404(request, class_id), member_id)
+@class_view(role=Role.INSTRUCTOR)
+def edit(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
+    membership = member_or_404(classroom, member_id)
     form = EntryForm(request.POST)
     if form.is_valid():
         try:
@@ -79,13 +77,13 @@ def edit(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
     if form.errors:
         return page(request, membership, entry=form)
     messages.success(request, _("The entry was saved."))
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)
 
 
-@login_required
 @require_POST
-def rename(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    membership = member_or_404(own_class_or_404(request, class_id), member_id)
+@class_view(role=Role.ASSISTANT)
+def rename(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
+    membership = member_or_404(classroom, member_id)
     form = NicknameForm(request.POST)
     if form.is_valid():
         try:
@@ -96,14 +94,14 @@ def rename(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
         return page(request, membership, rename=form)
     names = {"old": membership.nickname, "new": form.cleaned_data["nickname"]}
     messages.success(request, _("%(old)s is now called %(new)s.") % names)
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)
 
 
-@login_required
 @require_POST
-def replace_code(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def replace_code(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
     """Replace the code. Whoever knows it can act as the learner, so the instructor does not see it."""
-    membership = member_or_404(own_class_or_404(request, class_id), member_id)
+    membership = member_or_404(classroom, member_id)
     if membership.learner.user_id is not None:
         messages.error(
             request,
@@ -119,31 +117,29 @@ def replace_code(request: HttpRequest, class_id: int, member_id: int) -> HttpRes
             )
             % {"nickname": membership.nickname},
         )
-    return redirect("courses:member", class_id=class_id, member_id=member_id)
+    return redirect("courses:member", class_id=classroom.pk, member_id=member_id)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def personal_link(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    membership = member_or_404(own_class_or_404(request, class_id), member_id)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+@class_view(role=Role.INSTRUCTOR)
+def personal_link(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
+    membership = member_or_404(classroom, member_id)
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     if "withdraw" in request.POST:
         membership.links.all().delete()
     else:
         with suppress(Refused):  # the page says why
             claims.link_for(membership, request.user)
-    return redirect(reverse("courses:member", args=[class_id, member_id], fragment="link"))
+    return redirect(reverse("courses:member", args=[classroom.pk, member_id], fragment="link"))
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def merge(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    membership = member_or_404(own_class_or_404(request, class_id), member_id)
+@class_view(role=Role.INSTRUCTOR)
+def merge(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
+    membership = member_or_404(classroom, member_id)
     form = MergeForm(request.POST, others=merge_candidates(membership), auto_id="merge_%s")
     if form.is_valid():
-        assert isinstance(request.user, User), "login_required lets nobody else in"
+        assert isinstance(request.user, User), "class_view lets nobody else in"
         try:
             merging.merge_members(gone=membership, kept=form.cleaned_data["into"], by=request.user)
         except Refused as refusal:
@@ -152,17 +148,16 @@ def merge(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
         return page(request, membership, merge=form)
     names = {"old": membership.display_name, "new": form.cleaned_data["into"].display_name}
     messages.success(request, _("Everything that %(old)s did now belongs to %(new)s.") % names)
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def remove(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    membership = member_or_404(own_class_or_404(request, class_id), member_id)
+@class_view(role=Role.INSTRUCTOR)
+def remove(request: HttpRequest, classroom: Classroom, member_id: int) -> HttpResponse:
+    membership = member_or_404(classroom, member_id)
     form = ConfirmForm(request.POST, auto_id="remove_%s")
     if not form.is_valid():
         return page(request, membership, remove=form)
-    classes.leave(owner=membership.learner_id, classroom_id=class_id, is_removed=True)
+    classes.leave(owner=membership.learner_id, classroom_id=classroom.pk, is_removed=True)
     messages.success(request, _("%(name)s is no longer in this class.") % {"name": membership.display_name})
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)

@@ -4,7 +4,6 @@ from collections.abc import Callable
 from typing import Any
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.db import transaction
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q
@@ -21,7 +20,7 @@ from courses.accounts.forms import ConfirmForm, RemoveMembersForm
 from courses.accounts.roster_forms import ImportForm, InvitationForm
 from courses.accounts.views.invitations import url_of
 from courses.classroom import classes, roster, roster_files
-from courses.classroom.access import not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.classroom.forms import JoiningForm
 from courses.errors import Refused
 from courses.gradebook import sheets
@@ -42,10 +41,10 @@ ORDERS: dict[str, Callable[[Membership], Any]] = {
 
 
 @never_cache
-@login_required
 @require_safe
-def people(request: HttpRequest, class_id: int) -> HttpResponse:
-    return page(request, own_class_or_404(request, class_id))
+@class_view(role=Role.ASSISTANT)
+def people(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    return page(request, classroom)
 
 
 def page(request: HttpRequest, classroom: Classroom, **refused: object) -> HttpResponse:
@@ -92,12 +91,10 @@ def members_of(classroom: Classroom, select: str) -> list[Membership]:
 
 
 @never_cache
-@login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-@not_for_assistants
-def import_roster(request: HttpRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.INSTRUCTOR)
+def import_roster(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """Read a list and show what it would change. A second request saves it."""
-    classroom = own_class_or_404(request, class_id)
     form = ImportForm(request.POST, request.FILES) if request.method == "POST" else ImportForm()
     context: dict[str, object] = {"classroom": classroom, "form": form}
     if form.is_valid():
@@ -109,7 +106,7 @@ def import_roster(request: HttpRequest, class_id: int) -> HttpResponse:
                     "%(count)d learner was imported.", "%(count)d learners were imported.", count
                 )
                 messages.success(request, message % {"count": count})
-                return redirect("courses:people", class_id=class_id)
+                return redirect("courses:people", class_id=classroom.pk)
             context["preview"] = roster.preview(classroom=classroom, entries=entries)
             context["text"] = roster_files.as_text(entries)
         except Refused as refusal:
@@ -118,13 +115,11 @@ def import_roster(request: HttpRequest, class_id: int) -> HttpResponse:
 
 
 @never_cache
-@login_required
 @require_POST
-@not_for_assistants
-def personal_links(request: HttpRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.INSTRUCTOR)
+def personal_links(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """A file for a mail merge, with a link for each entry that nobody has claimed."""
-    classroom = own_class_or_404(request, class_id)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     entries = claims.UNCLAIMED.filter(classroom=classroom).select_related("learner", "classroom")
     with transaction.atomic():
         rows = [
@@ -139,30 +134,26 @@ def personal_links(request: HttpRequest, class_id: int) -> HttpResponse:
     )
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def require_sign_in(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.INSTRUCTOR)
+def require_sign_in(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     classroom.requires_sign_in = "is_required" in request.POST
     classroom.save(update_fields=["requires_sign_in"])
-    notices.refresh_class(class_id)
-    return redirect("courses:people", class_id=class_id)
+    notices.refresh_class(classroom.pk)
+    return redirect("courses:people", class_id=classroom.pk)
 
 
-@login_required
 @require_POST
-def unlock(request: HttpRequest, class_id: int) -> HttpResponse:
-    classes.unlock(classroom=own_class_or_404(request, class_id))
+@class_view(role=Role.ASSISTANT)
+def unlock(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    classes.unlock(classroom=classroom)
     messages.success(request, _("Wrong codes no longer keep your learners out. Ask them to try again."))
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def remove_members(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.INSTRUCTOR)
+def remove_members(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     form = RemoveMembersForm(request.POST, classroom=classroom)
     if not form.is_valid():
         return page(request, classroom, removal=form)
@@ -170,7 +161,7 @@ def remove_members(request: HttpRequest, class_id: int) -> HttpResponse:
         classes.set_open(classroom=classroom, is_open=False)
     members = form.cleaned_data["members"]
     for membership in members:
-        classes.leave(owner=membership.learner_id, classroom_id=class_id, is_removed=True)
+        classes.leave(owner=membership.learner_id, classroom_id=classroom.pk, is_removed=True)
     message = ngettext("%(count)d learner was removed.", "%(count)d learners were removed.", len(members))
     messages.success(request, message % {"count": len(members)})
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)

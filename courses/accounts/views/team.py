@@ -3,8 +3,8 @@
 from collections.abc import Callable
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -15,16 +15,16 @@ from courses.accounts.forms import ConfirmForm, InstructorForm
 from courses.accounts.roster_forms import InvitationForm, LinkForm
 from courses.accounts.views.people import page
 from courses.classroom import team
-from courses.classroom.access import led_class_or_403, own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.errors import Refused
+from courses.models import Classroom
 from courses.rehearsal import rehearsals
 
 
-@login_required
 @require_POST
-def invite(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = led_class_or_403(request, class_id)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+@class_view(role=Role.LEAD)
+def invite(request: HttpRequest, classroom: Classroom) -> HttpResponse:
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     form = InvitationForm(request.POST)
     if form.is_valid():
         try:
@@ -32,58 +32,55 @@ def invite(request: HttpRequest, class_id: int) -> HttpResponse:
         except Refused as refusal:
             form.add_error("note", str(refusal))
         else:
-            return redirect(reverse("courses:people", args=[class_id], fragment="team"))
+            return redirect(reverse("courses:people", args=[classroom.pk], fragment="team"))
     return page(request, classroom, invite=form)
 
 
-@login_required
 @require_POST
-def withdraw(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = led_class_or_403(request, class_id)
+@class_view(role=Role.LEAD)
+def withdraw(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     form = LinkForm(request.POST)
     if form.is_valid() and classroom.links.filter(pk=form.cleaned_data["link"]).delete()[0]:
         messages.success(request, _("The link no longer works."))
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)
 
 
-@login_required
 @require_POST
-def set_role(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = led_class_or_403(request, class_id)
+@class_view(role=Role.LEAD)
+def set_role(request: HttpRequest, classroom: Classroom) -> HttpResponse:
 
     def change(user_id: int) -> None:
         user = classroom.instructors.filter(pk=user_id).first()
         if user is not None and user != request.user:
             team.set_role(classroom=classroom, user=user, is_assistant="is_assistant" in request.POST)
 
-    return change_team(request, InstructorForm(request.POST), change, class_id)
+    return change_team(request, InstructorForm(request.POST), change, classroom)
 
 
-@login_required
 @require_POST
-def remove(request: HttpRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def remove(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """The lead can remove others. Every instructor can remove themselves."""
-    classroom = own_class_or_404(request, class_id)
     form = InstructorForm(request.POST)
-    if form.is_valid() and form.cleaned_data["user"] != request.user.pk:
-        classroom = led_class_or_403(request, class_id)
+    removes_another = form.is_valid() and form.cleaned_data["user"] != request.user.pk
+    if removes_another and not classroom.is_led_by(request.user):
+        raise PermissionDenied
     return change_team(
-        request, form, lambda user_id: team.remove(classroom=classroom, user_id=user_id), class_id
+        request, form, lambda user_id: team.remove(classroom=classroom, user_id=user_id), classroom
     )
 
 
-@login_required
 @require_POST
-def hand_over(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = led_class_or_403(request, class_id)
+@class_view(role=Role.LEAD)
+def hand_over(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     form = InstructorForm(request.POST)
     return change_team(
-        request, form, lambda user_id: team.hand_over(classroom=classroom, user_id=user_id), class_id
+        request, form, lambda user_id: team.hand_over(classroom=classroom, user_id=user_id), classroom
     )
 
 
 def change_team(
-    request: HttpRequest, form: InstructorForm, change: Callable[[int], object], class_id: int
+    request: HttpRequest, form: InstructorForm, change: Callable[[int], object], classroom: Classroom
 ) -> HttpResponse:
     """Change the instructors, then return to the page, or to the list of classes if this user no longer
     teaches the class.
@@ -95,19 +92,17 @@ def change_team(
             messages.error(request, str(refusal))
     if form.is_valid() and form.cleaned_data["user"] == request.user.pk:
         return redirect("courses:teach")
-    return redirect("courses:people", class_id=class_id)
+    return redirect("courses:people", class_id=classroom.pk)
 
 
-@login_required
 @require_POST
-def end(request: HttpRequest, class_id: int) -> HttpResponse:
-    classroom = led_class_or_403(request, class_id)
+@class_view(role=Role.LEAD)
+def end(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     form = ConfirmForm(request.POST)
     if not form.is_valid():
         return page(request, classroom, confirm=form)
-    rehearsals.remove(
-        classroom=classroom
-    )  # while the class exists, because only it knows its simulated learners
+    # This comes first, because only the class knows its simulated learners.
+    rehearsals.remove(classroom=classroom)
     team.end(classroom=classroom)
     messages.success(request, _("The class %(name)s is deleted.") % {"name": classroom.name})
     return redirect("courses:teach")

@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from django.conf import settings
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.db.models import Count
 from django.http import HttpResponse
@@ -15,7 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue, rights
 from courses.classroom import pace, parts
-from courses.classroom.access import member_or_404, own_class_or_404
+from courses.classroom.access import Role, class_view, member_or_404
 from courses.classroom.console import notes, selected_learner
 from courses.classroom.console.console_parts import LearnerPart, LessonPart, NotesPart, PlanPart
 from courses.classroom.console.forms import ClassLessonForm, ConsoleForm, NoteForm, PlanForm
@@ -30,10 +29,9 @@ from k8sarch.site.htmx import HtmxRequest
 
 
 @never_cache
-@login_required
 @require_safe
-def console_page(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def console_page(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = ConsoleForm(request.GET)
     form.is_valid()
     member = rights.member_of(classroom, form.cleaned_data.get("learner", ""))
@@ -75,10 +73,9 @@ class ListRow:
 
 
 @never_cache
-@login_required
 @require_safe
-def class_list(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def class_list(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     members = {member.pk: member for member in classroom.memberships.annotate(note_count=Count("notes"))}
     actions = selected_learner.actions_by_learner([member.learner_id for member in members.values()])
     rows = [
@@ -99,10 +96,9 @@ def class_list(request: HtmxRequest, class_id: int) -> HttpResponse:
     return render(request, "courses/console/list.html", context)
 
 
-@login_required
 @require_POST
-def class_lesson(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def class_lesson(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = ClassLessonForm(request.POST)
     if not form.is_valid():
         refusal = _("There is no such lesson. Nothing was changed.")
@@ -111,11 +107,10 @@ def class_lesson(request: HtmxRequest, class_id: int) -> HttpResponse:
     return parts.part_response(request, classroom, LessonPart())
 
 
-@login_required
 @require_POST
-def class_plan(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def class_plan(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Show a plan on the console, or none. With `step`, start that step of it."""
-    classroom = own_class_or_404(request, class_id)
     form = PlanForm(request.POST, classroom=classroom)
     if not form.is_valid():
         refusal = _("There is no such step. Nothing was changed.")
@@ -128,17 +123,16 @@ def class_plan(request: HtmxRequest, class_id: int) -> HttpResponse:
     return parts.part_response(request, classroom, PlanPart())
 
 
-@login_required
 @require_POST
-def ask_plan_question(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def ask_plan_question(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Ask the class a question of a plan."""
-    classroom = own_class_or_404(request, class_id)
     form = PlanForm(request.POST, classroom=classroom)
     question = form.cleaned_data["asked"] if form.is_valid() else None
     if question is None:
         refusal = _("There is no such question. Nothing was sent.")
         return parts.part_response(request, classroom, PlanPart(), refusal=refusal)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     choices = question.choices
     right = choices.index(question.right) if question.right else None
     try:
@@ -148,17 +142,16 @@ def ask_plan_question(request: HtmxRequest, class_id: int) -> HttpResponse:
     return parts.part_response(request, classroom, PlanPart())
 
 
-@login_required
 @require_POST
-def add_note(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def add_note(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     member = _selected_member(request, classroom)
     form = NoteForm(request.POST)
     refusal = ""
     if not form.is_valid():
         refusal = _("The note was not saved. A note has 1 to 1000 characters.")
     else:
-        assert isinstance(request.user, User), "login_required lets nobody else in"
+        assert isinstance(request.user, User), "class_view lets nobody else in"
         try:
             notes.write(
                 classroom=classroom, by=request.user, text=form.cleaned_data["text"], membership=member
@@ -168,10 +161,9 @@ def add_note(request: HtmxRequest, class_id: int) -> HttpResponse:
     return parts.part_response(request, classroom, NotesPart(), refusal=refusal, chosen=member, form=form)
 
 
-@login_required
 @require_POST
-def delete_note(request: HtmxRequest, class_id: int, note_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def delete_note(request: HtmxRequest, classroom: Classroom, note_id: int) -> HttpResponse:
     notes.delete(classroom=classroom, note_id=note_id)
     return parts.part_response(request, classroom, NotesPart(), chosen=_selected_member(request, classroom))
 
@@ -182,10 +174,9 @@ def _selected_member(request: HtmxRequest, classroom: Classroom) -> Membership |
     return rights.member_of(classroom, form.cleaned_data["learner"]) if form.is_valid() else None
 
 
-@login_required
 @require_POST
-def lower_hand(request: HtmxRequest, class_id: int, member_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def lower_hand(request: HtmxRequest, classroom: Classroom, member_id: int) -> HttpResponse:
     membership = member_or_404(classroom, member_id)
     hands.lower(membership=membership)
     return parts.part_response(request, classroom, LearnerPart(), chosen=membership)

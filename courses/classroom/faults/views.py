@@ -1,6 +1,5 @@
 """Start and undo a fault for the whole class, and show its recovery curves."""
 
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, render
@@ -9,7 +8,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
-from courses.classroom.access import own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.classroom.faults import class_events, class_faults
 from courses.classroom.faults.console_parts import ClassFaultPart, NextEventPart
 from courses.classroom.faults.forms import ClassFaultForm, build_fault, fault_buttons
@@ -17,20 +16,19 @@ from courses.classroom.faults.recoveries import named_context
 from courses.classroom.parts import part_response
 from courses.classroom.predictions.boards import lesson_of
 from courses.errors import Refused
-from courses.models import ClassFault
+from courses.models import ClassFault, Classroom
 from k8sarch.cluster import spec_from
 from k8sarch.site.htmx import HtmxRequest
 
 PART = ClassFaultPart()
 
 
-@login_required
 @require_POST
-def class_fault(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def class_fault(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Start a fault: that of a button (`ready`), or any other. The first request shows what the fault will
     do; with `is_confirmed` it happens.
     """
-    classroom = own_class_or_404(request, class_id)
     lesson = lesson_of(classroom)
     if lesson is None:
         return part_response(request, classroom, PART, refusal=_("Choose the lesson of the class first."))
@@ -49,7 +47,7 @@ def class_fault(request: HtmxRequest, class_id: int) -> HttpResponse:
             return part_response(request, classroom, PART, class_fault_asked=confirmation)
         context = {"classroom": classroom, "class_fault_asked": confirmation}
         return render(request, "courses/console/class_fault_asked.html", context)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     try:
         class_faults.begin(
             classroom=classroom,
@@ -63,11 +61,10 @@ def class_fault(request: HtmxRequest, class_id: int) -> HttpResponse:
     return part_response(request, classroom, PART)
 
 
-@login_required
 @require_POST
-def next_event(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def next_event(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Send all clusters to the next event."""
-    classroom = own_class_or_404(request, class_id)
     try:
         class_events.advance(classroom=classroom)
     except Refused as refusal:
@@ -75,21 +72,19 @@ def next_event(request: HtmxRequest, class_id: int) -> HttpResponse:
     return part_response(request, classroom, NextEventPart())
 
 
-@login_required
 @require_POST
-def class_fault_undo(request: HtmxRequest, class_id: int, fault_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def class_fault_undo(request: HtmxRequest, classroom: Classroom, fault_id: int) -> HttpResponse:
     """Undo a fault in every cluster of the class."""
-    classroom = own_class_or_404(request, class_id)
     class_faults.undo(class_fault=get_object_or_404(ClassFault, pk=fault_id, classroom=classroom))
     return part_response(request, classroom, PART)
 
 
 @never_cache
-@login_required
 @require_safe
-def class_fault_form(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def class_fault_form(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """The form for any other fault, as a page or for htmx."""
-    classroom = own_class_or_404(request, class_id)
     lesson = lesson_of(classroom)
     if lesson is None:
         return part_response(request, classroom, PART, refusal=_("Choose the lesson of the class first."))
@@ -99,22 +94,20 @@ def class_fault_form(request: HtmxRequest, class_id: int) -> HttpResponse:
 
 
 @never_cache
-@login_required
 @require_safe
-def class_fault_curves(request: HtmxRequest, class_id: int, fault_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def class_fault_curves(request: HtmxRequest, classroom: Classroom, fault_id: int) -> HttpResponse:
     """The recovery curves with names. `?part=1` returns only the part that is updated live."""
-    classroom = own_class_or_404(request, class_id)
     row = get_object_or_404(ClassFault, pk=fault_id, classroom=classroom)
     context = {"classroom": classroom, **named_context(row)}
     name = "_class_fault_curves" if request.GET.get("part") else "class_fault_curves"
     return render(request, f"courses/console/{name}.html", context)
 
 
-@login_required
 @require_POST
-def class_fault_shown(request: HtmxRequest, class_id: int, fault_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def class_fault_shown(request: HtmxRequest, classroom: Classroom, fault_id: int) -> HttpResponse:
     """Show the curves of a fault on the projector (`curves`), or else one of the clusters."""
-    classroom = own_class_or_404(request, class_id)
     row = get_object_or_404(ClassFault, pk=fault_id, classroom=classroom)
     class_faults.show(class_fault=row, curves=bool(request.POST.get("curves")))
     return part_response(request, classroom, PART)

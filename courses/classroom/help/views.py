@@ -6,7 +6,6 @@ from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -16,7 +15,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
-from courses.classroom.access import member_or_404, own_class_or_404
+from courses.classroom.access import Role, class_view, member_or_404
 from courses.classroom.help import copies, offers
 from courses.classroom.help.console_parts import HelpPart, OffersPart
 from courses.classroom.help.forms import OFFER_FORMS, MomentForm, NoteForm, OfferForm, PointerForm
@@ -32,25 +31,24 @@ from k8sarch.sandbox.web.moment_views import playing
 from k8sarch.site.htmx import HtmxRequest
 
 
-def own_help_or_404(request: HtmxRequest, class_id: int, help_id: int) -> Help:
-    # The class is compared in Python, because a huge ID in this query would overflow in SQLite.
-    copy = copies.helps_of(request.user).filter(pk=help_id).first()
-    if copy is None or copy.membership.classroom_id != class_id:
+def own_help_or_404(request: HtmxRequest, classroom: Classroom, help_id: int) -> Help:
+    copy = copies.helps_of(request.user).filter(pk=help_id, membership__classroom=classroom).first()
+    if copy is None:
         raise Http404(_("There is no such moment of this class, or another instructor opened it."))
     return copy
 
 
-@login_required
 @require_POST
-async def help_open(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+async def help_open(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Copy a learner's cluster at the raised hand, at a given moment, or now."""
     user = await request.auser()
-    assert isinstance(user, User), "login_required lets nobody else in"
-    membership, source, position, refusal = await sync_to_async(requested_moment)(request, class_id)
+    assert isinstance(user, User), "class_view lets nobody else in"
+    membership, source, position, refusal = await sync_to_async(requested_moment)(request, classroom)
     of = await sync_to_async(hand_reference)(request, membership)
     if source is None or position is None:
         messages.error(request, refusal)
-        return redirect(console_url(membership.classroom, membership))
+        return redirect(console_url(classroom, membership))
     existing = await sync_to_async(copies.find_copy)(
         by=user, membership=membership, sandbox=source, position=position
     )
@@ -77,12 +75,12 @@ async def help_open(request: HtmxRequest, class_id: int) -> HttpResponse:
         refusal = str(error)
     else:
         if not play.ended:
-            return redirect("courses:help_playing", class_id=class_id, play_id=play.id)
+            return redirect("courses:help_playing", class_id=classroom.pk, play_id=play.id)
         if play.address:
             return redirect(play.address)
         refusal = play.refusal
     messages.error(request, refusal)
-    return redirect(console_url(membership.classroom, membership))
+    return redirect(console_url(classroom, membership))
 
 
 def hand_reference(request: HtmxRequest, membership: Membership) -> str:
@@ -105,10 +103,9 @@ def copy_url(copy: Help, of: str = "") -> str:
 
 
 def requested_moment(
-    request: HtmxRequest, class_id: int
+    request: HtmxRequest, classroom: Classroom
 ) -> tuple[Membership, UUID | None, Position | None, str]:
     """The learner, the sandbox and the position from the form. If there is none, the last item says why."""
-    classroom = own_class_or_404(request, class_id)
     form = MomentForm(request.POST)
     if not form.is_valid():
         raise Http404(_("There is no such moment in this class."))
@@ -127,16 +124,16 @@ def requested_moment(
 
 
 @never_cache
-@login_required
 @require_safe
-def help_page(request: HtmxRequest, class_id: int, help_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def help_page(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpResponse:
     """The copy: read-only, or writable once it is a fork."""
-    copy = own_help_or_404(request, class_id, help_id)
+    copy = own_help_or_404(request, classroom, help_id)
     record = sandboxes.record_of(copy.sandbox) if copy.sandbox else None
     context = {
         "help": copy,
         "membership": copy.membership,
-        "classroom": copy.membership.classroom,
+        "classroom": classroom,
         "lesson": catalogue.current().numbered(lesson_of(copy)),
         "sandbox": record,
         "socket": f"/ws/sandboxes/{copy.sandbox}/",
@@ -151,30 +148,30 @@ def lesson_of(copy: Help) -> str:
     return source.lesson if source is not None else ""
 
 
-@login_required
 @require_POST
-def help_fork(request: HtmxRequest, class_id: int, help_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def help_fork(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpResponse:
     """Make the copy writable."""
-    copy = own_help_or_404(request, class_id, help_id)
+    copy = own_help_or_404(request, classroom, help_id)
     copies.make_fork(help=copy)
-    return redirect("courses:help", class_id=class_id, help_id=help_id)
+    return redirect("courses:help", class_id=classroom.pk, help_id=help_id)
 
 
-@login_required
 @require_POST
-async def help_send(request: HtmxRequest, class_id: int, help_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+async def help_send(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpResponse:
     """Send the fork back as a branch of the learner's own cluster, with a note. If that fails, the note stays
     in the form.
     """
-    copy = await sync_to_async(own_help_or_404)(request, class_id, help_id)
+    copy = await sync_to_async(own_help_or_404)(request, classroom, help_id)
     form = NoteForm(request.POST)
     if not form.is_valid():
         messages.error(request, _("A message can have at most 500 characters. Nothing was sent."))
     elif not copy.is_fork or copy.sandbox is None:
         messages.error(request, _("This copy is not a fork yet. Nothing was sent."))
     elif await send_fork(request, copy, form.cleaned_data["message"]):
-        return redirect("courses:help", class_id=class_id, help_id=help_id)
-    url = reverse("courses:help", kwargs={"class_id": class_id, "help_id": help_id})
+        return redirect("courses:help", class_id=classroom.pk, help_id=help_id)
+    url = reverse("courses:help", kwargs={"class_id": classroom.pk, "help_id": help_id})
     return redirect(f"{url}?{urlencode({'message': request.POST.get('message', '')})}")
 
 
@@ -205,21 +202,21 @@ async def send_fork(request: HtmxRequest, copy: Help, message: str) -> bool:
     return True
 
 
-@login_required
 @require_POST
-def help_point(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def help_point(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Point a learner to a moment in their own cluster: a given one, that of the raised hand, or now."""
-    membership, sandbox, position, refusal = requested_moment(request, class_id)
+    membership, sandbox, position, refusal = requested_moment(request, classroom)
     form = PointerForm(request.POST)
     if not form.is_valid():
         refusal = refusal or _("A message can have at most 500 characters. Nothing was sent.")
     copy_id = form.cleaned_data.get("help")
-    copy = own_help_or_404(request, class_id, copy_id) if copy_id else None
+    copy = own_help_or_404(request, classroom, copy_id) if copy_id else None
     if not refusal:
         assert isinstance(request.user, User) and position is not None, "a moment was found"
         try:
             offers.point(
-                classroom=membership.classroom,
+                classroom=classroom,
                 by=request.user,
                 at=min(position.at, copy.at) if copy else position.at,  # later times exist only in the copy
                 of=form.cleaned_data["of"],
@@ -234,7 +231,7 @@ def help_point(request: HtmxRequest, class_id: int) -> HttpResponse:
     if copy is None:
         return part_response(
             request,
-            membership.classroom,
+            classroom,
             HelpPart(),
             refusal=refusal,
             chosen=membership,
@@ -244,21 +241,20 @@ def help_point(request: HtmxRequest, class_id: int) -> HttpResponse:
         messages.error(request, refusal)
     else:
         messages.success(request, _("Sent. It opens that moment in the learner's own cluster."))
-    return redirect("courses:help", class_id=class_id, help_id=copy.pk)
+    return redirect("courses:help", class_id=classroom.pk, help_id=copy.pk)
 
 
-@login_required
 @require_POST
-def create_offer(request: HtmxRequest, class_id: int, kind: str) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def create_offer(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpResponse:
     """Send an offer to the class, or to the member in the form."""
-    classroom = own_class_or_404(request, class_id)
     if kind not in OFFER_FORMS:
         raise Http404("There is no such offer.")
     form = OFFER_FORMS[kind](request.POST)
     refusal = ""
     if form.is_valid():
         try:
-            assert isinstance(request.user, User), "login_required lets nobody else in"
+            assert isinstance(request.user, User), "class_view lets nobody else in"
             _send_offer(kind, form, classroom, request.user)
             return part_response(request, classroom, OffersPart())
         except Refused as error:
@@ -285,10 +281,9 @@ def _send_offer(kind: str, form: OfferForm, classroom: Classroom, by: User) -> N
         offers.share(**common, lesson=values["lesson"], moment=values["link"], message=values["message"])
 
 
-@login_required
 @require_POST
-def reveal_offer(request: HtmxRequest, class_id: int, offer_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def reveal_offer(request: HtmxRequest, classroom: Classroom, offer_id: int) -> HttpResponse:
     try:
         offers.reveal(offer=get_object_or_404(Offer, pk=offer_id, classroom=classroom))
     except Refused as refusal:
@@ -296,9 +291,8 @@ def reveal_offer(request: HtmxRequest, class_id: int, offer_id: int) -> HttpResp
     return part_response(request, classroom, OffersPart())
 
 
-@login_required
 @require_POST
-def withdraw_offer(request: HtmxRequest, class_id: int, offer_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def withdraw_offer(request: HtmxRequest, classroom: Classroom, offer_id: int) -> HttpResponse:
     offers.withdraw(offer=get_object_or_404(Offer, pk=offer_id, classroom=classroom))
     return part_response(request, classroom, OffersPart())

@@ -2,47 +2,46 @@
 
 from collections.abc import Callable
 
-from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.classroom.access import own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.classroom.parts import part_response
 from courses.classroom.predictions import boards
 from courses.classroom.predictions.console_parts import BoardPart
 from courses.classroom.predictions.forms import BoardForm
 from courses.errors import Refused
+from courses.models import Classroom
 from k8sarch.site.htmx import HtmxRequest
 
 PART = BoardPart()
 
 
-@login_required
 @require_POST
-def board_show(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def board_show(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Show the question on the projector."""
-    return _change_board(request, class_id, boards.show)
+    return _change_board(request, classroom, boards.show)
 
 
-@login_required
 @require_POST
-def board_votes(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def board_votes(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Show the votes on the projector, but not the result."""
-    return _change_board(request, class_id, boards.show_votes)
+    return _change_board(request, classroom, boards.show_votes)
 
 
-@login_required
 @require_POST
-def board_reveal(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def board_reveal(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Show the measured result to everybody."""
-    return _change_board(request, class_id, boards.reveal)
+    return _change_board(request, classroom, boards.reveal)
 
 
-def _change_board(request: HtmxRequest, class_id: int, change: Callable[..., object]) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+def _change_board(request: HtmxRequest, classroom: Classroom, change: Callable[..., object]) -> HttpResponse:
     lesson = _chosen_lesson(request)
     refusal = ""
     if lesson is None:
@@ -60,9 +59,8 @@ def _chosen_lesson(request: HtmxRequest) -> Lesson | None:
     return catalogue.current().numbered(form.cleaned_data["lesson"]) if form.is_valid() else None
 
 
-@login_required
 @require_POST
-def board_close(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def board_close(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     boards.close(classroom=classroom)
     return part_response(request, classroom, PART)

@@ -1,7 +1,6 @@
 """An instructor's pages about recorded sessions: list, replay, bookmarks."""
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -10,29 +9,27 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import formats
-from courses.classroom.access import own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.classroom.parts import part_response
 from courses.classroom.recording import replay, sessions
 from courses.classroom.recording.console_parts import SessionPart
 from courses.classroom.recording.forms import BookmarkForm, ReplayForm, SessionForm
 from courses.errors import Refused
-from courses.models import ClassSession
+from courses.models import Classroom, ClassSession
 from k8sarch.site.htmx import HtmxRequest
 
 PART = SessionPart()
 
 
-def own_session_or_404(request: HtmxRequest, class_id: int, session_id: int) -> ClassSession:
-    classroom = own_class_or_404(request, class_id)
+def session_or_404(classroom: Classroom, session_id: int) -> ClassSession:
     return get_object_or_404(ClassSession.objects.filter(classroom=classroom), pk=session_id)
 
 
 @never_cache
-@login_required
 @require_safe
-def history(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def history(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """All sessions of the class, the latest first."""
-    classroom = own_class_or_404(request, class_id)
     rows = [
         (session, formats.format_duration(replay.seconds_of(session)))
         for session in replay.sessions_of(classroom)
@@ -41,11 +38,11 @@ def history(request: HtmxRequest, class_id: int) -> HttpResponse:
 
 
 @never_cache
-@login_required
 @require_safe
-def replay_page(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def replay_page(request: HtmxRequest, classroom: Classroom, session_id: int) -> HttpResponse:
     """The replay of a session at the second `at`. For htmx, only the wall."""
-    session = own_session_or_404(request, class_id, session_id)
+    session = session_or_404(classroom, session_id)
     form = ReplayForm(request.GET)
     if not form.is_valid():
         raise Http404("The session is not that long.")
@@ -64,27 +61,25 @@ def replay_page(request: HtmxRequest, class_id: int, session_id: int) -> HttpRes
     return render(request, "courses/recording/replay.html", context)
 
 
-@login_required
 @require_POST
-def begin(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def begin(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     sessions.begin(classroom=classroom)
     return part_response(request, classroom, PART)
 
 
-@login_required
 @require_POST
-def end(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse:
-    session = own_session_or_404(request, class_id, session_id)
+@class_view(role=Role.ASSISTANT)
+def end(request: HtmxRequest, classroom: Classroom, session_id: int) -> HttpResponse:
+    session = session_or_404(classroom, session_id)
     sessions.end(session=session, by_instructor=True)
     return part_response(request, session.classroom, PART)
 
 
-@login_required
 @require_POST
-def bookmark_now(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def bookmark_now(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Set a bookmark now, and begin a session if none is running."""
-    classroom = own_class_or_404(request, class_id)
     form = BookmarkForm(request.POST)
     if not form.is_valid():
         return part_response(request, classroom, PART, refusal=_("Describe this moment in a few words."))
@@ -98,11 +93,11 @@ def bookmark_now(request: HtmxRequest, class_id: int) -> HttpResponse:
     return part_response(request, classroom, PART, refusal=refusal)
 
 
-@login_required
 @require_POST
-def bookmark(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def bookmark(request: HtmxRequest, classroom: Classroom, session_id: int) -> HttpResponse:
     """Set a bookmark at a second of a session, from its replay."""
-    session = own_session_or_404(request, class_id, session_id)
+    session = session_or_404(classroom, session_id)
     form = BookmarkForm(request.POST)
     if not form.is_valid():
         messages.error(request, _("Describe this moment in a few words."))
@@ -115,19 +110,21 @@ def bookmark(request: HtmxRequest, class_id: int, session_id: int) -> HttpRespon
     return redirect_to_replay(session, second)
 
 
-@login_required
 @require_POST
-def bookmark_remove(request: HtmxRequest, class_id: int, session_id: int, mark_id: int) -> HttpResponse:
-    session = own_session_or_404(request, class_id, session_id)
+@class_view(role=Role.ASSISTANT)
+def bookmark_remove(
+    request: HtmxRequest, classroom: Classroom, session_id: int, mark_id: int
+) -> HttpResponse:
+    session = session_or_404(classroom, session_id)
     sessions.remove_bookmark(session=session, mark_id=mark_id)
     form = ReplayForm(request.POST)
     return redirect_to_replay(session, (form.cleaned_data["at"] or 0) if form.is_valid() else 0)
 
 
-@login_required
 @require_POST
-def rename(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse:
-    session = own_session_or_404(request, class_id, session_id)
+@class_view(role=Role.ASSISTANT)
+def rename(request: HtmxRequest, classroom: Classroom, session_id: int) -> HttpResponse:
+    session = session_or_404(classroom, session_id)
     form = SessionForm(request.POST)
     if form.is_valid():
         sessions.rename(session=session, name=form.cleaned_data["name"])
@@ -137,16 +134,16 @@ def rename(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse
     return redirect_to_replay(session, 0)
 
 
-@login_required
 @require_POST
-def remove(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def remove(request: HtmxRequest, classroom: Classroom, session_id: int) -> HttpResponse:
     """Delete an ended session."""
-    session = own_session_or_404(request, class_id, session_id)
+    session = session_or_404(classroom, session_id)
     try:
         sessions.remove(session=session)
     except Refused as error:
         messages.error(request, str(error))
-    return redirect("courses:sessions", class_id=class_id)
+    return redirect("courses:sessions", class_id=classroom.pk)
 
 
 def redirect_to_replay(session: ClassSession, second: int) -> HttpResponse:

@@ -12,14 +12,14 @@ from django.utils.translation import ngettext
 
 from courses import catalogue
 from courses.catalogue.exercises import Exercise
-from courses.classroom.access import not_for_assistants
+from courses.classroom.access import Role
 from courses.errors import Refused
 from courses.models import Assignment, Classroom, Extension, ScoreChange, ScoreComment
 from courses.models.authoring import AUTHORED
 from courses.practice import authored
 from courses.term import assignments, extensions
 from courses.term.forms import AssignForm, AssignmentForm, ExtensionForm
-from courses.term.views.class_pages import FORM, class_view, form_page, posted, saving, to_term, user_of
+from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term, user_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,8 +34,7 @@ class Choice:
     assigned: Assignment | None
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def assign(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """The query can preselect `week`, `lessons` and `exercises`."""
     usable = authored.usable_by(request.user)
@@ -80,8 +79,7 @@ def _groups(
     return [(title, rows, any(row.is_ticked for row in rows)) for title, rows in groups.items() if rows]
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> HttpResponse:
     """Change or unassign a lesson or an exercise. Exams have their own pages."""
     row = get_object_or_404(classroom.assignments.exclude(lesson="", exercise=""), pk=assignment_id)
@@ -117,8 +115,7 @@ def change(request: HttpRequest, classroom: Classroom, assignment_id: int) -> Ht
     return form_page(request, classroom, "assignment", form, assignment=row, title=title)
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """List, give and withdraw extensions. The query can preselect `membership` and `rows`."""
     given = Extension.objects.filter(assignment__classroom=classroom)

@@ -6,7 +6,6 @@ from functools import wraps
 from typing import Any
 
 from django import forms
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse, QueryDict
@@ -16,7 +15,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from courses.classroom.access import own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.errors import Refused
 from courses.models import Classroom
 
@@ -24,16 +23,15 @@ FORM = ("GET", "HEAD", "POST")
 View = Callable[..., HttpResponse]
 
 
-def class_view(*methods: str) -> Callable[[View], View]:
-    """Make a view for the instructors of a class. It gets the class, and runs in its time zone."""
+def term_view(*methods: str, role: Role) -> Callable[[View], View]:
+    """Make a `class_view` that accepts `methods`, is never cached, and runs in the time zone of its class."""
 
     def decorate(view: View) -> View:
         @never_cache
-        @login_required
         @require_http_methods(methods)
+        @class_view(role=role)
         @wraps(view)
-        def wrapped(request: HttpRequest, class_id: int, **kwargs: Any) -> HttpResponse:
-            classroom = own_class_or_404(request, class_id)
+        def wrapped(request: HttpRequest, classroom: Classroom, **kwargs: Any) -> HttpResponse:
             with timezone.override(classroom.zone):
                 return view(request, classroom, **kwargs)
 

@@ -10,16 +10,16 @@ from django.views.decorators.http import require_safe
 
 from courses.catalogue import term_plan
 from courses.classroom import plans
-from courses.classroom.access import not_for_assistants
+from courses.classroom.access import Role
 from courses.identity import users
 from courses.models import Classroom
 from courses.term import copies, schedule, weeks
 from courses.term.forms import CopyForm, ZoneForm
-from courses.term.views.class_pages import FORM, class_view, form_page, posted, saving, to_term, user_of
+from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term, user_of
 from k8sarch.sandbox.web.identity import known_owner
 
 
-@class_view("GET", "HEAD")
+@term_view("GET", "HEAD", role=Role.ASSISTANT)
 def term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     sections, current = (
         schedule.sections_of(classroom, schedule.items_of(classroom)),
@@ -50,8 +50,7 @@ def my_term(request: HttpRequest) -> HttpResponse:
     return render(request, "courses/term/mine.html", {"terms": terms, "asked": schedule.to_do(everything)})
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def zone(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     form = ZoneForm(posted(request), initial={"time_zone": classroom.zone.key})
     if form.is_valid():
@@ -63,8 +62,7 @@ def zone(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     return form_page(request, classroom, "zone", form)
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def copy(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     # An instructor from an LMS has no permission, but needs the copy for next term's course.
     if not request.user.has_perm(users.CREATE_CLASSES) and not hasattr(classroom, "lms_course"):

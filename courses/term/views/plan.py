@@ -14,22 +14,22 @@ from django.utils.translation import ngettext
 from courses import catalogue
 from courses.catalogue import term_plan
 from courses.classroom import plans
-from courses.classroom.access import is_assistant, not_for_assistants
+from courses.classroom.access import Role, is_assistant
 from courses.errors import Refused
 from courses.models import Classroom
 from courses.term import assignments, weeks
 from courses.term.dates import as_deadline
 from courses.term.forms import TermPlanForm, zones
-from courses.term.views.class_pages import FORM, class_view, form_page, posted, saving, to_term, user_of
+from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term, user_of
 
 
-@class_view("GET", "HEAD")
+@term_view("GET", "HEAD", role=Role.ASSISTANT)
 def index(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     context = {"classroom": classroom, "plans": catalogue.current().course.plans}
     return render(request, "courses/term/plans.html", context)
 
 
-@class_view(*FORM)
+@term_view(*FORM, role=Role.ASSISTANT)
 def page(request: HttpRequest, classroom: Classroom, plan: str) -> HttpResponse:
     """One plan. A POST assigns those of its lessons that are not assigned yet."""
     chosen = plans.find(classroom, plan)
@@ -58,8 +58,7 @@ def page(request: HttpRequest, classroom: Classroom, plan: str) -> HttpResponse:
     return to_term(classroom)
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def for_term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     planned = term_plan.current()
     if not planned:

@@ -6,17 +6,16 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 
-from courses.classroom.access import not_for_assistants
+from courses.classroom.access import Role
 from courses.models import Classroom, PreparedQuestion
 from courses.models.term import RULE_FIELDS
 from courses.term import assignments, weeks
 from courses.term.dates import shifted
 from courses.term.forms import MoveForm, QuestionForm, WeekForm
-from courses.term.views.class_pages import FORM, class_view, form_page, posted, saving, to_term
+from courses.term.views.class_pages import FORM, form_page, posted, saving, term_view, to_term
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def add(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """The form proposes the rules of the last week, seven days later."""
     initial = {}
@@ -30,8 +29,7 @@ def add(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     return form_page(request, classroom, "week", form)
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def change(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpResponse:
     week = get_object_or_404(classroom.weeks, pk=week_id)
     form = WeekForm(posted(request), initial=model_to_dict(week))
@@ -43,8 +41,7 @@ def change(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpResp
     return form_page(request, classroom, "week", form, week=week, move=MoveForm())
 
 
-@not_for_assistants
-@class_view("POST")
+@term_view("POST", role=Role.INSTRUCTOR)
 def move(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpResponse:
     week, form = get_object_or_404(classroom.weeks, pk=week_id), MoveForm(request.POST)
     if form.is_valid():
@@ -55,16 +52,14 @@ def move(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpRespon
     return to_term(classroom, week.pk)
 
 
-@not_for_assistants
-@class_view("POST")
+@term_view("POST", role=Role.INSTRUCTOR)
 def delete(request: HttpRequest, classroom: Classroom, week_id: int) -> HttpResponse:
     weeks.remove(get_object_or_404(classroom.weeks, pk=week_id))
     messages.success(request, _("The week is deleted."))
     return to_term(classroom)
 
 
-@not_for_assistants
-@class_view(*FORM)
+@term_view(*FORM, role=Role.INSTRUCTOR)
 def questions(request: HttpRequest, classroom: Classroom, week_id: int, question_id: int = 0) -> HttpResponse:
     """List the questions of a week, and add one; or change or delete the one with `question_id`."""
     week = get_object_or_404(classroom.weeks, pk=week_id)

@@ -7,11 +7,11 @@ after the commit. Treat cached values as read-only.
 
 import threading
 import time
-from collections import OrderedDict
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Generic, TypeVar
 
+from cachetools import LRUCache
 from django.db import connection
 from django.utils.translation import get_language
 
@@ -37,8 +37,8 @@ class ClassCache(Generic[T]):
 
     def __init__(self, read: Callable[[int], T], group: Callable[[int], str], seconds: float) -> None:
         self.read, self.group, self.seconds = read, group, seconds
-        self.entries: OrderedDict[tuple[int, str | None], Entry[T]] = OrderedDict()
-        self.lock = threading.Lock()
+        self.entries: LRUCache[tuple[int, str | None], Entry[T]] = LRUCache(CLASS_CACHE_SIZE)
+        self.lock = threading.Lock()  # several threads use the entries
 
     def of(self, class_id: int, since: int | None = None) -> T:
         """The value for a class in the current language. It is current, or at least as new as notice number
@@ -49,13 +49,11 @@ class ClassCache(Generic[T]):
         key, number, now = (class_id, get_language()), notices.latest_number(), time.monotonic()
         required = notices.number_of(self.group(class_id))
         required = required if since is None else min(required, since)
-        entry = self.entries.get(key)
+        with self.lock:
+            entry = self.entries.get(key)
         if entry is not None and entry.number >= required and now - entry.read_at < self.seconds:
             return entry.value
         value = self.read(class_id)
-        with self.lock:  # several threads use this cache
+        with self.lock:
             self.entries[key] = Entry(number, now, value)
-            self.entries.move_to_end(key)
-            while len(self.entries) > CLASS_CACHE_SIZE:
-                self.entries.popitem(last=False)
         return value

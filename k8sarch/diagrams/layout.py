@@ -1,6 +1,6 @@
 """Converts DOT to SVG with pygraphviz, or with the `dot` program if pygraphviz cannot be loaded.
 
-`laid_out` returns the raw SVG of Graphviz, and caches it. The two ways may place boxes some points apart, so
+`lay_out` returns the raw SVG of Graphviz, and caches it. The two ways may place boxes some points apart, so
 tests must not compare coordinates. pygraphviz is not thread-safe: parallel calls mix up attributes or crash
 the process, so a lock allows one at a time.
 """
@@ -10,30 +10,26 @@ import shutil
 import subprocess
 import threading
 import warnings
-from hashlib import sha256
 from typing import Any
+
+from cachetools import LRUCache, cached
 
 DRAWINGS_KEPT_MAX = 256  # a drawing is about 10 KB, and the course has fewer figures than this
 SECONDS_MAX = 20  # for the `dot` program; a figure takes 0.05
 
-_drawn: dict[str, str] = {}
-_drawing = threading.Lock()
+_graphviz_lock = threading.Lock()
 
 
 class NoGraphviz(RuntimeError):
     """Neither pygraphviz nor `dot` can be used."""
 
 
+@cached(LRUCache(DRAWINGS_KEPT_MAX), lock=threading.Lock())
 def lay_out(dot: str, engine: str = "dot") -> str:
     """Return the SVG of a DOT text. Raises NoGraphviz if Graphviz is missing, and ValueError if the text is
     not valid DOT."""
-    digest = sha256(f"{engine}\n{dot}".encode()).hexdigest()
-    with _drawing:
-        if digest not in _drawn:
-            while len(_drawn) >= DRAWINGS_KEPT_MAX:
-                _drawn.pop(next(iter(_drawn)))
-            _drawn[digest] = lay_out_uncached(dot, engine)
-        return _drawn[digest]
+    with _graphviz_lock:
+        return lay_out_uncached(dot, engine)
 
 
 def lay_out_uncached(dot: str, engine: str) -> str:

@@ -5,12 +5,14 @@ console.
 does.
 """
 
+import threading
 from collections import Counter
 from dataclasses import dataclass, replace
 from functools import cached_property
 from statistics import median, median_high
 from typing import Any
 
+from cachetools import LRUCache
 from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
@@ -25,10 +27,9 @@ CACHE_SIZE = 32
 OUTLIERS_MAX = 6
 """Names beside the curves on the console: those furthest from the median of their group."""
 
-
-cache: dict[
-    int, tuple[tuple[Any, ...], "Recovery"]
-] = {}  # fault → (the rows that it was computed from, result)
+# by the ID of a fault: the rows that its recovery was computed from, and that recovery
+_recoveries: LRUCache[int, tuple[tuple[object, ...], "Recovery"]] = LRUCache(CACHE_SIZE)
+_recoveries_lock = threading.Lock()
 
 
 @dataclass(frozen=True, slots=True)
@@ -363,12 +364,13 @@ def recovery_of(class_fault: ClassFault) -> Recovery:
         "pk", "state", "reached", "arrived", "message", "membership__nickname"
     )
     key = (get_language(), class_fault.event, *states)
-    cached = cache.get(class_fault.pk)
+    with _recoveries_lock:
+        cached = _recoveries.get(class_fault.pk)
     if cached is None or cached[0] != key:
         rows = list(class_fault.outcomes.select_related("membership").order_by("pk"))
-        cache[class_fault.pk] = cached = (key, Recovery(class_fault, rows))
-        if len(cache) > CACHE_SIZE:
-            cache.pop(next(iter(cache)), None)  # another thread may have removed it
+        cached = (key, Recovery(class_fault, rows))
+        with _recoveries_lock:
+            _recoveries[class_fault.pk] = cached
     return cached[1]
 
 

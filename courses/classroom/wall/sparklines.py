@@ -4,8 +4,9 @@ Lines are recorded while somebody watches the wall. All viewers of this process 
 console shows the same line.
 """
 
-from collections import OrderedDict
 from dataclasses import dataclass, field
+
+from cachetools import LRUCache
 
 from courses.limits import SPARKLINE_POINTS, SPARKLINES_KEPT
 
@@ -28,7 +29,7 @@ class Sparklines:
     """The history of each sandbox. The one that was not read for longest is dropped first."""
 
     def __init__(self) -> None:
-        self.histories: OrderedDict[str, History] = OrderedDict()
+        self.histories: LRUCache[str, History] = LRUCache(SPARKLINES_KEPT)
 
     def record(self, sandbox: str, at: int, success: float) -> str:
         """Record `success` (per cent) at the cluster time `at` (microseconds). Returns the points of the
@@ -36,9 +37,6 @@ class Sparklines:
         cluster does not change.
         """
         history = self.histories.setdefault(sandbox, History())
-        self.histories.move_to_end(sandbox)
-        while len(self.histories) > SPARKLINES_KEPT:
-            self.histories.popitem(last=False)
         if at < history.until:  # the learner went back in time
             history.points = [point for point in history.points if point[0] <= at]
         points = history.points

@@ -33,7 +33,7 @@ STEP = re.compile(r'<li data-shape="[^"]*">.*?<span>(.*?)</span>', re.DOTALL)
 OPENING_MAX = 60.0  # real seconds
 IDLE_PERIOD = 0.25  # real seconds between two looks at the page while waiting
 
-Failures = (OSError, EOFError, TimeoutError, Refused, SocketClosed, WebSocketException)
+Failures = (OSError, TimeoutError, Refused, SocketClosed, WebSocketException)
 
 
 class Person:

@@ -723,11 +723,11 @@ async def test_rolling_update_waits_for_a_class_to_end(shared_site, start_site, 
         old.process.terminate()
         await until(lambda: site.postgresql.rows("select 1 from sharding_process where is_leaving"))
 
+        newcomer = Browser(old.address)
         with pytest.raises(Refused, match="503"):
-            await Browser(old.address).get("/readyz")
+            await newcomer.get("/readyz")
         assert await learner.click()
         assert "next release" not in (await learner.browser.get("/static/js/site/theme.js")).text
-        newcomer = Browser(old.address)
         await newcomer.get(LESSON)
         assert f"Served by {new.name}" in (await newcomer.get("/lessons/")).text
         await newcomer.close()

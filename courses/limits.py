@@ -377,11 +377,11 @@ for new ones.
 VISITORS_REMOVED_AT_ONCE = 200
 """Clusters deleted in one transaction. Other writers wait for some hundredths of a second."""
 
-PROCESSES_DRAWN_MAX = 48
+PROCESSES_LISTED_MAX = 48
 """Processes on the operators' page. It counts the others."""
 
-CLASSES_DRAWN_MAX = 11
-"""Classes on one process there: four rows of three, with a tile that counts the others."""
+CLASSES_LISTED_MAX = 10
+"""Classes of one process on the operators' page. It counts the others."""
 
 LMS_RESPONSE_BYTES_MAX = 2 * 1024 * 1024
 LMS_PAGES_MAX = 20

@@ -1,1 +1,1 @@
-"""The operators' page, which draws the site's own processes as machines and its classes as pods."""
+"""The operators' page, which lists the site's own processes and the classes that they serve."""

@@ -1,30 +1,24 @@
-"""The operators' page, and the state that it fetches each second. Only staff may see them."""
-
-from dataclasses import asdict
-from typing import Any
+"""The operators' page, and the table that it fetches each second. Only staff may see them."""
 
 from django.conf import settings
 from django.contrib import admin
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from courses.limits import PROCESSES_DRAWN_MAX
+from courses.limits import PROCESSES_LISTED_MAX
 from courses.operators import processes
-from k8sarch.sharding.limits import LEASE
 from k8sarch.sharding.models import Process
-from k8sarch.sharding.process import process
 
 
 @never_cache
 @require_safe
 @login_required
 def page(request: HttpRequest) -> HttpResponse:
-    first = {**state_or_403(request), "served_by": str(process.id or "")}
-    return render(request, "courses/operators/page.html", {"first": first, "is_sharded": settings.IS_SHARDED})
+    return _render_servers(request, "courses/operators/page.html")
 
 
 @never_cache
@@ -32,16 +26,18 @@ def page(request: HttpRequest) -> HttpResponse:
 @login_required
 def state(request: HttpRequest) -> HttpResponse:
     """Any process serves this (courses/shards.py), so the page keeps working when one is dead."""
-    return JsonResponse(state_or_403(request))
+    return _render_servers(request, "courses/operators/_servers.html")
 
 
-def state_or_403(request: HttpRequest) -> dict[str, Any]:
+def _render_servers(request: HttpRequest, template: str) -> HttpResponse:
+    """Raises PermissionDenied unless the user is an operator."""
     if not admin.site.has_permission(request):
         raise PermissionDenied
-    machines = processes.registered() or [processes.only_process(request.get_host())]
-    is_full = len(machines) == PROCESSES_DRAWN_MAX
-    return {
-        "lease": LEASE,
-        "processes": [asdict(machine) for machine in machines],
-        "not_drawn": Process.objects.count() - len(machines) if is_full else 0,
+    servers = processes.load_servers() or [processes.describe_this_server(request.get_host())]
+    is_truncated = len(servers) == PROCESSES_LISTED_MAX
+    context = {
+        "servers": servers,
+        "unlisted_count": Process.objects.count() - len(servers) if is_truncated else 0,
+        "is_sharded": settings.IS_SHARDED,
     }
+    return render(request, template, context)

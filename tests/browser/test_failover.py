@@ -80,7 +80,8 @@ def test_pages_continue_without_a_reload_after_failover(
     owner.stop()
 
     expect(notice).to_contain_text("Connection lost")
-    expect(operator.locator("main")).to_contain_text(f"was on {owner.name}")
+    expect(operator.get_by_role("rowheader")).to_contain_text([router.name])
+    expect(operator.get_by_role("rowheader")).to_have_count(1)
     take_pictures(operator, "operators-after-a-kill")
     expect(notice).to_be_empty()
     expect(banner).not_to_contain_text("The picture shows")

@@ -1,5 +1,6 @@
 """The operators' page follows a server's death. The test plays the other processes by writing their rows."""
 
+import re
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import closing
@@ -39,29 +40,24 @@ def test_page_shows_a_class_moving_from_a_dead_server(site: Server, classroom, w
     classroom.open_lesson()
     page, class_id = classroom.console, classroom.address.split("/")[-2]
     page.goto(f"{site.address}/operators/")
-    summary, text = page.locator("[data-summary]"), page.locator("[data-text]")
-    expect(summary).to_have_text("1 server is ready.")
-    expect(page.locator("[data-class]").first).to_be_visible()
+    expect(page.get_by_role("row").last).to_contain_text("Ready")
     take_pictures(page, "operators-sqlite")
 
     write(TWO_SERVERS + CLASS_GOES_TO.format(class_id, "one"))
-    page.reload()
-    one, two = page.locator("[data-process='one']"), page.locator("[data-process='<i>two']")
-    expect(one.locator("[data-class]")).to_have_count(1)
+    one, two = page.get_by_role("row", name=re.compile("^one")), page.get_by_role("row", name="<i>two")
+    expect(one).to_contain_text("An hour")
 
     page.route("**/operators/state/", lambda route: route.abort())
-    expect(summary).to_contain_text("Connection lost.")
+    expect(page.get_by_text("Connection lost.")).to_be_visible()
     write("UPDATE sharding_process SET expires_at = datetime('now') WHERE name = 'one'")
     page.unroute("**/operators/state/")
-    expect(summary).to_have_text("1 server is ready. one: heartbeat late.")
-    expect(one.locator("[data-class].is-unknown")).to_have_count(1)
+    expect(one).to_contain_text("Heartbeat late")
+    expect(page.get_by_text("Connection lost.")).to_be_hidden()
+    take_pictures(page, "operators-late")
 
     write(CLASS_GOES_TO.format(class_id, "<i>two") + "DELETE FROM sharding_process WHERE name = 'one'")
-    expect(one.locator(".host.lost")).to_contain_text("dead")
-    expect(two.locator("[data-class]")).to_contain_text("was on one")
-    take_pictures(page, "operators-moved")
-    page.get_by_text("The picture as text").click()
-    expect(text.locator("section", has_text="<i>two, Ready")).to_contain_text("An hour, ")
+    expect(two).to_contain_text("An hour")
+    expect(one).to_have_count(0)
 
     page.set_viewport_size(PHONE)
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]

@@ -7,9 +7,10 @@ import pytest
 from django.contrib.auth import get_user_model
 from django.test import Client
 from django.utils import timezone
+from django.utils.html import strip_tags
 
 from courses import shards
-from courses.limits import CLASSES_DRAWN_MAX, PROCESSES_DRAWN_MAX
+from courses.limits import CLASSES_LISTED_MAX, PROCESSES_LISTED_MAX
 from courses.models import Classroom
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sharding.leases import from_now
@@ -32,11 +33,12 @@ def process(name: str, lease_left: float = 3600, **fields) -> Process:
     )
 
 
-def machines(client: Client) -> dict[str, dict]:
-    return {each["name"]: each for each in client.get(STATE).json()["processes"]}
+def read_rows(client: Client) -> list[str]:
+    """Return the text of each row of the table, without its header."""
+    return [" ".join(strip_tags(row).split()) for row in client.get(STATE).text.split("<tr>")[2:]]
 
 
-def test_a_process_shows_its_figures_and_classes_and_only_counts_people(operator, room, other_room, join):
+def test_row_shows_the_load_and_the_classes_of_a_process(operator, room, other_room, join):
     join(room, "Amara"), join(room, "Birk")
     one, two = process("one", cpu=0.25, sockets=7, proxied=3), process("two")
     Shard.objects.create(key=f"class/{room.pk}", process=one)
@@ -44,29 +46,33 @@ def test_a_process_shows_its_figures_and_classes_and_only_counts_people(operator
     Shard.objects.create(key="person/secret", process=one)
     SandboxLock.objects.bulk_create(SandboxLock(sandbox=uuid4(), process=one) for _ in range(4))
 
-    shown = machines(operator)
+    first, second = read_rows(operator)
 
-    figures = {"cpu": 0.25, "sockets": 7, "proxied": 3, "clusters": 4, "people": 1, "class_count": 1}
-    assert {name: shown["one"][name] for name in figures} == figures
-    assert shown["one"]["classes"] == [{"id": room.pk, "name": "Monday course", "members": 2}]
-    assert shown["two"]["classes"] == [{"id": other_room.pk, "name": "Tuesday course", "members": 0}]
+    assert first.endswith(
+        "4 clusters CPU: 25 % Sockets: 7 served, 3 proxied Monday course (2 members) 1 person without a class"
+    )
+    assert second.endswith("Tuesday course (0 members) 0 people without a class")
     for url in ("/operators/", STATE):
         assert not [word for word in ("secret", "Amara") if word in operator.get(url).text]
 
 
-def test_the_lease_decides_the_state(operator):
-    process("ready"), process("leaving", is_leaving=True)
-    process("late", 2, is_leaving=True), process("over", -10)
+@pytest.mark.parametrize(
+    ("lease_left", "is_leaving", "state"),
+    [
+        (3600, False, "Ready"),
+        (3600, True, "Leaving"),
+        (2, True, "Heartbeat late"),
+        (-10, False, "Heartbeat late Lease: 0.0 s"),
+    ],
+)
+def test_lease_decides_the_state(operator, lease_left, is_leaving, state):
+    process("one", lease_left, is_leaving=is_leaving)
 
-    shown = machines(operator)
-
-    states = {name: each["state"] for name, each in shown.items()}
-    assert states == {"ready": "ready", "leaving": "leaving", "late": "late", "over": "late"}
-    assert shown["over"]["lease_left"] == 0
+    assert state in read_rows(operator)[0]
 
 
-def test_a_large_site_costs_few_queries_and_shows_the_latest_classes(operator, django_assert_max_num_queries):
-    full, *_ = [process(f"server-{number:02}") for number in range(PROCESSES_DRAWN_MAX + 2)]
+def test_large_site_is_summarised_in_few_queries(operator, django_assert_max_num_queries):
+    full, *_ = [process(f"server-{number:02}") for number in range(PROCESSES_LISTED_MAX + 2)]
     rooms = Classroom.objects.bulk_create(Classroom(name=f"{n}", join_code=f"{n}") for n in range(100))
     Shard.objects.bulk_create(
         Shard(key=f"class/{room.pk}", process=full, claimed_at=timezone.now() + timedelta(minutes=number))
@@ -75,18 +81,17 @@ def test_a_large_site_costs_few_queries_and_shows_the_latest_classes(operator, d
     Shard.objects.bulk_create(Shard(key=f"person/{number}", process=full) for number in range(3000))
 
     with django_assert_max_num_queries(10):
-        state = operator.get(STATE).json()
+        rows = read_rows(operator)
 
-    first = state["processes"][0]
-    assert (len(state["processes"]), state["not_drawn"]) == (PROCESSES_DRAWN_MAX, 2)
-    assert (first["class_count"], first["people"]) == (100, 3000)
-    assert [each["id"] for each in first["classes"]] == [room.pk for room in rooms[-CLASSES_DRAWN_MAX:]]
+    assert len(rows) == PROCESSES_LISTED_MAX and rows[-1].endswith("Not listed: 2 more.")
+    latest = " ".join(f"{room.name} (0 members)" for room in rooms[-CLASSES_LISTED_MAX:])
+    assert rows[0].endswith(f"proxied {latest} and 90 more 3000 people without a class")
 
 
-def test_the_shard_of_a_deleted_class_is_not_drawn(operator, room):
+def test_the_shard_of_a_deleted_class_is_not_listed(operator, room):
     Shard.objects.create(key=f"class/{room.pk + 1}", process=process("one"))
 
-    assert machines(operator)["one"]["classes"] == []
+    assert "member" not in read_rows(operator)[0]
 
 
 def test_names_are_escaped(operator, room):
@@ -95,16 +100,15 @@ def test_names_are_escaped(operator, room):
 
     page = operator.get("/operators/").text
 
-    assert "<b>class" not in page and "<b>server" not in page and "\\u003Cb\\u003Eclass" in page
+    assert "<b>class" not in page and "<b>server" not in page and "&lt;b&gt;class" in page
 
 
 def test_with_sqlite_it_shows_the_one_process_and_says_how_to_get_more(operator, settings):
     settings.IS_SHARDED = False
 
-    (only,) = machines(operator).values()
+    (row,) = read_rows(operator)
 
-    assert (only["name"], only["state"], only["lease_left"]) == (settings.PROCESS_NAME, "ready", None)
-    assert only["clusters"] == sandboxes.count_in_memory()
+    assert row.startswith(settings.PROCESS_NAME) and f"Ready {sandboxes.count_in_memory()} cluster" in row
     assert "set DATABASE_URL" in operator.get("/operators/").text
 
 

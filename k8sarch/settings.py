@@ -39,9 +39,8 @@ DEFAULT_DATA_DIR = user_data_path("k8sarch", appauthor=False) if paths.IS_INSTAL
 DATA_DIR = env.folder("K8SARCH_DATA", DEFAULT_DATA_DIR)
 
 
-def kept_secret(path: Path) -> str:
-    """Return the secret in the file `path`, which is created at the first call and readable only by its
-    owner.
+def load_or_create_secret(path: Path) -> str:
+    """Return the secret in the file `path`. The first call creates it, readable only by its owner.
 
     Two processes that start together must get the same secret. So it is written to a temporary file and then
     linked, which only the first process can do.
@@ -61,6 +60,8 @@ def kept_secret(path: Path) -> str:
     return path.read_text()
 
 
+# This process
+
 # `up` writes its URL here, for commands that visit the running site.
 ADDRESS_FILE = DATA_DIR / "address.txt"
 
@@ -69,9 +70,13 @@ POSTGRESQL = env.database("DATABASE_URL")
 IS_SHARDED = POSTGRESQL is not None
 PROCESS_NAME = env.text("K8SARCH_NAME", socket.gethostname())[:253]
 
-SECRET_KEY = env.secret("K8SARCH_SECRET_KEY") if IS_SHARDED else kept_secret(DATA_DIR / "secret-key")
+if IS_SHARDED:
+    SECRET_KEY = env.secret("K8SARCH_SECRET_KEY")
+else:
+    SECRET_KEY = load_or_create_secret(DATA_DIR / "secret-key")
 METRICS_TOKEN = env.text("K8SARCH_METRICS_TOKEN")
-EXITS_IF_BLOCKED = env.number("K8SARCH_EXITS_IF_BLOCKED", 0)  # real seconds; 0: never
+# The process exits if its event loop is blocked for this many real seconds; 0 means never.
+BLOCKED_TIMEOUT = env.number("K8SARCH_EXITS_IF_BLOCKED", 0)
 DEBUG = env.is_on("K8SARCH_DEBUG")
 if env.text("K8SARCH_LESSONS"):
     LESSON_CONTENT = env.text("K8SARCH_LESSONS")  # see courses/catalogue
@@ -79,6 +84,9 @@ if env.text("K8SARCH_LESSONS"):
 PREVIEWED_LESSON = env.text("K8SARCH_PREVIEW")
 # A file for measurements: each second the server writes what its event loop spends its time on.
 METER_FILE = env.text("K8SARCH_METER")
+
+
+# Hosts and proxies
 
 # `up --classroom` sets the names that it prints, besides the loopback names. This list applies to pages,
 # forms (Django compares a form's origin with the host) and WebSocket origins (asgi.py).
@@ -97,6 +105,9 @@ PUBLIC_ADDRESS = f"https://{CLASSROOM_HOSTS[0]}" if IS_TLS and CLASSROOM_HOSTS e
 # The private networks in which an LMS may be, and the seconds that we wait for it (courses/lti/http.py).
 LMS_NETWORKS = env.networks("K8SARCH_LMS_NETWORKS")
 LMS_TIMEOUT = max(1, env.number("K8SARCH_LMS_TIMEOUT", 15))
+
+
+# Applications
 
 INSTALLED_APPS = [
     "django.contrib.admin",
@@ -158,6 +169,9 @@ TEMPLATES = [
     },
 ]
 
+
+# Database, caches and channel layers
+
 DATABASES: dict[str, Any] = {
     "default": {
         "ENGINE": "k8sarch.database.sqlite",
@@ -184,21 +198,22 @@ CACHES: dict[str, Any] = {
         "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
         "OPTIONS": {"MAX_ENTRIES": 50_000},
     },
-    # Parts of lesson pages that are the same for everybody ({% cache %}). In debug mode template changes
-    # appear at once.
+    # Parts of lesson pages that are the same for everybody ({% cache %}).
     "template_fragments": {
-        "BACKEND": f"django.core.cache.backends.{'dummy.DummyCache' if DEBUG else 'locmem.LocMemCache'}",
+        "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
         "LOCATION": "template_fragments",
         "OPTIONS": {"MAX_ENTRIES": 5_000},
     },
 }
+if DEBUG:  # so that changes to templates appear at once
+    CACHES["template_fragments"]["BACKEND"] = "django.core.cache.backends.dummy.DummyCache"
 
 # One process serves all sockets of a class, so they need no broker.
 CHANNEL_LAYERS: dict[str, Any] = {"default": {"BACKEND": "channels.layers.InMemoryChannelLayer"}}
 
 if POSTGRESQL is not None:
-    PROCESS_ADDRESS = env.address("K8SARCH_ADDRESS")
-    LEAVES_WITHIN = env.number("K8SARCH_LEAVES_WITHIN", 60)
+    PROCESS_ADDRESS = env.address("K8SARCH_ADDRESS")  # host and port for the other processes
+    LEAVE_TIMEOUT = env.number("K8SARCH_LEAVES_WITHIN", 60)  # real seconds from SIGTERM to the handover
     CHANNELS_URL = env.text("K8SARCH_CHANNELS")
     DATABASES["default"] = {
         **POSTGRESQL,
@@ -215,17 +230,20 @@ if POSTGRESQL is not None:
         },
     }
     if CHANNELS_URL:
-        REDIS_WAITS = {"socket_connect_timeout": 1, "socket_timeout": 1}
+        REDIS_TIMEOUTS = {"socket_connect_timeout": 1, "socket_timeout": 1}
         CACHES["default"] = {
             "BACKEND": "k8sarch.sharding.cache.CountsCache",
             "LOCATION": CHANNELS_URL,
-            "OPTIONS": REDIS_WAITS,
+            "OPTIONS": REDIS_TIMEOUTS,
         }
         # The other layer of channels_redis forgets its groups when Redis restarts.
         CHANNEL_LAYERS["processes"] = {
             "BACKEND": "channels_redis.pubsub.RedisPubSubChannelLayer",
-            "CONFIG": {"hosts": [{"address": CHANNELS_URL, **REDIS_WAITS}], "prefix": "k8sarch"},
+            "CONFIG": {"hosts": [{"address": CHANNELS_URL, **REDIS_TIMEOUTS}], "prefix": "k8sarch"},
         }
+
+
+# Signing in
 
 AUTHENTICATION_BACKENDS = [
     "axes.backends.AxesStandaloneBackend",
@@ -242,7 +260,7 @@ LOGIN_REDIRECT_URL = "courses:teach"
 SOCIALACCOUNT_PROVIDERS = {"openid_connect": {"APPS": identity_providers.read("K8SARCH_OIDC")}}
 SOCIALACCOUNT_REQUESTS_TIMEOUT = max(1, env.number("K8SARCH_OIDC_TIMEOUT", 5))
 
-# User name and address together, because a class behind one router must not lock out its instructor.
+# Count by user name and address together: a class behind one router must not lock out its instructor.
 AXES_LOCKOUT_PARAMETERS = [["username", "ip_address"]]
 AXES_FAILURE_LIMIT = 8
 AXES_COOLOFF_TIME = 0.25  # hours
@@ -250,11 +268,14 @@ AXES_RESET_ON_SUCCESS = True
 AXES_VERBOSE = False
 AXES_LOCKOUT_CALLABLE = "courses.accounts.views.sign_in.locked_out"
 
-# This cookie is all that identifies a learner without an account, so it must last for more than a term. With
-# TLS, browsers restrict a cookie with this prefix to this host, this path and https.
+
+# Cookies and HTTPS
+
+# Browsers restrict a cookie with this prefix to this host, this path and https.
 COOKIE_PREFIX = "__Host-" if IS_TLS else ""
 SESSION_ENGINE = "courses.identity.browser_sessions"
 SESSION_COOKIE_NAME = f"{COOKIE_PREFIX}k8sarch_session"
+# This cookie is all that identifies a learner without an account, so it must last for more than a term.
 SESSION_COOKIE_AGE = 200 * 24 * 3600
 SESSION_COOKIE_SECURE = IS_TLS
 # A message that does not fit into its cookie would create a session, and so a row for a visitor without one.
@@ -270,12 +291,18 @@ SECURE_HSTS_SECONDS = 365 * 24 * 3600 if IS_TLS else 0
 # owner.
 SILENCED_SYSTEM_CHECKS = ["security.W005", "security.W021"]
 if not IS_TLS:  # these checks ask for HTTPS, which a classroom without certificates cannot have
-    SILENCED_SYSTEM_CHECKS += [f"security.W0{number}" for number in ("04", "08", "10", "16")]
+    SILENCED_SYSTEM_CHECKS += ["security.W004", "security.W008", "security.W010", "security.W016"]
+
+
+# Mail
 
 # People who forget their password get a link. Without a mail server it is printed in the terminal of the
 # server.
 EMAIL_HOST = env.text("K8SARCH_MAIL_HOST")
-EMAIL_BACKEND = f"django.core.mail.backends.{'smtp' if EMAIL_HOST else 'console'}.EmailBackend"
+if EMAIL_HOST:
+    EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+else:
+    EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
 EMAIL_PORT = env.number("K8SARCH_MAIL_PORT", 587)
 EMAIL_HOST_USER = env.text("K8SARCH_MAIL_USER")
 EMAIL_HOST_PASSWORD = env.text("K8SARCH_MAIL_PASSWORD")
@@ -283,6 +310,9 @@ EMAIL_USE_SSL = EMAIL_PORT == 465
 EMAIL_USE_TLS = not EMAIL_USE_SSL and not env.is_on("K8SARCH_MAIL_PLAIN")
 EMAIL_TIMEOUT = 10
 DEFAULT_FROM_EMAIL = env.text("K8SARCH_MAIL_FROM", "k8sarch@localhost")
+
+
+# Retention
 
 # For how many days data are kept (courses/accounts/retention.py); 0 means forever. `manage.py remove_old`
 # applies this.
@@ -303,6 +333,9 @@ KEPT_DAYS = {
         ("accounts", 0),
     )
 }
+
+
+# Pages and static files
 
 CONTENT_SECURITY_POLICY = {
     "DIRECTIVES": {
@@ -335,18 +368,19 @@ STATICFILES_FINDERS = [
 ]
 STORAGES = {
     "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
-    "staticfiles": {
-        "BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"
-        if DEBUG
-        else "k8sarch.site.static_files.Storage",
-    },
+    "staticfiles": {"BACKEND": "k8sarch.site.static_files.Storage"},
 }
+if DEBUG:
+    STORAGES["staticfiles"]["BACKEND"] = "django.contrib.staticfiles.storage.StaticFilesStorage"
 # Files with a hash in their name are cached forever. Django adds it to the files that templates name, and
 # esbuild to the chunks that these import.
 WHITENOISE_IMMUTABLE_FILE_TEST = r"\.[0-9a-f]{12}\.\w+$|/js/chunks/"
 WHITENOISE_MAX_AGE = 0
 WHITENOISE_USE_FINDERS = DEBUG
 WHITENOISE_AUTOREFRESH = DEBUG
+
+
+# Logging
 
 LOG_FORMAT = env.one_of("K8SARCH_LOGS", "text", "json")
 LOGGING = {

@@ -16,10 +16,10 @@ from k8sarch.paths import IS_INSTALLED
 
 
 class Command(NamedTuple):
-    """A command: its module, the lists of packages that it needs, and its description."""
+    """A command: its module, the lock files of the packages that it needs, and its description."""
 
     module: str
-    packages: tuple[Path, ...]
+    lock_files: tuple[Path, ...]
     description: str
 
     def load(self) -> Callable[[list[str]], int]:
@@ -65,11 +65,12 @@ def main(*, use_venv: bool = False) -> int:
     elif name in DEVELOPMENT_COMMANDS:
         sys.exit(f"`{name}` exists only in a clone of the repository: python3 manage.py {name}")
     else:
-        packages = WITH_BUILD if name == "collectstatic" else RUNTIME_ONLY
-        command, arguments = Command("k8sarch.cli.django_commands", packages, ""), [name, *arguments]
+        lock_files = WITH_BUILD if name == "collectstatic" else RUNTIME_ONLY
+        command = Command("k8sarch.cli.django_commands", lock_files, description="")
+        arguments = [name, *arguments]
     try:
-        if use_venv and command.packages:
-            environment.ensure(*command.packages)
+        if use_venv and command.lock_files:
+            environment.ensure_packages(*command.lock_files)
         return command.load()(arguments)
     except KeyboardInterrupt:
         return 130  # the exit code that shells use for Ctrl-C

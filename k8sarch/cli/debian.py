@@ -15,8 +15,8 @@ from pathlib import Path
 KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
 
 
-def os_release() -> dict[str, str]:
-    """Return the fields of /etc/os-release, or nothing on a system without that file."""
+def read_os_release() -> dict[str, str]:
+    """Return the fields of /etc/os-release, or {} on a system without that file."""
     try:
         return platform.freedesktop_os_release()
     except OSError:
@@ -25,16 +25,17 @@ def os_release() -> dict[str, str]:
 
 def is_debian() -> bool:
     """Whether this is Debian itself, and not a derivative such as Ubuntu."""
-    return os_release().get("ID") == "debian"
+    return read_os_release().get("ID") == "debian"
 
 
 def has_apt() -> bool:
-    """Whether this is Debian or one of its derivatives."""
-    release = os_release()
-    return "debian" in f"{release.get('ID')} {release.get('ID_LIKE')}" and bool(shutil.which("apt-get"))
+    """Whether this is Debian or one of its derivatives, and has apt-get."""
+    release = read_os_release()
+    is_like_debian = "debian" in release.get("ID", "") or "debian" in release.get("ID_LIKE", "")
+    return is_like_debian and shutil.which("apt-get") is not None
 
 
-def install_command(packages: Sequence[str]) -> str:
+def format_install_command(packages: Sequence[str]) -> str:
     """Return what a user types to install `packages`."""
     sudo = "" if os.geteuid() == 0 else "sudo "
     return f"{sudo}apt update && {sudo}apt install {' '.join(packages)}"
@@ -90,11 +91,13 @@ def _find_mirror() -> str:
     if not is_debian():
         return ""
     query = ["apt-get", "indextargets", "--no-release-info", "--format", "$(REPO_URI)"]
-    release = f"Release: {os_release().get('VERSION_CODENAME')}"
-    return subprocess.run([*query, release], capture_output=True, text=True).stdout.partition("\n")[0]
+    release = f"Release: {read_os_release().get('VERSION_CODENAME')}"
+    mirrors = subprocess.run([*query, release], capture_output=True, text=True).stdout
+    return mirrors.partition("\n")[0]
 
 
 def _confirm(question: str) -> bool:
+    """Ask a question in the terminal. An empty answer means yes, and the end of the input means no."""
     try:
         return input(f"{question} [Y/n] ").strip().lower() in ("", "y", "yes")
     except EOFError:

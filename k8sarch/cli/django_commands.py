@@ -16,11 +16,9 @@ def run(arguments: list[str]) -> int:
     from django.db import OperationalError
 
     if arguments in (["help"], ["--help"]):
-        print(
-            "\n".join(f"{name:10} {command.description}" for name, command in COMMANDS.items()),
-            end="\n\n",
-            flush=True,
-        )
+        for name, command in COMMANDS.items():
+            print(f"{name:10} {command.description}")
+        print(flush=True)
     try:
         execute_from_command_line([PROGRAM, *arguments])
     except OperationalError as error:

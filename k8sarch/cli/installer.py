@@ -1,4 +1,4 @@
-"""Installs locked lists of packages into a virtual environment with uv, or with pip if uv fails.
+"""Installs the packages of lock files into a virtual environment with uv, or with pip if uv fails.
 
 uv is about ten times faster, but does not read the configuration of pip. So pip is asked for its settings,
 and also downloads uv if there is none on the PATH. Uses only the standard library.
@@ -33,19 +33,21 @@ class Installer:
 
     def __init__(self, venv: Path) -> None:
         self.venv = venv
-        self.python = str(python_of(venv))
+        self.python = str(python_path(venv))
 
-    def install(self, locks: list[Path], *options: str, reinstall: bool = False) -> bool:
-        """Install the packages of `locks`, and return whether that succeeded. uv and pip must both know the
-        `options`. With `reinstall`, packages that seem to be installed are written again."""
+    def install(self, lock_files: list[Path], *options: str, reinstall: bool = False) -> bool:
+        """Install the packages of `lock_files`, and return whether that succeeded. uv and pip must both know
+        the `options`. With `reinstall`, packages that seem to be installed are written again."""
         arguments = ["--quiet", "--require-hashes", "--no-deps", *options]
-        arguments += [f"--requirement={lock}" for lock in locks]
+        arguments += [f"--requirement={lock_file}" for lock_file in lock_files]
         if self.uv is not None and self._run_uv(self.uv, arguments, reinstall=reinstall):
             return True
         if self.pip is None:
             return False
         print("The installation with uv failed. Trying pip, which takes longer …", flush=True)
-        return self._run_pip([*arguments, "--ignore-installed"] if reinstall else arguments)
+        if reinstall:
+            arguments.append("--ignore-installed")
+        return self._run_pip(arguments)
 
     @cached_property
     def uv(self) -> str | None:
@@ -79,20 +81,21 @@ class Installer:
         variables = {**os.environ, "PIP_QUIET": "0"}  # a quiet pip would list nothing
         command = [*self.pip, "config", "list"]
         output = subprocess.run(command, env=variables, capture_output=True, text=True).stdout
-        listed = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
+        entries = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
         settings = {}
         for section in ("global.", "install.", ":env:."):  # a later one takes precedence
-            for key, value in listed.items():
+            for key, value in entries.items():
                 if key.startswith(section):
                     settings[key.removeprefix(section)] = ast.literal_eval(value)
         return settings
 
     def _run_uv(self, uv: str, arguments: list[str], *, reinstall: bool) -> bool:
+        """Run `uv pip install` with the settings of pip, and return whether it succeeded."""
         settings = self.read_pip_settings()
         command = [uv, "pip", "install", "--python", self.python, "--no-python-downloads", *arguments]
-        for place in settings.get("find-links", "").split():
-            if "://" in place or os.path.exists(place):  # pip ignores a missing folder, but uv does not
-                command += ["--find-links", place]
+        for location in settings.get("find-links", "").split():
+            if "://" in location or os.path.exists(location):  # pip ignores a missing folder, but uv does not
+                command += ["--find-links", location]
         if settings.get("no-index", "").lower() in ("1", "true", "yes", "on"):
             command.append("--no-index")
         if reinstall:
@@ -100,11 +103,12 @@ class Installer:
         if sys.dont_write_bytecode:  # otherwise every start would compile the packages again
             command.append("--compile-bytecode")
         try:
-            return subprocess.run(command, env=uv_environment(settings)).returncode == 0
+            return subprocess.run(command, env=build_uv_environment(settings)).returncode == 0
         except OSError:  # a program for another system
             return False
 
     def _run_pip(self, arguments: list[str]) -> bool:
+        """Run `pip install`, and return whether it succeeded."""
         assert self.pip is not None
         command = [*self.pip, "install", "--disable-pip-version-check", "--no-input", *arguments]
         return subprocess.run(command, env={**os.environ, "PIP_ROOT_USER_ACTION": "ignore"}).returncode == 0
@@ -119,8 +123,9 @@ class Installer:
         return next((wheel for folder in folders for wheel in folder.glob("pip-*.whl")), None)
 
     def _unpack_debian_pip(self) -> None:
-        """Debian's `python3` comes without pip, and a minimal system has no CA certificates either."""
-        folder, unfinished = self.venv / "pip", self.venv / "pip.unfinished"
+        """Unpack pip and the CA certificates into the environment. A minimal Debian has neither."""
+        folder = self.venv / "pip"
+        unfinished = folder.with_suffix(".unfinished")
         if not debian.unpack(["python3-pip-whl", "ca-certificates"], unfinished):
             return
         if not SYSTEM_CERTIFICATES.exists():
@@ -131,7 +136,7 @@ class Installer:
         unfinished.rename(folder)
 
 
-def uv_environment(pip_settings: dict[str, str]) -> dict[str, str]:
+def build_uv_environment(pip_settings: dict[str, str]) -> dict[str, str]:
     """Return the environment in which uv reaches the index as pip would. The user's UV_ variables stay."""
     variables = {**os.environ, "UV_NATIVE_TLS": "1"}  # like pip, trust the certificates of the system
     if bundle := os.environ.get("REQUESTS_CA_BUNDLE") or os.environ.get("CURL_CA_BUNDLE"):
@@ -141,9 +146,10 @@ def uv_environment(pip_settings: dict[str, str]) -> dict[str, str]:
     for name, value in pip_settings.items():
         for variable in UV_VARIABLES.get(name, ()):
             variables[variable] = " ".join(value.split())
-    return variables | {name: value for name, value in os.environ.items() if name.startswith("UV_")}
+    user_variables = {name: value for name, value in os.environ.items() if name.startswith("UV_")}
+    return variables | user_variables
 
 
-def python_of(venv: Path) -> Path:
+def python_path(venv: Path) -> Path:
     """Return the interpreter of the environment in the folder `venv`."""
     return venv / ("Scripts/python.exe" if os.name == "nt" else "bin/python")

@@ -14,14 +14,17 @@ from tempfile import TemporaryDirectory
 from k8sarch import frontend
 from k8sarch.paths import PROGRAM, ROOT
 
-RUFF, DJLINT, MYPY, SPHINX = ([sys.executable, "-m", name] for name in ("ruff", "djlint", "mypy", "sphinx"))
-IMPORT_LINTER = (
+RUFF = [sys.executable, "-m", "ruff"]
+DJLINT = [sys.executable, "-m", "djlint"]
+MYPY = [sys.executable, "-m", "mypy"]
+SPHINX = [sys.executable, "-m", "sphinx"]
+IMPORT_LINTER_SCRIPT = (
     "from importlinter.cli import lint_imports_command; lint_imports_command(prog_name='lint-imports')"
 )
 PRETTIER = frontend.node(
     "node_modules/prettier/bin/prettier.cjs", "--log-level=warn", "{static,tests}/**/*.{css,js,ts}", "*.js"
 )
-FIXES = (
+FIX_COMMANDS = (
     [*RUFF, "check", "--quiet", "--fix-only", "."],
     [*RUFF, "format", "--quiet", "."],
     [*PRETTIER, "--write"],
@@ -29,12 +32,12 @@ FIXES = (
 )
 
 
-def checks(docs_output: str) -> dict[str, list[str]]:
+def build_checks(docs_output: str) -> dict[str, list[str]]:
     """Return the command line of each check. Sphinx writes into the folder `docs_output`."""
     return {
         "ruff": [*RUFF, "check", "."],
         "format": [*RUFF, "format", "--check", "."],
-        "import-linter": [sys.executable, "-c", IMPORT_LINTER],
+        "import-linter": [sys.executable, "-c", IMPORT_LINTER_SCRIPT],
         "mypy": MYPY,
         "prettier": [*PRETTIER, "--check"],
         "tsc": frontend.npm("run", "--silent", "typecheck"),
@@ -44,20 +47,21 @@ def checks(docs_output: str) -> dict[str, list[str]]:
 
 
 def run(arguments: list[str]) -> int:
-    """Return 0 if the checks pass."""
+    """Run the checks that `arguments` name, or all of them. Return 0 if they pass, and 1 otherwise."""
     parser = argparse.ArgumentParser(prog=f"{PROGRAM} lint", description="Check the project.")
-    parser.add_argument("names", nargs="*", metavar="CHECK", help=f"{', '.join(checks(''))} (default: all)")
+    known_names = list(build_checks(docs_output=""))
+    parser.add_argument("names", nargs="*", metavar="CHECK", help=f"{', '.join(known_names)} (default: all)")
     parser.add_argument("--fix", action="store_true", help="format the files first")
     options = parser.parse_args(arguments)
-    if unknown := [name for name in options.names if name not in checks("")]:
+    if unknown := [name for name in options.names if name not in known_names]:
         parser.error(f"there is no check {unknown[0]!r}")
     frontend.install_packages(with_linters=True)
     if options.fix:
-        for command in FIXES:
+        for command in FIX_COMMANDS:
             subprocess.run(command, cwd=ROOT)
     with TemporaryDirectory(prefix="k8sarch-docs-") as folder:
-        commands = checks(folder)
-        failed = _run_all({name: commands[name] for name in options.names or commands})
+        commands = build_checks(folder)
+        failed = _run_all({name: commands[name] for name in options.names or known_names})
     print(f"Not clean: {', '.join(failed)}" if failed else "Clean.")
     return 1 if failed else 0
 

@@ -17,10 +17,11 @@ from k8sarch.paths import PROGRAM
 
 # `migrate` fills these in a database that nobody has used.
 FILLED_BY_MIGRATE = ("django_migrations", "django_content_type", "auth_permission")
-NOTHING = "Nothing was copied."
+NOTHING_COPIED = "Nothing was copied."
 
 
 def run(arguments: list[str]) -> int:
+    """Copy the site and return 0. After an error, exit without copying anything."""
     parser = argparse.ArgumentParser(
         prog=f"{PROGRAM} move_to_postgresql", description="Copy a site from SQLite to DATABASE_URL."
     )
@@ -34,67 +35,72 @@ def run(arguments: list[str]) -> int:
     from django.conf import settings
     from django.db import DatabaseError
 
-    data: Path = folder or settings.DATA_DIR
+    data_dir: Path = folder or settings.DATA_DIR
     if not settings.IS_SHARDED:
-        sys.exit(f"Set DATABASE_URL to the PostgreSQL database. {NOTHING}")
-    if not (data / backup.DATABASE).exists() or not (data / backup.SECRET).exists():
-        sys.exit(f"There is no k8sarch database in {data}. {NOTHING}")
-    if (data / backup.SECRET).read_text() != settings.SECRET_KEY:
+        sys.exit(f"Set DATABASE_URL to the PostgreSQL database. {NOTHING_COPIED}")
+    if not (data_dir / backup.DATABASE).exists() or not (data_dir / backup.SECRET_KEY).exists():
+        sys.exit(f"There is no k8sarch database in {data_dir}. {NOTHING_COPIED}")
+    if (data_dir / backup.SECRET_KEY).read_text() != settings.SECRET_KEY:
         sys.exit(
-            f"Set K8SARCH_SECRET_KEY to the content of {data / backup.SECRET}: sessions, personal codes and "
-            f"links depend on it. {NOTHING}"
+            f"Set K8SARCH_SECRET_KEY to the content of {data_dir / backup.SECRET_KEY}: "
+            f"sessions, personal codes and links depend on it. {NOTHING_COPIED}"
         )
-    lock = running.hold(data)
+    lock = running.lock_data_dir(data_dir)
     if lock is None:
-        sys.exit(f"A server is using {data}. Stop it first. {NOTHING}")
+        sys.exit(f"A server is using {data_dir}. Stop it first. {NOTHING_COPIED}")
     try:
-        backup.check(data / backup.DATABASE)
-        with closing(lock), closing(sqlite3.connect(data / backup.DATABASE)) as source:
+        backup.check_integrity(data_dir / backup.DATABASE)
+        with closing(lock), closing(sqlite3.connect(data_dir / backup.DATABASE)) as source:
             source.execute("BEGIN")  # all tables as of one instant
-            counts = move(source)
+            row_counts = copy_tables(source)
     except sqlite3.DatabaseError as error:
-        sys.exit(f"{backup.damaged(data, error)} {NOTHING}")
+        sys.exit(f"{backup.describe_damage(data_dir, error)} {NOTHING_COPIED}")
     except (DatabaseError, psycopg.Error) as error:
-        where = "".join(f"{note}\n" for note in getattr(error, "__notes__", ()))
-        sys.exit(f"PostgreSQL (DATABASE_URL) refused: {error}\n{where}{NOTHING}")
-    print(f"{sum(counts)} rows of {len(counts)} tables are in PostgreSQL. {data} was not changed.")
+        notes = "".join(f"{note}\n" for note in getattr(error, "__notes__", ()))
+        sys.exit(f"PostgreSQL (DATABASE_URL) refused: {error}\n{notes}{NOTHING_COPIED}")
+    print(
+        f"{sum(row_counts)} rows of {len(row_counts)} tables are in PostgreSQL. {data_dir} was not changed."
+    )
     return 0
 
 
-def move(source: sqlite3.Connection) -> list[int]:
-    """Create the tables and fill them. Returns the number of rows of each. Exits if a database is not fit."""
+def copy_tables(source: sqlite3.Connection) -> list[int]:
+    """Create the tables in PostgreSQL, fill them, and return the number of rows in each.
+
+    Exits if `source` is of another release, or if PostgreSQL already has data.
+    """
     from django.core.management import call_command
     from django.db import connection, transaction
 
     from k8sarch.database import schema
 
-    applied = set(source.execute("SELECT app, name FROM django_migrations"))
-    schema.refuse_older_database(applied)
-    if not schema.is_current(applied):
-        sys.exit(f"The SQLite database is of another release. Upgrade that site first. {NOTHING}")
-    refuse_data(connection)
+    applied_migrations = set(source.execute("SELECT app, name FROM django_migrations"))
+    schema.refuse_older_database(applied_migrations)
+    if not schema.is_current(applied_migrations):
+        sys.exit(f"The SQLite database is of another release. Upgrade that site first. {NOTHING_COPIED}")
+    check_empty(connection)
     call_command("migrate", verbosity=0, interactive=False)
     names = source.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'")
     tables = [name for (name,) in names]
-    quoted = ", ".join(map(connection.ops.quote_name, tables))
+    quoted_tables = ", ".join(map(connection.ops.quote_name, tables))
     with transaction.atomic(), connection.cursor() as cursor:  # foreign keys are checked at its end
-        cursor.execute(f"LOCK TABLE {quoted}")
-        refuse_data(connection)  # a server may have started meanwhile
-        cursor.execute(f"TRUNCATE {quoted}")
-        counts = [copy_table(source, cursor, table) for table in tables]
-        # Also IDs of deleted rows are not given again: links may still name them.
-        for table, last in source.execute("SELECT name, seq FROM sqlite_sequence WHERE seq > 0"):
-            cursor.execute("SELECT setval(pg_get_serial_sequence(%s, 'id'), %s)", [table, last])
-    return counts
+        cursor.execute(f"LOCK TABLE {quoted_tables}")
+        check_empty(connection)  # a server may have started meanwhile
+        cursor.execute(f"TRUNCATE {quoted_tables}")
+        row_counts = [copy_table(source, cursor, table) for table in tables]
+        # The IDs of deleted rows must not be used again, because links may still name them.
+        for table, last_id in source.execute("SELECT name, seq FROM sqlite_sequence WHERE seq > 0"):
+            cursor.execute("SELECT setval(pg_get_serial_sequence(%s, 'id'), %s)", [table, last_id])
+    return row_counts
 
 
-def refuse_data(connection: Any) -> None:
+def check_empty(connection: Any) -> None:
     """Exit if any table of the PostgreSQL database has rows that `migrate` did not make."""
     with connection.cursor() as cursor:
         for table in connection.introspection.table_names(cursor):
             cursor.execute(f"SELECT 1 FROM {connection.ops.quote_name(table)} LIMIT 1")  # noqa: S608
             if cursor.fetchone() and table not in FILLED_BY_MIGRATE:
-                sys.exit(f"The PostgreSQL database has data in {table}. Use an empty one. {NOTHING}")
+                sys.exit(f"The PostgreSQL database has data in {table}. Use an empty one. {NOTHING_COPIED}")
 
 
 def copy_table(source: sqlite3.Connection, cursor: Any, table: str) -> int:

@@ -20,7 +20,8 @@ from k8sarch.cli.environment import OPEN_EDX, UNPACKED, install_separately, sepa
 # The headless shell uses about a third less CPU time than a Chromium that can open windows.
 CHROMIUM_NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
 # The kubectl of Debian 12 (1.20) cannot read the kustomizations in deploy/. That of Debian 13 can.
-KUBECTL_MINOR_MIN, KUBECTL_RELEASE = 27, "trixie"
+KUBECTL_MINOR_MIN = 27
+KUBECTL_RELEASE = "trixie"
 FONT = "fonts-dejavu-core"
 
 
@@ -40,14 +41,19 @@ class Program(NamedTuple):
 def find_chromium() -> str | None:
     """Return the path that K8SARCH_CHROMIUM names, or that of a Chromium on the PATH. Exits if the variable
     names no program."""
-    if named := os.environ.get("K8SARCH_CHROMIUM"):
-        return shutil.which(named) or sys.exit(f"K8SARCH_CHROMIUM is {named!r}, which is not a program.")
-    return _find_first(CHROMIUM_NAMES)
+    name = os.environ.get("K8SARCH_CHROMIUM")
+    if not name:
+        return _find_first(CHROMIUM_NAMES)
+    path = shutil.which(name)
+    if path is None:
+        sys.exit(f"K8SARCH_CHROMIUM is {name!r}, which is not a program.")
+    return path
 
 
 def find_postgresql(name: str) -> str | None:
     """Return the path of a program of the PostgreSQL server. Debian keeps these out of the PATH."""
-    return _find_first([name, *sorted(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"), reverse=True)])
+    debian_paths = sorted(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"), reverse=True)
+    return _find_first([name, *debian_paths])
 
 
 def find_valkey() -> str | None:
@@ -69,7 +75,11 @@ def find_kubectl() -> str | None:
 
 
 def _find_first(names: Iterable[str | Path]) -> str | None:
-    return next(filter(None, (shutil.which(str(name)) for name in names)), None)
+    """Return the path of the first of these programs that exists."""
+    for name in names:
+        if path := shutil.which(str(name)):
+            return path
+    return None
 
 
 def _has_font() -> bool:
@@ -116,12 +126,8 @@ CHROMIUM_LIBRARIES = (
     *("libnss3", "libatk-bridge2.0-0", "libgbm1", "libasound2-plugins"),
     *("libxcomposite1", "libxdamage1", "libxfixes3", "libxkbcommon0", "libxrandr2"),
 )
-CHROMIUM = Program(
-    "Chromium",
-    _has_chromium,
-    (*(("chromium-headless-shell",) if debian.is_debian() else CHROMIUM_LIBRARIES), FONT),
-    _download_chromium,
-)
+CHROMIUM_PACKAGES = ("chromium-headless-shell",) if debian.is_debian() else CHROMIUM_LIBRARIES
+CHROMIUM = Program("Chromium", _has_chromium, (*CHROMIUM_PACKAGES, FONT), _download_chromium)
 POSTGRESQL = Program("PostgreSQL", lambda: find_postgresql("initdb") is not None, ("postgresql",))
 REDIS = Program("Redis", lambda: find_valkey() is not None, ("redis-server",))
 KUBECTL = Program("kubectl", lambda: find_kubectl() is not None, download=_download_kubectl)
@@ -132,14 +138,14 @@ PROGRAMS = {program.name: program for program in (GRAPHVIZ, CHROMIUM, POSTGRESQL
 
 
 def install(programs: Iterable[Program]) -> list[Program]:
-    """Install the missing ones of `programs`, as far as this user may. Returns those still missing.
+    """Install those `programs` that are missing, as far as this user may. Return those still missing.
 
     With K8SARCH_NO_VENV=1, somebody else has prepared the environment, so nothing is installed.
     """
     missing = [program for program in programs if not program.is_installed()]
     if os.environ.get("K8SARCH_NO_VENV") == "1":
         return missing
-    if debian.install(_packages_of(missing)):
+    if debian.install(_list_packages(missing)):
         missing = [program for program in missing if not program.is_installed()]
     for program in missing:
         if program.download is not None:
@@ -150,12 +156,13 @@ def install(programs: Iterable[Program]) -> list[Program]:
 def describe_installation(programs: Sequence[Program]) -> str:
     """Return the end of a sentence that says how to get `programs`, such as "install kubectl"."""
     packaged = [program for program in programs if program.packages and debian.has_apt()]
-    by_hand = [program.name for program in programs if program not in packaged]
-    steps = [f"install {', '.join(by_hand)}"] if by_hand else []
+    unpackaged_names = [program.name for program in programs if program not in packaged]
+    steps = [f"install {', '.join(unpackaged_names)}"] if unpackaged_names else []
     if packaged:
-        steps.append(f"type: {debian.install_command(_packages_of(packaged))}")
+        steps.append(f"type: {debian.format_install_command(_list_packages(packaged))}")
     return ", and ".join(steps)
 
 
-def _packages_of(programs: Iterable[Program]) -> list[str]:
+def _list_packages(programs: Iterable[Program]) -> list[str]:
+    """Return the Debian packages of `programs`, without duplicates."""
     return list(dict.fromkeys(package for program in programs for package in program.packages))

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def step(activity: str) -> Iterator[None]:
+def report_progress(activity: str) -> Iterator[None]:
     """Print `activity`, such as "Preparing the database", now, and again with its duration if it succeeds."""
     # Steps can run in two threads. A line that is written in one piece does not mix with another.
     print(f"{activity} …\n", end="", flush=True)

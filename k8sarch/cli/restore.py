@@ -16,89 +16,101 @@ from itertools import count
 from pathlib import Path
 
 from k8sarch.cli import running
-from k8sarch.cli.backup import ABOUT, DATABASE, KEPT, SECRET, check, is_ours, sqlite_folder
+from k8sarch.cli.backup import (
+    DATABASE,
+    MANIFEST,
+    SAVED_FILES,
+    SECRET_KEY,
+    check_integrity,
+    find_data_dir,
+    is_django_database,
+)
 from k8sarch.paths import PROGRAM
 
-BYTES_MAX = 16 * 1024**3  # for one unpacked file of a backup; more than a school ever writes
-# Belong only to the old database: SQLite's log, and clusters that may have continued since the backup.
-OF_THE_OLD = (f"{DATABASE}-wal", f"{DATABASE}-shm", "checkpoints")
+FILE_BYTES_MAX = 16 * 1024**3  # for one unpacked file of a backup; more than a school ever writes
+REQUIRED_FILES = {DATABASE, SECRET_KEY, MANIFEST}
+# These belong only to the old database: SQLite's log, and clusters that may have continued since the backup.
+STALE_FILES = (f"{DATABASE}-wal", f"{DATABASE}-shm", "checkpoints")
 
 
 def run(arguments: list[str]) -> int:
+    """Restore the data and return 0. After an error, exit without changing anything."""
     parser = argparse.ArgumentParser(
         prog=f"{PROGRAM} restore", description="Restore the data that `backup` saved in FILE."
     )
     parser.add_argument("file", type=Path)
     source: Path = parser.parse_args(arguments).file
-    data = sqlite_folder()
-    lock = running.hold(data)
+    data_dir = find_data_dir()
+    lock = running.lock_data_dir(data_dir)
     if lock is None:
-        sys.exit(f"A server is using {data}. Nothing was changed; stop it first.")
-    fresh = data / f"restoring.{os.getpid()}"
-    before = place_for_the_old(data)
+        sys.exit(f"A server is using {data_dir}. Nothing was changed; stop it first.")
+    unpacked_dir = data_dir / f"restoring.{os.getpid()}"
+    previous_dir = choose_previous_dir(data_dir)
     try:
-        fresh.mkdir(mode=0o700)
-        before.mkdir(mode=0o700)
-        unpack(source, fresh)
-        check(fresh / DATABASE)
-        if not is_ours(fresh / DATABASE):
+        unpacked_dir.mkdir(mode=0o700)
+        previous_dir.mkdir(mode=0o700)
+        unpack_archive(source, unpacked_dir)
+        check_integrity(unpacked_dir / DATABASE)
+        if not is_django_database(unpacked_dir / DATABASE):
             raise ValueError("its database does not belong to k8sarch")
-        give_to_owner(data, [before, data / running.FILE, *fresh.iterdir()])
-        exchange(fresh, data, before)
+        copy_owner(data_dir, [previous_dir, data_dir / running.LOCK_FILE, *unpacked_dir.iterdir()])
+        swap_files(unpacked_dir, data_dir, previous_dir)
     except (zipfile.BadZipFile, ValueError, OSError, sqlite3.DatabaseError) as error:
-        why = getattr(error, "strerror", None) or error
-        sys.exit(f"{source} cannot be restored: {why}. Nothing was changed.")
+        reason = getattr(error, "strerror", None) or error
+        sys.exit(f"{source} cannot be restored: {reason}. Nothing was changed.")
     finally:
-        shutil.rmtree(fresh, ignore_errors=True)
+        shutil.rmtree(unpacked_dir, ignore_errors=True)
         with suppress(OSError):
-            before.rmdir()  # if it is empty
+            previous_dir.rmdir()  # if it is empty
         lock.close()
-    print(f"{data} is restored from {source}.")
-    if before.exists():
-        print(f"The earlier data are in {before}. Delete that folder when you no longer need it.")
+    print(f"{data_dir} is restored from {source}.")
+    if previous_dir.exists():
+        print(f"The earlier data are in {previous_dir}. Delete that folder when you no longer need it.")
     return 0
 
 
-def unpack(source: Path, folder: Path) -> None:
+def unpack_archive(source: Path, folder: Path) -> None:
     """Unpack the files of the backup into `folder`. Raises ValueError if it is not a backup."""
-    with zipfile.ZipFile(source) as packed:
-        names = packed.namelist()
-        if len(set(names)) != len(names) or not {DATABASE, SECRET, ABOUT} <= set(names) <= {*KEPT, ABOUT}:
+    with zipfile.ZipFile(source) as archive:
+        names = archive.namelist()
+        has_duplicates = len(set(names)) != len(names)
+        if has_duplicates or not REQUIRED_FILES <= set(names) <= {*SAVED_FILES, MANIFEST}:
             raise ValueError("it is not a backup of k8sarch")
         for name in names:
-            if packed.getinfo(name).file_size > BYTES_MAX:
-                raise ValueError(f"{name} in it is larger than {BYTES_MAX // 1024**3} GiB")
+            if archive.getinfo(name).file_size > FILE_BYTES_MAX:
+                raise ValueError(f"{name} in it is larger than {FILE_BYTES_MAX // 1024**3} GiB")
             descriptor = os.open(folder / name, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-            with os.fdopen(descriptor, "wb") as file, packed.open(name) as stream:
+            with os.fdopen(descriptor, "wb") as file, archive.open(name) as stream:
                 shutil.copyfileobj(stream, file)
 
 
-def place_for_the_old(data: Path) -> Path:
-    """Return a new folder in the data folder, so that no restore changes what an earlier one has moved
-    there."""
-    places = (data / f"before-restore-{number}" for number in count(1))
-    return next(place for place in places if not place.exists())
+def choose_previous_dir(data_dir: Path) -> Path:
+    """Return an unused path for the old files, so that no restore overwrites those of an earlier one."""
+    folders = (data_dir / f"before-restore-{number}" for number in count(1))
+    return next(folder for folder in folders if not folder.exists())
 
 
-def give_to_owner(data: Path, paths: list[Path]) -> None:
-    """If root restores the data, give them to the user who runs the server."""
+def copy_owner(data_dir: Path, paths: list[Path]) -> None:
+    """If this process is root, give `paths` to the owner of the data folder, who runs the server."""
     if hasattr(os, "geteuid") and os.geteuid() == 0:
         for path in paths:
-            os.chown(path, data.stat().st_uid, data.stat().st_gid)
+            os.chown(path, data_dir.stat().st_uid, data_dir.stat().st_gid)
 
 
-def exchange(fresh: Path, data: Path, previous: Path) -> None:
-    """Move the old files in `data` to `previous`, including those that the backup does not have, and then the
-    files of `fresh` to `data`. Raises OSError after moving everything back."""
-    moves = [(data / name, previous / name) for name in (*KEPT, *OF_THE_OLD)]
-    moves += [(fresh / name, data / name) for name in KEPT]
-    done = []
+def swap_files(unpacked_dir: Path, data_dir: Path, previous_dir: Path) -> None:
+    """Move the files of `data_dir` to `previous_dir`, and those of `unpacked_dir` into their place.
+
+    Old files that the backup does not have are moved, too. Raises OSError after moving everything back.
+    """
+    moves = [(data_dir / name, previous_dir / name) for name in (*SAVED_FILES, *STALE_FILES)]
+    moves += [(unpacked_dir / name, data_dir / name) for name in SAVED_FILES]
+    completed_moves = []
     try:
         for source, target in moves:
             if source.exists():
                 os.replace(source, target)
-                done.append((source, target))
+                completed_moves.append((source, target))
     except OSError:
-        for source, target in reversed(done):
+        for source, target in reversed(completed_moves):
             os.replace(target, source)
         raise

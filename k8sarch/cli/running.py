@@ -9,14 +9,16 @@ from pathlib import Path
 
 from k8sarch.site import env
 
-FILE = "running.sqlite3"
+LOCK_FILE = "running.sqlite3"
 
 
-def hold(data: Path) -> sqlite3.Connection | None:
-    """Take the lock; it is held as long as the returned connection exists. Returns None if another process
+def lock_data_dir(data_dir: Path) -> sqlite3.Connection | None:
+    """Lock the data folder until the returned connection is closed. Returns None if another process
     has it."""
-    connection = sqlite3.connect(data / FILE, timeout=0, isolation_level=None, check_same_thread=False)
-    env.check_access(data / FILE, os.W_OK)  # otherwise a missing right would look like a taken lock
+    connection = sqlite3.connect(
+        data_dir / LOCK_FILE, timeout=0, isolation_level=None, check_same_thread=False
+    )
+    env.check_access(data_dir / LOCK_FILE, os.W_OK)  # otherwise a missing right would look like a taken lock
     try:
         connection.execute("BEGIN EXCLUSIVE")
     except sqlite3.OperationalError:

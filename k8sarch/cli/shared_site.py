@@ -6,7 +6,7 @@ import os
 import signal
 import sys
 from collections.abc import Callable, Coroutine
-from typing import Any
+from typing import Any, NoReturn
 
 import redis
 from django.conf import settings
@@ -23,8 +23,10 @@ from k8sarch.sharding.router import Router
 from k8sarch.site import env
 
 log = logging.getLogger(__name__)
-OLDEST_POSTGRESQL = 15
-tasks: set[asyncio.Task[None]] = set()  # an event loop keeps only weak references to its tasks
+
+POSTGRESQL = "PostgreSQL (DATABASE_URL)"
+REDIS = "Redis or Valkey (K8SARCH_CHANNELS)"
+POSTGRESQL_VERSION_MIN = 15
 
 
 def check_services() -> None:
@@ -36,39 +38,43 @@ def check_services() -> None:
         env.refuse("K8SARCH_ADDRESS", "", env.ADDRESS_WANTED)
     try:
         connection.ensure_connection()
-        if connection.get_database_version() < (OLDEST_POSTGRESQL,):
-            raise NotSupportedError(f"it is older than version {OLDEST_POSTGRESQL}")
+        if connection.get_database_version() < (POSTGRESQL_VERSION_MIN,):
+            raise NotSupportedError(f"it is older than version {POSTGRESQL_VERSION_MIN}")
         needs_migrations = schema.has_pending_migrations()
     except DatabaseError as error:
-        sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {env.NOTHING}")
+        exit_unusable(POSTGRESQL, error)
     if needs_migrations:
         sys.exit(f"The database (DATABASE_URL) needs migrations; type: {PROGRAM} migrate")
-    waits = {"socket_connect_timeout": CONNECT_SECONDS_MAX, "socket_timeout": CONNECT_SECONDS_MAX}
+    timeouts = {"socket_connect_timeout": CONNECT_SECONDS_MAX, "socket_timeout": CONNECT_SECONDS_MAX}
     try:
-        with redis.Redis.from_url(settings.CHANNELS_URL, **waits) as client:
+        with redis.Redis.from_url(settings.CHANNELS_URL, **timeouts) as client:
             client.ping()
     except (redis.RedisError, ValueError) as error:
-        sys.exit(f"Redis or Valkey (K8SARCH_CHANNELS) cannot be used: {first_line(error)}. {env.NOTHING}")
+        exit_unusable(REDIS, error)
 
 
-def first_line(error: Exception) -> str:
-    return str(error).partition("\n")[0].rstrip(".")
+def exit_unusable(service: str, error: Exception) -> NoReturn:
+    """Exit with one line that says why `service` cannot be used."""
+    reason = str(error).partition("\n")[0].rstrip(".")
+    sys.exit(f"{service} cannot be used: {reason}. {env.NOTHING}")
 
 
 def join(router: Router, loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) -> None:
     """Take a lease and begin to serve shards. SIGTERM makes the process leave; a second one, or Ctrl-C, makes
     it hand over its shards at once. `stop` then ends the web server."""
-    static = getattr(staticfiles_storage, "manifest_hash", "")
+    static_hash = getattr(staticfiles_storage, "manifest_hash", "")
     try:
-        process.register(f"{release()[:6]}.{static[:6]}", loop, router)
+        process.register(f"{release()[:6]}.{static_hash[:6]}", loop, router)
     except DatabaseError as error:
-        sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {env.NOTHING}")
+        exit_unusable(POSTGRESQL, error)
     connection.close()  # from now on, the event loop runs in this thread
 
-    def begin(work: Coroutine[Any, Any, None]) -> None:
-        task = loop.create_task(work)
+    tasks: set[asyncio.Task[None]] = set()
+
+    def start_task(coroutine: Coroutine[Any, Any, None]) -> None:
+        task = loop.create_task(coroutine)
         tasks.add(task)
-        task.add_done_callback(exit_after_error)
+        task.add_done_callback(exit_if_failed)
 
     async def leave(seconds: float) -> None:
         await router.local_shards.leave(seconds)
@@ -81,16 +87,16 @@ def join(router: Router, loop: asyncio.AbstractEventLoop, stop: Callable[[], Non
             router.local_shards.hurry()
         else:
             process.is_leaving = True
-            begin(leave(seconds))
+            start_task(leave(seconds))
 
-    begin(router.run())
-    begin(broadcast.run())
-    for number, seconds in ((signal.SIGTERM, settings.LEAVES_WITHIN), (signal.SIGINT, 0)):
-        loop.add_signal_handler(number, on_signal, seconds)
+    start_task(router.run())
+    start_task(broadcast.run())
+    loop.add_signal_handler(signal.SIGTERM, on_signal, settings.LEAVE_TIMEOUT)
+    loop.add_signal_handler(signal.SIGINT, on_signal, 0)
 
 
-def say_ready() -> None:
-    """Log it as JSON if that is the format, because every line of a container should have the same one."""
+def announce_ready() -> None:
+    """Report that the process serves. With JSON logs, this is a log record, so that every line is JSON."""
     message = f"Ready. {settings.PROCESS_NAME} serves at {settings.PROCESS_ADDRESS}. Press Ctrl-C to stop."
     if settings.LOG_FORMAT == "json":
         logging.getLogger("k8sarch.sharding").info(message)
@@ -98,14 +104,14 @@ def say_ready() -> None:
         print(message, flush=True)
 
 
-def exit_at_once() -> None:
+def exit_at_once() -> NoReturn:
     """Exit without freeing the clusters, which leaves the CPU to the processes that open them."""
     logging.shutdown()
     os._exit(0)
 
 
-def exit_after_error(task: asyncio.Task[None]) -> None:
-    """Without these tasks a process would keep its lease but not do its work. So let others take over."""
+def exit_if_failed(task: asyncio.Task[None]) -> None:
+    """End the process if `task` has failed. It would otherwise keep its lease without doing its work."""
     if not task.cancelled() and task.exception() is not None:
         log.critical("This process cannot go on.", exc_info=task.exception())
         os._exit(1)

@@ -30,19 +30,19 @@ from k8sarch import frontend
 from k8sarch.cli import programs
 from k8sarch.paths import PROGRAM, ROOT
 
-MISSING = "not installed: "  # the reason for a skip starts with this, and lists the programs
+SKIP_REASON_PREFIX = "not installed: "  # the reason for a skip starts with this, and lists the programs
 CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 # Tests of sockets and pages often wait, so one more process than cores keeps all cores busy. The number is
 # limited because each process collects all tests, and may start a browser and servers.
 WORKERS = min(CORES + 1, 8)
-PARALLEL = [
+PARALLEL_OPTIONS = [
     f"--numprocesses={WORKERS}",
     "--dist=loadfile",
     "--no-loadscope-reorder",  # tests/conftest.py puts the longest files first
     "--quiet",
 ]
 SLOW_FOLDERS = ("browser", "differential", "fuzz", "system")
-QUICK = ["-m", "not slow", *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS)]
+QUICK_OPTIONS = ["-m", "not slow", *(f"--ignore=tests/{folder}" for folder in SLOW_FOLDERS)]
 OPTIONS_WITH_A_PATH = ("--basetemp", "--deselect", "--ignore", "--junitxml", "-k")
 SELECTIONS = {"all": [], "slow": ["-m", "slow"], "exhaustive": ["--exhaustive"]}
 POSTGRESQL_OPTIONS = [
@@ -79,35 +79,37 @@ POSTGRESQL_TESTS = [
     "tests/sandbox/test_watchdog.py",
     "tests/sandbox/storage/test_writing.py",
 ]
-STORY = "tests/cluster/test_stories.py::test_story_output_matches"
+STORY_TEST = "tests/cluster/test_stories.py::test_story_output_matches"
 
 
-class NotRun:
+class SkipReporter:
     """A pytest plugin that counts the tests which are skipped because a program is missing."""
 
     def __init__(self) -> None:
         self.count = 0
-        self.names: set[str] = set()
+        self.missing_programs: set[str] = set()
         self.other_skips: list[str] = []
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         # In CI the report is a failure by now, and its text ends with a remark in parentheses.
         text = report.longrepr[2] if isinstance(report.longrepr, tuple) else report.longrepr
-        if report.when == "setup" and isinstance(text, str) and MISSING in text:
+        if report.when == "setup" and isinstance(text, str) and SKIP_REASON_PREFIX in text:
             self.count += 1
-            self.names.update(text.partition(MISSING)[2].partition(" (")[0].split(", "))
+            names = text.partition(SKIP_REASON_PREFIX)[2].partition(" (")[0]
+            self.missing_programs.update(names.split(", "))
         elif report.skipped and not hasattr(report, "wasxfail"):
             self.other_skips.append(f"{report.nodeid}: {text}")
 
-    def print_summary(self, also: str = "") -> None:
+    def print_summary(self, also_skipped: str = "") -> None:
         """Print the other skips, and then one line with the missing programs and how to install them."""
         for skip in self.other_skips:
             print(skip)
-        missing = [program for name, program in programs.PROGRAMS.items() if name in self.names]
+        missing = [program for name, program in programs.PROGRAMS.items() if name in self.missing_programs]
         if missing:
             tests = "1 test" if self.count == 1 else f"{self.count} tests"
             names = ", ".join(program.name for program in missing)
-            print(f"Not run: {tests}{also} (missing: {names}); {programs.describe_installation(missing)}")
+            advice = programs.describe_installation(missing)
+            print(f"Not run: {tests}{also_skipped} (missing: {names}); {advice}")
 
 
 def run(arguments: list[str]) -> int:
@@ -124,7 +126,7 @@ def run(arguments: list[str]) -> int:
     os.chdir(ROOT)
     # Tests start dozens of processes. Without compiled files, each of them would compile the project again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-    # Now, because several test servers start at the same time, and later lint runs beside them.
+    # Install these now, because several test servers start at the same time, and lint runs beside them.
     frontend.install_packages(with_linters=options.selection is not None)
     selection = SELECTIONS.get(options.selection, [])
     missing = []
@@ -133,20 +135,22 @@ def run(arguments: list[str]) -> int:
         missing = programs.install(programs.PROGRAMS.values())
     if options.postgresql:
         selection = [*POSTGRESQL_OPTIONS, *selection]
-    if names_files(pytest_arguments):
-        expanded = [test for argument in pytest_arguments for test in with_tests_of(argument)]
+    if selects_files(pytest_arguments):
+        expanded = [test for argument in pytest_arguments for test in expand_source_path(argument)]
         return run_pytest([*selection, *expanded])
     if options.postgresql:
-        return run_pytest([*POSTGRESQL_TESTS, "-m", "database", *selection, *PARALLEL, *pytest_arguments])
+        return run_pytest(
+            [*POSTGRESQL_TESTS, "-m", "database", *selection, *PARALLEL_OPTIONS, *pytest_arguments]
+        )
     if options.selection is None:
         return run_quick_tests(pytest_arguments)
-    selection = [*selection, *PARALLEL, "--durations=10"]
+    selection = [*selection, *PARALLEL_OPTIONS, "--durations=10"]
     if pytest_arguments:
         return run_pytest([*selection, *pytest_arguments])
     return run_everything(selection, has_postgresql=programs.POSTGRESQL not in missing)
 
 
-def names_files(arguments: list[str]) -> bool:
+def selects_files(arguments: list[str]) -> bool:
     """Whether the arguments name what to test, such as `tests/js` or `tests/test_x.py::test_y`."""
     return any(
         "/" in argument or argument.endswith(".py")
@@ -157,83 +161,79 @@ def names_files(arguments: list[str]) -> bool:
 
 def run_pytest(arguments: list[str]) -> int:
     """Run pytest in this process, say what it has skipped, and return its exit code."""
-    not_run = NotRun()
-    code = pytest.main(arguments, plugins=[not_run])
-    not_run.print_summary()
-    return int(code)
+    skips = SkipReporter()
+    exit_code = pytest.main(arguments, plugins=[skips])
+    skips.print_summary()
+    return int(exit_code)
 
 
 def run_quick_tests(arguments: list[str]) -> int:
     """Run the tests that are not marked `slow`, and return the exit code."""
     print("Running the quick tests, which take up to five minutes on two cores …", flush=True)
-    code = run_pytest([*QUICK, *PARALLEL, "--durations=5", *arguments])
+    exit_code = run_pytest([*QUICK_OPTIONS, *PARALLEL_OPTIONS, "--durations=5", *arguments])
     print(
         f"For browsers, PostgreSQL, every lesson and lint: {PROGRAM} test --all. "
         f"Before a release: {PROGRAM} test --exhaustive"
     )
-    return code
+    return exit_code
 
 
 def run_everything(arguments: list[str], *, has_postgresql: bool) -> int:
     """Run the tests on SQLite, and then lint beside the tests on PostgreSQL. Returns the exit code."""
     started_at = time.monotonic()
     environment = dict(os.environ)  # before the settings of the tests change it
-    not_run = NotRun()
-    code = pytest.main(arguments, plugins=[not_run])
-    if code == pytest.ExitCode.INTERRUPTED:
-        return int(code)
-    codes = {"the tests on SQLite": int(code)}
+    skips = SkipReporter()
+    exit_code = pytest.main(arguments, plugins=[skips])
+    if exit_code == pytest.ExitCode.INTERRUPTED:
+        return int(exit_code)
+    exit_codes = {"the tests on SQLite": int(exit_code)}
     with TemporaryFile("w+", encoding="utf-8") as output:
         lint = subprocess.Popen([sys.executable, "manage.py", "lint"], env=environment, stdout=output)
         if has_postgresql:
             print("── Tests on PostgreSQL", flush=True)
             # A process can load only one settings module.
             command = [sys.executable, "manage.py", "test", "--postgresql"]
-            codes["the tests on PostgreSQL"] = subprocess.run(command, env=environment).returncode
-        codes["lint"] = lint.wait()
+            exit_codes["the tests on PostgreSQL"] = subprocess.run(command, env=environment).returncode
+        exit_codes["lint"] = lint.wait()
         output.seek(0)
         print(output.read(), end="")
-    failed = [name for name, code in codes.items() if code]
+    failed = [name for name, exit_code in exit_codes.items() if exit_code]
     minutes = (time.monotonic() - started_at) / 60
     print(f"Failed: {', '.join(failed)}." if failed else f"Passed in {minutes:.1f} minutes.")
-    not_run.print_summary("" if has_postgresql else " and the second run on PostgreSQL")
-    return int(bool(failed))
+    skips.print_summary("" if has_postgresql else " and the second run on PostgreSQL")
+    return 1 if failed else 0
 
 
-def with_tests_of(argument: str) -> list[str]:
+def expand_source_path(argument: str) -> list[str]:
     """Return `argument`, or the tests of the source that it names. Exits if there are none."""
     path = Path(argument).resolve()
-    if (
-        "/" not in argument
-        or not path.exists()
-        or not path.is_relative_to(ROOT)
-        or path.is_relative_to(ROOT / "tests")
-    ):
+    is_source = path.is_relative_to(ROOT) and not path.is_relative_to(ROOT / "tests")
+    if "/" not in argument or not path.exists() or not is_source:
         return [argument]
     source = path.relative_to(ROOT)
-    found = tests_of(source)
-    while not found and len(source.parts) > 1:  # a view has no test of its own, but its package has
+    tests = find_tests(source)
+    while not tests and len(source.parts) > 1:  # a view has no test of its own, but its package has
         source = source.parent
-        found = tests_of(source)
-    return found or sys.exit(f"No test mirrors or imports {argument}.")
+        tests = find_tests(source)
+    if not tests:
+        sys.exit(f"No test mirrors or imports {argument}.")
+    return tests
 
 
-def tests_of(source: Path) -> list[str]:
+def find_tests(source: Path) -> list[str]:
     """Return the tests and stories at the mirrored path, and the test files that import the source. All paths
     are relative to the root of the project."""
     module = ".".join(part for part in source.with_suffix("").parts if part != "__init__")
-    found = {path for path in mirrors_of(source) if (ROOT / path).exists()}
+    test_paths = {path for path in list_mirror_paths(source) if (ROOT / path).exists()}
     for path in sorted((ROOT / "tests").rglob("test_*.py")):
-        if any(name == module or name.startswith(f"{module}.") for name in imports_of(path)):
-            found.add(path.relative_to(ROOT))
+        if any(name == module or name.startswith(f"{module}.") for name in read_imports(path)):
+            test_paths.add(path.relative_to(ROOT))
     stories = (ROOT / "tests" / "stories" / source.parent.name).glob(f"{source.stem}.story")
-    return [
-        *sorted(str(path) for path in found if not found.intersection(path.parents)),
-        *(f"{STORY}[{path.stem}]" for path in stories),
-    ]
+    outermost_paths = [str(path) for path in test_paths if not test_paths.intersection(path.parents)]
+    return [*sorted(outermost_paths), *(f"{STORY_TEST}[{path.stem}]" for path in stories)]
 
 
-def mirrors_of(source: Path) -> tuple[Path, ...]:
+def list_mirror_paths(source: Path) -> tuple[Path, ...]:
     """Return where the tests of a source file or folder are, if it has any of its own."""
     parts = source.parts[1:] if source.parts[0] == "k8sarch" else source.parts
     folder = Path("tests", *parts[:-1])
@@ -241,12 +241,12 @@ def mirrors_of(source: Path) -> tuple[Path, ...]:
 
 
 @cache
-def imports_of(path: Path) -> set[str]:
+def read_imports(path: Path) -> set[str]:
     """Return the full names of what a file imports."""
-    found = set()
+    names = set()
     for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
         if isinstance(node, ast.Import):
-            found |= {alias.name for alias in node.names}
+            names |= {alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom) and node.module:
-            found |= {f"{node.module}.{alias.name}" for alias in node.names}
-    return found
+            names |= {f"{node.module}.{alias.name}" for alias in node.names}
+    return names

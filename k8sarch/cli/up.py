@@ -19,67 +19,87 @@ import tempfile
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import closing, suppress
 from hashlib import sha256
 from ipaddress import IPv4Address
 from pathlib import Path
+from typing import TypedDict
 
 from k8sarch import frontend, paths
 from k8sarch.cli import addresses, backup, programs, running
-from k8sarch.cli.progress import step
+from k8sarch.cli.progress import report_progress
 from k8sarch.site import env
 
 # Real seconds after which a computing thread (a page, a wall) yields to the event loop of the clusters. With
 # Python's default of 5 ms, each of the loop's many short system calls would wait that long for a busy thread.
-GIVES_WAY_AFTER = 0.0005
+THREAD_SWITCH_INTERVAL = 0.0005
 
-# real seconds: if a whole class connects at once, its sockets wait instead of being refused
-CONNECTS_WITHIN = 60
+# Real seconds. If a whole class connects at once, its sockets wait instead of being refused.
+CONNECT_TIMEOUT = 60
 
-WARMS_EVERY, WARMS_FOR = 0.05, 0.01  # real seconds; shared data is prepared in short steps after the start
+# Real seconds. After the start, shared data is prepared in slices with pauses between them.
+WARM_UP_SLICE = 0.01
+WARM_UP_PAUSE = 0.04
 
-ROOM_TO_START = 1024 * 1024  # bytes
+FREE_BYTES_MIN = 1024 * 1024  # in the data folder
 
 LOOPBACK = "127.0.0.1"
-EVERYWHERE = "0.0.0.0"
+ALL_INTERFACES = "0.0.0.0"
+
+
+class DemoClass(TypedDict):
+    """How to use the demo class, as `seed_demo` prints it."""
+
+    instructor: str | None  # None if the account is disabled
+    password: str | None  # None if it was changed
+    join_code: str
 
 
 def run(arguments: list[str]) -> int:
-    """Serve until a signal ends the process."""
-    options = parsed(arguments)
-    interface = str(options.bind or (EVERYWHERE if options.classroom else LOOPBACK))
-    others = []
-    if options.classroom:
-        named = [*options.name, *env.hosts("K8SARCH_HOSTS"), *addresses.of_this_machine()]
-        others = list(dict.fromkeys(named))
+    """Serve until a signal ends the process. Return 1 if the server could not listen."""
+    options = parse_arguments(arguments)
     # Everything that is loaded now is needed until the end, so the garbage collector never has to check it.
     gc.disable()
-    sys.setswitchinterval(GIVES_WAY_AFTER)
+    sys.setswitchinterval(THREAD_SWITCH_INTERVAL)
     os.environ["DJANGO_SETTINGS_MODULE"] = "k8sarch.settings"
     if options.classroom:
-        os.environ["K8SARCH_HOSTS"] = ",".join(others)
+        hosts = [*options.name, *env.hosts("K8SARCH_HOSTS"), *addresses.find_own_hosts()]
+        os.environ["K8SARCH_HOSTS"] = ",".join(dict.fromkeys(hosts))
     # Most of the work for the front end is done by other processes, so it runs beside the rest.
-    front_end = ThreadPoolExecutor(1)
+    build_thread = ThreadPoolExecutor(1)
     if not paths.IS_PREBUILT and not (paths.ROOT / "node_modules").exists():
-        front_end.submit(frontend.install_packages)  # if this fails, the build tries again and reports it
+        build_thread.submit(frontend.install_packages)  # if this fails, the build tries again and reports it
     import django
 
     django.setup()
     from django.conf import settings
-    from django.core.management import call_command
 
-    from k8sarch.database import schema
-
-    check_room(settings.DATA_DIR)
-    lock = running.hold(settings.DATA_DIR)
+    check_disk_space(settings.DATA_DIR)
+    lock = running.lock_data_dir(settings.DATA_DIR)
     if lock is None:
         sys.exit(
             f"A server is already using {settings.DATA_DIR}. Stop it first "
             "(Ctrl-C where it runs, or systemctl stop)."
         )
-    check_port(interface, options.port)
-    if missing := programs.install([programs.GRAPHVIZ]):
-        print(f"Figures need Graphviz; {programs.describe_installation(missing)}", file=sys.stderr)
+    with closing(lock):
+        check_port(options.bind, options.port)
+        if missing := programs.install([programs.GRAPHVIZ]):
+            print(f"Figures need Graphviz; {programs.describe_installation(missing)}", file=sys.stderr)
+        with build_thread:
+            demo = prepare_site(build_thread, preloads=options.warm_up)
+        return serve(options, demo)
+
+
+def prepare_site(build_thread: ThreadPoolExecutor, *, preloads: bool) -> DemoClass | None:
+    """Check and migrate the database, while `build_thread` builds the static files. Exits after an error.
+
+    With `preloads`, the views and lessons are loaded now. Returns the demo class, or None with PostgreSQL.
+    """
+    from django.conf import settings
+    from django.core.management import call_command
+
+    from k8sarch.database import schema
+
     if settings.IS_SHARDED:
         from k8sarch.cli import shared_site
 
@@ -88,18 +108,22 @@ def run(arguments: list[str]) -> int:
         check_database(settings.DATA_DIR)
         schema.refuse_later_database()
     needs_migrations = not settings.IS_SHARDED and schema.has_pending_migrations()
-    with front_end:
-        build = front_end.submit(collect_static_files)
-        if needs_migrations:
-            with step("Preparing the database"):
-                call_command("migrate", verbosity=0, interactive=False)
-        prepare_release(settings.DATA_DIR)
-        demo = None if settings.IS_SHARDED else seed_demo_class()
-        if options.warm_up or settings.IS_SHARDED:
-            load_site()
-        build.result()
+    build = build_thread.submit(collect_static_files)
+    if needs_migrations:
+        with report_progress("Preparing the database"):
+            call_command("migrate", verbosity=0, interactive=False)
+    prepare_release(settings.DATA_DIR)
+    demo = None if settings.IS_SHARDED else seed_demo_class()
+    if preloads or settings.IS_SHARDED:
+        load_site()
+    build.result()
+    return demo
 
-    from courses import preview
+
+def serve(options: argparse.Namespace, demo: DemoClass | None) -> int:
+    """Run Daphne and the background work until the server stops. Return 1 if it could not listen."""
+    from django.conf import settings
+
     from courses.catalogue import warming
     from k8sarch.asgi import application, body_refusal, router
     from k8sarch.site import background
@@ -108,29 +132,30 @@ def run(arguments: list[str]) -> int:
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server
 
+    if settings.IS_SHARDED:
+        from k8sarch.cli import shared_site  # Redis is slow to import
+
     warm_up_steps = warming.warming_up(warming.expected_lessons() if options.warm_up else [])
 
     def start_background_work() -> None:
         background.server_started.send(Server)
         background.spawn(warm_up(warm_up_steps))
 
-    def ready() -> None:
+    def on_listening() -> None:
         # Twisted's access log: nobody reads it, and it takes 2 % of the computing for a class
         server.http_factory.logFile = None
-        port = server.listening_addresses[0][1]
+        loop = asyncio.get_event_loop()  # Daphne starts it after this function
+        _host, port = server.listening_addresses[0]
         settings.ADDRESS_FILE.write_text(f"http://{LOOPBACK}:{port}")
-        if settings.EXITS_IF_BLOCKED:
-            exit_if_blocked(asyncio.get_event_loop(), settings.EXITS_IF_BLOCKED)
+        if settings.BLOCKED_TIMEOUT:
+            exit_if_blocked(loop, settings.BLOCKED_TIMEOUT)
         if router is not None:
-            shared_site.join(router, asyncio.get_event_loop(), server.stop)
+            shared_site.join(router, loop, server.stop)
         if demo is None:
-            shared_site.say_ready()
-        elif preview.preview is None:
-            print(welcome(port, others, demo, settings.PUBLIC_ADDRESS), flush=True)
+            shared_site.announce_ready()
         else:
-            address = f"http://{LOOPBACK}:{port}{preview.address()}"
-            print(f"Ready. Preview: {address}  Press Ctrl-C to stop.", flush=True)
-        asyncio.get_event_loop().call_soon(start_background_work)
+            announce_ready(port, demo, is_classroom=options.classroom)
+        loop.call_soon(start_background_work)
 
     allow_open_files(OPEN_FILES)
     gc.freeze()
@@ -139,48 +164,50 @@ def run(arguments: list[str]) -> int:
         application=application,
         body_bytes_max=WEB_BODY_BYTES_MAX,
         body_refusal=body_refusal,
-        endpoints=[f"tcp:port={options.port}:interface={interface}:backlog={CONNECTIONS_QUEUED_MAX}"],
-        ready_callable=ready,
+        endpoints=[f"tcp:port={options.port}:interface={options.bind}:backlog={CONNECTIONS_QUEUED_MAX}"],
+        ready_callable=on_listening,
         signal_handlers=router is None,
         server_name="k8sarch",
-        websocket_connect_timeout=CONNECTS_WITHIN,
-        websocket_handshake_timeout=CONNECTS_WITHIN,
+        websocket_connect_timeout=CONNECT_TIMEOUT,
+        websocket_handshake_timeout=CONNECT_TIMEOUT,
     )
     server.run()
     faulthandler.cancel_dump_traceback_later()
     settings.ADDRESS_FILE.unlink(missing_ok=True)
-    lock.close()
-    if router is not None and server.listening_addresses:
+    if not server.listening_addresses:
+        return 1
+    if router is not None:
         shared_site.exit_at_once()
-    return 0 if server.listening_addresses else 1
+    return 0
 
 
 async def warm_up(steps: Iterator[None]) -> None:
     """Run the steps that prepare shared data, in short slices. In between, the server answers requests."""
     from k8sarch.sandbox.engine.host.host import host
 
-    slice_end = 0.0
-    while True:
-        if time.perf_counter() > slice_end:
-            await asyncio.sleep(WARMS_EVERY)
-            if host.lifecycle.opening:  # people are waiting for these clusters
-                continue
-            slice_end = time.perf_counter() + WARMS_FOR
-        try:
-            next(steps)
-        except StopIteration:
-            return
+    await asyncio.sleep(WARM_UP_PAUSE)
+    slice_started_at = time.perf_counter()
+    for _ in steps:
+        if time.perf_counter() - slice_started_at > WARM_UP_SLICE:
+            await asyncio.sleep(WARM_UP_PAUSE)
+            while host.lifecycle.opening:  # people are waiting for these clusters
+                await asyncio.sleep(WARM_UP_PAUSE)
+            slice_started_at = time.perf_counter()
 
 
-def parsed(arguments: list[str]) -> argparse.Namespace:
-    """Parse the command line."""
+def parse_arguments(arguments: list[str]) -> argparse.Namespace:
+    """Parse the command line. In the result, `bind` is always an address, as a string. Exits after an
+    error."""
     parser = argparse.ArgumentParser(prog=f"{paths.PROGRAM} up", description="Serve the site.")
-    parser.add_argument("--port", type=port, default=8000, help="0: any free port (default: 8000)")
+    parser.add_argument("--port", type=parse_port, default=8000, help="0: any free port (default: 8000)")
     parser.add_argument(
         "--classroom", action="store_true", help="serve the local network under the printed host names"
     )
     parser.add_argument(
-        "--bind", type=IPv4Address, metavar="ADDRESS", help=f"listen there; {EVERYWHERE}: on all addresses"
+        "--bind",
+        type=IPv4Address,
+        metavar="ADDRESS",
+        help=f"listen there; {ALL_INTERFACES}: on all addresses",
     )
     parser.add_argument("--name", action="append", default=[], help="another host name for --classroom")
     parser.add_argument(
@@ -191,15 +218,17 @@ def parsed(arguments: list[str]) -> argparse.Namespace:
     )
     options = parser.parse_args(arguments)
     options.name = [name.lower() for name in options.name]
-    refused = [name for name in options.name if not addresses.HOST_NAME.fullmatch(name)]
-    if refused:
-        parser.error(f"{refused[0]!r} is not a valid host name")
+    invalid_names = [name for name in options.name if not addresses.HOST_NAME.fullmatch(name)]
+    if invalid_names:
+        parser.error(f"{invalid_names[0]!r} is not a valid host name")
     if options.name and not options.classroom:
         parser.error("--name requires --classroom; behind a proxy, set K8SARCH_HOSTS instead")
+    default_interface = ALL_INTERFACES if options.classroom else LOOPBACK
+    options.bind = str(options.bind or default_interface)
     return options
 
 
-def port(text: str) -> int:
+def parse_port(text: str) -> int:
     """Parse a port number. Raises ValueError."""
     if not 0 <= int(text) < 2**16:
         raise ValueError(text)
@@ -209,35 +238,37 @@ def port(text: str) -> int:
 def check_port(interface: str, port: int) -> None:
     """Exit with a suggestion if the port cannot be used."""
     try:
-        if port == 0 or addresses.is_free(interface, port):
+        if port == 0 or addresses.is_port_free(interface, port):
             return
     except PermissionError:
         sys.exit(f"Port {port} is reserved by the system; type: {paths.PROGRAM} up --port 8000")
     sys.exit(f"Port {port} is in use; type: {paths.PROGRAM} up --port {port + 1}")
 
 
-def check_room(data: Path) -> None:
+def check_disk_space(data_dir: Path) -> None:
     """Exit if the disk is full. SQLite would report that like a damaged or a locked database."""
     try:
-        with tempfile.TemporaryFile(dir=data) as probe:
-            probe.write(bytes(ROOM_TO_START))
+        with tempfile.TemporaryFile(dir=data_dir) as probe:
+            probe.write(bytes(FREE_BYTES_MIN))
     except OSError as error:
         if error.errno not in (errno.ENOSPC, errno.EDQUOT, errno.EFBIG):
             raise
-        sys.exit(f"The disk of {data} is full. Nothing was lost; free some space and start the server again.")
+        sys.exit(
+            f"The disk of {data_dir} is full. Nothing was lost; free some space and start the server again."
+        )
 
 
-def check_database(data: Path) -> None:
-    """Exit if the database is damaged, because a running server would make it worse. Also removes the right
-    of other users to read it, which earlier releases gave."""
-    database = data / backup.DATABASE
+def check_database(data_dir: Path) -> None:
+    """Exit if the database is damaged, because a running server would make it worse. Also make it private:
+    earlier releases let other users read it."""
+    database = data_dir / backup.DATABASE
     if not database.exists():
         return
     try:
-        backup.has_data(database, data)
+        backup.has_data(database, data_dir)
     except sqlite3.DatabaseError as error:
-        sys.exit(backup.damaged(data, error))
-    for path in data.glob(f"{database.name}*"):  # also -wal and -shm
+        sys.exit(backup.describe_damage(data_dir, error))
+    for path in data_dir.glob(f"{database.name}*"):  # also -wal and -shm
         path.chmod(0o600)
 
 
@@ -256,27 +287,29 @@ def collect_static_files() -> None:
     files.append(Path(static_files.__file__))
     if not paths.IS_PREBUILT:  # the templates name the entry points
         files += [frontend.CONFIG, frontend.LOCK, *paths.TEMPLATES.rglob("*.html")]
-    states = [(path.name, path.stat()) for path in files]
-    source = "\n".join(sorted(f"{name} {state.st_size} {state.st_mtime_ns}" for name, state in states))
-    digest = sha256(source.encode()).hexdigest()
+    stats = [(path.name, path.stat()) for path in files]
+    listing = "\n".join(sorted(f"{name} {stat.st_size} {stat.st_mtime_ns}" for name, stat in stats))
+    digest = sha256(listing.encode()).hexdigest()
     stamp = settings.DATA_DIR / "static-stamp"
     if not stamp.exists() or stamp.read_text() != digest:
         stamp.unlink(missing_ok=True)
-        with step("Building the front end"):
+        with report_progress("Building the front end"):
             call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         stamp.write_text(digest)
 
 
-def prepare_release(data: Path) -> None:
+def prepare_release(data_dir: Path) -> None:
     """Determine the release of the simulation. The file that speeds up the next start is optional."""
     from k8sarch.cluster import load_release
 
-    path, earlier = data / "release-stamp", b""
+    path = data_dir / "release-stamp"
+    old_stamp = b""
     with suppress(OSError):
-        earlier = path.read_bytes()
-    if (stamp := load_release(earlier)) != earlier:
+        old_stamp = path.read_bytes()
+    new_stamp = load_release(old_stamp)
+    if new_stamp != old_stamp:
         with suppress(OSError):
-            path.write_bytes(stamp)
+            path.write_bytes(new_stamp)
 
 
 def load_site() -> None:
@@ -292,29 +325,46 @@ def load_site() -> None:
         sys.exit(f"The lessons cannot be read: {error}")
 
 
-def seed_demo_class() -> dict[str, str | None]:
-    """Create the demo class if it does not exist. Returns `instructor` (None: disabled), `password` (None:
-    changed) and `join_code`."""
+def seed_demo_class() -> DemoClass:
+    """Create the demo class if it does not exist."""
     from django.core.management import call_command
 
-    printed = io.StringIO()
-    call_command("seed_demo", stdout=printed)
-    return json.loads(printed.getvalue())
+    output = io.StringIO()
+    call_command("seed_demo", stdout=output)
+    return json.loads(output.getvalue())
 
 
-def welcome(port: int, others: list[str], demo: dict[str, str | None], public: str) -> str:
-    """Return the message for a started server. `others`: names for the local network. `public`: the URL
-    of a proxy in front, or ""."""
-    own = f"http://{LOOPBACK}:{port}/"
-    here = f"{public}/" if public else own
+def announce_ready(port: int, demo: DemoClass, *, is_classroom: bool) -> None:
+    """Print `Ready` with the URLs of the site, or with that of the lesson that is previewed."""
+    from django.conf import settings
+
+    from courses import preview
+
+    if preview.preview is not None:
+        message = f"Ready. Preview: http://{LOOPBACK}:{port}{preview.address()}  Press Ctrl-C to stop."
+    else:
+        network_hosts = settings.CLASSROOM_HOSTS if is_classroom else []
+        message = format_welcome(port, network_hosts, demo, settings.PUBLIC_ADDRESS)
+    print(message, flush=True)
+
+
+def format_welcome(port: int, network_hosts: list[str], demo: DemoClass, public_url: str) -> str:
+    """Return the message for a started server.
+
+    `network_hosts` are its names in the local network. `public_url` is the URL of a proxy in front, or "".
+    """
+    local_url = f"http://{LOOPBACK}:{port}/"
+    url = f"{public_url}/" if public_url else local_url
+    remark = f"the proxy forwards to {local_url}" if public_url else "or localhost"
     password = f"password {demo['password']}" if demo["password"] else "with the password you chose"
-    who = f"sign in as {demo['instructor']}, {password}" if demo["instructor"] else "sign in as yourself"
+    account = f"{demo['instructor']}, {password}" if demo["instructor"] else "yourself"
     lines = [
-        f"Ready. Learner     {here}   ({f'the proxy forwards to {own}' if public else 'or localhost'})",
-        f"       Instructor  {here}teach/   {who}",
-        f"       Demo class  {here}join/   join code {demo['join_code']}",
+        f"Ready. Learner     {url}   ({remark})",
+        f"       Instructor  {url}teach/   sign in as {account}",
+        f"       Demo class  {url}join/   join code {demo['join_code']}",
     ]
-    if others and not public:
-        lines += ["       From the local network, only under these names:"]
-        lines += [f"                   http://{host}:{port}/join/" for host in others]
-    return "\n".join([*lines, "       Press Ctrl-C to stop. All data is kept."])
+    if network_hosts and not public_url:
+        lines.append("       From the local network, only under these names:")
+        lines += [f"                   http://{host}:{port}/join/" for host in network_hosts]
+    lines.append("       Press Ctrl-C to stop. All data is kept.")
+    return "\n".join(lines)

@@ -169,7 +169,7 @@ async def test_cross_origin_websocket_is_refused(page):
 
 
 def test_local_addresses_are_valid_host_names():
-    found = addresses.of_this_machine()
+    found = addresses.find_own_hosts()
 
     assert all(addresses.HOST_NAME.fullmatch(host) and not addresses.is_loopback(host) for host in found)
     assert len(found) == len(set(found))
@@ -178,9 +178,9 @@ def test_local_addresses_are_valid_host_names():
 def test_port_is_free_only_without_a_listener():
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
-        assert not addresses.is_free("127.0.0.1", port)
-        assert not addresses.is_free("0.0.0.0", port)
-    assert addresses.is_free("127.0.0.1", port)
+        assert not addresses.is_port_free("127.0.0.1", port)
+        assert not addresses.is_port_free("0.0.0.0", port)
+    assert addresses.is_port_free("127.0.0.1", port)
 
 
 @pytest.mark.slow

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from k8sarch.cli import environment
-from k8sarch.cli.installer import UV_LOCK, Installer, python_of, uv_environment
+from k8sarch.cli.installer import UV_LOCK, Installer, build_uv_environment, python_path
 
 WHEEL = {
     "sample.py": "print('installed')\n",
@@ -25,7 +25,7 @@ WHEEL = {
 
 
 def test_created_environment_is_usable(tmp_path):
-    environment.make(tmp_path / "venv")
+    environment.create_venv(tmp_path / "venv")
 
     assert environment.is_usable(tmp_path / "venv")
     assert not environment.is_usable(tmp_path / "nothing")
@@ -39,15 +39,15 @@ def test_running_environment_has_the_locked_packages():
 def test_stamp_changes_with_the_requirements(tmp_path):
     packages = tmp_path / "requirements.txt"
     packages.write_text("django==5.2\n")
-    before = environment.stamp(tmp_path, packages)
+    before = environment.stamp_path(tmp_path, packages)
     packages.write_text("django==5.3\n")
 
-    assert environment.stamp(tmp_path, packages) != before
+    assert environment.stamp_path(tmp_path, packages) != before
 
 
 def test_requirements_and_lock_files_are_parsed():
-    assert environment.named_packages("# why\nDjango>=5,<6  # site\nx>=1 ; sys_platform\n") == ["django"]
-    assert environment.locked_versions("a==1 \\\n    --hash=x\nb==2 ; win\nb==3 ; linux\n") == {
+    assert environment.parse_package_names("# why\nDjango>=5,<6  # site\nx>=1 ; sys_platform\n") == ["django"]
+    assert environment.parse_locked_versions("a==1 \\\n    --hash=x\nb==2 ; win\nb==3 ; linux\n") == {
         "a": ["1"],
         "b": ["2", "3"],
     }
@@ -60,16 +60,16 @@ def test_requirements_and_lock_files_are_parsed():
 )
 def test_lock_has_every_package_with_hashes_and_no_index_url(lock):
     text = lock.read_text()
-    locked = environment.locked_versions(text)
+    locked = environment.parse_locked_versions(text)
 
-    assert set(environment.named_packages(lock.with_suffix(".in").read_text())) <= set(locked)
+    assert set(environment.parse_package_names(lock.with_suffix(".in").read_text())) <= set(locked)
     assert text.count("--hash=sha256:") >= len(locked)
     assert "://" not in text and "--index-url" not in text and "--find-links" not in text
 
 
 def test_both_locks_agree():
-    runtime = environment.locked_versions(environment.RUNTIME.read_text())
-    tests = environment.locked_versions(environment.TESTS.read_text())
+    runtime = environment.parse_locked_versions(environment.RUNTIME.read_text())
+    tests = environment.parse_locked_versions(environment.TESTS.read_text())
 
     assert {name: runtime[name] for name in runtime.keys() & tests.keys()} == {
         name: tests[name] for name in runtime.keys() & tests.keys()
@@ -80,7 +80,7 @@ def test_settings_of_pip_replace_general_variables_but_not_those_of_uv(monkeypat
     monkeypatch.setenv("HTTPS_PROXY", "http://general.example")
     monkeypatch.setenv("UV_INDEX_URL", "https://uv.example")
 
-    variables = uv_environment(
+    variables = build_uv_environment(
         {"proxy": "http://pip.example", "index-url": "https://pip.example", "cert": "a"}
     )
 
@@ -99,7 +99,7 @@ def lock(tmp_path, monkeypatch) -> Iterator[Path]:
             archive.writestr(name, text)
     lock = tmp_path / "requirements.txt"
     lock.write_text(f"sample==1 --hash=sha256:{sha256(wheel.read_bytes()).hexdigest()}\n")
-    environment.make(environment.VENV)
+    environment.create_venv(environment.VENV)
     monkeypatch.setenv("PATH", str(Path(Installer(environment.VENV).uv).parent), prepend=os.pathsep)
     for name in list(os.environ):
         if name.upper().startswith(("PIP_", "UV_")) or name.upper().endswith("_PROXY"):
@@ -124,7 +124,7 @@ def venv(tmp_path) -> Path:
 
 def installer_of_sample(venv: Path) -> str:
     """Return "uv" or "pip". Fails unless the package works."""
-    assert subprocess.check_output([python_of(venv), "-c", "import sample"]) == b"installed\n"
+    assert subprocess.check_output([python_path(venv), "-c", "import sample"]) == b"installed\n"
     return next(venv.rglob("sample-1.dist-info/INSTALLER")).read_text().strip()
 
 
@@ -133,7 +133,7 @@ def test_uv_installs_from_the_index_of_pip(venv, lock, capfd):
     environment.install(venv, lock)
 
     assert installer_of_sample(venv) == "uv"
-    assert environment.stamp(venv, lock).exists()
+    assert environment.stamp_path(venv, lock).exists()
     assert "Installing the Python packages took " in capfd.readouterr().out
 
 
@@ -164,13 +164,13 @@ def test_package_with_another_hash_is_refused(venv, lock):
         environment.install(venv, lock)
 
     assert not list(venv.rglob("sample.py"))
-    assert not environment.stamp(venv, lock).exists()
+    assert not environment.stamp_path(venv, lock).exists()
 
 
 @pytest.mark.slow
 def test_interrupted_installation_is_repaired(venv, lock):
     environment.install(venv, lock)
-    stamp = environment.stamp(venv, lock)
+    stamp = environment.stamp_path(venv, lock)
     stamp.rename(stamp.with_suffix(".unfinished"))
     next(venv.rglob("sample.py")).unlink()
 

@@ -14,7 +14,7 @@ from typing import TypeVar
 import pytest
 
 from k8sarch.cli.programs import PROGRAMS
-from k8sarch.cli.test import MISSING
+from k8sarch.cli.test import SKIP_REASON_PREFIX
 
 Report = TypeVar("Report", pytest.TestReport, pytest.CollectReport)
 
@@ -29,7 +29,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         needed = {name for marker in item.iter_markers("needs") for name in marker.args}
         if missing := sorted(name for name in needed if not is_installed(name)):
-            item.add_marker(pytest.mark.skip(reason=MISSING + ", ".join(missing)))
+            item.add_marker(pytest.mark.skip(reason=SKIP_REASON_PREFIX + ", ".join(missing)))
 
 
 @cache

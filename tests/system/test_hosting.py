@@ -62,7 +62,7 @@ def test_tls_uses_host_cookies_and_redirects_to_https(tmp_path):
 def test_welcome_message_shows_the_public_url_behind_a_proxy():
     demo = {"instructor": "ines", "password": "x", "join_code": "ABCD-EFGH"}
 
-    output = up.welcome(8000, ["10.0.0.7"], demo, "https://school.example")
+    output = up.format_welcome(8000, ["10.0.0.7"], demo, "https://school.example")
 
     assert "Learner     https://school.example/ " in output and "https://school.example/join/" in output
     assert "http://10.0.0.7" not in output
@@ -71,7 +71,7 @@ def test_welcome_message_shows_the_public_url_behind_a_proxy():
 @pytest.mark.parametrize("options", [["--port", "65536"], ["--port", "-1"], ["--name", "school.example"]])
 def test_invalid_options_are_refused(options, capsys):
     with pytest.raises(SystemExit):
-        up.parsed(options)
+        up.parse_arguments(options)
 
     assert "manage.py up: error" in capsys.readouterr().err
 
@@ -208,7 +208,7 @@ def test_backup_works_online_and_restore_only_offline(data, tmp_path):
     file = tmp_path / "monday.zip"
     add_group(data, "Monday")
     secret = (data / "secret-key").read_text()
-    lock = running.hold(data)  # as a server does
+    lock = running.lock_data_dir(data)  # as a server does
     writer = sqlite3.connect(data / "k8sarch.sqlite3", isolation_level=None)
     writer.execute("BEGIN IMMEDIATE")
 
@@ -308,19 +308,19 @@ def test_failed_restore_is_rolled_back(tmp_path):
     fresh, data, previous = (tmp_path / name for name in ("fresh", "data", "previous"))
     for folder in (fresh, data):
         folder.mkdir()
-        for name in restore.KEPT:
+        for name in restore.SAVED_FILES:
             (folder / name).write_text(folder.name)
     (previous / "demo-instructor.txt").mkdir(parents=True)  # the last of the old files cannot be put there
 
     with pytest.raises(OSError):
-        restore.exchange(fresh, data, previous)
+        restore.swap_files(fresh, data, previous)
 
-    assert [(data / name).read_text() for name in restore.KEPT] == ["data"] * 3
+    assert [(data / name).read_text() for name in restore.SAVED_FILES] == ["data"] * 3
     assert [path.name for path in previous.iterdir()] == ["demo-instructor.txt"]
 
 
 def test_second_server_on_a_data_folder_is_refused(tmp_path):
-    lock = running.hold(tmp_path)
+    lock = running.lock_data_dir(tmp_path)
 
     ended = manage(tmp_path, "up", "--port", "0")
     lock.close()

@@ -65,7 +65,7 @@ def old_data(tmp_path) -> Path:
             a_row(model)
     apps.get_model("auth", "Group").objects.create(pk=41, name="deleted").delete()
     backup.copy_database(connection.settings_dict["NAME"], tmp_path / backup.DATABASE)
-    (tmp_path / backup.SECRET).write_text(settings.SECRET_KEY)
+    (tmp_path / backup.SECRET_KEY).write_text(settings.SECRET_KEY)
     return tmp_path
 
 

@@ -1,32 +1,14 @@
-"""The limits of lessons and classes, each with its reason."""
+"""The limits of lessons and classes, each with its reason.
+
+Durations are in real time, unless their description says cluster time.
+"""
 
 from k8sarch.site.limits import CLUSTERS_MAX
 
-JOIN_TRIES_MAX = 10
-"""Wrong join codes that one browser may send in `JOIN_WINDOW_SECONDS`."""
-
-JOIN_WINDOW_SECONDS = 600
+# Classes and their members
 
 LEARNERS_MAX = 120
 """Learners in one class. The compact wall shows this many on one screen."""
-
-JOIN_NETWORK_TRIES_MAX = JOIN_TRIES_MAX * LEARNERS_MAX
-"""Wrong join codes that one network may send in the same time. A class shares one network, and each of its
-browsers may use up its own tries.
-"""
-
-JOIN_FAILURES_PER_HOUR = 100_000
-"""Wrong join codes from all networks together. At this rate, guessing a code of 40 bits takes years. One
-network alone stays far below, so it cannot lock out the others.
-"""
-
-UNLOCKED_HOURS = 2
-"""For how long an instructor lifts these limits for the codes of one class. A thousand guesses a second find
-its join code in that time with a chance of one in 150,000.
-"""
-
-JOINING_HOURS = (2, 8, 24, 7 * 24)
-"""For how many hours joining can be opened: a lesson, a day at school, a day and night, a week."""
 
 INSTRUCTORS_MAX = 20
 """Instructors of one class: a course with its assistants."""
@@ -43,64 +25,75 @@ ROSTER_LINES_MAX = 2000
 ROSTER_COLUMNS_MAX = 1000
 """Columns of a roster file."""
 
-TERM_GRACE_DAYS = 30
-"""For retention, a term runs this long after its last date, while it is being graded."""
-
-VISIT_SECONDS = 600
+VISIT_SAVE_SECONDS = 600
 """The last visit of a member is stored at most this often."""
+
+CLASSES_MAX = 50
+"""Classes of one instructor."""
+
+# Joining a class
+
+JOIN_TRIES_MAX = 10
+"""Wrong join codes that one browser may send in `JOIN_WINDOW_SECONDS`."""
+
+JOIN_WINDOW_SECONDS = 600
+"""How long a wrong join code counts."""
+
+JOIN_NETWORK_TRIES_MAX = JOIN_TRIES_MAX * LEARNERS_MAX
+"""Wrong join codes that one network may send in `JOIN_WINDOW_SECONDS`. A class shares one network, and each
+of its browsers may use up its own tries."""
+
+JOIN_FAILURES_PER_HOUR = 100_000
+"""Wrong join codes from all networks together. At this rate, guessing a code of 40 bits takes years. One
+network alone stays far below, so it cannot lock out the others."""
+
+UNLOCKED_HOURS = 2
+"""For how long an instructor lifts the limits on wrong codes for one class. A thousand guesses a second find
+its join code in that time with a chance of one in 150,000."""
+
+JOINING_HOURS = (2, 8, 24, 7 * 24)
+"""For how many hours joining can be opened: a lesson, a day at school, a day and night, a week."""
+
+# Signing in
 
 PASSWORD_MAILS_MAX = 5
 """Password links sent within `PASSWORD_MAIL_WINDOW_SECONDS` for one network, and to one e-mail address. This
-keeps others from flooding a mailbox.
-"""
+keeps others from flooding a mailbox."""
 
 PASSWORD_MAIL_WINDOW_SECONDS = 3600
+"""How long a password link counts towards that limit."""
 
 PASSWORD_CHECKS_AT_ONCE = 2
 """Passwords that are checked at the same time. Each check takes about 0.3 s of a core, so more would stall
-the sandboxes on a small machine.
-"""
+the sandboxes on a small machine."""
 
 PASSWORD_WAIT_SECONDS = 3
 """How long a sign-in waits for a free check before the user is asked to try again."""
 
 SIGN_IN_SECONDS = 600
 """The time to finish a sign-in at an identity provider, and to connect one after signing in."""
-SIGN_IN_TARGET_MAX = 500
-"""Characters of the URL that follows such a sign-in. It is kept in a cookie."""
+
+SIGN_IN_URL_CHARACTERS_MAX = 500
+"""Length of the URL that follows a sign-in at an identity provider. It is kept in a cookie."""
+
 PROVIDER_PAUSE_SECONDS = 15
 """After a timeout, sign-ins fail at once for this long. Otherwise a class would queue for its timeouts."""
+
 PROVIDER_SESSION_DAYS = 14
 """After this time the provider is asked again, so somebody who has left the school loses access."""
 
-CLASSES_MAX = 50
-"""Classes of one instructor."""
+FAILED_SIGN_INS_MAX = 10_000
+"""Failed sign-ins that are kept: more than the server can check in the 15 minutes for which they count. Each
+takes up to 2 kB."""
+
+# Lessons and what learners do in them
 
 ATTENTION_IDLE_SECONDS = 600
 """How long a lesson page counts as read after the reader's last action. Reading an article takes about this
-long.
-"""
+long."""
 
 ATTENTION_SAVE_SECONDS = 60
 """How much reading time a socket collects before it writes: one small statement per minute and page."""
-
-ASSIGNMENTS_MAX = 250
-"""Assignments of one class: more than the course has lessons and exercises."""
-
-WEEKS_MAX = 60
-"""Weeks of one class: more than a year."""
-
-WEEK_QUESTIONS_MAX = 30
-"""Prepared questions of one week: one for every three minutes of a class."""
-
-POINTS_MAX = 1_000
-"""Points of one assignment."""
-
-EXTRA_MINUTES_MAX = 600
-"""Extra time for one learner in an exam."""
-
-DUE_DAYS_MAX = 730
-"""How far ahead a due date may be. A later one is probably a typing error."""
 
 TRIES_KEPT = 10
 """Wrong tries of one learner at one question that are stored, and as many reviews of it."""
@@ -117,71 +110,9 @@ REVIEWS_PER_DAY = 6
 MASTERY_ATTEMPTS_MAX = 50
 """How often one learner can start a lesson's task again with another seed."""
 
-CERTIFICATES_PER_LEARNER = 50
-"""Certificates of one learner, so that they fit on one page."""
-
-SCORE_FEEDBACK_MAX = 50  # changes of one score, and also comments on it
-GRADED_CLASSES_SHOWN = 10  # on the page with a learner's points
-CERTIFICATES_SHOWN = 240
-"""Certificates listed beside a gradebook: twice as many as a class can have learners."""
-
-WALL_PERIOD_SECONDS = 0.5
-"""Shortest time between two updates of a wall."""
-
-WALLS_CORE_SHARE = 0.02
-"""The share of a core that the walls of a process may use together. With more classes, updates are slower."""
-
-WALL_PERIOD_SECONDS_MAX = 3.0
-"""Longest time between a change and the update of a wall."""
-
-WALL_REFRESH_SECONDS = 1.0
-"""How often a wall reads the clusters when there was no notice."""
-
-LIVE_CLASS_SECONDS = 30
-"""How often a class with open pages is read in full. What another process writes without a notice appears
-this late."""
-
-WALL_UNACKNOWLEDGED_MAX = 4
-"""Messages that a console may leave unacknowledged. Then the server waits, and sends only the current state
-afterwards. A slow browser therefore uses no extra memory and delays nobody.
-"""
-
-WALL_MESSAGE_CHARACTERS_MAX = 100
-"""Size of a message from a console. It only acknowledges an update or selects a learner."""
-
-WALL_ACKNOWLEDGE_SECONDS = 60
-"""A console that acknowledges nothing for this long is disconnected. Its page reconnects by itself."""
-
-NOTES_MAX = 500
-"""Notes of one class: as many as its instructors still read."""
-
-NOTE_CHARACTERS_MAX = 1_000
-"""Length of a note; the database column is as long."""
-
-NOTES_SHOWN = 20
-"""Latest notes in the console. The class list shows all of them."""
-
-SPARKLINE_POINTS = 120
-"""Points in a tile's sparkline of answered requests."""
-
-SPARKLINES_KEPT = 2_000
-"""Sparklines that one process keeps: enough for all sandboxes that may run and their classes.
-"""
-
-STUCK_SHARE = 0.5
-"""A learner who makes no progress for this share of the lesson's expected time is stuck. No single step takes
-half of its lesson.
-"""
-
-STUCK_BEHIND = 1.5
-"""To count as stuck, a learner must also need this many times as long as is usual in the class at that
-moment. While an instructor talks, nobody makes progress.
-"""
-
 ACTIONS_KEPT = 40
-"""Latest actions kept for each learner. The rules in `learning/needs.py` read them, and a console
-lists them.
-"""
+"""Latest actions kept for each learner. The rules in `learning/needs.py` read them, and a console lists
+them."""
 
 ACTIONS_PERIOD_SECONDS = 1.0
 """How often the actions of all learners are written, in one batch."""
@@ -203,33 +134,174 @@ HINT_WAIT_SECONDS = 60
 
 MISCONCEPTION_SCALE_SHARE = 0.05
 """A predicted number shows a misconception if it is within this share of the scale from the number that the
-lesson names for it. A slider is not set more exactly.
-"""
+lesson names for it. A slider is not set more exactly."""
 
 LESSON_CHARACTERS_MAX = 200_000
+"""Length of the file of a lesson or an exercise."""
 
-CHALLENGE_POINTS_KEPT = 10  # earlier tests in the plot of availability against cost
-SLIDER_POSITIONS_MAX = 25  # each is a run of the simulation that any visitor can ask for
-EXERCISE_BYTES_MAX = 50_000
-"""The text of an instructor's exercise. It fits into a form, and is several times our longest."""
+CHALLENGE_POINTS_KEPT = 10
+"""Earlier tests of a challenge in the plot of availability against cost."""
 
-EXERCISE_COMMAND_MAX = 8_000  # characters
-EXERCISE_ENTRIES_MAX = 100  # of a list or a mapping
-EXERCISE_VALUES_MAX = 20_000  # characters that the placeholders of a variant stand for, together
-EXERCISE_CELLS_MAX = 5_000  # that the tables of a text could have
-EXERCISE_SECONDS_MAX = 900  # of cluster time, for which a solution or the checks wait
-EXERCISE_READING_MAX = 3.0  # CPU seconds for all variants; ours need less than a tenth of a second
-EXERCISE_VERSIONS_MAX = 100
-EXERCISES_AN_AUTHOR = 200
+SLIDER_POSITIONS_MAX = 25
+"""Positions of one slider. Each is a run of the simulation that any visitor can ask for."""
 
 YAML_DEPTH_MAX = 16
 """Nesting in a fence or in front matter. Ours needs four levels, and PyYAML composes recursively."""
 
+# Instructors' exercises
+
+EXERCISE_BYTES_MAX = 50_000
+"""Size of an instructor's exercise. It fits into a form, and is several times our longest."""
+
+EXERCISE_COMMAND_MAX = 8_000
+"""Characters of one command in an exercise."""
+
+EXERCISE_ENTRIES_MAX = 100
+"""Entries of one list or mapping in an exercise."""
+
+EXERCISE_VALUES_MAX = 20_000
+"""Characters that the placeholders of a variant stand for, together."""
+
+EXERCISE_CELLS_MAX = 5_000
+"""Cells that the tables in one text of an exercise could have."""
+
+EXERCISE_SECONDS_MAX = 900
+"""Cluster time for which a solution or the checks may wait."""
+
+EXERCISE_READING_MAX = 3.0
+"""CPU seconds for reading all variants. Ours need less than a tenth of a second."""
+
+EXERCISE_VERSIONS_MAX = 100
+"""Versions of one exercise."""
+
+EXERCISES_PER_AUTHOR = 200
+"""Exercises of one instructor."""
+
+# Exams
+
+EXTRA_MINUTES_MAX = 600
+"""Extra time for one learner in an exam."""
+
+EXAM_TASKS_MAX = 16
+"""Tasks for one learner, as in a mock exam."""
+
+EXAM_POOL_MAX = 40
+"""Exercises in the pool of an exam. Each variant of each takes some seconds to prove."""
+
+EXAM_ATTEMPTS_MAX = 5
+"""Sittings that an exam can allow one learner."""
+
+EXAM_MINUTES_MAX = 24 * 60
+"""The longest time limit of an exam."""
+
+EXAM_COMMANDS_SHOWN = 200
+"""Latest commands of a task on the page with a learner's work. The tape has all."""
+
+EXAM_CHECK_SECONDS = 3
+"""How often a process looks for exams to prove, collect or judge."""
+
+# Terms and grades
+
+TERM_GRACE_DAYS = 30
+"""For retention, a term runs this long after its last date, while it is being graded."""
+
+ASSIGNMENTS_MAX = 250
+"""Assignments of one class: more than the course has lessons and exercises."""
+
+WEEKS_MAX = 60
+"""Weeks of one class: more than a year."""
+
+WEEK_QUESTIONS_MAX = 30
+"""Prepared questions of one week: one for every three minutes of a class."""
+
+POINTS_MAX = 1_000
+"""Points of one assignment."""
+
+DUE_DAYS_MAX = 730
+"""How far ahead a due date may be. A later one is probably a typing error."""
+
+CERTIFICATES_PER_LEARNER = 50
+"""Certificates of one learner, so that they fit on one page."""
+
+SCORE_FEEDBACK_MAX = 50
+"""Changes of one score, and also comments on it."""
+
+GRADED_CLASSES_SHOWN = 10
+"""Classes on the page with a learner's points."""
+
+CERTIFICATES_SHOWN = 240
+"""Certificates listed beside a gradebook: twice as many as a class can have learners."""
+
+# The console and its wall
+
+WALL_PERIOD_SECONDS = 0.5
+"""Shortest time between two updates of a wall."""
+
+WALLS_CORE_SHARE = 0.02
+"""The share of a core that the walls of a process may use together. With more classes, updates are slower."""
+
+WALL_PERIOD_SECONDS_MAX = 3.0
+"""Longest time between a change and the update of a wall."""
+
+WALL_REFRESH_SECONDS = 1.0
+"""How often a wall reads the clusters when there was no notice."""
+
+LIVE_CLASS_SECONDS = 30
+"""How often a class with open pages is read in full. What another process writes without a notice appears
+this late."""
+
+WALL_UNACKNOWLEDGED_MAX = 4
+"""Messages that a console may leave unacknowledged. Then the server waits, and sends only the current state
+afterwards. A slow browser therefore uses no extra memory and delays nobody."""
+
+WALL_MESSAGE_CHARACTERS_MAX = 100
+"""Size of a message from a console. It only acknowledges an update or selects a learner."""
+
+WALL_ACKNOWLEDGE_SECONDS = 60
+"""A console that acknowledges nothing for this long is disconnected. Its page reconnects by itself."""
+
+NOTES_MAX = 500
+"""Notes of one class. Nobody would read more."""
+
+NOTE_CHARACTERS_MAX = 1_000
+"""Length of a note; the database column is as long."""
+
+NOTES_SHOWN = 20
+"""Latest notes in the console. The class list shows all of them."""
+
+SPARKLINE_POINTS = 120
+"""Points in a tile's sparkline of answered requests."""
+
+SPARKLINES_KEPT = 2_000
+"""Sparklines that one process keeps: enough for all sandboxes that may run and their classes."""
+
+STUCK_SHARE = 0.5
+"""A learner who makes no progress for this share of the lesson's expected time is stuck. No single step takes
+half of its lesson."""
+
+STUCK_DELAY_FACTOR = 1.5
+"""To count as stuck, a learner must also need this many times as long as is usual in the class at that
+moment. While an instructor talks, nobody makes progress."""
+
+ABSENCE_SECONDS = 60
+"""Grace time before learners get control of their clocks because no instructor is connected. A reload takes a
+few seconds. After a restart of the server, a page may wait half a minute before it reconnects."""
+
+JOINED_PRESENT_SECONDS = 120
+"""How long a learner counts as present after joining, although no page has connected."""
+
+LEFT_AFTER_SECONDS = 10
+"""A learner has left when no page was connected for this long. Opening another page takes a few seconds."""
+
+BOARDS_MAX = 500
+"""Boards of one class. They are kept for the replay."""
+
+# The class bar, hands and offers
+
 CLASS_BAR_PERIOD_SECONDS = 1.5
-"""Shortest time between two updates of a learner's class bar. The first notice after a quiet time is shown
-at once. A class fault sends a dozen notices in ten seconds, and a hundred class bars must not update for
-each.
-"""
+"""Shortest time between two updates of a learner's class bar. The first notice after a quiet time is shown at
+once. A class fault sends a dozen notices in ten seconds, and a hundred class bars must not update for
+each."""
 
 CLASS_BAR_REFRESH_SECONDS = 30
 """How often a class bar updates without a notice. A lost notice then costs half a minute at most."""
@@ -238,14 +310,14 @@ CLASS_BAR_RETRY_SECONDS = 2
 """While the database is down, a class bar tries again this often."""
 
 CLASS_BARS_PER_BROWSER = 20
-"""Open pages of one browser that show the class bar. Each is rendered again for every message to the class.
-"""
+"""Open pages of one browser that show the class bar. Each is rendered again for every message to the
+class."""
 
 CLASS_CACHE_SECONDS = 1.0
 """How long the state of a class is cached for its class bars. Changes by another process appear this late."""
 
 CLASS_CACHE_SIZE = 50
-"""Classes whose state is cached: more are not taught at the same time."""
+"""Classes whose state is cached. One process does not serve more at the same time."""
 
 OFFERS_READ_MAX = 20
 """Offers that can wait for one learner."""
@@ -255,52 +327,6 @@ CLASS_OFFERS_READ_MAX = 500
 
 OFFER_LIFETIME_SECONDS = 12 * 3600
 """Older offers are no longer shown to learners: they belong to yesterday's class."""
-
-SESSION_REFRESH_SECONDS = 5
-"""How often a recording session checks whether the wall changed."""
-
-SESSION_FRAME_SECONDS = 15
-"""How often the wall is recorded while only cluster time passes: 480 frames in two hours."""
-
-SESSION_FRAMES_MAX = 1_200
-"""Frames of one session. With 120 learners a frame has about 5 kB, so this is 6 MB. Beyond it, every second
-frame is deleted.
-"""
-
-SESSION_IDLE_SECONDS = 900
-"""A session ends after this long without a console and without a change. A break is shorter."""
-
-SESSION_COOLDOWN_SECONDS = 900
-"""No session starts by itself for this long after one ended, because learners still have the page open."""
-
-ABSENCE_SECONDS = 60
-"""Grace time before learners get control of their clocks because no instructor is connected. A reload takes a
-few seconds. After a restart of the server, a page may wait half a minute before it reconnects.
-"""
-
-JOINED_PRESENT_SECONDS = 120
-"""How long a learner counts as present after joining, although no page has connected."""
-
-LEFT_AFTER_SECONDS = 10
-"""A learner has left when no page was connected for this long. Opening another page takes a few seconds."""
-
-SESSION_SECONDS_MAX = 6 * 3600
-"""Length of a session, in case somebody leaves a browser open overnight."""
-
-SESSIONS_MAX = 60
-"""Sessions of one class: a year of weekly lessons. A new one deletes the oldest."""
-
-SESSION_EVENTS_MAX = 500
-"""Events of one kind that the replay of a session lists. What 120 learners do in two hours stays readable."""
-
-SESSION_EVENTS_SAVED_MAX = 1_000
-"""Events written for one session, so that a held button does not fill the disk."""
-
-SESSION_BOOKMARKS_MAX = 100
-"""Bookmarks in one session."""
-
-BOARDS_MAX = 500
-"""Boards of one class. They are kept for the replay."""
 
 OFFER_CHARACTERS_MAX = 500
 """Text that goes with an offer: a few sentences."""
@@ -317,34 +343,67 @@ CHOICES_MAX = 5
 OFFERS_SHOWN = 4
 """Latest offers in the console. The session's replay has all of them."""
 
+# Faults for a whole class
+
 CLASS_FAULT_SECONDS_MAX = 24 * 3600
 """Latest cluster time of a class fault, in seconds. Clusters run up to it as fast as they can."""
 
-SPREAD_SECONDS = 600
-"""If the clusters of a class are further apart than this, the console says so before a class fault.
-Bringing a full class forward by this much takes a minute and a half of a core.
-"""
+CLUSTER_SPREAD_SECONDS = 600
+"""If the clusters of a class are further apart than this, the console says so before a class fault. Bringing
+a full class forward by this much takes a minute and a half of a core."""
 
 CLASS_FAULTS_MAX = 200
 """Class faults of one class: one every ten minutes of a whole term. A new one deletes the oldest that is
-closed.
-"""
+closed."""
 
 CURVE_BEFORE_SECONDS = 30
 """Cluster time before the fault that a recovery curve shows."""
 
 CURVE_SECONDS = 430
 """Cluster time after the fault that a recovery curve shows: 50 s of grace period and 300 s of toleration, the
-longest default wait of Kubernetes, and what follows.
-"""
+longest default wait of Kubernetes, and what follows."""
 
 CURVE_REFRESH_SECONDS = 1.0
 """How often recovery curves are updated while somebody watches them."""
 
+# Recorded sessions
+
+SESSION_REFRESH_SECONDS = 5
+"""How often a recording session checks whether the wall changed."""
+
+SESSION_FRAME_SECONDS = 15
+"""How often the wall is recorded while only cluster time passes: 480 frames in two hours."""
+
+SESSION_FRAMES_MAX = 1_200
+"""Frames of one session. With 120 learners a frame has about 5 kB, so this is 6 MB. Beyond it, every second
+frame is deleted."""
+
+SESSION_IDLE_SECONDS = 900
+"""A session ends after this long without a console and without a change. A break is shorter."""
+
+SESSION_COOLDOWN_SECONDS = 900
+"""No session starts by itself for this long after one ended, because learners still have the page open."""
+
+SESSION_SECONDS_MAX = 6 * 3600
+"""Length of a session, in case somebody leaves a browser open overnight."""
+
+SESSIONS_MAX = 60
+"""Sessions of one class: a year of weekly lessons. A new one deletes the oldest."""
+
+SESSION_EVENTS_MAX = 500
+"""Events of one kind that the replay of a session lists. What 120 learners do in two hours stays readable."""
+
+SESSION_EVENTS_SAVED_MAX = 1_000
+"""Events written for one session, so that a held button does not fill the disk."""
+
+SESSION_BOOKMARKS_MAX = 100
+"""Bookmarks in one session."""
+
+# Rehearsals
+
 REHEARSAL_LEARNERS_MAX = max(1, min(100, CLUSTERS_MAX // 2))
 """Simulated learners in all rehearsals of a server. Each has a cluster like a real one, so they leave half of
-the places to people.
-"""
+the places to people."""
 
 REHEARSALS_AT_ONCE = 3
 """Rehearsals on one server, so that they do not disturb a real lesson."""
@@ -352,61 +411,66 @@ REHEARSALS_AT_ONCE = 3
 REHEARSAL_SECONDS_MAX = 1800.0
 """Simulated learners leave after half an hour, in case somebody forgot them."""
 
+# Visitors without a class
+
 VISITOR_IDLE_SECONDS = 3600
 """How long a visitor's cluster without commands is kept after its last use."""
 
 VISITOR_CHECK_SECONDS = 600
-"""Seconds between two searches for such clusters."""
+"""How often a process deletes the idle and the surplus data of visitors."""
 
 VISITORS_MAX = 50_000
 """Visitors without a class whose data is kept. Beyond this, those who were away longest are deleted."""
 
 VISITORS_BYTES_MAX = 1024 * 1024 * 1024
-"""Bytes of commands and permalinks that all of them together may keep. Most keep a few kilobytes."""
-
-FAILED_SIGN_INS_MAX = 10_000
-"""Failed sign-ins that are kept: more than the server can check in the 15 minutes for which they count. Each
-takes up to 2 kB.
-"""
+"""Bytes of commands and permalinks that all visitors together may keep. Most keep a few kilobytes."""
 
 VISITORS_LINKS_MAX = 8_000
-"""Links to moments that all of them together may keep. They can create up to 10,000, so there is always room
-for new ones.
-"""
+"""Links to moments that all visitors together may keep. They can create up to 10,000, so there is always room
+for new ones."""
 
 VISITORS_REMOVED_AT_ONCE = 200
 """Clusters deleted in one transaction. Other writers wait for some hundredths of a second."""
+
+# Learning management systems
+
+LMS_RESPONSE_BYTES_MAX = 2 * 1024 * 1024
+"""Size of one response from an LMS."""
+
+LMS_PAGES_MAX = 20
+"""Pages of a roster, or of a list of line items."""
+
+LMS_LOGIN_SECONDS = 600
+"""The longest time from the start of a launch until the LMS has sent its token."""
+
+LMS_TICKET_SECONDS = 3600
+"""How long the picker works, and the button that opens a launch in a new window."""
+
+LMS_CLOCK_SKEW_SECONDS = 60
+"""How far the clock of an LMS may differ from ours when its token is checked."""
+
+LMS_OWN_KEYS_MAX = 5
+"""Keys that this site publishes. Each one makes the key set slower to serve."""
+
+LMS_KEYS_PAUSE_SECONDS = 10
+"""How long a key set is not read again after it lacked the key of a token. Anybody can send such a token."""
+
+LMS_KEYS_SECONDS = 600
+"""How long the public keys of an LMS are cached."""
+
+LMS_IDLE_DAYS = 30
+"""After this long without a visit, the roster of a class is read only on request."""
+
+LMS_ROSTER_SECONDS = 3600
+"""The age at which the roster of an LMS is read again."""
+
+LMS_CHECK_SECONDS = 5
+"""How often a process looks for scores to send to an LMS."""
+
+# The operators' page
 
 PROCESSES_LISTED_MAX = 48
 """Processes on the operators' page. It counts the others."""
 
 CLASSES_LISTED_MAX = 10
 """Classes of one process on the operators' page. It counts the others."""
-
-LMS_RESPONSE_BYTES_MAX = 2 * 1024 * 1024
-LMS_PAGES_MAX = 20
-"""Pages of a roster, or of a list of line items."""
-LMS_LOGIN_SECONDS = 600
-"""From the start of a launch until the LMS has sent its token."""
-LMS_TICKET_SECONDS = 3600
-"""How long the picker works, and the button that opens a launch in a new window."""
-LMS_CLOCK_SKEW_SECONDS = 60
-LMS_OWN_KEYS_MAX = 5
-"""Keys that this site publishes. Each one makes the key set slower to serve."""
-LMS_KEYS_PAUSE_SECONDS = 10
-"""How long a key set is not read again after it lacked the key of a token. Anybody can send such a token."""
-
-LMS_KEYS_SECONDS = 600
-"""How long the public keys of an LMS are cached."""
-LMS_IDLE_DAYS = 30
-"""After this long without a visit, the roster of a class is read only on request."""
-LMS_ROSTER_SECONDS = 3600
-"""The age at which the roster of an LMS is read again."""
-
-EXAM_TASKS_MAX = 16  # for one learner, as in a mock exam
-EXAM_POOL_MAX = 40  # each variant of each exercise takes some seconds to prove
-EXAM_ATTEMPTS_MAX = 5
-EXAM_MINUTES_MAX = 24 * 60
-EXAM_COMMANDS_SHOWN = 200  # of one task; the tape has all
-EXAM_CHECK_SECONDS = 3  # how often a process looks for exams to prove, collect or judge
-LMS_CHECK_SECONDS = 5  # how often a process looks for scores to send to an LMS

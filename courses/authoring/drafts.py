@@ -17,7 +17,7 @@ from courses.authoring.proofs import Proof, prove
 from courses.catalogue import exercises
 from courses.catalogue.variant import Variant
 from courses.errors import Refused
-from courses.limits import EXERCISE_VERSIONS_MAX, EXERCISES_AN_AUTHOR
+from courses.limits import EXERCISE_VERSIONS_MAX, EXERCISES_PER_AUTHOR
 from courses.models import Assignment, AuthoredExercise, ExerciseVersion
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.site.background import spawn
@@ -27,9 +27,9 @@ running: dict[int, asyncio.Task[None]] = {}  # by author
 
 def create(author: User, text: str = "") -> AuthoredExercise:
     """Raises Refused and LessonError."""
-    if author.exercises.count() >= EXERCISES_AN_AUTHOR:
+    if author.exercises.count() >= EXERCISES_PER_AUTHOR:
         raise Refused(
-            _("You can have %(count)d exercises. Delete one first.") % {"count": EXERCISES_AN_AUTHOR}
+            _("You can have %(count)d exercises. Delete one first.") % {"count": EXERCISES_PER_AUTHOR}
         )
     row = AuthoredExercise(author=author)
     if text:

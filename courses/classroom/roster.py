@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 
 from courses import notices
 from courses.errors import Refused
-from courses.limits import LEARNERS_MAX, VISIT_SECONDS
+from courses.limits import LEARNERS_MAX, VISIT_SAVE_SECONDS
 from courses.models import Classroom, Learner, Membership
 from k8sarch.sandbox.web.identity import new_owner
 
@@ -183,7 +183,7 @@ def record_visit(membership: Membership) -> None:
     if membership.last_visited_at is None:
         Membership.objects.filter(pk=membership.pk).update(last_visited_at=now, joined_at=now)
         transaction.on_commit(lambda: notices.refresh_consoles([membership.classroom_id]))
-    elif now - membership.last_visited_at < timedelta(seconds=VISIT_SECONDS):
+    elif now - membership.last_visited_at < timedelta(seconds=VISIT_SAVE_SECONDS):
         return
     Membership.objects.filter(learner=membership.learner_id, last_visited_at__isnull=False).update(
         last_visited_at=now

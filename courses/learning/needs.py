@@ -13,7 +13,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from courses.limits import STUCK_BEHIND, STUCK_SHARE
+from courses.limits import STUCK_DELAY_FACTOR, STUCK_SHARE
 
 REPEATS = 4  # of the same kubectl line, or of the same question "why?"
 COMMAND_REPEATS = 3  # of the same command
@@ -59,7 +59,9 @@ def stuck(waiting: Mapping[int, Waiting]) -> set[int]:
         usual = 0.0
     else:
         usual = median_low(each.seconds for each in waiting.values())
-    return {key for key, each in waiting.items() if each.is_long and each.seconds > usual * STUCK_BEHIND}
+    return {
+        key for key, each in waiting.items() if each.is_long and each.seconds > usual * STUCK_DELAY_FACTOR
+    }
 
 
 def find_need(actions: Sequence[Action]) -> Need:

@@ -77,7 +77,7 @@ class Migration(migrations.Migration):
             name='AuthoredExercise',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('slug', models.SlugField(default=courses.models.authoring.new_slug, unique=True)),
+                ('slug', models.SlugField(default=courses.models.authoring.generate_slug, unique=True)),
                 ('author', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='exercises', to=settings.AUTH_USER_MODEL)),
                 ('title', models.CharField(blank=True, max_length=80)),
                 ('sharing', models.CharField(choices=[('private', 'Only those who teach a class to which it is assigned'), ('link', 'Instructors who have the link'), ('library', 'All instructors, in the library of this site')], default='private', max_length=10)),
@@ -612,7 +612,7 @@ class Migration(migrations.Migration):
                 ('tasks', models.PositiveSmallIntegerField(default=4)),
                 ('minutes', models.PositiveSmallIntegerField(default=60)),
                 ('attempts', models.PositiveSmallIntegerField(default=1)),
-                ('secret', models.CharField(default=courses.models.exams.new_secret, max_length=64)),
+                ('secret', models.CharField(default=courses.models.exams.generate_secret, max_length=64)),
                 ('proofs', models.JSONField(blank=True, default=dict)),
                 ('proved_under', models.CharField(blank=True, max_length=32)),
                 ('released_at', models.DateTimeField(blank=True, null=True)),

@@ -1,4 +1,14 @@
-"""The models of lessons and classes."""
+"""The models of lessons and classes.
+
+Some fields mean the same in every model:
+
+- `lesson`: the number of a lesson, such as "6.1"
+- `sandbox`, `attempt`, `branch` and `at`: a position in the history of a cluster; `at` is in microseconds of
+  cluster time
+- `of`: a reference to a thing in a cluster, as the page selects it
+- `by`: the account of the instructor who made the row
+- a name that ends in `_at`: a real time; None means that the event has not happened
+"""
 
 from courses.models.authoring import AuthoredExercise, ExerciseVersion
 from courses.models.classroom import (
@@ -47,33 +57,33 @@ __all__ = [
     "HOLD_STEPS",
     "Assignment",
     "AuthoredExercise",
-    "ExerciseVersion",
     "Board",
     "Certificate",
     "ChainAttempt",
+    "ClassExam",
+    "ClassFault",
     "ClassSession",
     "Classroom",
-    "LearnerAction",
     "ExerciseAttempt",
+    "ExerciseVersion",
+    "Extension",
+    "FaultOutcome",
     "Hand",
     "Help",
     "KnownModule",
     "Learner",
+    "LearnerAction",
     "LessonProgress",
-    "LinkKind",
     "LineItem",
+    "LinkKind",
     "LmsCourse",
     "LmsIdentity",
     "LmsMember",
-    "UsedNonce",
     "Mark",
     "MarkKind",
     "Mastery",
     "Membership",
     "MergedLearner",
-    "Sitting",
-    "ClassExam",
-    "Submission",
     "Note",
     "Offer",
     "OfferAnswer",
@@ -81,6 +91,7 @@ __all__ = [
     "OneTimeLink",
     "Pace",
     "Prediction",
+    "PreparedQuestion",
     "QuizAnswer",
     "Review",
     "ScoreChange",
@@ -89,13 +100,12 @@ __all__ = [
     "ScoreSync",
     "SessionEvent",
     "SessionFrame",
+    "Sitting",
     "Spotlight",
     "Step",
-    "ClassFault",
-    "FaultOutcome",
+    "Submission",
     "TaskPass",
     "Try",
-    "Extension",
-    "PreparedQuestion",
+    "UsedNonce",
     "Week",
 ]

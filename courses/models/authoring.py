@@ -8,12 +8,12 @@ from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-AUTHORED = "own-"  # how their slugs begin
+AUTHORED_SLUG_PREFIX = "own-"
 
 
-def new_slug() -> str:
-    """A slug that nobody can guess, and that says nothing about the cause."""
-    return f"{AUTHORED}{token_hex(10)}"
+def generate_slug() -> str:
+    """Return a slug that nobody can guess, and that does not give the solution away."""
+    return f"{AUTHORED_SLUG_PREFIX}{token_hex(10)}"
 
 
 class Sharing(models.TextChoices):
@@ -25,14 +25,16 @@ class Sharing(models.TextChoices):
 
 
 class AuthoredExercise(models.Model):
-    """An exercise and the work on its next version. Without an `author`, it stays only while it is in use.
+    """An instructor's exercise, and the work on its next version.
 
-    `recording`: what was done in the sandbox; see `authoring/recording.py`. `draft`: a text that is not
-    proved yet, or "". `proofs`: the results for its variants so far. `is_public`: anybody with the link may
-    practise it.
+    - `author`: None if the account was deleted; the exercise then stays only while it is in use
+    - `is_public`: anybody with the link may practise it
+    - `recording`: what the author did in the sandbox; see `authoring/recording.py`
+    - `draft`: a text that is not proved yet, or ""
+    - `proofs`: {"variant", "seed"} for each variant of the draft, and later the fields of its `Proof`
     """
 
-    slug = models.SlugField(unique=True, default=new_slug)
+    slug = models.SlugField(unique=True, default=generate_slug)
     author = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL, related_name="exercises"
     )
@@ -53,8 +55,8 @@ class AuthoredExercise(models.Model):
 
     @property
     def failure(self) -> dict[str, Any] | None:
-        """The proof that the draft did not pass."""
-        return next((each for each in self.proofs if each.get("problem")), None)
+        """The first entry of `proofs` that has a problem, or None."""
+        return next((proof for proof in self.proofs if proof.get("problem")), None)
 
     @property
     def is_being_proved(self) -> bool:

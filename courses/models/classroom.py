@@ -1,7 +1,4 @@
-"""Models of classes, and of what happens while one is taught.
-
-Fields named `at` of type integer are microseconds of cluster time.
-"""
+"""Models of classes, and of what happens while one is taught."""
 
 from zoneinfo import ZoneInfo
 
@@ -15,13 +12,18 @@ from django.utils.translation import gettext_lazy as _
 from courses.models.learning import Step
 from courses.models.people import Learner
 
+MICROSECONDS_PER_SECOND = 1_000_000
+
 HOLD_STEPS = (Step.ACT, Step.EXPLAIN)
 """The steps that learners begin by themselves, so that a class can be held before them."""
 
 
 class Pace(models.TextChoices):
-    """How a class moves. FREE: everybody chooses a lesson. GATHERED: all at the class's lesson, each with
-    their own clock. LOCKED: all at that lesson, and the instructor controls the clock.
+    """How a class moves through the lessons.
+
+    - FREE: everybody chooses a lesson
+    - GATHERED: all are at the lesson of the class, each with their own clock
+    - LOCKED: all are at that lesson, and the instructor controls the clocks
     """
 
     FREE = "free", _("Work freely")
@@ -32,30 +34,32 @@ class Pace(models.TextChoices):
 class Classroom(models.Model):
     """A class that learns together.
 
-    Learners can join with the code while `is_open` is true and `closes_at` has not passed; `is_joinable`
-    checks both.
+    The team:
 
-    Until `unlock_expires_at`, its codes are accepted although too many wrong ones were sent.
+    - `instructors`: everybody who teaches the class, including the assistants and the lead
+    - `assistants`: those who cannot change the term, the grades or the roster
+    - `lead`: the one who can change the team and delete the class
 
-    All `instructors` teach the class. Only its `lead` can add and remove instructors or delete the class.
-    `assistants` are those of them who cannot change the term, the grades or the roster.
+    Joining:
 
-    `requires_sign_in`: only learners with an account can join.
+    - `is_open`, `closes_at`: whether and until when the `join_code` works; `is_joinable` checks both
+    - `requires_sign_in`: only learners with an account can join
+    - `unlock_expires_at`: until then, its codes are accepted although too many wrong ones were sent
+    - `joining_shown_at`: when the projector was last asked to show how to join
 
-    `grades_predictions`: a wrong or skipped prediction lowers correctness.
+    Teaching:
 
-    `lesson` is the number of the class's lesson, or "".
+    - `lesson`: the current lesson, or ""
+    - `is_paused`: the instructor has paused all clusters of that lesson
+    - `held_before`: the step of that lesson that learners may not begin yet, or None
+    - `called_at`: when the instructor last brought everybody to the lesson; each page follows a call once
+    - `plan`: the slug of the plan that the console shows, or ""
+    - `plan_step`: the index of the step of that plan that was started last, or None
 
-    `is_paused`: the instructor has paused all clusters of that lesson.
+    Grading:
 
-    `held_before` is the step of that lesson that learners may not begin yet, or None.
-
-    `plan` is the slug of the plan that the console shows, or "". `plan_step` is the index of the step of it
-    that was started last, or None.
-
-    `called_at` is when the instructor last brought everybody to the lesson. Each page follows a call once.
-
-    `joining_shown_at` is when the projector was last asked to show how to join.
+    - `grades_predictions`: a wrong or skipped prediction lowers correctness
+    - `time_zone`: the name of the zone of its deadlines, or "" for that of the site
     """
 
     name = models.CharField(max_length=60)
@@ -127,10 +131,12 @@ class Classroom(models.Model):
 
 
 class Membership(models.Model):
-    """A learner in a class, under a nickname that is unique there. `is_rehearsal`: a simulated learner.
+    """A learner in a class.
 
-    `name`, `email`, `student_number` and `group` come from the roster. Other learners and the projector see
-    only the nickname. `last_visited_at` is None for somebody who never came.
+    - `nickname`: unique in the class; other learners and the projector see only this
+    - `name`, `email`, `student_number`, `group`: from the roster, or ""
+    - `last_visited_at`: None for somebody who never came
+    - `is_rehearsal`: the learner is simulated
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="memberships")
@@ -160,13 +166,15 @@ class Membership(models.Model):
 
     @property
     def is_on_roster(self) -> bool:
+        """Whether an instructor has entered who this member is."""
         return bool(self.name or self.email or self.student_number)
 
     @property
     def may_leave(self) -> bool:
         """Whether the learner may leave the class. Graded learners may not: it would erase their record."""
-        exams = self.learner.sittings.filter(class_exam__assignment__classroom=self.classroom_id)
-        return not (self.is_on_roster or hasattr(self, "lms_member") or exams.exists())
+        if self.is_on_roster or hasattr(self, "lms_member"):
+            return False
+        return not self.learner.sittings.filter(class_exam__assignment__classroom=self.classroom_id).exists()
 
     @property
     def is_unclaimed(self) -> bool:
@@ -196,7 +204,7 @@ class ClassSession(models.Model):
 
 
 class SessionFrame(models.Model):
-    """The wall at one moment of a session, as compressed JSON. A frame is stored when the wall changes."""
+    """The wall at one moment of a session. `shown` is its state, as compressed JSON."""
 
     session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="frames")
     recorded_at = models.DateTimeField()
@@ -210,8 +218,10 @@ class SessionFrame(models.Model):
 
 
 class SessionEvent(models.Model):
-    """An event of a session that has no row elsewhere, such as another lesson or pace. `message` fills the
-    sentence of its `kind` (`recording/events.py`). `is_mark`: a bookmark of the instructor.
+    """An event of a session that has no row elsewhere, such as a change of lesson or pace.
+
+    - `message`: fills the sentence of its `kind`; see `classroom/recording/events.py`
+    - `is_mark`: it is a bookmark of the instructor
     """
 
     session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="events")
@@ -231,9 +241,7 @@ class SessionEvent(models.Model):
 
 
 class Hand(models.Model):
-    """A raised hand, with the moment of the learner's cluster that it is about. `lowered_at` is None while it
-    is up.
-    """
+    """A raised hand, with the position in the learner's cluster that it is about."""
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="hands")
     lesson = models.CharField(max_length=8, blank=True)
@@ -256,7 +264,7 @@ class Hand(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.membership} at {self.at / 1_000_000:.1f} s"
+        return f"{self.membership} at {self.at / MICROSECONDS_PER_SECOND:.1f} s"
 
 
 class OfferKind(models.TextChoices):
@@ -308,11 +316,17 @@ class Offer(models.Model):
 
 
 class OfferAnswer(models.Model):
-    """How a member answered an offer: taken, declined, or the index of the chosen answer. A taken offer shows
-    its sentence until it is closed.
+    """How a member answered an offer.
+
+    - `answer`: one of the constants; a TAKEN offer shows its sentence until it is CLOSED
+    - `choice`: the index of the answer to a question, if `answer` is CHOSEN
     """
 
-    TAKEN, CLOSED, DECLINED, CHOSEN = "taken", "closed", "declined", "chosen"
+    TAKEN = "taken"
+    CLOSED = "closed"
+    DECLINED = "declined"
+    CHOSEN = "chosen"
+
     offer = models.ForeignKey(Offer, on_delete=models.CASCADE, related_name="answers")
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="answers")
     answer = models.CharField(max_length=8)
@@ -323,15 +337,18 @@ class OfferAnswer(models.Model):
         constraints = [models.UniqueConstraint(fields=["offer", "membership"], name="one_answer_an_offer")]
 
     def __str__(self) -> str:
-        return f"{self.membership}: {self.answer} {self.choice if self.choice is not None else ''}".rstrip()
+        if self.choice is None:
+            return f"{self.membership}: {self.answer}"
+        return f"{self.membership}: {self.answer} {self.choice}"
 
 
 class Board(models.Model):
-    """The class's predictions for one lesson on the projector.
+    """The predictions of a class for one lesson, on the projector.
 
-    The board starts with the question. `votes_shown_at` is when the instructor showed the votes,
-    `revealed_at` when the measured result was shown to everybody, and `closed_at` when the board left the
-    projector.
+    - `shown_at`: when the instructor showed the question
+    - `votes_shown_at`: when the instructor showed the votes
+    - `revealed_at`: when the measured result was shown to everybody
+    - `closed_at`: when the board left the projector
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="boards")
@@ -346,12 +363,13 @@ class Board(models.Model):
 
 
 class ClassFault(models.Model):
-    """A fault for the whole class: the same `lines` of a tape in every sandbox of its lesson, at the same
-    cluster time `at`.
+    """A fault for the whole class: the same commands at the same instant, in every sandbox of a lesson.
 
-    `event`: the number of the event after it to which the class has gone. `shown_at`: when it was last put on
-    the projector, and `shows_curves` whether that shows the curves instead of a cluster. `closed_at`: when
-    the class went on to another lesson, or its session ended.
+    - `lines`: the commands, as a list of lines of a tape
+    - `event`: the number of the event after the fault to which the class has gone
+    - `shown_at`: when it was last put on the projector
+    - `shows_curves`: the projector shows the recovery curves instead of a cluster
+    - `closed_at`: when the class went on to another lesson, or its session ended
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="class_faults")
@@ -367,19 +385,26 @@ class ClassFault(models.Model):
     closed_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
-        return f"{self.label} at {self.at / 1_000_000:.1f} s for {self.classroom}"
+        return f"{self.label} at {self.at / MICROSECONDS_PER_SECOND:.1f} s for {self.classroom}"
 
 
 class FaultOutcome(models.Model):
-    """What a fault for the whole class did in one sandbox.
+    """What a fault for the whole class did in one sandbox. An offset is in microseconds since the fault.
 
-    `prepared` lists what its learner had prepared, as [[what, value]], the most important first. `curve` is
-    [[microseconds since the fault, per cent of requests answered]], up to the cluster time `reached`. `marks`
-    maps later events to microseconds since the fault. `events` is [[microseconds since the fault, sentence]],
-    one for each turning point so far. `arrived`: the number of the event that it last reached with its class.
+    - `state`: one of the constants
+    - `prepared`: what the learner had prepared, as [[what, value], ...], the most important first
+    - `curve`: [[offset, per cent of requests answered], ...]
+    - `reached`: the cluster time at which the curve ends, in microseconds
+    - `marks`: {name of a later event: offset}
+    - `events`: [[offset, sentence], ...], one for each turning point so far
+    - `arrived`: the number of the last event that the sandbox reached with its class
     """
 
-    WAITING, DONE, REFUSED, UNDONE = "waiting", "done", "refused", "undone"
+    WAITING = "waiting"
+    DONE = "done"
+    REFUSED = "refused"
+    UNDONE = "undone"
+
     fault = models.ForeignKey(ClassFault, on_delete=models.CASCADE, related_name="outcomes")
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="fault_outcomes")
     sandbox = models.UUIDField()
@@ -405,8 +430,12 @@ class FaultOutcome(models.Model):
 
 
 class Help(models.Model):
-    """An instructor's copy (`sandbox`) of a learner's cluster at one moment. The learner's cluster does not
-    change. `sent_at`: when the fork was sent back as a branch of the learner's cluster.
+    """An instructor's copy of a learner's cluster at one position. The learner's cluster does not change.
+
+    - `source`: the learner's sandbox, to which `attempt`, `branch` and `at` refer
+    - `sandbox`: the copy
+    - `is_fork`: the instructor may change the copy
+    - `sent_at`: when the fork was sent back as a branch of the learner's cluster
     """
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="helps")
@@ -421,12 +450,13 @@ class Help(models.Model):
     sent_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
-        return f"{self.membership} at {self.at / 1_000_000:.1f} s, by {self.by}"
+        return f"{self.membership} at {self.at / MICROSECONDS_PER_SECOND:.1f} s, by {self.by}"
 
 
 class Spotlight(models.Model):
-    """A learner's cluster on the projector. The learner has to agree, and is named only if that was asked
-    too.
+    """A request to show a learner's cluster on the projector. The learner has to agree.
+
+    `is_named`: the request includes showing the learner's nickname.
     """
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="spotlights")
@@ -438,7 +468,7 @@ class Spotlight(models.Model):
     ended_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
-        return f"{self.membership}"
+        return str(self.membership)
 
 
 class Note(models.Model):

@@ -12,16 +12,20 @@ from courses.models.people import Learner
 from courses.models.term import Assignment
 
 
-def new_secret() -> str:
+def generate_secret() -> str:
     return token_hex(32)
 
 
 class ClassExam(models.Model):
-    """Each learner gets `tasks` exercises of the `pool`, which maps their slugs to their versions. The title,
-    the window and the points are those of the assignment.
+    """An exam of a class. Its title, dates and points are those of the `assignment`.
 
-    `proofs`: for each slug and the number of each variant, its problem or "", and the releases that tried it.
-    `proved_under`: the last release that tried them all, or "".
+    - `pool`: {slug of an exercise: its version}
+    - `tasks`: how many exercises of the pool each learner gets
+    - `minutes`: the time limit of one sitting
+    - `attempts`: how many sittings a learner may begin
+    - `proofs`: {slug: {number of a variant: {"problem": text or "", "releases": those that tried it}}}
+    - `proved_under`: the last release that tried all variants, or ""
+    - `released_at`: when the instructor let the learners see their results
     """
 
     assignment = models.OneToOneField(Assignment, on_delete=models.CASCADE, related_name="exam")
@@ -29,7 +33,7 @@ class ClassExam(models.Model):
     tasks = models.PositiveSmallIntegerField(default=4)
     minutes = models.PositiveSmallIntegerField(default=60)
     attempts = models.PositiveSmallIntegerField(default=1)
-    secret = models.CharField(max_length=64, default=new_secret)
+    secret = models.CharField(max_length=64, default=generate_secret)
     proofs = models.JSONField(default=dict, blank=True)
     proved_under = models.CharField(max_length=32, blank=True)
     released_at = models.DateTimeField(null=True, blank=True)
@@ -51,11 +55,12 @@ class ClassExam(models.Model):
 
 
 class Sitting(models.Model):
-    """A learner takes the exam of a class, or else a mock of the exam `name`, such as CKA. Ending it early
-    moves `ends_at`.
+    """One try of a learner at the exam of a class, or else at a mock exam.
 
-    Only for a class: `is_collected` once its tapes are stored, and the `share` of solved tasks once all are
-    judged.
+    - `name`: the exam that a mock imitates, such as CKA
+    - `ends_at`: the deadline; ending early moves it
+    - `is_collected`: its tapes are stored (only with a `class_exam`)
+    - `share`: the share of solved tasks from 0 to 1, or None until all are judged (only with a `class_exam`)
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="sittings")
@@ -73,7 +78,9 @@ class Sitting(models.Model):
 
     @property
     def title(self) -> str:
-        return str(self.class_exam or _("Mock %(name)s") % {"name": self.name})
+        if self.class_exam is not None:
+            return str(self.class_exam)
+        return _("Mock %(name)s") % {"name": self.name}
 
     @property
     def url(self) -> str:
@@ -81,6 +88,7 @@ class Sitting(models.Model):
 
     @property
     def seconds_left(self) -> int:
+        """The seconds until the deadline, rounded up; negative after it."""
         return ceil((self.ends_at - timezone.now()).total_seconds())
 
     @property

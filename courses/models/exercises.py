@@ -6,28 +6,34 @@ from django.urls import reverse
 from courses.models.exams import Sitting
 from courses.models.people import Learner
 
-EXAM = "exam-"
+EXAM_KEY_PREFIX = "exam-"
 
 
 class ExerciseAttempt(models.Model):
-    """A learner works on a variant of an exercise, which is named by its slug.
+    """A learner's work on an exercise, for practice or as a task of the sitting `exam`.
 
-    `hints`: how many are open. `result`: the last Assessment of this variant, or {}. `solved_at`: when any
-    variant was first solved without its solution.
+    - `exercise`, `variant`: the slug of the exercise, and the number of its current variant
+    - `version`: the number of an `ExerciseVersion`, or 0 for a built-in exercise
+    - `hints`: how many hints are open
+    - `result`: the last `Assessment` of this variant, or {}
+    - `reopenings`: {"handed_in", "reopened", "by", "result"} for each time that the sitting was reopened, or
+      None; the times are in ISO format, and "by" is the ID of an account
+    - `solved_at`: when any variant was first passed without its solution
+    - `passed_at`: when any variant was first passed, with or without its solution
+    - `solution_seen_at`: when the solution of any variant was first shown
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="exercise_attempts")
     exercise = models.CharField(max_length=80)
     variant = models.PositiveIntegerField()
-    version = models.PositiveIntegerField(default=0, db_default=0)  # see ExerciseVersion
+    version = models.PositiveIntegerField(default=0, db_default=0)
     hints = models.PositiveSmallIntegerField(default=0)
     is_solution_shown = models.BooleanField(default=False)
     result = models.JSONField(default=dict, blank=True)
-    # Each time that its sitting was reopened: {handed_in, reopened, by (the ID of an account), result}.
     reopenings = models.JSONField(null=True, blank=True)
     solved_at = models.DateTimeField(null=True, blank=True)
-    passed_at = models.DateTimeField(null=True, blank=True)  # the first time, with or without the solution
-    solution_seen_at = models.DateTimeField(null=True, blank=True)  # the first time, of any variant
+    passed_at = models.DateTimeField(null=True, blank=True)
+    solution_seen_at = models.DateTimeField(null=True, blank=True)
     exam = models.ForeignKey(
         Sitting, null=True, blank=True, on_delete=models.CASCADE, related_name="attempts"
     )
@@ -38,8 +44,8 @@ class ExerciseAttempt(models.Model):
 
     @property
     def key(self) -> str:
-        """Its name in URLs."""
-        return f"{EXAM}{self.pk}" if self.exam_id else self.exercise
+        """The name of the attempt in URLs."""
+        return f"{EXAM_KEY_PREFIX}{self.pk}" if self.exam_id else self.exercise
 
     @property
     def url(self) -> str:
@@ -51,6 +57,7 @@ class ExerciseAttempt(models.Model):
 
     @property
     def is_over(self) -> bool:
+        """Whether this is a task of an exam whose time has run out."""
         return self.exam is not None and self.exam.is_over
 
     @property
@@ -61,8 +68,11 @@ class ExerciseAttempt(models.Model):
 
 
 class Submission(models.Model):
-    """The `tape` of a task of a class's exam at its end, as {spec, lines, release, end}. It never changes,
-    and outlasts the `sandbox`. `restarts`: how often the learner started over."""
+    """A task of a class's exam, as the learner handed it in. It never changes, and outlasts the `sandbox`.
+
+    - `tape`: {"spec", "lines", "release", "end"}; "end" is in microseconds of cluster time
+    - `restarts`: how often the learner started over
+    """
 
     attempt = models.OneToOneField(ExerciseAttempt, on_delete=models.CASCADE, related_name="submission")
     sandbox = models.UUIDField()

@@ -1,6 +1,4 @@
-"""Models for the results of a class: mastery, certificates. `courses/gradebook/` and
-`learning/mastery.py` write them.
-"""
+"""Models for mastery and certificates. `learning/mastery.py` and `courses/gradebook/` write them."""
 
 from uuid import uuid4
 
@@ -11,10 +9,11 @@ from courses.models.people import Learner
 
 
 class Mastery(models.Model):
-    """A learner does a lesson's task again, in a cluster with another seed and without hints.
+    """A learner's repetition of a lesson's task, in a cluster with another seed and without hints.
 
-    `passed_at` is None until the task is passed. Then `sandbox`, `attempt`, `branch` and `at` (microseconds
-    of cluster time) say where. `attempts` counts the starts. `judged` is the same as in TaskPass.
+    - `attempts`: how often the learner has started it
+    - `sandbox`, `attempt`, `branch`, `at`: where the task was passed, once `passed_at` is set
+    - `judged`: as in `TaskPass`
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="masteries")
@@ -38,11 +37,13 @@ class Mastery(models.Model):
 
 
 class Certificate(models.Model):
-    """What a learner had earned on the day of issue. Its link carries the id and a signature.
+    """What a learner had earned on the day of issue. Its link carries the ID and a signature.
 
-    `content` is all that the page shows: {"class", "instructors", "lessons": [{"number", "title", "marks",
-    "mastered", "finished"}]}. It stays when the learner's other rows are deleted, unless the learner deletes
-    it.
+    The certificate stays when the learner's other rows are deleted, unless the learner deletes it.
+
+    - `holder`: the name on it
+    - `content`: all else that its page shows, as {"class", "instructors", "lessons"}; each lesson is
+      {"number", "title", "marks", "mastered", "finished"}
     """
 
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)

@@ -34,14 +34,16 @@ class MarkKind(models.TextChoices):
 
 
 class LessonProgress(models.Model):
-    """How far a learner is in one lesson, named by its number ("6.1").
+    """How far a learner is in one lesson.
 
-    `acted`: the learner, or a fault for the whole class, changed the cluster. `closed`: the learner changed
-    it before predicting, so no prediction counts any more. `hints`: how many are open, the last one since
-    `hint_opened_at`. `looked`: what hints asked the learner to look at, and the learner did look at.
-    `active_seconds`: how long the lesson's page was open and in use. `need`: the help that the latest actions
-    suggest, found by `learning/needs.py`; {} for none. `blocks`: the state of each `Block` by its key,
-    such as {"is_done": true}.
+    - `acted`: the learner, or a fault for the whole class, has changed the cluster
+    - `closed`: the learner changed it before predicting, so no prediction counts any more
+    - `prediction_excused`: a fault for the whole class came first, so a missing prediction costs no points
+    - `hints`: how many hints are open, the last one since `hint_opened_at`
+    - `looked`: the things that hints pointed to and that the learner then looked at, as a list
+    - `active_seconds`: how long the page of the lesson was open and in use
+    - `need`: the help that the latest actions suggest, or {}; see `learning/needs.py`
+    - `blocks`: {key of a `Block`: its state, such as {"is_done": true}}
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="progress")
@@ -49,7 +51,6 @@ class LessonProgress(models.Model):
     step = models.PositiveSmallIntegerField(choices=Step, default=Step.PREDICT)
     acted = models.BooleanField(default=False)
     closed = models.BooleanField(default=False)
-    # A fault for the whole class came before the learner's first change, so skipping costs no points.
     prediction_excused = models.BooleanField(default=False, db_default=False)
     hints = models.PositiveSmallIntegerField(default=0)
     hint_opened_at = models.DateTimeField(null=True, blank=True)
@@ -70,11 +71,11 @@ class LessonProgress(models.Model):
 
 
 class TaskPass(models.Model):
-    """A learner passed a task, according to the history of the learner's own cluster.
+    """A learner has passed a task, according to the history of the learner's own cluster.
 
-    `sandbox`, `attempt`, `branch` and `at` (microseconds of cluster time) say where, if that is known.
-    `judged` is how an incident was handled, from `learning/incidents.py`; {} for other tasks. `with_class`:
-    a fault for the whole class is in that history.
+    - `sandbox`, `attempt`, `branch`, `at`: where, if that is known
+    - `judged`: how an incident was handled, or {} for other tasks; see `learning/incidents.py`
+    - `with_class`: that history contains a fault for the whole class
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="task_passes")
@@ -120,11 +121,11 @@ class QuizAnswer(models.Model):
 class Prediction(models.Model):
     """What a learner predicted before the experiment. This is what is scored, and what the class sees.
 
-    `changed`: answers that the learner gave instead while the question was open, by its kind.
-
-    `measured` is what the history of the learner's cluster showed, by kind of question: {value, begun, at,
-    message, is_right, misconception}, and where: {sandbox, attempt, branch}. `is_right` is None until every
-    question is decided.
+    - `choice`, `number`, `shape`: the answer to each kind of question; at least one is set
+    - `is_right`: None until every question is decided
+    - `changed`: {kind of question: the answer that the learner gave instead while it was open}
+    - `measured`: what the learner's cluster showed, by kind of question, as {"value", "begun", "at",
+      "message", "is_right", "misconception"}; and where, as {"sandbox", "attempt", "branch"}
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="predictions")
@@ -152,12 +153,13 @@ class Prediction(models.Model):
 
 
 class ChainAttempt(models.Model):
-    """The causal chain that the learner's cluster recorded, as cards to put in order, and the latest answer.
+    """The causal chain of a learner's cluster as cards to put in order, and the latest answer.
 
-    The cards are stored, so that neither a reload nor a new text of the lesson changes the question. They
-    come from `k8sarch.sandbox.checks.question`. `order` is how the learner had put them at the last check, by
-    index; the first ones form the answer. `is_shown`: the learner has seen the solution. `finished_at`: when
-    the order was right or shown, whichever came first.
+    - `cards`: from `k8sarch.sandbox.checks.question`; stored, so that neither a reload nor a new text of the
+      lesson changes the question
+    - `order`: the indexes of the cards at the last check; the first ones form the answer
+    - `is_shown`: the learner has seen the solution
+    - `finished_at`: when the order was right or shown, whichever came first
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="chains")
@@ -181,8 +183,9 @@ class ChainAttempt(models.Model):
 class Try(models.Model):
     """One try at a question or at a part of a task. `learning/tries.py` writes them.
 
-    `subject` is the number of a lesson or the slug of an exercise. `answer` describes a wrong one. `seconds`
-    is the time since the learner's previous step, or None after a break.
+    - `subject`: the number of a lesson, or the slug of an exercise
+    - `answer`: a description of a wrong answer
+    - `seconds`: the time since the learner's previous step, or None after a break
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="tries", db_index=False)
@@ -204,6 +207,8 @@ class Try(models.Model):
 
 
 class Mark(models.Model):
+    """A mark that a learner has earned in a lesson."""
+
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="marks")
     lesson = models.CharField(max_length=8)
     kind = models.CharField(max_length=12, choices=MarkKind)
@@ -221,8 +226,8 @@ class Mark(models.Model):
 class Review(models.Model):
     """The latest review of a question from a finished lesson, and when the next one is due.
 
-    `question` is the name of a quiz, or "predict/" and the name of the prediction. `stability` (days) and
-    `difficulty` (1 to 10) are how FSRS describes the learner's memory of the answer.
+    - `question`: the name of a quiz, or "predict/" and the name of the prediction
+    - `stability` (days), `difficulty` (1 to 10): how FSRS describes the learner's memory of the answer
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="reviews")
@@ -257,10 +262,10 @@ class KnownModule(models.Model):
 
 
 class LearnerAction(models.Model):
-    """One action of a learner in a lesson, shown to the learner's instructors.
+    """One action of a learner in a lesson, for the instructors. Only the latest `ACTIONS_KEPT` are kept.
 
-    `kind` is act, kubectl, look, why, travel, predict, answer or open. `of` is its target, or the kubectl
-    line. Other typed text is never stored. Only the latest ACTIONS_KEPT of a learner are kept.
+    - `kind`: "act", "kubectl", "look", "why", "travel", "predict", "answer" or "open"
+    - `of`: its target, or the kubectl line; other typed text is never stored
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="actions")

@@ -10,6 +10,8 @@ from courses.models.classroom import Classroom, Membership
 
 
 class LinkKind(models.TextChoices):
+    """What a one-time link gives: a role in a class, or the right to register an LMS."""
+
     INSTRUCTOR = "instructor", _("Instructor")
     ASSISTANT = "assistant", _("Assistant")
     LEARNER = "learner", _("Learner")
@@ -17,9 +19,9 @@ class LinkKind(models.TextChoices):
 
 
 class OneTimeLink(models.Model):
-    """A link that has not been used yet. Its token is the signed id, so the row alone gives no access.
+    """A link that has not been used yet. Its token is the signed ID, so the row alone gives no access.
 
-    `note` reminds its maker for whom it is.
+    `note` reminds the account `made_by` whom the link is for.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid4)

@@ -1,8 +1,8 @@
-"""Models that connect accounts, classes and assignments to an LMS. Registrations, deployments and keys are
-those of django-lti.
+"""Models that connect accounts, classes and assignments to an LMS.
 
-Its models of users and courses belong to one registration. Ours belong to the issuer, because Open edX can
-have a registration for each component of a course.
+Registrations, deployments and keys are models of django-lti. Its users and courses are not used, because they
+belong to one registration. Ours belong to the issuer: Open edX can have a registration for each component of
+a course.
 """
 
 from django.conf import settings
@@ -12,7 +12,7 @@ from courses.models.classroom import Classroom, Membership
 
 
 class LmsIdentity(models.Model):
-    """The account that a user of an LMS is signed in to."""
+    """Connects an account to a user of an LMS. `issuer` identifies the LMS, and `subject` its user."""
 
     user = models.OneToOneField(
         settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="lms_identity"
@@ -29,11 +29,12 @@ class LmsIdentity(models.Model):
 
 
 class LmsCourse(models.Model):
-    """The course in an LMS to which a class belongs.
+    """The course in an LMS to which a class belongs. Its URLs need a token for `deployment`.
 
-    Both URLs are those of `deployment`. `roster_url` is "" if the LMS offers no roster, and `line_items_url`
-    if we may not manage line items. `roster_error` says why the attempt at `roster_tried_at` failed, or is
-    "".
+    - `context_id`: the ID of the course in the LMS
+    - `roster_url`: "" if the LMS offers no roster
+    - `line_items_url`: "" if this site may not manage line items
+    - `roster_error`: why the attempt at `roster_tried_at` failed, or "" if it succeeded
     """
 
     classroom = models.OneToOneField(Classroom, on_delete=models.CASCADE, related_name="lms_course")

@@ -5,11 +5,13 @@ from django.db import models
 
 
 class Learner(models.Model):
-    """A browser that learns. Its key is the owner id of the browser's sandboxes.
+    """A person who learns, with or without an account. The ID is also the owner ID of their sandboxes.
 
-    `code_number` counts how often its personal code was replaced. `own_access` is in the session of the one
-    browser that needs no code; see `identity/personal_codes.py`. `removed_from` names the class from which
-    an instructor removed the learner, until the learner closes that notice or joins a class.
+    - `removed_from`: the name of the class from which an instructor removed the learner, until the learner
+      closes that notice or joins a class
+    - `code_number`: how often the personal code was replaced
+    - `own_access`: a value in the session of the one browser that needs no code; see
+      `identity/personal_codes.py`
     """
 
     id = models.CharField(primary_key=True, max_length=32)
@@ -32,8 +34,9 @@ class Learner(models.Model):
 
 
 class MergedLearner(models.Model):
-    """A learner who was merged into another one, `into`. Browsers and the personal code of the old learner
-    now belong to that one. `code_number` is None once that code was replaced.
+    """A former learner, whose browsers and personal code now belong to the learner `into`.
+
+    `code_number` and `own_access` are as in `Learner`, but `code_number` is None once that code was replaced.
     """
 
     id = models.CharField(primary_key=True, max_length=32)

@@ -25,12 +25,15 @@ class Feedback(models.Model):
 
 
 class ScoreChange(Feedback):
-    """An instructor set the points. Rows are only added, and the latest counts. With `points` of None, the
-    computed points count again. `before` is what counted until then.
+    """Points that an instructor has set by hand. Rows are only added, and the latest counts.
+
+    - `points`: None makes the computed points count again
+    - `possible`: the points of the assignment at that time
+    - `before`: the points that counted until then
     """
 
     points = models.DecimalField(max_digits=7, decimal_places=2, null=True, blank=True)
-    possible = models.PositiveSmallIntegerField(null=True, blank=True)  # the points of the assignment then
+    possible = models.PositiveSmallIntegerField(null=True, blank=True)
     before = models.DecimalField(max_digits=7, decimal_places=2, null=True, blank=True)
     reason = models.CharField(max_length=500)
 
@@ -39,8 +42,10 @@ class ScoreChange(Feedback):
 
 
 class ScoreComment(Feedback):
-    """A comment for the learner. `moment` is {} or says where in the learner's cluster it belongs:
-    {"sandbox", "attempt", "branch", "at", "of"}, and in an exam the title of the "task".
+    """A comment on a score, for the learner.
+
+    `moment` is {}, or the position in the learner's cluster that the comment is about: {"sandbox", "attempt",
+    "branch", "at", "of"}. In an exam it also has the title of the "task".
     """
 
     text = models.CharField(max_length=500)
@@ -53,12 +58,16 @@ class ScoreComment(Feedback):
 class ScoreDelivery(models.Model):
     """The latest attempt to send a score to an LMS.
 
-    `content` is what was sent, and `target` a digest of where and for whom. `attempted_at` grows with every
-    attempt, so that the LMS can ignore one that arrives late. `retry_at` is when to try again. `error` is for
-    the instructor.
+    - `content`: what was sent
+    - `target`: a digest of where it was sent, and for whom
+    - `state`: one of the constants
+    - `attempted_at`: grows with every attempt, so that the LMS can ignore one that arrives late
+    - `error`: why it failed, for the instructor
     """
 
-    SENT, WAITING, REFUSED = "sent", "waiting", "refused"
+    SENT = "sent"
+    WAITING = "waiting"
+    REFUSED = "refused"
 
     membership = models.ForeignKey(Membership, on_delete=models.CASCADE, related_name="+")
     assignment = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="+")
@@ -81,11 +90,13 @@ class ScoreDelivery(models.Model):
 
 
 class ScoreSync(models.Model):
-    """When the scores of a class are next compared with those in its LMS (`due_at`), and until when one
-    process may send them.
+    """The schedule on which the scores of a class are compared with those in its LMS.
 
-    `digests` are those of the members whose scores were all tried. `active_at`: when there was last something
-    to send. `failures` counts the comparisons in a row that found the LMS down, and `error` says how.
+    - `due_at`: when the next comparison is due
+    - `lease_expires_at`: until then, one process has the sole right to send scores
+    - `digests`: those of the members whose scores were all tried
+    - `active_at`: when there was last something to send
+    - `failures`: how many comparisons in a row found the LMS down; `error` describes the last
     """
 
     course = models.OneToOneField(LmsCourse, on_delete=models.CASCADE, related_name="score_sync")

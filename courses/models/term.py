@@ -12,11 +12,11 @@ RULE_FIELDS = ("starts_at", "due_at", "points", "participation_percent", "late_p
 
 
 class Rules(models.Model):
-    """When work is to be done, and what it is worth. `participation_percent` of the points are for taking
-    part, and the rest for right answers.
+    """When work is due, and what it is worth.
 
-    Late work loses `late_penalty` percent of its points for each day or part of one. It earns nothing when it
-    is more than `late_days` days late; None sets no such limit.
+    - `participation_percent`: the share of the `points` for taking part; the rest is for right answers
+    - `late_penalty`: the per cent of its points that late work loses for each day or part of one
+    - `late_days`: work that is later than this earns nothing; None sets no limit
     """
 
     starts_at = models.DateTimeField(null=True, blank=True)
@@ -31,8 +31,11 @@ class Rules(models.Model):
 
 
 class Week(Rules):
-    """A part of a term. Its rules are the defaults of its assignments. Learners read `about`; only
-    instructors read `notes`. `number` follows the order of the starts.
+    """A part of a term. Its rules are the defaults of its assignments.
+
+    - `number`: its position in the term, by `starts_at`
+    - `about`: a text for learners
+    - `notes`: a text that only instructors read
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="weeks")
@@ -49,18 +52,21 @@ class Week(Rules):
 
     @property
     def plan_slug(self) -> str:
+        """The name of the week's plan in `Classroom.plan`."""
         return f"week-{self.pk}"
 
 
 class Assignment(Rules):
-    """Something that a class is graded on: a `lesson` (its number), an `exercise` (its slug), or, with
-    neither, an exam. Its own rules count, not those of its week.
+    """A lesson, an exercise or an exam that a class is graded on. Its own rules count, not those of its week.
 
-    `title` is the one from when it was assigned; pages use `term.assignments.title_of`. `is_in_class`: the
-    lesson is taught in the week's class, and is a step of its plan.
+    - `lesson`, `exercise`: the number of a lesson, or the slug of an exercise; both are "" for an exam
+    - `title`: the title at the time of assigning; pages use `term.assignments.title_of`
+    - `is_in_class`: the lesson is taught in the week's class, and is a step of its plan
     """
 
-    LESSON, EXERCISE, EXAM = "lesson", "exercise", "exam"
+    LESSON = "lesson"
+    EXERCISE = "exercise"
+    EXAM = "exam"
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="assignments")
     week = models.ForeignKey(
@@ -87,7 +93,12 @@ class Assignment(Rules):
 
     @property
     def kind(self) -> str:
-        return self.LESSON if self.lesson else self.EXERCISE if self.exercise else self.EXAM
+        """LESSON, EXERCISE or EXAM."""
+        if self.lesson:
+            return self.LESSON
+        if self.exercise:
+            return self.EXERCISE
+        return self.EXAM
 
 
 class Extension(models.Model):
@@ -109,8 +120,11 @@ class Extension(models.Model):
 
 
 class PreparedQuestion(models.Model):
-    """A question for the class of a week: during `lesson`, or at the beginning. One for discussion has no
-    answers. `wrong` has one answer on each line.
+    """A question that an instructor has prepared for the class of a week.
+
+    - `lesson`: the lesson during which it is asked, or "" for the beginning of the class
+    - `right`: the right answer, or "" for a question to discuss
+    - `wrong`: the wrong answers, one on each line
     """
 
     week = models.ForeignKey(Week, on_delete=models.CASCADE, related_name="questions")

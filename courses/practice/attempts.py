@@ -20,8 +20,8 @@ from courses.catalogue.lesson import Lesson
 from courses.catalogue.variant import VARIANTS, Variant
 from courses.learning import tries
 from courses.models import Classroom, ExerciseAttempt, Learner, Sitting, TaskPass
-from courses.models.authoring import AUTHORED
-from courses.models.exercises import EXAM
+from courses.models.authoring import AUTHORED_SLUG_PREFIX
+from courses.models.exercises import EXAM_KEY_PREFIX
 from courses.practice import authored
 from k8sarch.cluster import Tape
 from k8sarch.sandbox import api as sandboxes
@@ -37,7 +37,7 @@ def lesson_of(slug: str) -> Lesson | None:
 
 def exercise_of(slug: str, version: int = 0) -> Exercise | None:
     """A practice task, the exercise of a lesson, or that of an instructor, which is in the database."""
-    if slug.startswith(AUTHORED):
+    if slug.startswith(AUTHORED_SLUG_PREFIX):
         return authored.find(slug, version)
     lesson = lesson_of(slug)
     return lesson.task.exercise if lesson and isinstance(lesson.task, ExerciseTask) else exercises.find(slug)
@@ -52,8 +52,8 @@ def variant_of(attempt: ExerciseAttempt) -> Variant:
 def find(owner: str, key: str) -> ExerciseAttempt | None:
     """Return the learner's attempt with that key, or None if the learner cannot have it. The first one at a
     practice task is not saved yet. The exercise of a lesson opens when that lesson's task is passed."""
-    own, number = ExerciseAttempt.objects.filter(learner_id=owner), key.removeprefix(EXAM)
-    if key.startswith(EXAM) and number.isdecimal():
+    own, number = ExerciseAttempt.objects.filter(learner_id=owner), key.removeprefix(EXAM_KEY_PREFIX)
+    if key.startswith(EXAM_KEY_PREFIX) and number.isdecimal():
         attempt = own.exclude(exam=None).filter(pk=int(number[:18])).first()
         return attempt if attempt and exercise_of(attempt.exercise) else None
     lesson = lesson_of(key)

@@ -7,13 +7,13 @@ from django.utils import timezone
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 
-from courses.limits import VISIT_SECONDS
+from courses.limits import VISIT_SAVE_SECONDS
 
 register = template.Library()
 
 
 @register.filter
 def visit_age(visit: datetime) -> str:
-    if (timezone.now() - visit).total_seconds() < VISIT_SECONDS:
+    if (timezone.now() - visit).total_seconds() < VISIT_SAVE_SECONDS:
         return _("just now")
     return _("%(time)s ago") % {"time": timesince(visit, depth=1)}

@@ -15,7 +15,7 @@ from courses.accounts.oidc import identities
 from courses.accounts.oidc.protocol import Flow, Unreachable
 from courses.errors import Refused
 from courses.identity import users
-from courses.limits import PROVIDER_SESSION_DAYS, SIGN_IN_TARGET_MAX
+from courses.limits import PROVIDER_SESSION_DAYS, SIGN_IN_URL_CHARACTERS_MAX
 from k8sarch.sandbox.web.identity import known_owner
 
 
@@ -25,7 +25,7 @@ def begin(request: HttpRequest, provider_id: str) -> HttpResponse:
     """Send the browser to the provider, to sign in or to connect the account that is signed in."""
     flow, target = Flow(request, provider_id), sessions.next_url(request)
     connects = request.user.pk if "connect" in request.POST else None
-    flow.data = {"next": target if len(target) <= SIGN_IN_TARGET_MAX else "", "connects": connects}
+    flow.data = {"next": target if len(target) <= SIGN_IN_URL_CHARACTERS_MAX else "", "connects": connects}
     try:
         if "connect" in request.POST and not sessions.has_just_signed_in(request):
             messages.error(request, _("To prove that this is your account, sign out and in again first."))

@@ -10,7 +10,7 @@ from courses.classroom.memo import followed
 from courses.classroom.parts import ConsolePart, ConsoleState, Selection
 from courses.classroom.predictions import boards
 from courses.formats import SECOND
-from courses.limits import SPREAD_SECONDS
+from courses.limits import CLUSTER_SPREAD_SECONDS
 from courses.models import Classroom, Pace
 from k8sarch.sandbox import api as sandboxes
 
@@ -54,6 +54,6 @@ def spread_of(classroom: Classroom, lesson: str) -> dict[str, int]:
     """The times of the clusters furthest `behind` and `ahead`, in whole minutes; {} if they are close. It is
     read again whenever their positions are saved."""
     behind, ahead = sandboxes.spread_in_lesson(list(presence.present_learners(classroom)), lesson)
-    if ahead - behind < SPREAD_SECONDS * SECOND:
+    if ahead - behind < CLUSTER_SPREAD_SECONDS * SECOND:
         return {}
     return {"behind": behind // (60 * SECOND), "ahead": ahead // (60 * SECOND)}

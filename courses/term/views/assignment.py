@@ -15,7 +15,7 @@ from courses.catalogue.exercises import Exercise
 from courses.classroom.access import Role
 from courses.errors import Refused
 from courses.models import Assignment, Classroom, Extension, ScoreChange, ScoreComment
-from courses.models.authoring import AUTHORED
+from courses.models.authoring import AUTHORED_SLUG_PREFIX
 from courses.practice import authored
 from courses.term import assignments, extensions
 from courses.term.forms import AssignForm, AssignmentForm, ExtensionForm
@@ -74,7 +74,7 @@ def _groups(
                 add(group, "lessons", lesson.number, f"{lesson.number} {lesson.title}", lesson.minutes)
     for slug, exercise in usable.items():
         needed = (modules[number] for number in reversed(modules) if number in exercise.lessons)
-        group = own if slug.startswith(AUTHORED) else next(needed, _("Other exercises"))
+        group = own if slug.startswith(AUTHORED_SLUG_PREFIX) else next(needed, _("Other exercises"))
         add(group, "exercises", slug, exercise.title, exercise.minutes)
     return [(title, rows, any(row.is_ticked for row in rows)) for title, rows in groups.items() if rows]
 

@@ -84,7 +84,7 @@ def refresh_class(classroom_id: int) -> None:
 
 def refresh_members(classroom_id: int, *membership_ids: int) -> None:
     """Notify the consoles and projectors of a class, and the pages of these members."""
-    _refresh(classroom_id, [member_group_of(each) for each in membership_ids])
+    _refresh(classroom_id, [member_group_of(membership_id) for membership_id in membership_ids])
 
 
 def _refresh(classroom_id: int, learner_groups: list[str] | None) -> None:

@@ -67,7 +67,7 @@ def page(request: HtmxRequest, authored: str) -> HttpResponse:
         "latest": latest,
         "variant": shown and shown.variant(0),
         "versions": row.versions.defer("text").reverse(),
-        "classrooms": [(each, assigned.get(each.pk)) for each in classrooms],
+        "classrooms": [(classroom, assigned.get(classroom.pk)) for classroom in classrooms],
         "sharing": SharingForm(initial={"sharing": row.sharing, "is_public": row.is_public}),
         "link": request.build_absolute_uri(row.url),
         "learners_link": request.build_absolute_uri(reverse("courses:exercise", args=[row.slug])),
@@ -161,7 +161,7 @@ def share(request: HtmxRequest, authored: str) -> HttpResponse:
 @class_view(role=Role.INSTRUCTOR)
 def assign(request: HtmxRequest, classroom: Classroom, authored: str) -> HttpResponse:
     row = library.own_or_404(request, authored)
-    week = next((each for each in classroom.weeks.all() if str(each.pk) == request.POST.get("week")), None)
+    week = next((week for week in classroom.weeks.all() if str(week.pk) == request.POST.get("week")), None)
     try:
         assignments.assign(classroom=classroom, by=row.author, exercise=row.slug, week=week)
         messages.success(request, _("Assigned to %(name)s.") % {"name": classroom.name})

@@ -32,16 +32,19 @@ from k8sarch.site.htmx import HtmxRequest
 def evidence(request: HtmxRequest, classroom: Classroom, assignment_id: int, member_id: int) -> HttpResponse:
     exam = exam_or_404(classroom, assignment_id)
     member = member_or_404(classroom, member_id)
-    own = list(exam.sittings.filter(learner=member.learner_id).order_by("pk"))
+    sittings = list(exam.sittings.filter(learner=member.learner_id).order_by("pk"))
     context: dict[str, object] = {
         "member": member,
-        "counting": results.counting(own, exam.attempts) if len(own) > 1 else None,
-        "sittings": [(each, [_task(task) for task in each.attempts.order_by("pk")]) for each in own],
+        "counting": results.counting(sittings, exam.attempts) if len(sittings) > 1 else None,
+        "sittings": [
+            (sitting, [_describe_task(task) for task in sitting.attempts.order_by("pk")])
+            for sitting in sittings
+        ],
     }
     return render_exam(request, exam, "evidence", context)
 
 
-def _task(attempt: ExerciseAttempt) -> dict[str, object]:
+def _describe_task(attempt: ExerciseAttempt) -> dict[str, object]:
     exercise = attempts.exercise_of(attempt.exercise, attempt.version)
     task: dict[str, object] = {
         "attempt": attempt,
@@ -49,11 +52,11 @@ def _task(attempt: ExerciseAttempt) -> dict[str, object]:
         "variant": exercise and exercise.variant(attempt.variant),
         "reopenings": [
             {
-                **{name: datetime.fromisoformat(each[name]) for name in ("handed_in", "reopened")},
-                "by": User.objects.filter(pk=each["by"]).first(),
-                "result": each["result"],
+                **{name: datetime.fromisoformat(reopening[name]) for name in ("handed_in", "reopened")},
+                "by": User.objects.filter(pk=reopening["by"]).first(),
+                "result": reopening["result"],
             }
-            for each in attempt.reopenings or ()
+            for reopening in attempt.reopenings or ()
         ],
     }
     submission = Submission.objects.filter(attempt=attempt).first()
@@ -80,12 +83,12 @@ def _load_submission(
 @require_safe
 @class_view(role=Role.ASSISTANT)
 def tape(request: HtmxRequest, classroom: Classroom, **ids: int) -> HttpResponse:
-    _exam, _member, submission, back = _load_submission(classroom, **ids)
+    _exam, _member, submission, evidence_url = _load_submission(classroom, **ids)
     try:
         return tape_answer(submissions.tape_of(submission), f"exam-{submission.pk}")
     except SpecError as error:
         messages.error(request, str(error))
-        return redirect(back)
+        return redirect(evidence_url)
 
 
 @never_cache
@@ -95,7 +98,7 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
     """Show the instructor's read-only copy of the cluster. A POST makes it from the stored tape."""
     user = await request.auser()
     assert isinstance(user, User), "class_view lets nobody else in"
-    exam, member, submission, back = await sync_to_async(_load_submission)(classroom, **ids)
+    exam, member, submission, evidence_url = await sync_to_async(_load_submission)(classroom, **ids)
     # No sandbox has attempt 0, so a copy that was made to help is never taken for this one.
     source, position = submission.sandbox, sandboxes.Position(0, "A", submission.tape["end"])
     copy = await sync_to_async(copies.find_copy)(
@@ -103,11 +106,11 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
     )
     if request.method != "POST":
         if copy is None or copy.sandbox is None:
-            return redirect(back)
+            return redirect(evidence_url)
         context = {
             "help": copy,
             "membership": member,
-            "back": back,
+            "back": evidence_url,
             "sandbox": await sync_to_async(sandboxes.record_of)(copy.sandbox),
             "socket": f"/ws/sandboxes/{copy.sandbox}/",
             "may_differ": submission.tape["release"] != release(),
@@ -133,5 +136,5 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
         )
     except (sandboxes.CannotPlay, SpecError) as error:
         messages.error(request, str(error))
-        return redirect(back)
+        return redirect(evidence_url)
     return redirect("courses:help_playing", class_id=member.classroom_id, play_id=play.id)

@@ -74,7 +74,7 @@ def entrance(request: HtmxRequest, assignment_id: int) -> HttpResponse:
 def edit(request: HtmxRequest, classroom: Classroom, assignment_id: int | None = None) -> HttpResponse:
     assert isinstance(request.user, User), "class_view lets nobody else in"
     exam = None if assignment_id is None else exam_or_404(classroom, assignment_id)
-    week = next((each for each in classroom.weeks.all() if str(each.pk) == request.GET.get("week")), None)
+    week = next((week for week in classroom.weeks.all() if str(week.pk) == request.GET.get("week")), None)
     initial = {"week": week, "starts_at": week.starts_at, "due_at": week.due_at} if week else {}
     data = request.POST if request.method == "POST" else None
     with timezone.override(classroom.zone):

@@ -61,8 +61,8 @@ def gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
             "chosen": form.cleaned_data,
             "weeks": classroom.weeks.all(),
             "figures": FIGURES,
-            "which_there_are": [each for each in WHICH if book.is_rehearsed or each[0] != REHEARSAL],
-            "certificates": [(each, certificates.token_of(each)) for each in issued],
+            "which_there_are": [choice for choice in WHICH if book.is_rehearsed or choice[0] != REHEARSAL],
+            "certificates": [(certificate, certificates.token_of(certificate)) for certificate in issued],
             "leads": classroom.is_led_by(request.user),
         }
         return render(request, "courses/gradebook/gradebook.html", context)
@@ -106,13 +106,13 @@ def gradebook_file(request: HtmxRequest, classroom: Classroom, kind: str) -> Htt
 def change_score(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     assert isinstance(request.user, User), "class_view lets nobody else in"
     try:
-        score, data = _assigned_score(request, classroom), _cleaned(ChangeForm(request.POST))
+        score, data = _assigned_score(request, classroom), _validate(ChangeForm(request.POST))
         feedback.change(score=score, points=data.get("points"), reason=data["reason"], by=request.user)
     except Refused as refusal:
         messages.error(request, _("%(reason)s Nothing was changed.") % {"reason": refusal})
     else:
         messages.success(request, _("The score is changed."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
 @require_POST
@@ -125,7 +125,7 @@ def add_comment(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     copy_id = form.cleaned_data.get("help")
     copy = own_help_or_404(request, classroom, copy_id) if copy_id else None
     try:
-        score, data, moment = _assigned_score(request, classroom), _cleaned(form), None
+        score, data, moment = _assigned_score(request, classroom), _validate(form), None
         if copy is not None:
             if (copy.membership, feedback.assignment_of(copy)) != (score.membership, score.assignment):
                 raise Refused(_("This cluster does not belong to that score."))
@@ -144,16 +144,18 @@ def add_comment(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
             return redirect(copy_url(copy))
     else:
         messages.success(request, _("The comment is saved. The learner sees it with the score."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
 @require_POST
 @class_view(role=Role.ASSISTANT)
 def delete_comment(request: HtmxRequest, classroom: Classroom, comment_id: int) -> HttpResponse:
     """Assistants can delete only their own comments."""
-    found = ScoreComment.objects.filter(membership__classroom=classroom, pk=comment_id)
-    (found.filter(by=request.user.pk) if is_assistant(request) else found).delete()
-    return _back(request, classroom)
+    comments = ScoreComment.objects.filter(membership__classroom=classroom, pk=comment_id)
+    if is_assistant(request):
+        comments = comments.filter(by=request.user.pk)
+    comments.delete()
+    return _redirect_to_gradebook(request, classroom)
 
 
 @require_POST
@@ -161,7 +163,7 @@ def delete_comment(request: HtmxRequest, classroom: Classroom, comment_id: int) 
 def retry_deliveries(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     deliveries.retry_now(classroom)
     messages.success(request, _("The scores are being sent. Reload this page in a minute."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
 @require_POST
@@ -171,7 +173,7 @@ def set_rule(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     classroom.save(update_fields=["grades_predictions"])
     deliveries.send_soon(classroom)
     messages.success(request, _("The rule is changed, also for work that is already done."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
 def _assigned_score(request: HtmxRequest, classroom: Classroom) -> Score:
@@ -181,13 +183,13 @@ def _assigned_score(request: HtmxRequest, classroom: Classroom) -> Score:
     return score
 
 
-def _cleaned(form: forms.Form) -> dict[str, Any]:
+def _validate(form: forms.Form) -> dict[str, Any]:
     if not form.is_valid():
         raise Refused(" ".join(f"{form[name].label}: {errors[0]}" for name, errors in form.errors.items()))
     return form.cleaned_data
 
 
-def _back(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
+def _redirect_to_gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = GradebookForm(request.GET)
     return redirect(reverse("courses:gradebook", args=[classroom.pk], query=form.chosen(*form.fields)))
 
@@ -196,11 +198,11 @@ def _back(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
 @require_safe
 def my_grades(request: HtmxRequest) -> HttpResponse:
     own = Membership.objects.filter(learner=known_owner(request.session) or "-").select_related("classroom")
-    classes = [_own_grades(each) for each in own.order_by("-joined_at")[:GRADED_CLASSES_SHOWN]]
+    classes = [_load_own_grades(member) for member in own.order_by("-joined_at")[:GRADED_CLASSES_SHOWN]]
     return render(request, "courses/gradebook/my_grades.html", {"classes": classes})
 
 
-def _own_grades(member: Membership) -> dict[str, Any]:
+def _load_own_grades(member: Membership) -> dict[str, Any]:
     """The row of an exam that is not released has only its assignment."""
     scores, now = scores_of(member.classroom, [member]).of_learner(member), timezone.now()
     changes, comments = defaultdict(list), defaultdict(list)
@@ -209,13 +211,13 @@ def _own_grades(member: Membership) -> dict[str, Any]:
     for comment in ScoreComment.objects.filter(membership=member).order_by("pk"):
         comments[comment.assignment_id].append(comment)
     rows = [
-        (each.assignment, each, changes[each.assignment.pk], comments[each.assignment.pk])
-        if each.is_released
-        else (each.assignment, None, [], [])
-        for each in scores
-        if each.dates.has_started(now) or (each.is_released and each.points is not None)
+        (score.assignment, score, changes[score.assignment.pk], comments[score.assignment.pk])
+        if score.is_released
+        else (score.assignment, None, [], [])
+        for score in scores
+        if score.dates.has_started(now) or (score.is_released and score.points is not None)
     ]
-    total = total_of(each for each in scores if each.is_released)
+    total = total_of(score for score in scores if score.is_released)
     return {"classroom": member.classroom, "rows": rows, "total": total}
 
 

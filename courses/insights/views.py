@@ -38,28 +38,28 @@ class WeekRow(NamedTuple):
 @require_safe
 @class_view(role=Role.ASSISTANT)
 def overview(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    work, context = _load(request, classroom)
-    asked = request.GET.get("week", "")
-    weeks = [each for each in work.weeks if str(each.number) == asked]
-    period = asked if weeks or asked == ALL else ""
+    work, context = _load_work(request, classroom)
+    requested_week = request.GET.get("week", "")
+    weeks = [week for week in work.weeks if str(week.number) == requested_week]
+    period = requested_week if weeks or requested_week == ALL else ""
     if not period:
         weeks = work.weeks[-RECENT_WEEKS:]
-    shown = [each for each in work.subjects if not weeks or each.week in weeks]
+    shown = [subject for subject in work.subjects if not weeks or subject.week in weeks]
     learners = behind.behind_in(work, timezone.now())
     context |= {
         "period": period,
         "weeks": weeks,
         "subjects": shown,
-        "has_answers": any(each.tested for each in shown),
+        "has_answers": any(subject.tested for subject in shown),
         "repeats": subjects.to_repeat(shown),
         "behind": learners[:LEARNERS_SHOWN],
         "more_behind": learners[LEARNERS_SHOWN:],
-        "absent": [each for each in work.scores.memberships if each.last_visited_at is None],
-        "week_rows": [_week_row(work, week) for week in work.weeks],
+        "absent": [member for member in work.scores.memberships if member.last_visited_at is None],
+        "week_rows": [_build_week_row(work, week) for week in work.weeks],
         "states": subjects.STATES,
     }
     with timezone.override(classroom.zone):
-        context |= _heat_map(work, is_complete=request.GET.get("misconceptions") == ALL)
+        context |= _build_heat_map(work, is_complete=request.GET.get("misconceptions") == ALL)
     return render(request, "courses/insights/overview.html", context)
 
 
@@ -67,13 +67,13 @@ def overview(request: HttpRequest, classroom: Classroom) -> HttpResponse:
 @require_safe
 @class_view(role=Role.ASSISTANT)
 def subject_page(request: HttpRequest, classroom: Classroom, subject: str) -> HttpResponse:
-    work, context = _load(request, classroom, only=subject)
-    found = next((each for each in work.subjects if each.key == subject), None)
-    if found is None:
+    work, context = _load_work(request, classroom, only=subject)
+    selected = next((candidate for candidate in work.subjects if candidate.key == subject), None)
+    if selected is None:
         raise Http404("This class has no such lesson or exercise.")
-    for item in found.all_items:
+    for item in selected.all_items:
         item.correlation = work.totals.correlation_of(item)
-    context |= {"subject": found, "correlation_learners": questions.CORRELATION_LEARNERS_MIN}
+    context |= {"subject": selected, "correlation_learners": questions.CORRELATION_LEARNERS_MIN}
     return render(request, "courses/insights/subject.html", context)
 
 
@@ -83,13 +83,13 @@ def ask_again(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """Put a quiz at the beginning of the next week's plan."""
     week = classroom.weeks.filter(starts_at__gt=timezone.now()).first()
     lesson = catalogue.current().numbered(request.POST.get("lesson", ""))
-    items = {each.key: each for each in questions.items_in(lesson) if each.is_askable} if lesson else {}
+    items = {item.key: item for item in questions.items_in(lesson) if item.is_askable} if lesson else {}
     item = items.get(request.POST.get("item", ""))
     try:
         if week is None or item is None:
             raise Refused(_("There is no such question, or no later week. Nothing was changed."))
         if not week.questions.filter(text=item.ask).exists():
-            wrong = "\n".join(each.text for each in item.choices if not each.is_right)
+            wrong = "\n".join(choice.text for choice in item.choices if not choice.is_right)
             save_question(PreparedQuestion(week=week, text=item.ask, right=item.right_answer, wrong=wrong))
         messages.success(
             request, _("The question is in the plan of week %(number)d.") % {"number": week.number}
@@ -99,13 +99,15 @@ def ask_again(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     return redirect(reverse("courses:insights", args=[classroom.pk], query=request.GET))
 
 
-def _load(request: HttpRequest, classroom: Classroom, only: str = "") -> tuple[ClassWork, dict[str, Any]]:
+def _load_work(
+    request: HttpRequest, classroom: Classroom, only: str = ""
+) -> tuple[ClassWork, dict[str, Any]]:
     """The work of the chosen group, and what both pages show. Simulated learners count only while alone."""
-    everybody = sorted(classroom.memberships.all(), key=lambda each: each.display_name.casefold())
-    members = [each for each in everybody if not each.is_rehearsal] or everybody
-    groups = sorted({each.group for each in members} - {""})
+    everybody = sorted(classroom.memberships.all(), key=lambda member: member.display_name.casefold())
+    members = [member for member in everybody if not member.is_rehearsal] or everybody
+    groups = sorted({member.group for member in members} - {""})
     group = request.GET["group"] if request.GET.get("group") in groups else ""
-    members = [each for each in members if group in ("", each.group)]
+    members = [member for member in members if group in ("", member.group)]
     work = subjects.work_of(classroom, members, timezone.now(), only)
     return work, {
         "classroom": classroom,
@@ -113,24 +115,25 @@ def _load(request: HttpRequest, classroom: Classroom, only: str = "") -> tuple[C
         "groups": groups,
         "group": group,
         "next_week": work.next_week,
-        "planned": {each.text for each in work.next_week.questions.all()} if work.next_week else (),
+        "planned": {question.text for question in work.next_week.questions.all()} if work.next_week else (),
     }
 
 
-def _week_row(work: ClassWork, week: Week) -> WeekRow:
-    of_week = [each for each in work.subjects if each.week == week]
-    states = sum((each.states for each in of_week), Counter[str]())
-    percent = questions.percent_right([item for each in of_week for item in each.tested])
+def _build_week_row(work: ClassWork, week: Week) -> WeekRow:
+    week_subjects = [subject for subject in work.subjects if subject.week == week]
+    states = sum((subject.states for subject in week_subjects), Counter[str]())
+    percent = questions.percent_right([item for subject in week_subjects for item in subject.tested])
     return WeekRow(week, subjects.segments_of(states), percent)
 
 
-def _heat_map(work: ClassWork, *, is_complete: bool) -> dict[str, Any]:
+def _build_heat_map(work: ClassWork, *, is_complete: bool) -> dict[str, Any]:
     """Each misconception with its holders and their shade in each period."""
     periods = misconceptions.periods_of(work, timezone.now())
-    found = misconceptions.misconceptions_in(work, periods)
-    most = max([1, *(count for each in found for count in each.holders)])
+    held = misconceptions.misconceptions_in(work, periods)
+    most = max([1, *(count for misconception in held for count in misconception.holders)])
+    shown = held if is_complete else held[:MISCONCEPTIONS_SHOWN]
     rows = [
-        (each, [(count, ceil(SHADES * count / most)) for count in each.holders])
-        for each in (found if is_complete else found[:MISCONCEPTIONS_SHOWN])
+        (misconception, [(count, ceil(SHADES * count / most)) for count in misconception.holders])
+        for misconception in shown
     ]
-    return {"periods": periods, "misconceptions": rows, "misconception_count": len(found)}
+    return {"periods": periods, "misconceptions": rows, "misconception_count": len(held)}

@@ -82,14 +82,17 @@ def write(pending: Iterable[PendingAction]) -> None:
     """
     pending = list(pending)
     existing = set(
-        Learner.objects.filter(id__in={each.owner for each in pending}).values_list("id", flat=True)
+        Learner.objects.filter(id__in={action.owner for action in pending}).values_list("id", flat=True)
     )
     LearnerAction.objects.bulk_create(
         LearnerAction(
-            learner_id=each.owner, lesson=each.lesson, kind=each.kind, of=each.of[:ACTION_CHARACTERS_MAX]
+            learner_id=action.owner,
+            lesson=action.lesson,
+            kind=action.kind,
+            of=action.of[:ACTION_CHARACTERS_MAX],
         )
-        for each in pending
-        if each.owner in existing
+        for action in pending
+        if action.owner in existing
     )
     update_needs(existing)
 

@@ -45,7 +45,8 @@ def refresh_now(request: HttpRequest, classroom: Classroom) -> HttpResponse:
 def move(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     """Connect the course to a class that was prepared before, instead of the one that its launch created."""
     classroom = Classroom.objects.select_for_update().get(pk=classroom.pk)
-    other = {str(each.pk): each for each in _replacements(request, classroom)}.get(request.POST.get("to", ""))
+    replacements = {str(replacement.pk): replacement for replacement in _replacements(request, classroom)}
+    other = replacements.get(request.POST.get("to", ""))
     if other is None or not LmsCourse.objects.filter(classroom=classroom).update(
         classroom=other, roster_tried_at=None
     ):

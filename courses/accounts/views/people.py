@@ -60,8 +60,8 @@ def page(request: HttpRequest, classroom: Classroom, **refused: object) -> HttpR
         "filters": [(key, label, sum(map(test, members))) for key, (label, test) in FILTERS.items()],
         "show": show,
         "order": order,
-        "has_roster": any(each.is_on_roster for each in members),
-        "unclaimed": sum(each.is_unclaimed for each in members),
+        "has_roster": any(member.is_on_roster for member in members),
+        "unclaimed": sum(member.is_unclaimed for member in members),
         "instructors": classroom.instructors.order_by("username"),
         "assistants": set(classroom.assistants.all()),
         "invitations": [(link, url_of(request, link)) for link in invitations] if leads else [],
@@ -123,8 +123,13 @@ def personal_links(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     entries = claims.UNCLAIMED.filter(classroom=classroom).select_related("learner", "classroom")
     with transaction.atomic():
         rows = [
-            (each.display_name, each.email, each.group, url_of(request, claims.link_for(each, request.user)))
-            for each in entries.order_by("pk")
+            (
+                entry.display_name,
+                entry.email,
+                entry.group,
+                url_of(request, claims.link_for(entry, request.user)),
+            )
+            for entry in entries.order_by("pk")
             if not claims.link_refusal(each, request.user)
         ]
     return HttpResponse(

@@ -304,10 +304,14 @@ class Recovery:
                 x, y = label_position(curve, middle, self.axis)
                 line = curves.line_path(curve, self.axis)
                 views.append(ClusterView(curve.name, curve.key, group, line, curve.low, away, x, y))
-        views.sort(key=lambda each: (-each.away, each.name.casefold()))
+        views.sort(key=lambda view: (-view.away, view.name.casefold()))
         return [
-            replace(each, outcome=describe_outcome(curve), is_outlier=each.away > 0 and index < OUTLIERS_MAX)
-            for index, (each, curve) in enumerate((each, self.curve_of(each.key)) for each in views)
+            replace(
+                view,
+                outcome=describe_outcome(self.curve_of(view.key)),
+                is_outlier=view.away > 0 and index < OUTLIERS_MAX,
+            )
+            for index, view in enumerate(views)
         ]
 
     def curve_of(self, key: str) -> Curve:

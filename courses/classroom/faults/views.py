@@ -33,7 +33,9 @@ def class_fault(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     if lesson is None:
         return part_response(request, classroom, PART, refusal=_("Choose the lesson of the class first."))
     spec = spec_from(dict(catalogue.current().clusters[lesson.cluster]))
-    button = next((each for each in fault_buttons(lesson) if each.name == request.POST.get("ready")), None)
+    button = next(
+        (button for button in fault_buttons(lesson) if button.name == request.POST.get("ready")), None
+    )
     data = button.settings if button else request.POST
     form = ClassFaultForm(data, spec=spec)
     if not form.is_valid():

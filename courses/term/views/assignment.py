@@ -121,7 +121,7 @@ def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
     given = Extension.objects.filter(assignment__classroom=classroom)
     back = redirect("courses:extensions", classroom.pk)
     if "withdraw" in request.POST:
-        ids = [each for each in request.POST.getlist("withdraw") if each.isdecimal() and len(each) < 19]
+        ids = [text for text in request.POST.getlist("withdraw") if text.isdecimal() and len(text) < 19]
         given.filter(pk__in=ids).delete()
         assignments.announce(classroom)
         messages.success(request, _("The extension is withdrawn."))
@@ -134,8 +134,8 @@ def extend(request: HttpRequest, classroom: Classroom) -> HttpResponse:
             message = ngettext("%d assignment was extended.", "%d assignments were extended.", count)
             messages.success(request, message % count)
             return back
-    alike = defaultdict(list)
-    for each in given.select_related("assignment", "membership").order_by("assignment"):
-        key = (each.membership_id, each.due_at, each.extra_minutes, each.reason)
-        alike[key].append((each, assignments.title_of(each.assignment)))
-    return form_page(request, classroom, "extensions", form, given=list(alike.values()))
+    groups = defaultdict(list)
+    for extension in given.select_related("assignment", "membership").order_by("assignment"):
+        key = (extension.membership_id, extension.due_at, extension.extra_minutes, extension.reason)
+        groups[key].append((extension, assignments.title_of(extension.assignment)))
+    return form_page(request, classroom, "extensions", form, given=list(groups.values()))

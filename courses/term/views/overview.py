@@ -21,17 +21,19 @@ from k8sarch.sandbox.web.identity import known_owner
 
 @term_view("GET", "HEAD", role=Role.ASSISTANT)
 def term(request: HttpRequest, classroom: Classroom) -> HttpResponse:
-    sections, current = (
-        schedule.sections_of(classroom, schedule.items_of(classroom)),
-        plans.current_week(classroom),
+    sections = schedule.sections_of(classroom, schedule.items_of(classroom))
+    current = plans.current_week(classroom)
+    requested_weeks = (
+        section.week
+        for section in sections
+        if section.week and str(section.week.pk) == request.GET.get("week")
     )
-    asked = (each.week for each in sections if each.week and str(each.week.pk) == request.GET.get("week"))
     context = {
         "classroom": classroom,
         "sections": sections,
         "current": current,
-        "opened": next(asked, current),
-        "points": sum(each.points for each in sections),
+        "opened": next(requested_weeks, current),
+        "points": sum(section.points for section in sections),
         "learners": classroom.memberships.filter(is_rehearsal=False).count(),
         "planned_weeks": 0 if current else len(term_plan.current()),
     }

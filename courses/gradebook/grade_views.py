@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.models import User
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -18,7 +17,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
-from courses.classroom.access import is_assistant, not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view, is_assistant
 from courses.classroom.help.offer_targets import sandbox_url
 from courses.classroom.help.views import copy_url, own_help_or_404
 from courses.errors import Refused
@@ -44,11 +43,11 @@ FILES = {
 
 
 @never_cache
-@login_required
 @require_safe
-def gradebook(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """The gradebook. For htmx, only the details of the selected cell."""
-    classroom, form = own_class_or_404(request, class_id), GradebookForm(request.GET)
+    form = GradebookForm(request.GET)
     score, query = _selected_score(request, classroom), urlencode(form.chosen(*FILTERS, "show"))
     with timezone.override(classroom.zone):
         context = {"classroom": classroom, "query": query, **(_details(classroom, score) if score else {})}
@@ -62,8 +61,8 @@ def gradebook(request: HtmxRequest, class_id: int) -> HttpResponse:
             "chosen": form.cleaned_data,
             "weeks": classroom.weeks.all(),
             "figures": FIGURES,
-            "which_there_are": [each for each in WHICH if book.is_rehearsed or each[0] != REHEARSAL],
-            "certificates": [(each, certificates.token_of(each)) for each in issued],
+            "which_there_are": [choice for choice in WHICH if book.is_rehearsed or choice[0] != REHEARSAL],
+            "certificates": [(certificate, certificates.token_of(certificate)) for certificate in issued],
             "leads": classroom.is_led_by(request.user),
         }
         return render(request, "courses/gradebook/gradebook.html", context)
@@ -90,11 +89,10 @@ def _details(classroom: Classroom, score: Score) -> dict[str, Any]:
 
 
 @never_cache
-@login_required
 @require_safe
-def gradebook_file(request: HtmxRequest, class_id: int, kind: str) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def gradebook_file(request: HtmxRequest, classroom: Classroom, kind: str) -> HttpResponse:
     """Download the rows and columns that the page shows. `kind` is a key of FILES."""
-    classroom = own_class_or_404(request, class_id)
     book = gradebook_of(classroom, **GradebookForm(request.GET).chosen(*FILTERS))
     export_as, content_type, ending = FILES[kind]
     with timezone.override(classroom.zone):
@@ -103,33 +101,31 @@ def gradebook_file(request: HtmxRequest, class_id: int, kind: str) -> HttpRespon
         return HttpResponse(export_as(book), content_type=content_type, headers=headers)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def change_score(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+@class_view(role=Role.INSTRUCTOR)
+def change_score(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     try:
-        score, data = _assigned_score(request, classroom), _cleaned(ChangeForm(request.POST))
+        score, data = _assigned_score(request, classroom), _validate(ChangeForm(request.POST))
         feedback.change(score=score, points=data.get("points"), reason=data["reason"], by=request.user)
     except Refused as refusal:
         messages.error(request, _("%(reason)s Nothing was changed.") % {"reason": refusal})
     else:
         messages.success(request, _("The score is changed."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
-@login_required
 @require_POST
-def add_comment(request: HtmxRequest, class_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def add_comment(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     """Comment on the selected score, or on a moment in a copy of the learner's cluster."""
-    classroom, form = own_class_or_404(request, class_id), CommentForm(request.POST)
-    assert isinstance(request.user, User), "login_required lets nobody else in"
+    form = CommentForm(request.POST)
+    assert isinstance(request.user, User), "class_view lets nobody else in"
     form.full_clean()
     copy_id = form.cleaned_data.get("help")
-    copy = own_help_or_404(request, class_id, copy_id) if copy_id else None
+    copy = own_help_or_404(request, classroom, copy_id) if copy_id else None
     try:
-        score, data, moment = _assigned_score(request, classroom), _cleaned(form), None
+        score, data, moment = _assigned_score(request, classroom), _validate(form), None
         if copy is not None:
             if (copy.membership, feedback.assignment_of(copy)) != (score.membership, score.assignment):
                 raise Refused(_("This cluster does not belong to that score."))
@@ -148,38 +144,36 @@ def add_comment(request: HtmxRequest, class_id: int) -> HttpResponse:
             return redirect(copy_url(copy))
     else:
         messages.success(request, _("The comment is saved. The learner sees it with the score."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
-@login_required
 @require_POST
-def delete_comment(request: HtmxRequest, class_id: int, comment_id: int) -> HttpResponse:
+@class_view(role=Role.ASSISTANT)
+def delete_comment(request: HtmxRequest, classroom: Classroom, comment_id: int) -> HttpResponse:
     """Assistants can delete only their own comments."""
-    classroom = own_class_or_404(request, class_id)
-    found = ScoreComment.objects.filter(membership__classroom=classroom, pk=comment_id)
-    (found.filter(by=request.user.pk) if is_assistant(request) else found).delete()
-    return _back(request, classroom)
+    comments = ScoreComment.objects.filter(membership__classroom=classroom, pk=comment_id)
+    if is_assistant(request):
+        comments = comments.filter(by=request.user.pk)
+    comments.delete()
+    return _redirect_to_gradebook(request, classroom)
 
 
-@login_required
 @require_POST
-def retry_deliveries(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.ASSISTANT)
+def retry_deliveries(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     deliveries.retry_now(classroom)
     messages.success(request, _("The scores are being sent. Reload this page in a minute."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def set_rule(request: HtmxRequest, class_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
+@class_view(role=Role.INSTRUCTOR)
+def set_rule(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     classroom.grades_predictions = "grades_predictions" in request.POST
     classroom.save(update_fields=["grades_predictions"])
     deliveries.send_soon(classroom)
     messages.success(request, _("The rule is changed, also for work that is already done."))
-    return _back(request, classroom)
+    return _redirect_to_gradebook(request, classroom)
 
 
 def _assigned_score(request: HtmxRequest, classroom: Classroom) -> Score:
@@ -189,13 +183,13 @@ def _assigned_score(request: HtmxRequest, classroom: Classroom) -> Score:
     return score
 
 
-def _cleaned(form: forms.Form) -> dict[str, Any]:
+def _validate(form: forms.Form) -> dict[str, Any]:
     if not form.is_valid():
         raise Refused(" ".join(f"{form[name].label}: {errors[0]}" for name, errors in form.errors.items()))
     return form.cleaned_data
 
 
-def _back(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
+def _redirect_to_gradebook(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     form = GradebookForm(request.GET)
     return redirect(reverse("courses:gradebook", args=[classroom.pk], query=form.chosen(*form.fields)))
 
@@ -204,11 +198,11 @@ def _back(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
 @require_safe
 def my_grades(request: HtmxRequest) -> HttpResponse:
     own = Membership.objects.filter(learner=known_owner(request.session) or "-").select_related("classroom")
-    classes = [_own_grades(each) for each in own.order_by("-joined_at")[:GRADED_CLASSES_SHOWN]]
+    classes = [_load_own_grades(member) for member in own.order_by("-joined_at")[:GRADED_CLASSES_SHOWN]]
     return render(request, "courses/gradebook/my_grades.html", {"classes": classes})
 
 
-def _own_grades(member: Membership) -> dict[str, Any]:
+def _load_own_grades(member: Membership) -> dict[str, Any]:
     """The row of an exam that is not released has only its assignment."""
     scores, now = scores_of(member.classroom, [member]).of_learner(member), timezone.now()
     changes, comments = defaultdict(list), defaultdict(list)
@@ -217,13 +211,13 @@ def _own_grades(member: Membership) -> dict[str, Any]:
     for comment in ScoreComment.objects.filter(membership=member).order_by("pk"):
         comments[comment.assignment_id].append(comment)
     rows = [
-        (each.assignment, each, changes[each.assignment.pk], comments[each.assignment.pk])
-        if each.is_released
-        else (each.assignment, None, [], [])
-        for each in scores
-        if each.dates.has_started(now) or (each.is_released and each.points is not None)
+        (score.assignment, score, changes[score.assignment.pk], comments[score.assignment.pk])
+        if score.is_released
+        else (score.assignment, None, [], [])
+        for score in scores
+        if score.dates.has_started(now) or (score.is_released and score.points is not None)
     ]
-    total = total_of(each for each in scores if each.is_released)
+    total = total_of(score for score in scores if score.is_released)
     return {"classroom": member.classroom, "rows": rows, "total": total}
 
 

@@ -56,7 +56,7 @@ SHELL_LOOP = re.compile(r"[;\n] *do\s")  # tells the shell's `until` from ours
 MACHINE_PATTERN = re.compile(r"^fault .*(?:[*\[]| zone=)")
 FILE_FLAG = re.compile(r"\s(?:-f|--filename)(?:\s+|=)?(\S+)")
 
-POLL_INTERVAL = ms(250)  # between two looks at an awaited command
+POLL_INTERVAL = ms(250)
 COMMAND_TIMEOUT = minutes(10)
 UNTIL_TIMEOUT = seconds(400)
 UNMATCHED_MAX = 10_000  # changes that a later `until` can still match
@@ -97,13 +97,18 @@ class Mark:
 
 @dataclass(frozen=True, slots=True)
 class Execute:
-    """Execute `line`, which can contain placeholders. If it `is_awaited`, time passes until it has ended."""
+    """Execute `line`, which can contain placeholders.
+
+    If it `is_awaited`, time passes until it has ended. If it also `is_polled`, that time is rounded up to a
+    multiple of POLL_INTERVAL, in which the first effects of the command happen.
+    """
 
     line: str
     is_awaited: bool = False
+    is_polled: bool = False
 
     def __str__(self) -> str:
-        return f"{PROMPT}{self.line}" if self.is_awaited else self.line
+        return f"{PROMPT}{self.line}" if self.is_awaited and not self.is_polled else self.line
 
     @property
     def depends_on_cluster(self) -> bool:
@@ -130,7 +135,8 @@ Step = Wait | WaitUntil | Mark | Execute
 
 
 def parse_step(line: str, *, awaits: bool = False) -> Step:
-    """Parse one line. `awaits`: wait for the end of a command even without "$ ". Raises CommandError."""
+    """Parse one line. `awaits`: poll for the end of a command without "$ ", as exercises do. Raises
+    CommandError."""
     line = line.strip()
     keyword, _, argument = line.partition(" ")
     if keyword == "run":
@@ -142,7 +148,10 @@ def parse_step(line: str, *, awaits: bool = False) -> Step:
         return WaitUntil(argument)
     if keyword == "mark":
         return Mark(argument)
-    step = Execute(line.removeprefix(PROMPT), is_awaited=awaits or line.startswith(PROMPT))
+    if line.startswith(PROMPT):
+        step = Execute(line.removeprefix(PROMPT), is_awaited=True)
+    else:
+        step = Execute(line, is_awaited=awaits, is_polled=awaits)
     if not step.depends_on_cluster:
         step.parse_command()
     return step
@@ -221,7 +230,7 @@ class Runner:
                 for line in self._expand(step.line):
                     command = Execute(line, step.is_awaited).parse_command()
                     if step.is_awaited:
-                        output += self._execute_and_wait(command, timeout)
+                        output += self._execute_and_wait(command, timeout, is_polled=step.is_polled)
                     else:
                         self.execute(command)
         return output
@@ -302,14 +311,15 @@ class Runner:
             and fnmatchcase(machine.name, name)
         ]
 
-    def _execute_and_wait(self, command: Command, timeout: int) -> str:
+    def _execute_and_wait(self, command: Command, timeout: int, *, is_polled: bool) -> str:
         """Return the output of the command, or "" if it was interrupted or runs in the background."""
-        typed = typed_in(command.line())
-        deadline = self.cluster.now + timeout
+        cluster, typed = self.cluster, typed_in(command.line())
+        deadline = cluster.now + timeout
         changes = self.execute(command)
-        while self.cluster.now < deadline:
-            self.cluster.run(self.cluster.now + POLL_INTERVAL)
-            changes += self.notify_observers()
+        while True:
+            if is_polled:
+                cluster.run(cluster.now + POLL_INTERVAL)
+                changes += self.notify_observers()
             self._unmatched.extend(changes)
             facts = (change.fact for change in changes)
             outputs = [
@@ -317,10 +327,13 @@ class Runner:
             ]
             if outputs or not typed or typed.endswith("&"):
                 return "".join(outputs)
-            changes = []
-        self.execute(Interrupt(typed))
-        self.run_until(self.cluster.now)
-        return ""
+            if cluster.now >= deadline:
+                self.execute(Interrupt(typed))
+                self.run_until(cluster.now)
+                return ""
+            if not is_polled:
+                cluster.run(deadline, events_max=1)
+            changes = self.notify_observers()
 
     def _wait_for_sentence(self, pattern: str) -> None:
         """Run one event at a time, so that the clock stops right after the change that matches."""

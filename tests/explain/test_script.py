@@ -71,7 +71,7 @@ def test_script_gives_the_same_history_as_a_story_a_lesson_an_exercise_and_a_tou
     play_story(story, player)
 
     exercise = HeadlessCluster.prepare(SPEC)
-    exercise.play(line.removeprefix("$ ") for line in SCRIPT)
+    exercise.play(SCRIPT)
 
     [shot] = json.loads(record_tour(SPEC, (), [(SCRIPT, "cluster", "")]))
 

@@ -138,7 +138,7 @@ class HeadlessCluster:
 
     def _probe(self, requirement: Requirement) -> bool:
         script = f'(\n{requirement.probe.strip()}\n)\necho "{EXIT_STATUS}$?"'
-        text = self.runner.play(Execute(script, is_awaited=True), PROBE_TIMEOUT)
+        text = self.runner.play(Execute(script, is_awaited=True, is_polled=True), PROBE_TIMEOUT)
         output, _, status = text.rpartition(EXIT_STATUS)
         return status.isdecimal() and len(status) <= 3 and requirement.accepts(output.strip(), int(status))
 

@@ -11,8 +11,8 @@ import signal
 from collections.abc import AsyncIterator, Awaitable, Callable
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import AsyncExitStack, asynccontextmanager
-from contextvars import Context
 from ctypes import c_double
+from threading import Thread
 from typing import Any, Generic, NamedTuple, TypeVar, TypeVarTuple
 from uuid import NAMESPACE_OID, UUID, uuid4, uuid5
 
@@ -27,6 +27,7 @@ from k8sarch.cluster import CommandError
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.jobs import worker_process
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN
+from k8sarch.site.background import spawn
 from k8sarch.site.fair_queue import FairQueue
 
 log = logging.getLogger(__name__)
@@ -88,7 +89,7 @@ class WorkerProcess:
     def stop(self) -> None:
         """End the process, without waiting for that."""
         self._pool.stop()
-        asyncio.get_running_loop().run_in_executor(None, self._pool.join)
+        Thread(target=self._pool.join).start()
 
 
 class Slots:
@@ -246,9 +247,7 @@ class JobPool:
         job: Job[Result] = Job(self, job_id or uuid4(), owner, network, is_check=is_check)
         self._admit(job)
         self.running[job.id] = job
-        # Of the request's context, only the language is kept, because the request may end long before the
-        # job.
-        job.task = asyncio.create_task(self._run(job, work, translation.get_language()), context=Context())
+        job.task = spawn(self._run(job, work, translation.get_language()))
         job.task.add_done_callback(lambda _task: self._finish(job))
         return job
 

@@ -25,6 +25,7 @@ from .api.taints import tolerated_for
 from .api.times import EPOCH
 from .api.wall_time import listed_part, moved, moved_body, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
+from .apiserver import transitions
 from .apiserver.discovery import discovered
 from .apiserver.facts import ObjectStored, OverloadBegan, OverloadEnded, RequestRefused, RequestsRejected
 from .apiserver.health import HEALTH
@@ -259,6 +260,7 @@ __all__ = [
     "spec_from",
     "tape_from",
     "tolerated_for",
+    "transitions",
     "typed_in",
     "unwrap",
     "value_at",

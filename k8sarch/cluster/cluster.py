@@ -265,7 +265,7 @@ class Cluster:
         """Enter a command into the journal and execute it."""
         world = self.world
         done = command.line().removeprefix(f"{ByInstructor.verb} ")
-        number = world.journal.enter(world.now, (), CommandGiven(done, command.describe()))
+        number = world.journal.enter(world.now, (), CommandGiven(done, command.describe(), command.sender))
         world.because = (number,)
         world.traces.command = 0 if isinstance(command, ByColleague) else number
         command.execute(self)

@@ -24,6 +24,7 @@ from typing import TYPE_CHECKING, Any, ClassVar
 import orjson
 
 from .faults import Fault, FaultError, fault_from
+from .kernel.facts import Sender
 from .kubectl.parser import in_short
 from .roles import SENTENCES
 from .terminal.remote_lines import unwrap
@@ -46,6 +47,7 @@ class Command:
     """A command for a cluster."""
 
     verb: ClassVar[str]
+    sender: ClassVar[Sender] = "learner"
 
     def line(self) -> str:
         """The text form. The inverse is `command_from`."""
@@ -318,6 +320,7 @@ class ByInstructor(Command):
 
     command: Command
     verb: ClassVar[str] = "instructor"
+    sender: ClassVar[Sender] = "instructor"
 
     def line(self) -> str:
         return f"{self.verb} {self.command.line()}"
@@ -335,6 +338,8 @@ class ByInstructor(Command):
 @dataclass(frozen=True, slots=True)
 class ByColleague(ByInstructor):
     """A command from the `past` of a ClusterSpec. It is not among the commands of a tape."""
+
+    sender: ClassVar[Sender] = "colleague"
 
     def line(self) -> str:
         return self.command.line()

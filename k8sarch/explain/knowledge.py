@@ -60,7 +60,7 @@ def is_known(change: Change) -> bool:
     """Whether somebody in the cluster can know of the change. What a colleague did is not told, because it
     may be the cause that the learner looks for."""
     name = type(change.fact).__name__
-    return name in KNOWN and not (name == "CommandGiven" and change.fact.describes.startswith("A colleague"))
+    return name in KNOWN and not (name == "CommandGiven" and change.fact.sender == "colleague")
 
 
 def hidden_among(changes: Mapping[int, Change]) -> set[int]:

@@ -12,6 +12,7 @@ stricter, because leaving out any line shifts other events by microseconds.
 from dataclasses import dataclass
 from typing import Any
 
+from k8sarch.cluster import transitions
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
 from k8sarch.cluster.kernel.clock import seconds
@@ -49,7 +50,7 @@ def kind_of(change: Change) -> str:
         return ""
     if fact.verb != "updated":
         return "created" if fact.verb == "created" else "removed"
-    return "marked" if fact.what.startswith("marked for deletion") else ""
+    return "marked" if fact.find(transitions.MarkedForDeletion) else ""
 
 
 def owner_of(change: Change) -> str:

@@ -1,9 +1,9 @@
-"""Describes what is new about a stored object, and decides whether the change is routine."""
+"""Finds the transitions between two revisions of an object, and decides whether the change is routine."""
 
+from collections.abc import Callable
 from typing import Any
 
 from ..api.document import Document
-from ..api.errors import shortened
 from ..api.resources import (
     BY_KIND,
     DaemonSet,
@@ -17,44 +17,68 @@ from ..api.resources import (
     VolumeAttachment,
 )
 from ..api.resources.lease import holder_address
+from .transitions import (
+    Attached,
+    AttachmentChanged,
+    Bound,
+    ConditionChanged,
+    CordonChanged,
+    Created,
+    MarkedForDeletion,
+    PhaseChanged,
+    ReadyChanged,
+    Remark,
+    Scaled,
+    StatusChanged,
+    TaintChanged,
+    TemplateChanged,
+    Transition,
+    Transitions,
+    VolumeUseChanged,
+)
 
 
-def describe_change(plural: str, old: Document | None, new: Document) -> str:
-    """Describe the change in a few words, to follow "stored pod web-1: "."""
+def find_transitions(plural: str, old: Document | None, new: Document) -> Transitions:
+    """Return what is notable about the revision `new`. `old` is None if the object was created."""
     if old is None:
-        return CREATED.get(plural, created)(new)
+        return (creation_transition(plural, new),)
     if "deletionTimestamp" in new["metadata"] and "deletionTimestamp" not in old["metadata"]:
-        grace = new["metadata"].get("deletionGracePeriodSeconds")
-        return f"marked for deletion, {grace} s of grace" if grace else "marked for deletion"
-    return CHANGED.get(plural, changed)(old, new)
+        return (MarkedForDeletion(new["metadata"].get("deletionGracePeriodSeconds") or 0),)
+    compare = COMPARISONS.get(plural)
+    return compare(old, new) if compare else ()
 
 
-def created(new: Document) -> str:
-    return "created"
+def creation_transition(plural: str, new: Document) -> Transition:
+    match plural:
+        case "pods":
+            return Created(node=Pod.node_name.of(new) or "")
+        case "services" if (address := Service.cluster_ip.of(new)) and address != "None":
+            return Created(address=address)
+        case "endpointslices":
+            return summarize_slice(new)
+        case "leases":
+            return Remark(f"taken by {holder_address(new)}")
+        case "events":
+            return summarize_event(new)
+    return Created()
 
 
-def changed(old: Document, new: Document) -> str:
-    return "changed"
-
-
-def pod_created(new: Document) -> str:
-    node = Pod.node_name.of(new)
-    return f"created on {node}" if node else "created"
-
-
-def pod_changed(old: Document, new: Document) -> str:
+def compare_pods(old: Document, new: Document) -> Transitions:
     before, after = Pod(old), Pod(new)
     if after.node_name != before.node_name:
-        return f"bound to {after.node_name}"
+        return (Bound(after.node_name),)
     if after.phase != before.phase:
-        return f"{after.phase}, ready" if after.is_ready else after.phase
+        if after.is_ready:
+            return PhaseChanged(after.phase), ReadyChanged(is_ready=True)
+        return (PhaseChanged(after.phase),)
     if after.is_ready != before.is_ready:
-        return "ready" if after.is_ready else "not ready"
+        return (ReadyChanged(after.is_ready),)
     if after.restarts != before.restarts:
-        return f"restarted, {after.restarts} times so far"
-    known = set(waiting_reasons(before))
-    reasons = [reason for reason in waiting_reasons(after) if reason not in known]
-    return ", ".join(reasons) if reasons else "status changed" if old["spec"] == new["spec"] else "changed"
+        return (Remark(f"restarted, {after.restarts} times so far"),)
+    old_reasons = set(waiting_reasons(before))
+    if new_reasons := [reason for reason in waiting_reasons(after) if reason not in old_reasons]:
+        return tuple(map(Remark, new_reasons))
+    return (StatusChanged(),) if old["spec"] == new["spec"] else ()
 
 
 def waiting_reasons(pod: Pod) -> list[str]:
@@ -63,136 +87,108 @@ def waiting_reasons(pod: Pod) -> list[str]:
     return [state["reason"] for state in states if state.get("reason")]
 
 
-def node_changed(old: Document, new: Document) -> str:
+def compare_nodes(old: Document, new: Document) -> Transitions:
     before, after = Node(old), Node(new)
-    changes = []
-    known = {each["type"]: each for each in reversed(before.conditions)}
-    for condition in sorted(after.conditions, key=lambda each: each["type"] != "Ready"):
-        was = known.get(condition["type"])
-        if was is None or was.get("status") != condition.get("status"):
-            changes.append(f"{condition['type']} is {condition.get('status')}")
+    transitions: list[Transition] = []
+    old_conditions = {condition["type"]: condition for condition in reversed(before.conditions)}
+    for condition in sorted(after.conditions, key=lambda condition: condition["type"] != "Ready"):
+        old_condition = old_conditions.get(condition["type"])
+        if old_condition is None or old_condition.get("status") != condition.get("status"):
+            transitions.append(ConditionChanged(condition["type"], str(condition.get("status"))))
     if after.unschedulable != before.unschedulable:
-        changes.append("cordoned" if after.unschedulable else "uncordoned")
-    taints_before, taints_after = [list(map(taint_text, node.taints)) for node in (before, after)]
-    changes += [f"tainted {taint}" for taint in taints_after if taint not in taints_before]
-    changes += [f"no longer tainted {taint}" for taint in taints_before if taint not in taints_after]
-    changes += volume_changes(old, new)
-    return shortened(", ".join(changes)) or "changed"
+        transitions.append(CordonChanged(bool(after.unschedulable)))
+    old_taints, new_taints = list(map(split_taint, before.taints)), list(map(split_taint, after.taints))
+    transitions += [TaintChanged(*taint, is_added=True) for taint in new_taints if taint not in old_taints]
+    transitions += [TaintChanged(*taint, is_added=False) for taint in old_taints if taint not in new_taints]
+    return (*transitions, *compare_node_volumes(old, new))
 
 
-def volume_changes(old: Document, new: Document) -> list[str]:
-    """Describe how the volumes of a node changed."""
-    changes = []
-    for field, more, less in (
-        ("volumesAttached", "volume attached", "volume detached"),
-        ("volumesInUse", "volume in use", "volume released"),
-    ):
+def compare_node_volumes(old: Document, new: Document) -> list[Transition]:
+    transitions: list[Transition] = []
+    for field, transition in (("volumesAttached", AttachmentChanged), ("volumesInUse", VolumeUseChanged)):
         before, after = [len((node.get("status") or {}).get(field) or ()) for node in (old, new)]
-        changes += [more if after > before else less] if after != before else []
-    return changes
+        if after != before:
+            transitions.append(transition(after > before))
+    return transitions
 
 
-def taint_text(taint: Document) -> str:
-    """Format a taint: key:Effect, or key=value:Effect."""
-    value = taint.get("value")
-    return f"{taint.get('key')}{'=' + value if value else ''}:{taint.get('effect')}"
+def split_taint(taint: Document) -> tuple[str, str]:
+    """Return (key or key=value, effect)."""
+    key, value = taint.get("key"), taint.get("value")
+    return f"{key}={value}" if value else str(key), str(taint.get("effect"))
 
 
-def workload_changed(old: Document, new: Document) -> str:
+def compare_workloads(old: Document, new: Document) -> Transitions:
     view: Any = BY_KIND[new["kind"]]
     before, after = view(old), view(new)
     if after.replicas != before.replicas:
-        return f"scaled from {before.replicas} to {after.replicas}"
+        return (Scaled(before.replicas, after.replicas),)
     if after.template != before.template:
-        return "a new template"
+        return (TemplateChanged(),)
     if after.ready_replicas != before.ready_replicas:
-        return f"{after.ready_replicas} of {after.replicas} ready"
-    return "changed"
+        return (Remark(f"{after.ready_replicas} of {after.replicas} ready"),)
+    return ()
 
 
-def daemon_set_changed(old: Document, new: Document) -> str:
+def compare_daemon_sets(old: Document, new: Document) -> Transitions:
     before, after = DaemonSet(old), DaemonSet(new)
     if after.template != before.template:
-        return "a new template"
-    return f"{after.ready} of {after.desired} ready" if after.ready != before.ready else "changed"
+        return (TemplateChanged(),)
+    return (Remark(f"{after.ready} of {after.desired} ready"),) if after.ready != before.ready else ()
 
 
-def job_changed(old: Document, new: Document) -> str:
+def compare_jobs(old: Document, new: Document) -> Transitions:
     before, after = Job(old), Job(new)
     if after.is_finished and not before.is_finished:
-        return "complete" if after.is_true("Complete") else "failed"
+        return (Remark("complete" if after.is_true("Complete") else "failed"),)
     if (after.succeeded, after.failed) != (before.succeeded, before.failed):
-        return f"{after.succeeded} succeeded, {after.failed} failed"
-    return "changed"
+        return (Remark(f"{after.succeeded} succeeded, {after.failed} failed"),)
+    return ()
 
 
-def volume_changed(old: Document, new: Document) -> str:
-    """Describe a change of a PersistentVolume or PersistentVolumeClaim."""
+def compare_volumes(old: Document, new: Document) -> Transitions:
+    """Compare two revisions of a PersistentVolume or PersistentVolumeClaim."""
     phase = (new.get("status") or {}).get("phase")
-    return phase if phase and phase != (old.get("status") or {}).get("phase") else "changed"
+    return (PhaseChanged(phase),) if phase and phase != (old.get("status") or {}).get("phase") else ()
 
 
-def attachment_changed(old: Document, new: Document) -> str:
+def compare_attachments(old: Document, new: Document) -> Transitions:
     is_new = VolumeAttachment.is_attached.of(new) and not VolumeAttachment.is_attached.of(old)
-    return "attached" if is_new else "changed"
+    return (Attached(),) if is_new else ()
 
 
-def service_created(new: Document) -> str:
-    address = Service.cluster_ip.of(new)
-    return f"created at {address}" if address and address != "None" else "created"
-
-
-def describe_endpoints(new: Document) -> str:
-    endpoints = EndpointSlice.endpoints.of(new)
-    ready = sum((endpoint.get("conditions") or {}).get("ready", True) is not False for endpoint in endpoints)
-    return f"{ready} of {len(endpoints)} addresses ready"
-
-
-def endpoints_changed(old: Document, new: Document) -> str:
-    return describe_endpoints(new)
-
-
-def lease_created(new: Document) -> str:
-    return f"taken by {holder_address(new)}"
-
-
-def lease_changed(old: Document, new: Document) -> str:
+def compare_leases(old: Document, new: Document) -> Transitions:
     if not Lease.holder.of(new):
-        return "given up"
+        return (Remark("given up"),)
     is_renewal = Lease.holder.of(new) == Lease.holder.of(old)
-    return f"{'renewed' if is_renewal else 'taken'} by {holder_address(new)}"
+    return (Remark(f"{'renewed' if is_renewal else 'taken'} by {holder_address(new)}"),)
 
 
-def describe_event(new: Document) -> str:
-    return f"{new.get('reason', '')} of {(new.get('involvedObject') or {}).get('name', '')}"
+def summarize_slice(document: Document) -> Remark:
+    endpoints = EndpointSlice.endpoints.of(document)
+    ready = sum((endpoint.get("conditions") or {}).get("ready", True) is not False for endpoint in endpoints)
+    return Remark(f"{ready} of {len(endpoints)} addresses ready")
 
 
-def event_changed(old: Document, new: Document) -> str:
-    return describe_event(new)
+def summarize_event(event: Document) -> Remark:
+    return Remark(f"{event.get('reason', '')} of {(event.get('involvedObject') or {}).get('name', '')}")
 
 
-CREATED = {
-    "pods": pod_created,
-    "services": service_created,
-    "endpointslices": describe_endpoints,
-    "leases": lease_created,
-    "events": describe_event,
-}
-CHANGED = {
-    "pods": pod_changed,
-    "nodes": node_changed,
-    "deployments": workload_changed,
-    "replicasets": workload_changed,
-    "replicationcontrollers": workload_changed,
-    "statefulsets": workload_changed,
-    "daemonsets": daemon_set_changed,
-    "jobs": job_changed,
-    "persistentvolumes": volume_changed,
-    "persistentvolumeclaims": volume_changed,
-    "volumeattachments": attachment_changed,
-    "endpointslices": endpoints_changed,
-    "leases": lease_changed,
-    "events": event_changed,
+COMPARISONS: dict[str, Callable[[Document, Document], Transitions]] = {
+    "pods": compare_pods,
+    "nodes": compare_nodes,
+    "deployments": compare_workloads,
+    "replicasets": compare_workloads,
+    "replicationcontrollers": compare_workloads,
+    "statefulsets": compare_workloads,
+    "daemonsets": compare_daemon_sets,
+    "jobs": compare_jobs,
+    "persistentvolumes": compare_volumes,
+    "persistentvolumeclaims": compare_volumes,
+    "volumeattachments": compare_attachments,
+    "leases": compare_leases,
+    "endpointslices": lambda old, new: (summarize_slice(new),),
+    "events": lambda old, new: (summarize_event(new),),
 }
 
 
@@ -206,13 +202,16 @@ def is_routine(plural: str, old: Document | None, new: Document) -> bool:
     return (
         conditions_without_times(old) == conditions_without_times(new)
         and user_metadata(old) == user_metadata(new)
-        and not volume_changes(old, new)
+        and not compare_node_volumes(old, new)
     )
 
 
 def conditions_without_times(node: Document) -> list[tuple[object, ...]]:
     """The conditions without their timestamps."""
-    return [(each.get("type"), each.get("status"), each.get("reason")) for each in Node.conditions.of(node)]
+    return [
+        (condition.get("type"), condition.get("status"), condition.get("reason"))
+        for condition in Node.conditions.of(node)
+    ]
 
 
 def user_metadata(node: Document) -> tuple[object, ...]:

@@ -31,11 +31,12 @@ from ..kernel.component import Part
 from ..kernel.journal import Causes
 from . import storage
 from .authentication import APISERVER, User
-from .change_descriptions import describe_change, is_routine
+from .change_descriptions import find_transitions, is_routine
 from .facts import CacheFilled, ObjectStored, RoutineStored
 from .flow_control.configuration import DEFAULTS as FLOW_KINDS
 from .messages import Request
 from .operation import Operation
+from .transitions import Remark, Removed, Transitions, describe_transitions
 from .watch_cache import Cached
 
 if TYPE_CHECKING:
@@ -135,7 +136,7 @@ class EtcdReflector(Part):
             metadata = document["metadata"]
             names = metadata.get("namespace"), metadata["name"], metadata.get("uid", "")
             fact = RoutineStored if plural in ("events", "leases") else ObjectStored
-            stored = fact(verb, plural, *names, revision, document, "etcd", what, (), ())
+            stored = fact(verb, plural, *names, revision, document, "etcd", what, (), (), (), (Remark(what),))
             world.replaced.append((plural, key, document, (self.server.record(stored, because),)))
 
         uids = {(plural, key): document["metadata"].get("uid") for plural, key, document, _ in objects}
@@ -248,13 +249,12 @@ class EtcdReflector(Part):
     ) -> int:
         """Record what a revision stored, and keep the number of that change for the other servers."""
         old = None if event is None or event.previous is None else event.previous.value
+        transitions: Transitions
         if event is not None and event.kind == DELETE:
-            verb, what = "deleted", "gone for good"
+            verb, transitions = "deleted", (Removed(),)
         else:
-            verb, what = (
-                "updated" if old is not None else "created",
-                describe_change(plural, old, document),
-            )
+            verb = "created" if old is None else "updated"
+            transitions = find_transitions(plural, old, document)
         fact = RoutineStored if is_routine(plural, old, document) else ObjectStored
         if plural == "nodes" and fact is ObjectStored and not because:
             # A routine status report has no causes. If it changes the node, a fault has delayed it.
@@ -274,10 +274,11 @@ class EtcdReflector(Part):
                 revision,
                 document,
                 writer or user,
-                what,
+                describe_transitions(transitions),
                 tuple(request),
                 round_,
                 (handler or self.server).settings.plugins_off,
+                transitions,
             ),
             because,
         )

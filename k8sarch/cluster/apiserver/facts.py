@@ -1,10 +1,14 @@
 """Facts about API servers: stored objects and refused requests."""
 
 from dataclasses import dataclass
+from typing import TypeVar
 
 from ..api.document import Document
 from ..etcd.messages import ETCDCTL
 from ..kernel.journal import Fact
+from .transitions import Transition, Transitions
+
+T = TypeVar("T", bound=Transition)
 
 
 @dataclass(frozen=True, slots=True)
@@ -12,7 +16,7 @@ class ObjectStored(Fact):
     """An API server received a revision from etcd.
 
     `verb`: created, updated or deleted. `document`: the object, or its last state.
-    `what`: a short description of the change. `by`: the user who wrote it.
+    `what`: the `transitions` in words, only for people. `by`: the user who wrote it.
     `request`: (address of the client, address of the API server that handled it, verb, resource, time of the
     request, agent), or empty when it is no longer known.
     `round`: (term, index of the log entry, address of the leader, addresses of the members that had it on
@@ -31,6 +35,18 @@ class ObjectStored(Fact):
     request: tuple[str, str, str, str, int, str] | tuple[()]
     round: tuple[int, int, str, tuple[str, ...]] | tuple[()]
     plugins_off: tuple[str, ...] = ()  # the admission plugins that the server did not run
+    _transitions: Transitions = ()
+
+    @property
+    def transitions(self) -> Transitions:
+        return self._transitions
+
+    def find(self, kind: type[T]) -> T | None:
+        """Return the first transition of that class, or None."""
+        for transition in self._transitions:
+            if isinstance(transition, kind):
+                return transition
+        return None
 
     def describe(self) -> str:
         named = f"{self.document['kind'].lower()} {self.namespace + '/' if self.namespace else ''}{self.name}"

@@ -1,12 +1,15 @@
 """Facts about machines, cables and processes."""
 
 from dataclasses import dataclass
+from typing import Literal
 
 from .binary import KILLED
 from .impairments import SENTENCES
 from .journal import Fact, Notice
 
 INTERRUPTED = 130  # the exit code after Ctrl-C
+
+Sender = Literal["learner", "instructor", "colleague"]  # for a colleague, see ClusterSpec.past
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +30,11 @@ class CommandGiven(Fact):
 
     line: str
     describes: str
+    _sender: Sender = "learner"
+
+    @property
+    def sender(self) -> Sender:
+        return self._sender
 
     def describe(self) -> str:
         return self.describes

@@ -35,7 +35,11 @@ DECISIONS_SIZE_MAX = 8 * 1024 * 1024
 
 class Fact:
     """The content of a change. Subclasses are frozen dataclasses with slots, plain fields and a past-tense
-    name."""
+    name.
+
+    A field whose name begins with an underscore holds as data what another field says in words. It is left
+    out of the digest, because orjson skips such fields.
+    """
 
     __slots__ = ()
 
@@ -71,13 +75,13 @@ class Change(NamedTuple):
 
     def row(self) -> dict[str, Any]:
         """The change as plain data: number, at_us, because, fact (the class name) and the fact's fields."""
-        plain = {field.name: getattr(self.fact, field.name) for field in fields(self.fact)}
+        names = [field.name for field in fields(self.fact) if not field.name.startswith("_")]
         return {
             "number": self.number,
             "at_us": self.at,
             "because": list(self.because),
             "fact": type(self.fact).__name__,
-            **plain,
+            **{name: getattr(self.fact, name) for name in names},
         }
 
 

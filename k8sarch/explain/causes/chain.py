@@ -8,6 +8,9 @@ evidence.
 
 from typing import Any
 
+from k8sarch.cluster.apiserver.transitions import (
+    MarkedForDeletion,
+)
 from k8sarch.cluster.kernel.journal import Change
 
 from .evidence import evidence_of
@@ -104,7 +107,7 @@ def glyph(change: Change) -> str:
     if name == "CommandGiven":
         return "you"
     if is_stored(change):
-        is_end = fact.verb == "deleted" or fact.what.startswith("marked for deletion")
+        is_end = fact.verb == "deleted" or fact.find(MarkedForDeletion)
         return "gone" if is_end else "object"
     if name in ("RequestFailed", "RequestRefused", "RoutineRefused"):
         return "gone"

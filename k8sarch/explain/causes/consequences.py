@@ -8,6 +8,9 @@ instant, last instant].
 from collections import Counter
 from typing import Any
 
+from k8sarch.cluster.apiserver.transitions import (
+    MarkedForDeletion,
+)
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change
 
@@ -93,7 +96,7 @@ def kind_of(change: Change) -> str:
             return "routine writes"
         verb = (
             "deleted"
-            if fact.what.startswith("marked for deletion")
+            if fact.find(MarkedForDeletion)
             else {"updated": "changed", "deleted": "removed"}.get(fact.verb, fact.verb)
         )
         return f"{fact.resource} {verb}"

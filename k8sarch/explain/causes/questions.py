@@ -7,6 +7,10 @@ from k8sarch.cluster.api.conditions import condition_status
 from k8sarch.cluster.api.pod_state import FINISHED_PHASES, is_ready
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.apiserver.transitions import (
+    MarkedForDeletion,
+    StatusChanged,
+)
 from k8sarch.cluster.client.leader_election import Candidate
 from k8sarch.cluster.etcd.facts import LeaderElected
 from k8sarch.cluster.kernel.journal import Change
@@ -18,11 +22,11 @@ from .fields import MISSING, parts_of, shown, value_at
 from .missing import missing_endpoint, unschedulable
 from .records import name_of
 from .requests import request_answer
+from .sentences import new_readiness
 from .stops import last_obstacle, why_stopped
 from .waiting import LEASES, absent, because_of_absence, first_wait, waits
 from .words import capital, program, seconds_of
 
-DULL = ("status changed", "changed")
 LEADER_FACTS = ("LeaderElected", "LeaderFollowed", "LeaderSteppedDown", "LeaderLost")
 LEASE_FACTS = ("LeadershipAcquired", "LeadershipLost")
 PROGRAM_FACTS = {  # (fact, the field with the program or its machine)
@@ -48,11 +52,14 @@ PROGRAM_FACTS = {  # (fact, the field with the program or its machine)
 def significant_version(context: Context, resource: str, key: str) -> Change | None:
     """Return the newest revision of an object that changed more than a detail of its status."""
     versions = context.records.versions_of(resource, key)
-    telling = [each for each in versions if not each.fact.routine and each.fact.what not in DULL]
-    if resource == "nodes":
-        telling = [each for each in telling if "Ready is " in each.fact.what] or telling
-    found = telling or versions
-    return found[-1] if found else None
+    notable = [version for version in versions if is_notable(version.fact)]
+    about_readiness = [version for version in notable if new_readiness(version.fact)]
+    candidates = about_readiness or notable or versions
+    return candidates[-1] if candidates else None
+
+
+def is_notable(fact: ObjectStored) -> bool:
+    return not fact.routine and bool(fact.transitions) and not fact.find(StatusChanged)
 
 
 # Pods
@@ -113,7 +120,7 @@ def newest_about(context: Context, key: str) -> int:
 def ending(context: Context, key: str, node: str) -> Answer:
     """Explain why a pod that is marked for deletion still exists."""
     versions = context.records.versions_of("pods", key)
-    marked = [each for each in versions if each.fact.what.startswith("marked for deletion")]
+    marked = [each for each in versions if each.fact.find(MarkedForDeletion)]
     answer = Answer(f"Why is {key} being deleted?", context.change(marked[-1] if marked else None))
     if node:
         answer.absent = absent(context, ("kubelet",), (node,))
@@ -135,7 +142,7 @@ def gone(context: Context, resource: str, key: str) -> Answer:
     last = versions[-1]
     if last.fact.verb != "deleted":
         return Answer(f"Why is {key} gone?", last.number)
-    marked = [each for each in versions if each.fact.what.startswith("marked for deletion")]
+    marked = [each for each in versions if each.fact.find(MarkedForDeletion)]
     answer = Answer(f"Why is {key} gone?", last.number)
     if marked:
         answer.message = (
@@ -279,8 +286,7 @@ def service(context: Context, key: str) -> Answer:
         for each in numbers
         if service_of(each) == key
     ]
-    telling = [each for each in slices if each.fact.what not in DULL]
-    change = max(telling or slices, key=lambda each: each.number, default=None)
+    change = max(slices, key=lambda each: each.number, default=None)
     if context.object("services", key) is None:
         return gone(context, "services", key)
     return Answer(

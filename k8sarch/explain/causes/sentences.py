@@ -9,6 +9,21 @@ from collections.abc import Callable
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.apiserver.transitions import (
+    AttachmentChanged,
+    Bound,
+    ConditionChanged,
+    CordonChanged,
+    Created,
+    MarkedForDeletion,
+    ReadyChanged,
+    Removed,
+    Scaled,
+    TaintChanged,
+    TemplateChanged,
+    Transition,
+    VolumeUseChanged,
+)
 from k8sarch.cluster.controllers.facts import NodeSilent
 from k8sarch.cluster.etcd.messages import ETCDCTL
 from k8sarch.cluster.kernel.facts import MachineWentDown
@@ -19,6 +34,7 @@ from k8sarch.cluster.scheduler.facts import PodScheduledTo
 from ..scope import CONTROL_PLANE
 from .records import Records, is_stored, key_of, name_of
 from .words import (
+    author,
     author_of,
     capital,
     counted,
@@ -30,6 +46,7 @@ from .words import (
 )
 
 SILENCES = ("NodeSilent", "LeaderLost", "LeadershipAcquired", "LeadershipLost", "EntryLeft", "RequestFailed")
+SAID_BY_THE_VERB = ((), (Created(),), (MarkedForDeletion(),), (Removed(),))
 BEST_BY = {
     "NodeResourcesFit": "most room",
     "NodeResourcesBalancedAllocation": "the most even use of cpu and memory",
@@ -100,13 +117,9 @@ def stored(records: Records, change: Change, plan: Change | None) -> str:
             return text
     kind = fact.document["kind"]
     did = {"created": "created", "deleted": "removed"}.get(fact.verb, "changed")
-    if fact.verb == "updated" and fact.what.startswith("marked for deletion"):
+    if fact.verb == "updated" and fact.find(MarkedForDeletion):
         did = "deleted"
-    about = (
-        f": {fact.what}"
-        if fact.what not in ("created", "changed", "gone for good", "marked for deletion")
-        else ""
-    )
+    about = "" if fact.transitions in SAID_BY_THE_VERB else f": {fact.what}"
     return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {did} {kind} {key_of(fact)}{about}"
 
 
@@ -122,7 +135,7 @@ def pod(records: Records, change: Change, fact: ObjectStored, plan: Change | Non
         return f"{writer} created {key}{f', because it had {need[2]} of {need[1]}' if need else ''}"
     if fact.verb == "deleted":
         return f"{capital(author_of(fact)) or 'Somebody'} removed pod {key} for good"
-    if fact.what.startswith("marked for deletion"):
+    if fact.find(MarkedForDeletion):
         if why is not None and why.controller == "taint-eviction":
             ended = records.last("EvictionScheduled", pod=key)
             over = (
@@ -133,41 +146,50 @@ def pod(records: Records, change: Change, fact: ObjectStored, plan: Change | Non
             return f"Taint eviction deleted {key}: {over}"
         need = next((each for each in getattr(why, "compared", ()) if each[0] == "pods"), None)
         return f"{writer} deleted {key}{f', because it had {need[2]} and wants {need[1]}' if need else ''}"
-    if fact.what.startswith("bound to"):
-        return f"{writer} bound {key} to {fact.what.removeprefix('bound to ')}"
-    if fact.what in ("ready", "not ready"):
-        if fact.by.startswith("system:node:"):
-            return f"The kubelet of {fact.by.removeprefix('system:node:')} reported {key} {fact.what}"
-        return f"Pod {key} was marked Ready={'True' if fact.what == 'ready' else 'False'}"
-    if fact.by.startswith("system:node:"):
-        return f"The kubelet of {fact.by.removeprefix('system:node:')} reported {key}: {fact.what}"
-    return ""
+    is_by_kubelet, reporter = fact.by.startswith("system:node:"), capital(author(fact.by))
+    match fact.transitions:
+        case [Bound(node_name)]:
+            return f"{writer} bound {key} to {node_name}"
+        case [ReadyChanged()] if is_by_kubelet:
+            return f"{reporter} reported {key} {fact.what}"
+        case [ReadyChanged(is_ready)]:
+            return f"Pod {key} was marked Ready={is_ready}"
+    return f"{reporter} reported {key}: {fact.what}" if is_by_kubelet else ""
 
 
-NODE_VOLUMES = {  # what is new about the volumes of a node → how a sentence about the node goes on
-    "volume attached": "got a volume",
-    "volume detached": "lost a volume",
-    "volume in use": "announced that it uses a volume",
-    "volume released": "released a volume",
+NODE_PHRASES: dict[Transition, str] = {  # how a sentence about the node goes on
+    CordonChanged(is_cordoned=True): "was cordoned",
+    CordonChanged(is_cordoned=False): "was uncordoned",
+    AttachmentChanged(is_attached=True): "got a volume",
+    AttachmentChanged(is_attached=False): "lost a volume",
+    VolumeUseChanged(is_in_use=True): "announced that it uses a volume",
+    VolumeUseChanged(is_in_use=False): "released a volume",
 }
 
 
 def node(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a node: another condition, taint or use."""
-    if fact.verb != "updated":
-        return ""
-    changes = fact.what.split(", ")
-    ready = next((each.removeprefix("Ready is ") for each in changes if each.startswith("Ready is ")), None)
-    if ready:
+    if ready := new_readiness(fact):
         return f"Node {fact.name} became Ready={ready}"
-    words = []
-    for prefix, verb in (("tainted ", "was tainted"), ("no longer tainted ", "lost the taint")):
-        taints = [short(each.removeprefix(prefix)) for each in changes if each.startswith(prefix)]
+    phrases = []
+    for is_added, verb in ((True, "was tainted"), (False, "lost the taint")):
+        taints = [
+            short(f"{transition.taint}:{transition.effect}")
+            for transition in fact.transitions
+            if isinstance(transition, TaintChanged) and transition.is_added == is_added
+        ]
         if taints:
-            words.append(f"{verb} {listed(taints)}")
-    words += [f"was {each}" for each in changes if each in ("cordoned", "uncordoned")]
-    words += [NODE_VOLUMES[each] for each in changes if each in NODE_VOLUMES]
-    return f"Node {fact.name} {' and '.join(words)}" if words else ""
+            phrases.append(f"{verb} {listed(taints)}")
+    phrases += [NODE_PHRASES[transition] for transition in fact.transitions if transition in NODE_PHRASES]
+    return f"Node {fact.name} {' and '.join(phrases)}" if phrases else ""
+
+
+def new_readiness(fact: ObjectStored) -> str:
+    """Return the status to which a write changed the Ready condition of a node, or ""."""
+    for transition in fact.transitions:
+        if isinstance(transition, ConditionChanged) and transition.type == "Ready":
+            return transition.status
+    return ""
 
 
 def endpoints_of(document: Document) -> dict[str, bool]:
@@ -210,9 +232,9 @@ def workload(records: Records, change: Change, fact: ObjectStored, plan: Change 
     kind, writer = fact.document["kind"], capital(author_of(fact).partition(" on ")[0])
     if fact.verb == "created":
         return f"{writer} created {kind} {key_of(fact)}"
-    if fact.what.startswith("scaled from"):
-        return f"{writer} {fact.what.replace('scaled', f'scaled {kind} {key_of(fact)}', 1)}"
-    if fact.what == "a new template":
+    if scaled := fact.find(Scaled):
+        return f"{writer} scaled {kind} {key_of(fact)} from {scaled.before} to {scaled.after}"
+    if fact.find(TemplateChanged):
         return f"{writer} gave {kind} {key_of(fact)} a new template"
     return ""
 

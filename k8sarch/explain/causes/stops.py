@@ -2,7 +2,9 @@
 
 import re
 
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.facts import ProcessFailed
+from k8sarch.cluster.kernel.journal import Change, Fact
+from k8sarch.cluster.kubelet.facts import PodKilled
 
 from ..scope import STATIC_PODS, component_with_manifest
 from .context import Context
@@ -44,12 +46,16 @@ def last_obstacle(context: Context, address: str) -> int:
         return stopped
     # In a crash loop the same error repeats, and its first occurrence is closest to the cause.
     last = max(found, key=lambda each: each.number)
-    return next(each.number for each in found if error_of(each) == error_of(last))
+    return next(change.number for change in found if is_same_failure(change.fact, last.fact))
 
 
-def error_of(change: Change) -> str:
-    """Return the error of a change, without the time with which a line of a log begins."""
-    return without_header(getattr(change.fact, "message", "") or change.fact.describe())
+def is_same_failure(first: Fact, second: Fact) -> bool:
+    """Whether two facts report the same failure, whenever it happened and to whichever instance of a pod."""
+    if isinstance(first, ProcessFailed) and isinstance(second, ProcessFailed):
+        return without_header(first.message) == without_header(second.message)
+    if isinstance(first, PodKilled) and isinstance(second, PodKilled):
+        return first.why == second.why
+    return first == second
 
 
 def without_header(line: str) -> str:
@@ -74,11 +80,11 @@ def why_stopped(context: Context, address: str) -> str:
             return f"{name} cannot start, because the image {change.fact.image} cannot be pulled."
         case "ProcessFailed":
             fails = f"has failed at every start{since}" if file else "fails when it starts"
-            return sentence_of(f"{name} {fails}: {error_of(change)}")
+            return sentence_of(f"{name} {fails}: {without_header(change.fact.message)}")
         case "ProcessStopped" if (cause := context.records.followed(change)) and cause is causes.get(
             "ProcessFailed"
         ):
-            return sentence_of(f"{name} exited with an error: {error_of(cause)}")
+            return sentence_of(f"{name} exited with an error: {without_header(cause.fact.message)}")
         case "ProcessStopped" | "PodKilled" if file and "PodKilled" in causes:
             return f"{name} stopped because {who} {done_to(file, line)} its manifest."
         case "ProcessStopped" if is_typed:

@@ -13,6 +13,7 @@ from itertools import islice
 from typing import Any
 
 from k8sarch.cluster.api.schema import RELEASE
+from k8sarch.cluster.apiserver.transitions import Scaled
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.explain.knowledge import is_known
@@ -168,7 +169,7 @@ def _write_of(fact: Any, followed: str) -> Step | None:
         return program, address, f"mark {node} Unknown", f"marked {node} Unknown"
     if resource == "nodes" and fact.document["spec"].get("taints"):
         verb, kind = "taint", node
-    elif resource in WORKLOADS and fact.what.startswith("scaled"):
+    elif resource in WORKLOADS and fact.find(Scaled):
         verb = "scale"
     elif resource not in WORKLOADS or verb not in ("create", "delete"):
         return None

@@ -5,8 +5,9 @@ None of them tells more than the learner can know before the part is done.
 
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
+from typing import cast
 
-from k8sarch.cluster import Change
+from k8sarch.cluster import Change, Say, command_from
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
 from k8sarch.sandbox.checks.history import is_colleagues, is_own
 
@@ -41,10 +42,12 @@ def cause_named(
     sentence."""
     right = right_cause(evidence, since, choices)
     answers = [
-        each for each in evidence.of("CommandGiven") if each.at >= since and each.fact.line.startswith("say ")
+        change
+        for change in evidence.of("CommandGiven")
+        if change.at >= since and change.fact.line.startswith("say ")
     ]
-    for change in answers:
-        said = change.fact.describes.removeprefix("You said: ")
+    for change in filter(is_own, answers):
+        said = cast(Say, command_from(change.fact.line)).text
         if right and (renamed or {}).get(said, said) == right:
             return done(change.at, f"{right}.")
     return working(WRONG_CAUSE) if answers else todo("")

@@ -163,12 +163,12 @@ def is_inspection(line: str) -> bool:
 
 def is_own(command: Change) -> bool:
     """Whether the learner gave the command, and not an instructor or, before, a colleague."""
-    return command.fact.describes.startswith("You ")
+    return command.fact.sender == "learner"
 
 
 def is_colleagues(change: Change) -> bool:
     """Whether this is a command that the cluster's own spec contains; see ClusterSpec."""
-    return type(change.fact).__name__ == "CommandGiven" and change.fact.describes.startswith("A colleague")
+    return type(change.fact).__name__ == "CommandGiven" and change.fact.sender == "colleague"
 
 
 def is_learners(evidence: Evidence, at: int) -> bool:

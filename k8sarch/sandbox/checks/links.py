@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from k8sarch.cluster import Change, machine_of
+from k8sarch.cluster import Change, ObjectStored, machine_of, transitions
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.general import matching
 from k8sarch.sandbox.checks.history import app_of, is_colleagues, key_of, listed, plural
@@ -78,16 +78,20 @@ class Causes:
                 return change
         return None
 
-    def write(self, resource: str, *did: str) -> Change | None:
-        """Return the newest write of an object of `resource` whose description contains one of `did`."""
+    def write(self, resource: str, condition: Callable[[ObjectStored], object]) -> Change | None:
+        """Return the newest write of an object of `resource` that meets the condition."""
         writes = (each for each in self.changes if type(each.fact).__name__ in WRITES)
         found = (each for each in writes if each.fact.resource == resource)
-        return next((each for each in found if any(what in each.fact.what for what in did)), None)
+        return next((each for each in found if condition(each.fact)), None)
 
     def parent(self, change: Change, name: str) -> Change | None:
         """Return the direct cause of `change` whose fact has that name."""
         parents = (self.found.get(number) for number in change.because)
         return next((each for each in parents if each is not None and type(each.fact).__name__ == name), None)
+
+
+def _has(*kinds: type[transitions.Transition]) -> Callable[[ObjectStored], bool]:
+    return lambda fact: any(map(fact.find, kinds))
 
 
 def _is_beginning(change: Change) -> bool:
@@ -149,7 +153,7 @@ def _outage(causes: Causes) -> tuple[Change, Change] | None:
 def _thawed_scheduler(causes: Causes) -> Change | None:
     """Return the change that resumed the scheduler between the creation of a pod and its binding. It is not
     a recorded cause, because the scheduler then reads messages that were sent while it was frozen."""
-    created, chosen = causes.write("pods", "created"), causes.last("PodScheduledTo")
+    created, chosen = causes.write("pods", _has(transitions.Created)), causes.last("PodScheduledTo")
     if created is None or chosen is None:
         return None
     thawed = matching(causes.evidence.of("ProcessThawed"), {"process": "scheduler"})
@@ -161,7 +165,7 @@ def _thawed_scheduler(causes: Causes) -> Change | None:
 
 def replicaset_scaled(causes: Causes) -> Link | None:
     """The Deployment controller set the number of pods of a ReplicaSet."""
-    written = causes.write("replicasets", "created", "scaled from")
+    written = causes.write("replicasets", _has(transitions.Created, transitions.Scaled))
     plan = None if written is None else causes.parent(written, "PlanMade")
     if written is None or plan is None:
         return None
@@ -171,13 +175,16 @@ def replicaset_scaled(causes: Causes) -> Link | None:
         return _link_at(
             written, f"The Deployment controller created a ReplicaSet for {app}, which asks for {pods}"
         )
-    scaled = written.fact.what.removeprefix("scaled ")
-    return _link_at(written, f"The Deployment controller scaled the ReplicaSet of {app} {scaled}")
+    scaled = written.fact.find(transitions.Scaled)
+    return _link_at(
+        written,
+        f"The Deployment controller scaled the ReplicaSet of {app} from {scaled.before} to {scaled.after}",
+    )
 
 
 def pod_created(causes: Causes) -> Link | None:
     """The ReplicaSet controller counted its pods and created one."""
-    created = causes.write("pods", "created")
+    created = causes.write("pods", _has(transitions.Created))
     plan = None if created is None else causes.parent(created, "PlanMade")
     if created is None or plan is None:
         return None
@@ -188,10 +195,12 @@ def pod_created(causes: Causes) -> Link | None:
 
 def pod_bound(causes: Causes) -> Link | None:
     """The scheduler assigned a node to a pod."""
-    bound = causes.write("pods", "bound to")
+    bound = causes.write("pods", _has(transitions.Bound))
     if bound is None:
         return None
-    return _link_at(bound, f"The scheduler {bound.fact.what.replace('bound', f'bound {key_of(bound)}', 1)}")
+    return _link_at(
+        bound, f"The scheduler bound {key_of(bound)} to {bound.fact.document['spec']['nodeName']}"
+    )
 
 
 def sandbox_created(causes: Causes) -> Link | None:
@@ -214,7 +223,7 @@ def container_started(causes: Causes) -> Link | None:
 
 def pod_marked(causes: Causes) -> Link | None:
     """A pod was marked for deletion."""
-    marked = causes.write("pods", "marked for deletion", "gone for good")
+    marked = causes.write("pods", _has(transitions.MarkedForDeletion, transitions.Removed))
     if marked is None:
         return None
     if marked.fact.verb == "deleted":
@@ -245,7 +254,9 @@ def node_silent(causes: Causes) -> Link | None:
 
 def node_unknown(causes: Causes) -> Link | None:
     """The node controller marked a node as Unknown."""
-    unknown = causes.write("nodes", "Ready is Unknown")
+    unknown = causes.write(
+        "nodes", lambda fact: transitions.ConditionChanged("Ready", "Unknown") in fact.transitions
+    )
     return (
         None
         if unknown is None
@@ -255,7 +266,7 @@ def node_unknown(causes: Causes) -> Link | None:
 
 def node_tainted(causes: Causes) -> Link | None:
     """The node controller tainted a node, so that its pods leave."""
-    tainted = causes.write("nodes", ":NoExecute")
+    tainted = causes.write("nodes", lambda fact: any(map(transitions.is_eviction_taint, fact.transitions)))
     if tainted is None:
         return None
     message = f"The node controller gave {tainted.fact.name} a taint that asks its pods to leave"
@@ -264,7 +275,10 @@ def node_tainted(causes: Causes) -> Link | None:
 
 def pod_evicted(causes: Causes) -> Link | None:
     """A pod was deleted when its toleration ended."""
-    marked, timer = causes.write("pods", "marked for deletion"), causes.last("EvictionScheduled")
+    marked, timer = (
+        causes.write("pods", _has(transitions.MarkedForDeletion)),
+        causes.last("EvictionScheduled"),
+    )
     if marked is None or timer is None:
         return None
     wait = timer.fact.wait // 1_000_000
@@ -280,7 +294,7 @@ def endpoint_removed(causes: Causes) -> Link | None:
     """The EndpointSlice controller had removed the pod of a failed request, because it was deleted."""
     failed, marked = (
         causes.last("RequestFailed"),
-        causes.write("pods", "marked for deletion", "gone for good"),
+        causes.write("pods", _has(transitions.MarkedForDeletion, transitions.Removed)),
     )
     if failed is None or marked is None:
         return None

@@ -66,6 +66,7 @@ from k8sarch.cluster import (
     in_short,
     machine_of,
     seconds,
+    transitions,
     typed_in,
 )
 from k8sarch.explain import STATIC_PODS, component_of, without_header
@@ -243,7 +244,7 @@ class TurningPoints:
         """Add a row if the change is a turning point."""
         fact = change.fact
         if type(fact).__name__ == "CommandGiven":
-            if fact.describes.startswith("A colleague"):  # see ClusterSpec.past
+            if fact.sender == "colleague":  # see ClusterSpec.past
                 self.begun = change.at  # its effects can be turning points
             elif not fact.line.startswith("open ") and not is_read_only(fact.line):
                 self.command, self.is_refused = change.number, False
@@ -368,19 +369,19 @@ class TurningPoints:
         self.silences[fact.node] = fact.grace
 
     def _node_stored(self, fact: ObjectStored) -> Found | None:
-        node, what = fact.name, fact.what
+        node = fact.name
         if fact.verb == "created":
             return Found("node_registered", f"machines/{node}", f"{node} is registered as a node.", node)
-        if "Ready is Unknown" in what:
+        if transitions.ConditionChanged("Ready", "Unknown") in fact.transitions:
             message = f"{node} is now Unknown."
             if node in self.silences:  # otherwise a user has written that status
                 message = f"No sign of life for {self.silences[node] // 1_000_000} s: {message}"
             return Found(
                 "node_unknown", f"machines/{node}", message, node, timeout=self.silences.get(node, 0)
             )
-        if "Ready is True" in what:
+        if transitions.ConditionChanged("Ready", "True") in fact.transitions:
             return Found("node_ready", f"machines/{node}", f"{node} is Ready again.", node)
-        if what.startswith("tainted") and ":NoExecute" in what:
+        if any(map(transitions.is_eviction_taint, fact.transitions)):
             return Found(
                 "node_tainted", f"machines/{node}", f"A taint asks the pods of {node} to leave.", node
             )
@@ -400,22 +401,22 @@ class TurningPoints:
             return Found("pod_created", self._leading("controller-manager"), message, pod=key)
         if fact.verb == "deleted":
             return Found("pod_removed", f"machines/{node}" if node else "", "The old pod leaves the list.")
-        if "marked for deletion" in fact.what:
+        if fact.find(transitions.MarkedForDeletion):
             eviction = self.evictions.pop(key, None)
             if eviction is None or eviction.due > self.now:
                 return Found("pod_marked", f"pods/{key}", f"{pod} is marked for deletion.")
             message = f"{eviction.wait // 1_000_000} s are over: the pods of {node} are deleted."
             return Found("pod_evicted", f"machines/{node}", message, timeout=eviction.wait)
-        if fact.what == "ready" or fact.what.endswith(", ready"):
+        if transitions.ReadyChanged(is_ready=True) in fact.transitions:
             return Found("pod_ready", f"pods/{key}", f"{pod} is ready.", key)
-        if "not ready" in fact.what:
+        if transitions.ReadyChanged(is_ready=False) in fact.transitions:
             return Found("pod_not_ready", f"pods/{key}", f"{pod} is no longer ready.", key)
-        if "bound to" in fact.what:
+        if fact.find(transitions.Bound):
             return Found("pod_bound", f"pods/{key}", f"The scheduler chooses {node} for {pod}.")
         return None
 
     def _replicaset_stored(self, fact: ObjectStored) -> Found | None:
-        if fact.verb != "created" and "scaled" not in fact.what:
+        if fact.verb != "created" and not fact.find(transitions.Scaled):
             return None
         message = "The ReplicaSet asks for another number of pods."
         return Found("replicaset_scaled", self._leading("controller-manager"), message)
@@ -469,7 +470,7 @@ class TurningPoints:
         node = fact.document["spec"]["nodeName"]
         if fact.verb == "deleted":
             return Found("disk_detached", f"machines/{node}", f"A disk is detached from {node}.", node)
-        if fact.what == "attached":
+        if fact.find(transitions.Attached):
             return Found("disk_attached", f"machines/{node}", f"A disk is attached to {node}.", node)
         return None
 

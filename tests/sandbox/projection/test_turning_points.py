@@ -68,6 +68,15 @@ def test_power_cut_has_the_expected_turning_points():
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
 
 
+@pytest.mark.parametrize("status", ["Unknown", "True"])
+def test_other_condition_of_a_node_says_nothing_about_its_readiness(status):
+    patch = json.dumps({"status": {"conditions": [{"type": "StorageReady", "status": status}]}})
+
+    rows = rows_after((f"kubectl patch node worker-1 --subresource=status -p '{patch}'", 1))
+
+    assert [row["event"] for row in rows] == ["command"]
+
+
 def test_captions_of_the_home_page_follow_the_flags():
     flag = "s/--leader-elect=true/--node-monitor-grace-period=30s/"
     edit = f"sed -i {flag} /etc/kubernetes/manifests/kube-controller-manager.yaml"

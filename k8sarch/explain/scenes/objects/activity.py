@@ -6,6 +6,7 @@ from itertools import islice
 from k8sarch.cluster.api.conditions import find_condition
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.storage import FOLDERS
+from k8sarch.cluster.apiserver.transitions import Scaled
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers.facts import PlanMade
 from k8sarch.cluster.etcd.messages import KeyValue
@@ -18,7 +19,6 @@ from .documents import ITEMS_MAX, Stored, reference_of, short
 DECISIONS_READ = 400  # newest first
 PLANS_MAX = 40
 MESSAGE_MAX = 240  # characters
-SCALED = re.compile(r"scaled from (\d+) to")
 POD_NAME = re.compile(r'pods "([^"]+)-[^"-]*"')  # captures the name of the ReplicaSet
 # Workloads that report a refusal only in an event → the field of the status that counts their pods
 COUNTED_IN = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
@@ -33,10 +33,10 @@ def add_recent(objects: dict[str, Row], cluster: Cluster, scope: Scope, *, hides
         change = journal.kept[number]
         fact = change.fact
         if isinstance(fact, ObjectStored):
-            if scaled := SCALED.search(fact.what):
+            if scaled := fact.find(Scaled):
                 row = objects.get(reference_of(fact.resource, f"{fact.namespace}/{fact.name}"))
                 if row is not None and change.at >= (row["created"] or 0):
-                    row.setdefault("was", [int(scaled[1]), change.at])
+                    row.setdefault("was", [scaled.before, change.at])
         elif hides or scope.omits(fact):
             continue
         elif isinstance(fact, PlanMade) and fact.steps and len(plans) < PLANS_MAX:

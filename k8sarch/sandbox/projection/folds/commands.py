@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 def _command_given(projection: Projection, change: Change, fact: CommandGiven) -> None:
-    if fact.describes.startswith("A colleague"):  # how the cluster came to be; see ClusterSpec.past
+    if fact.sender == "colleague":  # how the cluster came to be; see ClusterSpec.past
         projection.add_event(change, "event", f"change/{change.number}")
         return
     projection.add_event(change, "act", f"change/{change.number}")

@@ -22,7 +22,13 @@ from k8sarch.cluster import (
     ApiCall,
     Change,
     ClusterSpec,
+    FileChanged,
+    LeadershipAcquired,
+    ObjectStored,
+    ProcessStarted,
+    ProcessStopped,
     Tape,
+    TerminalPrinted,
     command_from,
     seconds,
     typed_in,
@@ -172,11 +178,11 @@ def _depends_on_retry(broken: Copy, repaired: Copy) -> bool:
 def _script(given: list[Given], copy: Copy) -> tuple[list[str], int]:
     """Return the commands with the pauses between them, and the seconds for the effects of the last."""
     writes = [
-        each for each in copy.evidence.of("ObjectStored") if each.fact.resource not in ("events", "leases")
+        each for each in copy.evidence.of(ObjectStored) if each.fact.resource not in ("events", "leases")
     ]
     changes = [
         *writes,
-        *copy.evidence.of("ProcessStarted", "ProcessStopped", "LeadershipAcquired", "FileChanged"),
+        *copy.evidence.of(ProcessStarted, ProcessStopped, LeadershipAcquired, FileChanged),
     ]
     kept = [each for each in given if not _has_failed(each, copy, changes)]
     lines, wait = [], 0
@@ -194,8 +200,8 @@ def _script(given: list[Given], copy: Copy) -> tuple[list[str], int]:
     return lines, wait
 
 
-def _answer(given: Given, copy: Copy) -> Change | None:
-    later = (each for each in copy.evidence.of("TerminalPrinted") if each.number > given.number)
+def _answer(given: Given, copy: Copy) -> Change[TerminalPrinted] | None:
+    later = (each for each in copy.evidence.of(TerminalPrinted) if each.number > given.number)
     return next((each for each in later if each.fact.line == given.typed), None)
 
 

@@ -27,7 +27,15 @@ from .api.wall_time import listed_part, moved, moved_body, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
 from .apiserver import transitions
 from .apiserver.discovery import discovered
-from .apiserver.facts import ObjectStored, OverloadBegan, OverloadEnded, RequestRefused, RequestsRejected
+from .apiserver.facts import (
+    ObjectStored,
+    OverloadBegan,
+    OverloadEnded,
+    RequestRefused,
+    RequestsRejected,
+    RoutineStored,
+    StoreLost,
+)
 from .apiserver.health import HEALTH
 from .apiserver.openapi import openapi
 from .apiserver.proxied import PROXY_PATH
@@ -51,15 +59,32 @@ from .commands import (
     command_typed,
     typed_in,
 )
-from .controllers.facts import EvictionCancelled, EvictionScheduled, NodeSilent
+from .controllers.facts import (
+    EvictionCancelled,
+    EvictionScheduled,
+    EvictionsHalted,
+    NodeHeardAgain,
+    NodeSilent,
+    PlanMade,
+    PlanRefused,
+    ZoneStateChanged,
+)
 from .controllers.manager import ControllerManager
 from .etcd.facts import (
     AlarmDisarmed,
     AlarmRaised,
+    DatabaseDefragmented,
+    DataReplaced,
+    ElectionStarted,
+    EntryDropped,
     LeaderElected,
     LeaderFollowed,
     LeaderLost,
     LeaderSteppedDown,
+    LeaderTransferStarted,
+    MemberCaughtUp,
+    MembershipChanged,
+    SnapshotInstalled,
     machine_of,
 )
 from .faults import FAULTS
@@ -72,6 +97,7 @@ from .kernel.facts import (
     INTERRUPTED,
     CableCut,
     CableJoined,
+    CertificatesExpired,
     CommandGiven,
     FileChanged,
     LinkRestored,
@@ -91,7 +117,7 @@ from .kernel.facts import (
     TerminalPrinted,
     TerminalWrote,
 )
-from .kernel.journal import Change, Fact
+from .kernel.journal import Change, Fact, has_fact
 from .kubectl.parser import in_short
 from .kubelet.admission import requests_of
 from .kubelet.facts import (
@@ -99,9 +125,14 @@ from .kubelet.facts import (
     DiskRanShort,
     ManifestRejected,
     MemoryRanShort,
+    NodeRegistered,
     PodAccepted,
     PodKilled,
+    PodRejected,
     ProbeFailed,
+    ReadinessChanged,
+    RuntimeAnswered,
+    RuntimeFellSilent,
 )
 from .outside.facts import (
     ApiAnswered,
@@ -110,13 +141,22 @@ from .outside.facts import (
     BackendDown,
     BackendSilent,
     BackendUp,
+    EntryJoined,
     EntryLeft,
     RequestAnswered,
     RequestFailed,
 )
 from .proxy.facts import RulesSynced
-from .runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed, NameLookedUp
-from .scheduler.facts import PodUnschedulable
+from .roles.facts import MoveJudged, RoundEnded, TurnCame
+from .runtime.facts import (
+    ContainerStarted,
+    ContainerStopped,
+    ImagePullFailed,
+    NameLookedUp,
+    SandboxCreated,
+    SandboxRemoved,
+)
+from .scheduler.facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
 from .snapshot import PackedSnapshot, WorldSnapshot
 from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, spec_from
 from .tape import Tape, TapeError, tape_from
@@ -146,9 +186,11 @@ __all__ = [
     "BackendSilent",
     "BackendUp",
     "BadRequest",
+    "BindingFailed",
     "ByInstructor",
     "CableCut",
     "CableJoined",
+    "CertificatesExpired",
     "Change",
     "Cluster",
     "ClusterSpec",
@@ -159,11 +201,17 @@ __all__ = [
     "ContainerStarted",
     "ContainerStopped",
     "ControllerManager",
+    "DataReplaced",
+    "DatabaseDefragmented",
     "DiskRanShort",
     "Document",
+    "ElectionStarted",
+    "EntryDropped",
+    "EntryJoined",
     "EntryLeft",
     "EvictionCancelled",
     "EvictionScheduled",
+    "EvictionsHalted",
     "Fact",
     "FileChanged",
     "Forbidden",
@@ -176,6 +224,7 @@ __all__ = [
     "LeaderFollowed",
     "LeaderLost",
     "LeaderSteppedDown",
+    "LeaderTransferStarted",
     "LeadershipAcquired",
     "LeadershipLost",
     "LinkRestored",
@@ -187,10 +236,15 @@ __all__ = [
     "MachineRepaired",
     "MachineWentDown",
     "ManifestRejected",
+    "MemberCaughtUp",
+    "MembershipChanged",
     "MemoryRanShort",
     "Move",
+    "MoveJudged",
     "NameLookedUp",
     "NoSuchPath",
+    "NodeHeardAgain",
+    "NodeRegistered",
     "NodeSilent",
     "NotYaml",
     "ObjectStored",
@@ -198,39 +252,55 @@ __all__ = [
     "OverloadEnded",
     "OtherVersion",
     "PackedSnapshot",
+    "PlanMade",
+    "PlanRefused",
     "PodAccepted",
     "PodKilled",
+    "PodRejected",
+    "PodScheduledTo",
     "PodUnschedulable",
     "HEALTH",
     "KILLED",
+    "PodsPreempted",
     "ProbeFailed",
     "ProcessFailed",
     "ProcessFrozen",
     "ProcessStarted",
     "ProcessStopped",
     "ProcessThawed",
+    "ReadinessChanged",
     "RequestAnswered",
     "RequestEntityTooLarge",
     "RequestFailed",
     "RequestRefused",
     "RequestsRejected",
+    "RoundEnded",
     "RouteChanged",
+    "RoutineStored",
     "RulesSynced",
+    "RuntimeAnswered",
+    "RuntimeFellSilent",
+    "SandboxCreated",
+    "SandboxRemoved",
     "Say",
     "Script",
     "ServiceUnavailable",
+    "SnapshotInstalled",
     "Solved",
     "SpecError",
     "StatusError",
+    "StoreLost",
     "Switched",
     "Tape",
     "TapeError",
     "TerminalPrinted",
     "TerminalWrote",
     "Timeout",
+    "TurnCame",
     "Unauthorized",
     "UnsupportedMediaType",
     "WorldSnapshot",
+    "ZoneStateChanged",
     "changes_nothing",
     "command_from",
     "command_typed",
@@ -240,6 +310,7 @@ __all__ = [
     "documents_in_yaml",
     "find_condition",
     "format_instant",
+    "has_fact",
     "in_short",
     "json_problem",
     "listed_part",

@@ -8,50 +8,57 @@ request without an answer.
 
 from collections.abc import Mapping
 
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.apiserver import facts as apiserver
+from k8sarch.cluster.client import facts as client
+from k8sarch.cluster.controllers import facts as controllers
+from k8sarch.cluster.etcd import facts as etcd
+from k8sarch.cluster.kernel import facts as kernel
+from k8sarch.cluster.kernel.journal import Change, Fact
+from k8sarch.cluster.outside import facts as outside
+from k8sarch.cluster.scheduler import facts as scheduler
 
 UNTIL = "This is hidden until the task is done. Nobody in the cluster can see it."
-KNOWN = frozenset(
+KNOWN: frozenset[type[Fact]] = frozenset(
     {
-        "AlarmDisarmed",
-        "AlarmRaised",
-        "ApiAnswered",
-        "ApiStreamEnded",
-        "ApiStreamed",
-        "BackendDown",
-        "BackendUp",
-        "BindingFailed",
-        "ClusterRacked",
-        "CommandGiven",
-        "DatabaseDefragmented",
-        "MembershipChanged",
-        "EntryJoined",
-        "EntryLeft",
-        "EvictionCancelled",
-        "EvictionScheduled",
-        "EvictionsHalted",
-        "HistoryCompacted",
-        "LeaderElected",
-        "LeaderFollowed",
-        "LeadershipAcquired",
-        "MachineAdded",
-        "MachineRemoved",
-        "NodeHeardAgain",
-        "NodeSilent",
-        "ObjectStored",
-        "PlanMade",
-        "PlanRefused",
-        "PodScheduledTo",
-        "PodUnschedulable",
-        "PodsPreempted",
-        "RequestAnswered",
-        "RequestFailed",
-        "RequestRefused",
-        "RoutineRefused",
-        "RoutineStored",
-        "TerminalPrinted",
-        "TerminalWrote",
-        "ZoneStateChanged",
+        apiserver.ObjectStored,
+        apiserver.RequestRefused,
+        apiserver.RoutineRefused,
+        apiserver.RoutineStored,
+        client.LeadershipAcquired,
+        controllers.EvictionCancelled,
+        controllers.EvictionScheduled,
+        controllers.EvictionsHalted,
+        controllers.NodeHeardAgain,
+        controllers.NodeSilent,
+        controllers.PlanMade,
+        controllers.PlanRefused,
+        controllers.ZoneStateChanged,
+        etcd.AlarmDisarmed,
+        etcd.AlarmRaised,
+        etcd.DatabaseDefragmented,
+        etcd.HistoryCompacted,
+        etcd.LeaderElected,
+        etcd.LeaderFollowed,
+        etcd.MembershipChanged,
+        kernel.ClusterRacked,
+        kernel.CommandGiven,
+        kernel.MachineAdded,
+        kernel.MachineRemoved,
+        kernel.TerminalPrinted,
+        kernel.TerminalWrote,
+        outside.ApiAnswered,
+        outside.ApiStreamEnded,
+        outside.ApiStreamed,
+        outside.BackendDown,
+        outside.BackendUp,
+        outside.EntryJoined,
+        outside.EntryLeft,
+        outside.RequestAnswered,
+        outside.RequestFailed,
+        scheduler.BindingFailed,
+        scheduler.PodScheduledTo,
+        scheduler.PodUnschedulable,
+        scheduler.PodsPreempted,
     }
 )
 
@@ -59,13 +66,17 @@ KNOWN = frozenset(
 def is_known(change: Change) -> bool:
     """Whether somebody in the cluster can know of the change. What a colleague did is not told, because it
     may be the cause that the learner looks for."""
-    name = type(change.fact).__name__
-    return name in KNOWN and not (name == "CommandGiven" and change.fact.sender == "colleague")
+    fact = change.fact
+    return type(fact) in KNOWN and not (isinstance(fact, kernel.CommandGiven) and fact.sender == "colleague")
 
 
 def hidden_among(changes: Mapping[int, Change]) -> set[int]:
     """The numbers of the changes that are not known, and of what a colleague's commands printed."""
     hidden = {number for number, change in changes.items() if not is_known(change)}
-    commands = {number for number in hidden if type(changes[number].fact).__name__ == "CommandGiven"}
-    outputs = (each for each in changes.values() if type(each.fact).__name__.startswith("Terminal"))
-    return hidden | {each.number for each in outputs if not commands.isdisjoint(each.because)}
+    commands = {number for number in hidden if isinstance(changes[number].fact, kernel.CommandGiven)}
+    return hidden | {
+        change.number
+        for change in changes.values()
+        if isinstance(change.fact, kernel.TerminalPrinted | kernel.TerminalWrote)
+        and not commands.isdisjoint(change.because)
+    }

@@ -5,7 +5,16 @@ plane. A lesson asks for them with `system_pods` in its ClusterSpec, and a learn
 puts into kube-system or on a control plane node is not left out.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
+from k8sarch.cluster.client.facts import ConnectionLost, Relisted
+from k8sarch.cluster.controllers.facts import PlanMade, PlanRefused
+from k8sarch.cluster.kernel.journal import Fact
+from k8sarch.cluster.kubelet.facts import ManifestRejected, PodAccepted, PodKilled, ProbeFailed
+from k8sarch.cluster.outside.facts import BackendSilent
+from k8sarch.cluster.proxy.facts import RulesRemoved, RulesSynced
+from k8sarch.cluster.runtime.facts import ImagePullFailed
 
 CONTROL_PLANE = "cp-"  # how the names of its machines begin
 # Component → the name of its static pod and manifest
@@ -39,28 +48,30 @@ class Scope(NamedTuple):
         machine, _, program = address.partition("/")
         return program == "network-plugin" or (program not in STATIC_PODS and self.omits_node(machine))
 
-    def omits(self, fact: Any) -> bool:
+    def omits(self, fact: Fact) -> bool:
         """Whether a fact is only about things that are left out."""
-        name = type(fact).__name__
-        if name in ("ObjectStored", "RoutineStored", "RequestRefused"):
-            if name == "RequestRefused" and not fact.user.startswith("system:"):
-                return False
-            if fact.resource.startswith("nodes"):
-                return self.omits_node(fact.name or "")
-            return fact.namespace == "kube-system" and self.omits_object(f"kube-system/{fact.name}")
-        if name in ("PlanMade", "PlanRefused"):
+        if isinstance(fact, ObjectStored):
+            return self._omits_write(fact)
+        if isinstance(fact, RequestRefused):
+            return not fact.routine and fact.user.startswith("system:") and self._omits_write(fact)
+        if isinstance(fact, (PlanMade, PlanRefused)):
             return self.omits_object(fact.key) or self.omits_node(fact.key)
-        if name in ("RulesSynced", "RulesRemoved"):
+        if isinstance(fact, (RulesSynced, RulesRemoved)):
             return self.omits_object(fact.service) or self.omits_node(fact.node)
-        if name in ("ConnectionLost", "Relisted", "BackendSilent"):
+        if isinstance(fact, (ConnectionLost, Relisted, BackendSilent)):
             return self.omits_process(fact.client)
-        if name in ("PodAccepted", "PodKilled", "ProbeFailed") and component_of(fact.pod):
+        if isinstance(fact, (PodAccepted, PodKilled, ProbeFailed)) and component_of(fact.pod):
             return False  # they tell why a component does not run
-        if name in ("ManifestRejected", "ImagePullFailed"):
+        if isinstance(fact, (ManifestRejected, ImagePullFailed)):
             return False
         if pod := getattr(fact, "pod", ""):
             return self.omits_object(pod)
         return self.omits_node(getattr(fact, "node", ""))
+
+    def _omits_write(self, fact: ObjectStored | RequestRefused) -> bool:
+        if fact.resource.startswith("nodes"):
+            return self.omits_node(fact.name or "")
+        return fact.namespace == "kube-system" and self.omits_object(f"kube-system/{fact.name}")
 
 
 def component_of(pod: str) -> str:

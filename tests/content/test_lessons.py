@@ -21,7 +21,7 @@ from courses.learning.chain_cards import first_mistake, solution, told
 from courses.learning.consumers import questions_of
 from courses.learning.points import question_of
 from courses.learning.progress import grade
-from k8sarch.cluster import seconds
+from k8sarch.cluster import CommandGiven, ObjectStored, ProcessStopped, TerminalPrinted, seconds
 from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, locate
 from k8sarch.sandbox.checks.chains import chains
@@ -130,7 +130,7 @@ def test_two_leaders_create_pods_only_within_10_seconds_of_the_resumption(pause,
     lesson = catalogue.current().numbered("7.3")
     freeze, wait, resume, _, scale, *rest = lesson.task.answer
     trial = trial_after(lesson, (freeze, wait, resume, f"run {pause}s", scale, *rest))
-    stored = [change for change in trial.evidence.of("ObjectStored") if change.at > trial.evidence.arrival]
+    stored = [change for change in trial.evidence.of(ObjectStored) if change.at > trial.evidence.arrival]
     verbs = [change.fact.verb for change in stored if change.fact.resource == "pods"]
 
     assert (verbs.count("created"), verbs.count("deleted")) == (created, deleted)
@@ -158,10 +158,10 @@ def test_overload_locks_out_the_administrator_but_not_the_super_admin(number):
     download = "scp cp-1:/etc/kubernetes/super-admin.conf ."
     lines = ("kubectl get nodes", download, "kubectl get nodes --kubeconfig super-admin.conf")
     evidence = exercise_trial.played(exercise_trial.prepared(variant.spec), lines).evidence
-    usual, _, rescued = (change.fact for change in evidence.of("TerminalPrinted")[-3:])
+    usual, _, rescued = (change.fact for change in evidence.of(TerminalPrinted)[-3:])
 
     assert "TooManyRequests" in usual.text and "worker-1" in rescued.text
-    assert is_inspection(evidence.of("CommandGiven")[-2].fact.line)
+    assert is_inspection(evidence.of(CommandGiven)[-2].fact.line)
 
 
 def test_deleting_the_network_policy_is_named_as_harm():
@@ -326,7 +326,7 @@ def test_predicted_number_counts_from_the_event_of_its_question():
 
     assert played(lesson, lesson.task.answer[:crash])["begun"] is None
     sandbox = sandbox_after(lesson, (*lesson.task.answer[: crash + 1], "run 2s"))
-    stopped = sandbox.task.evidence.of("ProcessStopped")[-1]
+    stopped = sandbox.task.evidence.of(ProcessStopped)[-1]
     assert verdict_of(sandbox, always=True)["begun"] == stopped.at
 
 
@@ -511,7 +511,7 @@ def test_refused_delete_counts_for_neither_task_nor_prediction():
 def test_card_quotes_the_typed_command():
     lesson = catalogue.current().numbered("0.1")
     sandbox = sandbox_after(lesson, lesson.task.answer)
-    typed = sandbox.task.evidence.of("CommandGiven")[-1].fact.line
+    typed = sandbox.task.evidence.of(CommandGiven)[-1].fact.line
 
     first = solution(cards_of(lesson, lesson.task.answer))[0]["message"]
 

@@ -13,7 +13,7 @@ from django.test import Client
 from courses import catalogue
 from courses.classroom import classes
 from courses.identity import users
-from k8sarch.cluster import Change
+from k8sarch.cluster import Change, MachineWentDown
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, Measured, PartState
 from k8sarch.sandbox.checks.evidence import done, todo
 from k8sarch.sandbox.checks.links import Causes, Link
@@ -26,19 +26,19 @@ def power_is_off(evidence: Evidence, since: int, machine: str) -> PartState:
     """The check of the short course: small, and about one machine."""
     if evidence.now["machines"][machine]["power"]:
         return todo(f"{machine} still has power.")
-    return done(max(since, evidence.of("MachineWentDown")[-1].at), f"{machine} has no power.")
+    return done(max(since, evidence.of(MachineWentDown)[-1].at), f"{machine} has no power.")
 
 
 def machine_down(evidence: Evidence) -> Iterator[Change]:
     """The effect that the short course has explained."""
-    return iter(evidence.of("MachineWentDown"))
+    return iter(evidence.of(MachineWentDown))
 
 
 def link_with_message(message: str) -> Callable[[Causes], Link | None]:
     """The same effect, with a sentence about it."""
 
     def link(causes: Causes) -> Link | None:
-        down = causes.last("MachineWentDown")
+        down = causes.last(MachineWentDown)
         return None if down is None else Link(message, down.at, down)
 
     return link

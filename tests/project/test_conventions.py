@@ -21,7 +21,7 @@ from k8sarch.cluster.faults import FAULTS
 from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.scheduler.plugins import PLUGINS as SCHEDULER_PLUGINS
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.projection.folds import FOLDS, UNDRAWN
+from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.turning_points import EVENTS
 from tests.support.servers import ROOT
 
@@ -321,6 +321,47 @@ def test_page_and_server_know_the_same_scenes_and_turning_points():
     assert events == EVENTS
 
 
+# Facts that are not shown, because their consequences are (a stored object, a new rule), or because only
+# programs read them.
+UNDRAWN = frozenset(
+    {
+        "ApiAnswered",
+        "ApiStreamEnded",
+        "ApiStreamed",
+        "BackendSilent",
+        "CacheFilled",
+        "MoveJudged",
+        "RoundEnded",
+        "TurnCame",
+        "CertificatesExpired",
+        "CertificatesRenewed",
+        "ConnectionFailed",
+        "LogWriteFailed",
+        "ClusterRacked",
+        "ConnectionLost",
+        "ContainerThrottled",
+        "DiskRanShort",
+        "ElectionRepeated",
+        "HistoryCompacted",
+        "ImagePulled",
+        "ImageRemoved",
+        "MemoryRanShort",
+        "NameLookedUp",
+        "NodeReadinessReported",
+        "PlanMade",
+        "Relisted",
+        "RequestTimedOut",
+        "RoutineRefused",
+        "RulesRemoved",
+        "SandboxCreated",
+        "SandboxRemoved",
+        "TerminalPrinted",
+        "TerminalWrote",
+        "VoteGranted",
+    }
+)
+
+
 def facts_declared() -> set[str]:
     """The names of all facts that the cluster can record."""
     return {
@@ -333,7 +374,7 @@ def facts_declared() -> set[str]:
 
 
 def test_every_fact_is_drawn_or_named_as_undrawn():
-    forgotten = sorted(facts_declared() - FOLDS.keys() - UNDRAWN)
+    forgotten = sorted(facts_declared() - {fact.__name__ for fact in FOLDS} - UNDRAWN)
 
     assert not forgotten, "\n".join(forgotten)
 

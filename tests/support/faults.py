@@ -49,4 +49,4 @@ class Defective(faults.Fault):
 def register(monkeypatch: pytest.MonkeyPatch) -> None:
     """Enter the fault and its fact in the lists of the product, for one test."""
     monkeypatch.setattr(faults, "FAULTS", (*faults.FAULTS, Defective))
-    monkeypatch.setitem(FOLDS, "Undrawable", lambda projection, change, fact: fact.missing)
+    monkeypatch.setitem(FOLDS, Undrawable, lambda projection, change, fact: fact.missing)

@@ -11,10 +11,10 @@ are kept longer. Dropped changes can be reproduced by replaying the tape.
 from bisect import bisect_right
 from collections import deque
 from collections.abc import Iterator
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from hashlib import blake2b
 from itertools import zip_longest
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, NamedTuple, TypeGuard, TypeVar
 
 import orjson
 
@@ -42,6 +42,7 @@ class Fact:
     """
 
     __slots__ = ()
+    __match_args__: ClassVar[tuple[str, ...]]  # the names of the fields, set by `dataclass`
 
     @property
     def routine(self) -> bool:
@@ -64,18 +65,27 @@ class Notice:
     __slots__ = ()
 
 
-class Change(NamedTuple):
-    """One recorded event with its causes."""
+F = TypeVar("F", bound=Fact)
+if TYPE_CHECKING:  # the TypeVar of Python 3.11 has no default
+    import typing_extensions
+
+    Fact_co = typing_extensions.TypeVar("Fact_co", bound=Fact, covariant=True, default=Fact)
+else:
+    Fact_co = TypeVar("Fact_co", bound=Fact, covariant=True)
+
+
+class Change(NamedTuple, Generic[Fact_co]):
+    """One recorded event with its causes. `Change[MachineWentDown]` is one with a fact of that class."""
 
     number: int
     at: Instant
     because: Causes
-    fact: Any  # a Fact; each reader expects the fields of another class
+    fact: Fact_co
     size: int = 0  # characters of its serialized form
 
     def row(self) -> dict[str, Any]:
         """The change as plain data: number, at_us, because, fact (the class name) and the fact's fields."""
-        names = [field.name for field in fields(self.fact) if not field.name.startswith("_")]
+        names = [name for name in self.fact.__match_args__ if not name.startswith("_")]
         return {
             "number": self.number,
             "at_us": self.at,
@@ -83,6 +93,12 @@ class Change(NamedTuple):
             "fact": type(self.fact).__name__,
             **{name: getattr(self.fact, name) for name in names},
         }
+
+
+def has_fact(change: Change, *kinds: type[F]) -> TypeGuard[Change[F]]:
+    """Whether the fact of a change is an instance of one of these classes. Unlike `isinstance`, it narrows
+    the type of the change itself."""
+    return isinstance(change.fact, kinds)
 
 
 def merge(*causes: Causes) -> Causes:

@@ -108,7 +108,7 @@ class SchedulerRole(Role):
             return f"The API server stored the binding, but the kubelet refused the pod: Failed, `{reason}`."
         if not get(pod, "status.startTime"):
             return "No kubelet has reported on the pod."
-        refused = self.decision.fact.refusals if self.decision else ()
+        refused = getattr(self.decision.fact, "refusals", ()) if self.decision else ()
         if any(node == pod["spec"]["nodeName"] for node, _, _ in refused):
             return "The kubelet accepted the pod all the same: only the scheduler checks this rule."
         return "The kubelet accepted the pod."

@@ -3,6 +3,7 @@
 from typing import Any
 
 from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.facts import CommandGiven
 
 from ..knowledge import UNTIL
 from .chain import chain
@@ -57,7 +58,7 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> dict[s
         "missing": missing,
         "kept_from": kept_from,
         "forgotten": forgotten,
-        "command": last["number"] if last is not None and last["fact"] == "CommandGiven" else 0,
+        "command": last["number"] if last is not None and last["fact"] == CommandGiven.__name__ else 0,
     }
 
 

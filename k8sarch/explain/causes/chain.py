@@ -8,34 +8,72 @@ evidence.
 
 from typing import Any
 
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.transitions import (
     MarkedForDeletion,
 )
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.client import facts as client
+from k8sarch.cluster.controllers.facts import EvictionCancelled, EvictionScheduled, NodeSilent, PlanMade
+from k8sarch.cluster.etcd import facts as etcd
+from k8sarch.cluster.etcd.facts import LeaderLost
+from k8sarch.cluster.kernel import facts as kernel
+from k8sarch.cluster.kernel.facts import CommandGiven
+from k8sarch.cluster.kernel.journal import Change, has_fact
+from k8sarch.cluster.kubelet import facts as kubelet
+from k8sarch.cluster.kubelet.facts import ContainerBackedOff
+from k8sarch.cluster.outside import facts as outside
+from k8sarch.cluster.outside.facts import RequestFailed
+from k8sarch.cluster.proxy import facts as proxy
+from k8sarch.cluster.runtime import facts as runtime
+from k8sarch.cluster.scheduler.facts import PodScheduledTo
 
 from .evidence import evidence_of
-from .records import Records, is_stored, name_of
+from .records import Records
 from .sentences import describe, detail
 
 LINKS_MAX = 60
-DECISIONS = ("PlanMade", "PodScheduledTo")
+DECISIONS = (PlanMade, PodScheduledTo)
 MACHINE_FACTS = (
-    "Machine",
-    "Process",
-    "File",
-    "Manifest",
-    "Cable",
-    "Link",
-    "Container",
-    "Sandbox",
-    "Image",
-    "Leader",
-    "Election",
-    "Lease",
-    "Backend",
-    "Rules",
+    client.LeadershipAcquired,
+    client.LeadershipLost,
+    etcd.ElectionRepeated,
+    etcd.ElectionStarted,
+    etcd.LeaderElected,
+    etcd.LeaderFollowed,
+    etcd.LeaderSteppedDown,
+    etcd.LeaderTransferStarted,
+    kernel.CableCut,
+    kernel.CableJoined,
+    kernel.FileChanged,
+    kernel.LinkRestored,
+    kernel.LinkSlowed,
+    kernel.MachineAdded,
+    kernel.MachineCameUp,
+    kernel.MachineImpaired,
+    kernel.MachineRemoved,
+    kernel.MachineRepaired,
+    kernel.MachineWentDown,
+    kernel.ProcessFailed,
+    kernel.ProcessFrozen,
+    kernel.ProcessStarted,
+    kernel.ProcessStopped,
+    kernel.ProcessThawed,
+    kubelet.ManifestRejected,
+    outside.BackendDown,
+    outside.BackendSilent,
+    outside.BackendUp,
+    proxy.RulesRemoved,
+    proxy.RulesSynced,
+    runtime.ContainerStarted,
+    runtime.ContainerStopped,
+    runtime.ContainerThrottled,
+    runtime.ImagePullFailed,
+    runtime.ImagePulled,
+    runtime.ImageRemoved,
+    runtime.SandboxCreated,
+    runtime.SandboxRemoved,
 )
-CLOCK_FACTS = ("NodeSilent", "EvictionScheduled", "EvictionCancelled", "ContainerBackedOff", "LeaderLost")
+CLOCK_FACTS = (NodeSilent, EvictionScheduled, EvictionCancelled, ContainerBackedOff, LeaderLost)
 
 
 def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[dict[str, Any]]:
@@ -59,10 +97,10 @@ def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[dict[str
 
 def plan_of(records: Records, change: Change) -> Change | None:
     """Return the decision that a write carries out, if the chain follows it."""
-    if not is_stored(change):
+    if not has_fact(change, ObjectStored):
         return None
     follow = records.followed(change)
-    return follow if follow is not None and name_of(follow) in DECISIONS else None
+    return follow if follow is not None and isinstance(follow.fact, DECISIONS) else None
 
 
 def link(
@@ -81,7 +119,7 @@ def link(
         "message": describe(records, change, plan, child),
         "detail": detail(records, change, plan, child),
         "glyph": "asked" if asked and sign != "you" else sign,
-        "fact": name_of(change),
+        "fact": type(change.fact).__name__,
         "decided": None if plan is None else {"number": plan.number, "at": plan.at},
         "beside": [brief(records, other) for other in others],
         "evidence": evidence_of(records, change, plan),
@@ -97,20 +135,20 @@ def brief(records: Records, change: Change) -> dict[str, Any]:
         "message": describe(records, change, plan),
         "detail": detail(records, change, plan),
         "glyph": glyph(change),
-        "fact": name_of(change),
+        "fact": type(change.fact).__name__,
     }
 
 
 def glyph(change: Change) -> str:
     """Return the kind of change for the symbol before the line."""
-    name, fact = name_of(change), change.fact
-    if name == "CommandGiven":
+    fact = change.fact
+    if isinstance(fact, CommandGiven):
         return "you"
-    if is_stored(change):
+    if isinstance(fact, ObjectStored):
         is_end = fact.verb == "deleted" or fact.find(MarkedForDeletion)
         return "gone" if is_end else "object"
-    if name in ("RequestFailed", "RequestRefused", "RoutineRefused"):
+    if isinstance(fact, RequestFailed | RequestRefused):
         return "gone"
-    if name in CLOCK_FACTS:
+    if isinstance(fact, CLOCK_FACTS):
         return "clock"
-    return "machine" if name.startswith(MACHINE_FACTS) else "object"
+    return "machine" if isinstance(fact, MACHINE_FACTS) else "object"

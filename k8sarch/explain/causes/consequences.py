@@ -8,16 +8,25 @@ instant, last instant].
 from collections import Counter
 from typing import Any
 
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused, RoutineRefused
 from k8sarch.cluster.apiserver.transitions import (
     MarkedForDeletion,
 )
+from k8sarch.cluster.client.facts import LeadershipAcquired
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.controllers.facts import PlanMade
+from k8sarch.cluster.etcd.facts import LeaderElected
+from k8sarch.cluster.kernel.facts import TerminalPrinted
+from k8sarch.cluster.kernel.journal import Change, Fact, has_fact
+from k8sarch.cluster.outside.facts import RequestAnswered, RequestFailed
+from k8sarch.cluster.proxy.facts import RulesRemoved, RulesSynced
+from k8sarch.cluster.runtime.facts import ContainerStarted, ContainerStopped
+from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodUnschedulable
 
 from ..scope import Scope
 from .chain import DECISIONS, brief, plan_of
 from .context import records_of
-from .records import Records, is_stored, name_of
+from .records import Records
 from .sentences import siblings
 from .words import counted
 
@@ -91,7 +100,7 @@ def sizes_of(records: Records, below: list[Change], root: Change) -> dict[int, i
 def kind_of(change: Change) -> str:
     """Return the kind of change, for the counts."""
     fact = change.fact
-    if is_stored(change):
+    if isinstance(fact, ObjectStored):
         if fact.routine:
             return "routine writes"
         verb = (
@@ -100,24 +109,24 @@ def kind_of(change: Change) -> str:
             else {"updated": "changed", "deleted": "removed"}.get(fact.verb, fact.verb)
         )
         return f"{fact.resource} {verb}"
-    return KINDS.get(name_of(change), "other changes" if not fact.routine else "routine changes")
+    return KINDS.get(type(fact), "other changes" if not fact.routine else "routine changes")
 
 
-KINDS = {
-    "PlanMade": "decisions of controllers",
-    "PodScheduledTo": "decisions of the scheduler",
-    "PodUnschedulable": "decisions of the scheduler",
-    "RequestFailed": "requests failed",
-    "RequestAnswered": "requests answered",
-    "RequestRefused": "writes refused",
-    "RoutineRefused": "writes refused",
-    "RulesSynced": "rules written",
-    "RulesRemoved": "rules written",
-    "LeaderElected": "elections",
-    "LeadershipAcquired": "leases taken",
-    "ContainerStarted": "containers started",
-    "ContainerStopped": "containers ended",
-    "TerminalPrinted": "answers of kubectl",
+KINDS: dict[type[Fact], str] = {
+    PlanMade: "decisions of controllers",
+    PodScheduledTo: "decisions of the scheduler",
+    PodUnschedulable: "decisions of the scheduler",
+    RequestFailed: "requests failed",
+    RequestAnswered: "requests answered",
+    RequestRefused: "writes refused",
+    RoutineRefused: "writes refused",
+    RulesSynced: "rules written",
+    RulesRemoved: "rules written",
+    LeaderElected: "elections",
+    LeadershipAcquired: "leases taken",
+    ContainerStarted: "containers started",
+    ContainerStopped: "containers ended",
+    TerminalPrinted: "answers of kubectl",
 }
 
 
@@ -165,10 +174,14 @@ def shown_children(records: Records, change: Change) -> list[Change]:
     for number in below.get(change.number, ()):
         child = records.changes[number]
         done = [records.changes[each] for each in below.get(number, ())]
-        if name_of(child) in DECISIONS and done and all(plan_of(records, each) is child for each in done):
+        if (
+            isinstance(child.fact, DECISIONS)
+            and done
+            and all(plan_of(records, each) is child for each in done)
+        ):
             found += done
         elif number not in ruled:
             found.append(child)
-            if name_of(child) == "RulesSynced":
+            if has_fact(child, RulesSynced):
                 ruled.update(other.number for other in siblings(records, child))
     return found

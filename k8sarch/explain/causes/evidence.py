@@ -12,14 +12,14 @@ from k8sarch.cluster.apiserver.admission import plugin_names, refusing_stage
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.stages import STAGES, is_read_first
 from k8sarch.cluster.controllers.facts import PlanMade
-from k8sarch.cluster.etcd.facts import LeaderElected
+from k8sarch.cluster.etcd.facts import LeaderElected, VoteGranted
 from k8sarch.cluster.kernel.cost import TooExpensive
-from k8sarch.cluster.kernel.journal import Change
-from k8sarch.cluster.scheduler.facts import PodScheduledTo
+from k8sarch.cluster.kernel.journal import Change, has_fact
+from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodUnschedulable
 
 from ..records.differences import differences
 from .fields import shown
-from .records import Records, is_stored, name_of
+from .records import Records, Write
 from .words import CONTROLLERS, author_of, counted, machine_names, program, seconds_of
 
 Table = dict[str, Any]
@@ -46,23 +46,21 @@ def table(
 
 def evidence_of(records: Records, change: Change, plan: Change | None = None) -> list[Table]:
     """Return the tables for a link, the most important first."""
-    found = [*evidence_of(records, plan)] if plan is not None else []
-    fact = change.fact
-    if is_stored(change):
+    tables = evidence_of(records, plan) if plan is not None else []
+    if has_fact(change, ObjectStored):
         changed = diff(records, change)
-        return [*found, *([changed] if changed else []), *request(change), *round_(records, change)]
-    match name_of(change):
-        case "PodScheduledTo":
-            found += scores(fact)
-        case "PodUnschedulable":
-            found.append(refusals(fact.refusals, f"Why no node could take {fact.pod}"))
-        case "PlanMade":
-            found.append(comparison(change))
-        case "LeaderElected":
-            found.append(votes(records, change))
-        case "RequestRefused" | "RoutineRefused":
-            found.append(refused(change))
-    return found
+        tables += [*([changed] if changed else []), *request(change), *round_(records, change)]
+    elif has_fact(change, PodScheduledTo):
+        tables += scores(change.fact)
+    elif has_fact(change, PodUnschedulable):
+        tables.append(refusals(change.fact.refusals, f"Why no node could take {change.fact.pod}"))
+    elif has_fact(change, PlanMade):
+        tables.append(comparison(change))
+    elif has_fact(change, LeaderElected):
+        tables.append(votes(records, change))
+    elif has_fact(change, RequestRefused):
+        tables.append(refused(change))
+    return tables
 
 
 # The scheduler
@@ -109,9 +107,9 @@ def refusals(verdicts: Iterable[Iterable[str]], title: str) -> Table:
 # Controllers
 
 
-def comparison(change: Change) -> Table:
+def comparison(change: Change[PlanMade]) -> Table:
     """Return what a controller compared, and its steps."""
-    fact: PlanMade = change.fact
+    fact = change.fact
     rows = [[what, desired, observed] for what, desired, observed in fact.compared]
     steps = [
         f"{verb} {resource}{f' {name}' if name else ''}{f' × {count}' if count > 1 else ''}"
@@ -131,9 +129,9 @@ def comparison(change: Change) -> Table:
 # A write
 
 
-def request(change: Change) -> list[Table]:
+def request(change: Write) -> list[Table]:
     """Return the stages that a write has passed."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if not fact.request:
         return []
     client, server, verb, resource, asked, agent = fact.request
@@ -166,9 +164,9 @@ def request(change: Change) -> list[Table]:
     return [table("request", "The stages of the request", ["stage", "outcome"], rows, notes)]
 
 
-def round_(records: Records, change: Change) -> list[Table]:
+def round_(records: Records, change: Write) -> list[Table]:
     """Return the log entry, and the members that had it when it was committed."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if not fact.round:
         return []
     term, index, leader, holders = fact.round
@@ -188,12 +186,12 @@ def round_(records: Records, change: Change) -> list[Table]:
     return [table("round", "The Raft round", ["what", "value"], rows, notes)]
 
 
-def votes(records: Records, change: Change) -> Table:
+def votes(records: Records, change: Change[LeaderElected]) -> Table:
     """Return who voted for a leader, and when."""
-    fact: LeaderElected = change.fact
+    fact = change.fact
     given = {
         other.fact.member: other.at
-        for other in records.of_fact("VoteGranted")
+        for other in records.of_fact(VoteGranted)
         if other.fact.term == fact.term and other.fact.candidate == fact.member
     }
     rows = [
@@ -218,9 +216,9 @@ def votes(records: Records, change: Change) -> Table:
     )
 
 
-def refused(change: Change) -> Table:
+def refused(change: Change[RequestRefused]) -> Table:
     """Return the stages that a refused write has passed, and the one that refused it."""
-    fact: RequestRefused = change.fact
+    fact = change.fact
     ended, _, plugin = fact.stage.partition(": ")
     ended = refusing_stage(plugin) if plugin else ended
     rows = []
@@ -248,9 +246,9 @@ def refused(change: Change) -> Table:
     return table("request", "The stages of the request", ["stage", "outcome"], rows, notes, len(rows) - 1)
 
 
-def diff(records: Records, change: Change) -> Table | None:
+def diff(records: Records, change: Write) -> Table | None:
     """Return the fields that differ from the previous revision."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if fact.verb != "updated":
         return None
     before = records.version_before(change)

@@ -6,14 +6,15 @@ from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import Pod
 from k8sarch.cluster.api.selectors import from_map, selects
 from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.client.facts import LeadershipLost
 from k8sarch.cluster.kernel.journal import Change
-from k8sarch.cluster.scheduler.facts import PodUnschedulable
+from k8sarch.cluster.scheduler.facts import BindingFailed, PodScheduledTo, PodUnschedulable
 from k8sarch.cluster.scheduler.queue import back_off
 from k8sarch.cluster.scheduler.scheduler import Scheduler
 
 from .context import Answer, Context
 from .evidence import refusals, table
-from .records import name_of
+from .records import Write
 from .sentences import endpoints_of
 from .stops import why_stopped
 from .waiting import absent, because_of_absence, waits
@@ -48,23 +49,24 @@ def unschedulable(context: Context, key: str, document: Document | None) -> Answ
     if not able and not context.records.hides:
         return without_scheduler(context, key, answer)
     verdict = last_verdict(context, key)
-    if verdict is not None and name_of(verdict) == "PodUnschedulable":
-        fact: PodUnschedulable = verdict.fact
-        answer.message = f"No node can take it: {fact.message}"
-        answer.tables.append(refusals(fact.refusals, "Each node, and the plugin that refused it"))
-        answer.number = verdict.number
-    elif verdict is not None:
-        answer.number = verdict.number
-        answer.message = f"The scheduler chose {verdict.fact.node}, and the binding is not stored yet."
+    if verdict is not None:
+        answer.number, fact = verdict.number, verdict.fact
+        if isinstance(fact, PodUnschedulable):
+            answer.message = f"No node can take it: {fact.message}"
+            answer.tables.append(refusals(fact.refusals, "Each node, and the plugin that refused it"))
+        else:
+            answer.message = f"The scheduler chose {fact.node}, and the binding is not stored yet."
     if not context.records.hides:
         answer.message = f"{answer.message} {place_in_queue(context, able[0], key)}".strip()
     answer.waits = waits(context, (key,))
     return answer
 
 
-def last_verdict(context: Context, key: str) -> Change | None:
+def last_verdict(
+    context: Context, key: str
+) -> Change[PodUnschedulable | PodScheduledTo | BindingFailed] | None:
     """Return the last decision of a scheduler about a pod."""
-    return context.records.last("PodUnschedulable", "PodScheduledTo", "BindingFailed", pod=key)
+    return context.records.last(PodUnschedulable, PodScheduledTo, BindingFailed, pod=key)
 
 
 def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
@@ -83,7 +85,7 @@ def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
             "A scheduler can take it when nobody has renewed it for "
             f"{running[0].election.held_for // 1_000_000} s, even if it led before its restart."
         )
-        lost = context.records.last("LeadershipLost", lease="kube-scheduler")
+        lost = context.records.last(LeadershipLost, lease="kube-scheduler")
         if lost is not None and not answer.absent:
             answer.number = lost.number
         answer.waits = waits(context, ("kube-scheduler",))
@@ -116,7 +118,7 @@ def missing_endpoint(context: Context, service: str, pod: str) -> Answer:
     """Explain why a Service does not list a pod, or sends it no traffic."""
     title = f"Why is {pod} not an endpoint of Service {service.rpartition('/')[2]}?"
     document, found = context.object("services", service), context.object("pods", pod)
-    slices = [each for each in context.records.of_fact("ObjectStored") if is_slice_of(each, service)]
+    slices = [each for each in context.records.of_fact(ObjectStored) if is_slice_of(each, service)]
     named = [each for each in slices if pod in endpoints_of(each.fact.document)]
     answer = Answer(title)
     if document is None:
@@ -148,16 +150,16 @@ def missing_endpoint(context: Context, service: str, pod: str) -> Answer:
     return answer
 
 
-def is_slice_of(change: Change, service: str) -> bool:
+def is_slice_of(change: Write, service: str) -> bool:
     """Whether the change stored a slice of that Service."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if fact.resource != "endpointslices":
         return False
     labels = fact.document["metadata"].get("labels") or {}
     return f"{fact.namespace}/{labels.get('kubernetes.io/service-name')}" == service
 
 
-def start_of_readiness(slices: list[Change], pod: str, ready: bool) -> int:
+def start_of_readiness(slices: list[Write], pod: str, ready: bool) -> int:
     """Return the number of the change since which a slice has reported this readiness of a pod."""
     number = slices[-1].number
     for change in reversed(slices):

@@ -6,45 +6,69 @@ from typing import Any, cast
 from k8sarch.cluster.api.conditions import condition_status
 from k8sarch.cluster.api.pod_state import FINISHED_PHASES, is_ready
 from k8sarch.cluster.api.resources import BY_PLURAL
-from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.apiserver.facts import (
+    CacheFilled,
+    ObjectStored,
+    OverloadBegan,
+    OverloadEnded,
+    RequestsRejected,
+    StoreLost,
+)
 from k8sarch.cluster.apiserver.transitions import (
     MarkedForDeletion,
     StatusChanged,
 )
+from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.client.leader_election import Candidate
-from k8sarch.cluster.etcd.facts import LeaderElected
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.etcd.facts import LeaderElected, LeaderFollowed, LeaderLost, LeaderSteppedDown
+from k8sarch.cluster.kernel.facts import MachineRemoved
+from k8sarch.cluster.kernel.journal import Change, Fact
+from k8sarch.cluster.kubelet.facts import (
+    ContainerBackedOff,
+    NodeReadinessReported,
+    NodeRegistered,
+    PodRejected,
+    ProbeFailed,
+    ReadinessChanged,
+    RuntimeAnswered,
+    RuntimeFellSilent,
+)
+from k8sarch.cluster.outside.facts import BackendDown, BackendUp
+from k8sarch.cluster.proxy.facts import RulesRemoved, RulesSynced
+from k8sarch.cluster.runtime.facts import ContainerStopped
 
 from ..scope import component_of
 from .context import Answer, Context, UnknownReference
 from .evidence import table
 from .fields import MISSING, parts_of, shown, value_at
 from .missing import missing_endpoint, unschedulable
-from .records import name_of
+from .records import Write
 from .requests import request_answer
 from .sentences import new_readiness
 from .stops import last_obstacle, why_stopped
 from .waiting import LEASES, absent, because_of_absence, first_wait, waits
 from .words import capital, program, seconds_of
 
-LEADER_FACTS = ("LeaderElected", "LeaderFollowed", "LeaderSteppedDown", "LeaderLost")
-LEASE_FACTS = ("LeadershipAcquired", "LeadershipLost")
-PROGRAM_FACTS = {  # (fact, the field with the program or its machine)
+LEADER_FACTS = (LeaderElected, LeaderFollowed, LeaderSteppedDown, LeaderLost)
+LEASE_FACTS: tuple[type[LeadershipAcquired | LeadershipLost], ...] = (LeadershipAcquired, LeadershipLost)
+PROGRAM_FACTS: dict[
+    str, tuple[tuple[type[Fact], str], ...]
+] = {  # (fact, the field with the program or its machine)
     "api-server": (
-        ("CacheFilled", "server"),
-        ("StoreLost", "server"),
-        ("OverloadBegan", "server"),
-        ("RequestsRejected", "server"),
-        ("OverloadEnded", "server"),
-        ("BackendDown", "backend"),
-        ("BackendUp", "backend"),
+        (CacheFilled, "server"),
+        (StoreLost, "server"),
+        (OverloadBegan, "server"),
+        (RequestsRejected, "server"),
+        (OverloadEnded, "server"),
+        (BackendDown, "backend"),
+        (BackendUp, "backend"),
     ),
-    "kube-proxy": (("RulesSynced", "node"), ("RulesRemoved", "node")),
+    "kube-proxy": ((RulesSynced, "node"), (RulesRemoved, "node")),
     "kubelet": (
-        ("NodeRegistered", "node"),
-        ("NodeReadinessReported", "node"),
-        ("RuntimeFellSilent", "node"),
-        ("RuntimeAnswered", "node"),
+        (NodeRegistered, "node"),
+        (NodeReadinessReported, "node"),
+        (RuntimeFellSilent, "node"),
+        (RuntimeAnswered, "node"),
     ),
 }
 
@@ -107,11 +131,11 @@ def newest_about(context: Context, key: str) -> int:
     """Return the newest change on the node about a pod: a back-off, a failed probe, a rejection."""
     return context.change(
         context.records.last(
-            "ContainerBackedOff",
-            "ContainerStopped",
-            "ReadinessChanged",
-            "PodRejected",
-            "ProbeFailed",
+            ContainerBackedOff,
+            ContainerStopped,
+            ReadinessChanged,
+            PodRejected,
+            ProbeFailed,
             pod=key,
         )
     )
@@ -179,7 +203,7 @@ def machine(context: Context, name: str) -> Answer:
     """Explain why a machine is running, without power, or cut off."""
     host = context.world.machines.get(name)
     if host is None:
-        change = context.records.last("MachineRemoved", machine=name)
+        change = context.records.last(MachineRemoved, machine=name)
         return Answer(
             f"Why is there no machine {name}?",
             context.change(change),
@@ -220,9 +244,9 @@ def last_of_program(context: Context, address: str, machine_name: str, process: 
     if process in LEASES:
         return context.records.last(*LEASE_FACTS, leader=address)
     found = []
-    for name, field in PROGRAM_FACTS.get(process, ()):
+    for kind, field in PROGRAM_FACTS.get(process, ()):
         wanted: dict[str, Any] = {field: machine_name if field == "node" else address}
-        found.append(context.records.last(name, **wanted))
+        found.append(context.records.last(kind, **wanted))
     return max(
         (change for change in found if change is not None), key=lambda change: change.number, default=None
     )
@@ -231,25 +255,25 @@ def last_of_program(context: Context, address: str, machine_name: str, process: 
 def leader(context: Context, of: str) -> Answer:
     """Explain the last change of leadership, of etcd or of a lease."""
     if of == "etcd":
-        change = context.records.last("LeaderElected")
-        fact: LeaderElected | None = change.fact if change else None
+        election = context.records.last(LeaderElected)
+        fact = election.fact if election else None
         title = (
             f"Why does etcd on {fact.member.partition('/')[0]} lead term {fact.term}?"
             if fact
             else "Why does nobody lead etcd?"
         )
-        answer = Answer(title, context.change(change))
+        answer = Answer(title, context.change(election))
         leads = context.view.etcd_leader()
         if fact is None or (leads is not None and leads == fact.member.partition("/")[0]):
             return answer
-        lost = context.records.last("LeaderSteppedDown", "LeaderLost")
+        lost = context.records.last(LeaderSteppedDown, LeaderLost)
         answer = Answer(
             "Why does nobody lead etcd?" if leads is None else f"Why does etcd on {leads} lead?",
             context.change(lost),
         )
     elif of in ("kube-scheduler", "kube-controller-manager"):
         change = context.records.last(*LEASE_FACTS, lease=of)
-        if change is None or name_of(change) == "LeadershipLost":
+        if change is None or isinstance(change.fact, LeadershipLost):
             answer = Answer(f"Why does nobody lead {of}?", context.change(change))
         elif is_leading(context, change.fact.leader):
             answer = Answer(f"Why does {program(change.fact.leader)} lead {of}?", context.change(change))
@@ -280,11 +304,11 @@ def service(context: Context, key: str) -> Answer:
     name = key.rpartition("/")[2]
     title = f"Why does Service {name} send traffic where it does?"
     slices = [
-        each
-        for (plural, _), numbers in versions(context)
-        if plural == "endpointslices"
-        for each in numbers
-        if service_of(each) == key
+        version
+        for (resource, _), versions in context.records.versions.items()
+        if resource == "endpointslices"
+        for version in versions
+        if service_of(version) == key
     ]
     change = max(slices, key=lambda each: each.number, default=None)
     if context.object("services", key) is None:
@@ -294,19 +318,9 @@ def service(context: Context, key: str) -> Answer:
     )
 
 
-def versions(context: Context) -> list[tuple[tuple[str, str], list[Change]]]:
-    """Return every object with its revisions."""
-    context.records.versions_of("", "")
-    assert context.records.versions is not None, "they were just counted"
-    return [
-        (key, [context.records.changes[number] for number in numbers])
-        for key, numbers in context.records.versions.items()
-    ]
-
-
-def service_of(change: Change) -> str:
+def service_of(change: Write) -> str:
     """Return the Service that a slice belongs to."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     name = (fact.document["metadata"].get("labels") or {}).get("kubernetes.io/service-name")
     return f"{fact.namespace}/{name}"
 
@@ -346,7 +360,7 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
         raise UnknownReference(str(error)) from error
     kind = BY_PLURAL[resource].kind
     all_versions = context.records.versions_of(resource, key)
-    alive: list[Change] = []
+    alive: list[Write] = []
     for version in all_versions:
         alive = [] if version.fact.verb == "created" else alive
         alive.append(version)
@@ -368,7 +382,7 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
         else f"Why does {kind} {key} have no {path}?"
     )
     answer = Answer(title, setter.number)
-    fact: ObjectStored = setter.fact
+    fact = setter.fact
     if setter is alive[0] and fact.verb != "created":
         answer.message = (
             f"It had this value already in rev {fact.revision} at {seconds_of(setter.at)}, the oldest that "
@@ -389,7 +403,7 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
     return answer
 
 
-def history(alive: list[Change], parts: list[str]) -> list[list[str]]:
+def history(alive: list[Write], parts: list[str]) -> list[list[str]]:
     """Return the last twelve values of a field, newest first."""
     rows: list[list[str]] = []
     last: object = None

@@ -1,24 +1,17 @@
 """The recorded changes by number, with their causes and consequences."""
 
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Any
 
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.kernel.clock import Instant
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.facts import CommandGiven
+from k8sarch.cluster.kernel.journal import Change, F, Fact, has_fact
 
 from ..knowledge import hidden_among
 
-STORED = ("ObjectStored", "RoutineStored")
-
-
-def name_of(change: Change) -> str:
-    return type(change.fact).__name__
-
-
-def is_stored(change: Change) -> bool:
-    """Whether the change is a write of an object."""
-    return name_of(change) in STORED
+Write = Change[ObjectStored]
 
 
 def key_of(fact: ObjectStored) -> str:
@@ -44,8 +37,7 @@ class Records:
         self.count = count  # all changes so far, kept or not
         self.leading: dict[int, bool] = {}
         self.children: dict[int, list[int]] | None = None
-        self.versions: dict[tuple[str, str], list[int]] | None = None
-        self.by_name: dict[str, list[Change]] | None = None
+        self.by_class: dict[type[Fact], list[Change[Any]]] | None = None
         self.answers: dict[tuple[object, ...], Any] = {}  # cache of repeated questions about the same changes
 
     def find(self, number: int) -> Change | None:
@@ -64,45 +56,48 @@ class Records:
         decisions = (change.at for change in self.changes.values() if not change.fact.routine)
         return next(decisions, None)
 
-    def of_fact(self, name: str) -> list[Change]:
-        """Return every kept change whose fact has that name, oldest first."""
-        if self.by_name is None:
-            self.by_name = {}
+    def of_fact(self, kind: type[F]) -> list[Change[F]]:
+        """Return every kept change whose fact has exactly that class, oldest first."""
+        if self.by_class is None:
+            self.by_class = {}
             for change in self.changes.values():
-                self.by_name.setdefault(name_of(change), []).append(change)
-        return self.by_name.get(name, [])
+                self.by_class.setdefault(type(change.fact), []).append(change)
+        return self.by_class.get(kind, [])
 
-    def last(self, *names: str, before: int | None = None, **fields: Any) -> Change | None:
-        """Return the last change whose fact has one of these names and these values, and whose number is
+    def last(self, *kinds: type[F], before: int | None = None, **fields: Any) -> Change[F] | None:
+        """Return the last change whose fact has one of these classes and these values, and whose number is
         below `before`; or None."""
-        found = None
-        for name in names:
-            for change in reversed(self.of_fact(name)):
-                if found is not None and change.number < found.number:
+        newest: Change[F] | None = None
+        for kind in kinds:
+            for change in reversed(self.of_fact(kind)):
+                if newest is not None and change.number < newest.number:
                     break
                 if (before is None or change.number < before) and all(
                     getattr(change.fact, field, None) == value for field, value in fields.items()
                 ):
-                    found = change
+                    newest = change
                     break
-        return found
+        return newest
 
     # Versions of objects
 
-    def versions_of(self, resource: str, key: str) -> list[Change]:
-        """Return every kept revision of an object, oldest first."""
-        if self.versions is None:
-            self.versions = {}
-            for change in self.changes.values():
-                if is_stored(change):
-                    fact: ObjectStored = change.fact
-                    self.versions.setdefault((fact.resource, key_of(fact)), []).append(change.number)
-        return [self.changes[number] for number in self.versions.get((resource, key), ())]
+    @cached_property
+    def versions(self) -> dict[tuple[str, str], list[Write]]:
+        """Map the resource and key of each object to its kept revisions, oldest first."""
+        versions: dict[tuple[str, str], list[Write]] = {}
+        for change in self.changes.values():
+            if has_fact(change, ObjectStored):
+                versions.setdefault((change.fact.resource, key_of(change.fact)), []).append(change)
+        return versions
 
-    def version_before(self, change: Change) -> Change | None:
+    def versions_of(self, resource: str, key: str) -> list[Write]:
+        """Return every kept revision of an object, oldest first."""
+        return self.versions.get((resource, key), [])
+
+    def version_before(self, change: Write) -> Write | None:
         """Return the previous revision of the same object, if it is kept and the object was not recreated in
         between."""
-        fact: ObjectStored = change.fact
+        fact = change.fact
         before = None
         for version in self.versions_of(fact.resource, key_of(fact)):
             if version.number >= change.number:
@@ -130,7 +125,7 @@ class Records:
         while waiting:
             here = waiting[-1]
             if here.number not in known:
-                if name_of(here) == "CommandGiven":
+                if has_fact(here, CommandGiven):
                     known[here.number] = True
                 else:
                     parents = self.parents(here)

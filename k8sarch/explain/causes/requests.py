@@ -6,33 +6,33 @@ tell which pod had which address.
 """
 
 from k8sarch.cluster.api.document import Document
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.journal import Change, has_fact
 from k8sarch.cluster.outside.facts import RequestAnswered, RequestFailed
-from k8sarch.cluster.proxy.facts import RulesSynced
+from k8sarch.cluster.proxy.facts import RulesRemoved, RulesSynced
 
 from .context import Answer, Context
 from .evidence import table
-from .records import name_of
 from .sentences import pod_at
 from .words import counted, listed, seconds_of
 
 
 def request_answer(context: Context, number: int) -> Answer:
     """Answer `request/N`."""
-    change = context.records.last("RequestFailed", "RequestAnswered", request=number)
+    change = context.records.last(RequestFailed, RequestAnswered, request=number)
     if change is None:
         return Answer(
             f"What became of request {number}?",
             missing=f"Nothing is recorded about request {number}, or it is too old.",
         )
-    if name_of(change) == "RequestAnswered":
+    if has_fact(change, RequestAnswered):
         return answered(context, change)
+    assert has_fact(change, RequestFailed), "only these two were searched for"
     return failed(context, change)
 
 
-def failed(context: Context, change: Change) -> Answer:
+def failed(context: Context, change: Change[RequestFailed]) -> Answer:
     """Explain a failed request."""
-    fact: RequestFailed = change.fact
+    fact = change.fact
     source, _, target = fact.hop.partition(">")
     answer = Answer(f"Why did request {fact.request} fail?", change.number)
     if not fact.by:
@@ -69,7 +69,7 @@ def failed(context: Context, change: Change) -> Answer:
 
 
 def why_still_named(
-    context: Context, fact: RequestFailed, service: str, change: Change, rule: Change | None
+    context: Context, fact: RequestFailed, service: str, change: Change, rule: Change[RulesSynced] | None
 ) -> str:
     """Explain why the rules still contained an endpoint that did not answer."""
     ended = context.records.find(change.because[0]) if change.because else None
@@ -91,8 +91,8 @@ def why_still_named(
 
 def dropped_at(context: Context, node: str, service: str, pod: str, number: int) -> Change | None:
     """Return the next rules of a node that do not contain the pod."""
-    for change in context.records.of_fact("RulesSynced"):
-        fact: RulesSynced = change.fact
+    for change in context.records.of_fact(RulesSynced):
+        fact = change.fact
         if (
             change.number > number
             and fact.node == node
@@ -103,9 +103,9 @@ def dropped_at(context: Context, node: str, service: str, pod: str, number: int)
     return None
 
 
-def answered(context: Context, change: Change) -> Answer:
+def answered(context: Context, change: Change[RequestAnswered]) -> Answer:
     """Explain a successful request: each hop with the rules that chose its endpoint."""
-    fact: RequestAnswered = change.fact
+    fact = change.fact
     rows, node, asker = [], fact.entry, "users"
     for pod in fact.path:
         app = app_of(context, pod)
@@ -138,10 +138,10 @@ def answered(context: Context, change: Change) -> Answer:
     return answer
 
 
-def rules_of(context: Context, node: str, service: str, number: int) -> Change | None:
+def rules_of(context: Context, node: str, service: str, number: int) -> Change[RulesSynced] | None:
     """Return the node's rules for a Service that applied at the change `number`."""
-    change = context.records.last("RulesSynced", "RulesRemoved", before=number, node=node, service=service)
-    return change if change is not None and name_of(change) == "RulesSynced" else None
+    change = context.records.last(RulesSynced, RulesRemoved, before=number, node=node, service=service)
+    return change if change is not None and has_fact(change, RulesSynced) else None
 
 
 def document_of(context: Context, pod: str) -> Document:

@@ -8,7 +8,7 @@ depends on their consequence.
 from collections.abc import Callable
 
 from k8sarch.cluster.api.document import Document
-from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.transitions import (
     AttachmentChanged,
     Bound,
@@ -24,15 +24,19 @@ from k8sarch.cluster.apiserver.transitions import (
     Transition,
     VolumeUseChanged,
 )
-from k8sarch.cluster.controllers.facts import NodeSilent
+from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
+from k8sarch.cluster.controllers.facts import EvictionScheduled, NodeSilent, PlanMade
+from k8sarch.cluster.etcd.facts import ElectionStarted, LeaderElected, LeaderLost
 from k8sarch.cluster.etcd.messages import ETCDCTL
-from k8sarch.cluster.kernel.facts import MachineWentDown
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.facts import CableCut, MachineWentDown, ProcessFrozen, ProcessStopped
+from k8sarch.cluster.kernel.journal import Change, has_fact
+from k8sarch.cluster.outside.facts import EntryLeft, RequestFailed
 from k8sarch.cluster.proxy.facts import RulesSynced
-from k8sarch.cluster.scheduler.facts import PodScheduledTo
+from k8sarch.cluster.runtime.facts import SandboxCreated
+from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodUnschedulable
 
 from ..scope import CONTROL_PLANE
-from .records import Records, is_stored, key_of, name_of
+from .records import Records, Write, key_of
 from .words import (
     author,
     author_of,
@@ -45,7 +49,7 @@ from .words import (
     short,
 )
 
-SILENCES = ("NodeSilent", "LeaderLost", "LeadershipAcquired", "LeadershipLost", "EntryLeft", "RequestFailed")
+SILENCES = (NodeSilent, LeaderLost, LeadershipAcquired, LeadershipLost, EntryLeft, RequestFailed)
 SAID_BY_THE_VERB = ((), (Created(),), (MarkedForDeletion(),), (Removed(),))
 BEST_BY = {
     "NodeResourcesFit": "most room",
@@ -60,44 +64,54 @@ def describe(
     records: Records, change: Change, plan: Change | None = None, child: Change | None = None
 ) -> str:
     """Describe what happened, in a sentence without a full stop."""
-    if is_stored(change):
+    if has_fact(change, ObjectStored):
         return stored(records, change, plan)
-    special = SPECIAL.get(name_of(change))
-    return special(records, change, child) if special is not None else change.fact.describe()
+    if has_fact(change, RulesSynced):
+        return rules(records, change)
+    match change.fact, child and child.fact:
+        case NodeSilent(node=name, grace=grace), _:
+            return f"{seconds_of(grace).replace('.0 s', ' s')} of grace ended with no news of {name}"
+        case MachineWentDown(machine=name), NodeSilent():
+            return f"The kubelet of {name} stopped: the machine lost its power"
+        case MachineWentDown(machine=name), LeaderLost() | ElectionStarted():
+            return f"etcd on {name} stopped: the machine lost its power"
+        case PodScheduledTo() as choice, _:
+            return f"The scheduler chose {choice.node} for {choice.pod}: {best_by(choice)}"
+    return change.fact.describe()
 
 
 def detail(records: Records, change: Change, plan: Change | None = None, child: Change | None = None) -> str:
     """Return the second line: the details behind the sentence."""
     fact = change.fact
-    if is_stored(change):
+    if isinstance(fact, ObjectStored):
         parts = [f"rev {fact.revision}"]
-        if plan is not None and name_of(plan) == "PodScheduledTo":
+        if plan is not None and has_fact(plan, PodScheduledTo):
             parts.append(best_by(plan.fact))
         elif writer := author_of(fact):
             parts.append(writer)
         return ", ".join(parts)
-    match name_of(change):
-        case "NodeSilent":
+    match fact:
+        case NodeSilent():
             return (
                 f"at {seconds_of(fact.since)} the node controller saw the last heartbeat of {fact.node}: "
                 f"{fact.heard}"
             )
-        case "PlanMade":
+        case PlanMade():
             return program(fact.by)
-        case "PodScheduledTo":
+        case PodScheduledTo():
             return f"{best_by(fact)}; attempt {fact.attempt}"
-        case "PodUnschedulable":
+        case PodUnschedulable():
             return f"{program(fact.by)}, attempt {fact.attempt}"
-        case "RulesSynced":
+        case RulesSynced() if has_fact(change, RulesSynced):
             service = fact.service.rpartition("/")[2]
             count = len(set(fact.endpoints))
             whose = "their" if siblings(records, change)[1:] else "its"
             return f"{whose} rules name {counted(count, service + ' pod')} now"
-        case "LeaderElected":
+        case LeaderElected():
             return f"votes of {machine_names([voter.partition('/')[0] for voter in fact.voters])}"
-        case "RequestRefused" | "RoutineRefused":
+        case RequestRefused():
             return f"{fact.code} {fact.reason or 'InternalError'} at {fact.stage}, asked by {author_of(fact)}"
-        case "MachineWentDown" | "CableCut" | "ProcessStopped" | "ProcessFrozen" if child is not None:
+        case MachineWentDown() | CableCut() | ProcessStopped() | ProcessFrozen() if child is not None:
             return last_sign_of_life(records, change, child)
     return ""
 
@@ -105,9 +119,9 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
 # Objects
 
 
-def stored(records: Records, change: Change, plan: Change | None) -> str:
+def stored(records: Records, change: Write, plan: Change | None) -> str:
     """Describe a write by its effect on the object."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if fact.by == ETCDCTL and not fact.request:
         return f"etcdctl deleted {fact.document['kind']} {key_of(fact)} in etcd, without the API server"
     special = OBJECTS.get(fact.resource)
@@ -123,7 +137,7 @@ def stored(records: Records, change: Change, plan: Change | None) -> str:
     return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {did} {kind} {key_of(fact)}{about}"
 
 
-def pod(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
+def pod(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a pod."""
     key, writer, why = (
         key_of(fact),
@@ -136,8 +150,8 @@ def pod(records: Records, change: Change, fact: ObjectStored, plan: Change | Non
     if fact.verb == "deleted":
         return f"{capital(author_of(fact)) or 'Somebody'} removed pod {key} for good"
     if fact.find(MarkedForDeletion):
-        if why is not None and why.controller == "taint-eviction":
-            ended = records.last("EvictionScheduled", pod=key)
+        if isinstance(why, PlanMade) and why.controller == "taint-eviction":
+            ended = records.last(EvictionScheduled, pod=key)
             over = (
                 f"{ended.fact.wait // 1_000_000} s of toleration ended"
                 if ended
@@ -167,7 +181,7 @@ NODE_PHRASES: dict[Transition, str] = {  # how a sentence about the node goes on
 }
 
 
-def node(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
+def node(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a node: another condition, taint or use."""
     if ready := new_readiness(fact):
         return f"Node {fact.name} became Ready={ready}"
@@ -203,7 +217,7 @@ def endpoints_of(document: Document) -> dict[str, bool]:
     return found
 
 
-def slice_(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
+def slice_(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe what a new version of a slice says differently about its pods."""
     service = (fact.document["metadata"].get("labels") or {}).get("kubernetes.io/service-name", fact.name)
     if fact.verb == "deleted":
@@ -227,7 +241,7 @@ def slice_(records: Records, change: Change, fact: ObjectStored, plan: Change | 
     )
 
 
-def workload(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
+def workload(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a Deployment or ReplicaSet."""
     kind, writer = fact.document["kind"], capital(author_of(fact).partition(" on ")[0])
     if fact.verb == "created":
@@ -239,7 +253,7 @@ def workload(records: Records, change: Change, fact: ObjectStored, plan: Change 
     return ""
 
 
-def lease(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
+def lease(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a Lease."""
     if fact.verb == "deleted":
         return ""
@@ -261,38 +275,16 @@ OBJECTS: dict[str, Callable[..., str]] = {
 # Other changes
 
 
-def silent(records: Records, change: Change, child: Change | None) -> str:
-    fact: NodeSilent = change.fact
-    return f"{seconds_of(fact.grace).replace('.0 s', ' s')} of grace ended with no news of {fact.node}"
-
-
-def went_down(records: Records, change: Change, child: Change | None) -> str:
-    """Describe a power failure from the view of its consequence: a missing kubelet or a missing etcd
-    member."""
-    fact: MachineWentDown = change.fact
-    match name_of(child) if child is not None else "":
-        case "NodeSilent":
-            return f"The kubelet of {fact.machine} stopped: the machine lost its power"
-        case "LeaderLost" | "ElectionStarted":
-            return f"etcd on {fact.machine} stopped: the machine lost its power"
-    return change.fact.describe()
-
-
 def last_sign_of_life(records: Records, change: Change, child: Change) -> str:
     """Return the last renewal or heartbeat of a thing that went silent."""
-    if name_of(child) not in SILENCES:
+    if not isinstance(child.fact, SILENCES):
         return ""
     for parent in records.parents(child):
-        if parent.number != change.number and is_stored(parent):
-            fact: ObjectStored = parent.fact
+        if parent.number != change.number and has_fact(parent, ObjectStored):
+            fact = parent.fact
             what = "lease renewal" if fact.resource == "leases" else "status"
             return f"its last {what} at {seconds_of(parent.at)}, rev {fact.revision}"
     return ""
-
-
-def scheduled(records: Records, change: Change, child: Change | None) -> str:
-    fact: PodScheduledTo = change.fact
-    return f"The scheduler chose {fact.node} for {fact.pod}: {best_by(fact)}"
 
 
 def best_by(fact: PodScheduledTo) -> str:
@@ -320,14 +312,14 @@ def best_by(fact: PodScheduledTo) -> str:
     return f"{BEST_BY.get(by, f'the highest score of {by}')} among the {count} nodes that passed"
 
 
-def siblings(records: Records, change: Change) -> list[Change]:
+def siblings(records: Records, change: Change[RulesSynced]) -> list[Change[RulesSynced]]:
     """Return the same new rule on all nodes of that role that have it because of the same change, in the
     order of their numbers."""
-    fact: RulesSynced = change.fact
+    fact = change.fact
     reason = change.because[:1]
     return [
         other
-        for other in records.of_fact("RulesSynced")
+        for other in records.of_fact(RulesSynced)
         if other.because[:1] == reason
         and other.fact.service == fact.service
         and other.fact.endpoints == fact.endpoints
@@ -337,15 +329,15 @@ def siblings(records: Records, change: Change) -> list[Change]:
 
 def pod_at(records: Records, ip: str, number: int) -> str:
     """Return the pod that had an address before the change `number`; the address if unknown."""
-    made = records.last("SandboxCreated", before=number + 1, ip=ip)
+    made = records.last(SandboxCreated, before=number + 1, ip=ip)
     return ip if made is None else made.fact.pod
 
 
-def rules(records: Records, change: Change, child: Change | None) -> str:
+def rules(records: Records, change: Change[RulesSynced]) -> str:
     """Describe new rules of kube-proxy: which pods were added and removed, on all nodes with the same
     change."""
-    fact: RulesSynced = change.fact
-    earlier = records.last("RulesSynced", before=change.number, node=fact.node, service=fact.service)
+    fact = change.fact
+    earlier = records.last(RulesSynced, before=change.number, node=fact.node, service=fact.service)
     before: tuple[str, ...] | None = None if earlier is None else earlier.fact.endpoints
     nodes = machine_names(
         [each.fact.node for each in siblings(records, change)] if change.because else [fact.node]
@@ -362,11 +354,3 @@ def rules(records: Records, change: Change, child: Change | None) -> str:
                 f"{verb} {listed([pod_at(records, ip, change.number) for ip in dict.fromkeys(ips)])}"
             )
     return f"kube-proxy on {nodes} {' and '.join(words) or 'wrote its rules anew'}"
-
-
-SPECIAL: dict[str, Callable[[Records, Change, Change | None], str]] = {
-    "NodeSilent": silent,
-    "MachineWentDown": went_down,
-    "PodScheduledTo": scheduled,
-    "RulesSynced": rules,
-}

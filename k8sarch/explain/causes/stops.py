@@ -2,13 +2,14 @@
 
 import re
 
-from k8sarch.cluster.kernel.facts import ProcessFailed
-from k8sarch.cluster.kernel.journal import Change, Fact
-from k8sarch.cluster.kubelet.facts import PodKilled
+from k8sarch.cluster.kernel.facts import CommandGiven, FileChanged, ProcessFailed, ProcessStopped
+from k8sarch.cluster.kernel.journal import Change, F, Fact, has_fact
+from k8sarch.cluster.kubelet.facts import ManifestRejected, PodAccepted, PodKilled
+from k8sarch.cluster.runtime.facts import ImagePullFailed
 
 from ..scope import STATIC_PODS, component_with_manifest
 from .context import Context
-from .records import Records, name_of
+from .records import Records
 from .words import capital, program, sentence_of
 
 STEPS_MAX = 20  # from a stop back to its command
@@ -22,22 +23,22 @@ def last_obstacle(context: Context, address: str) -> int:
     stopped = max(changes.get(address, 0), changes.get(machine, 0))
     if context.world.process(address) is not None or not context.world.machines[machine].power:
         return stopped
-    found = [
+    found: list[Change] = [
         each
-        for each in records.of_fact("ProcessFailed")
+        for each in records.of_fact(ProcessFailed)
         if (each.fact.machine, each.fact.process) == (machine, process) and each.number > stopped
     ]
     if process in STATIC_PODS:
         pod = f"kube-system/{STATIC_PODS[process]}-{machine}"
-        since = context.change(records.last("PodAccepted", pod=pod))
-        found += [each for each in records.of_fact("PodKilled") if each.fact.pod == pod]
+        since = context.change(records.last(PodAccepted, pod=pod))
+        found += [each for each in records.of_fact(PodKilled) if each.fact.pod == pod]
         found += [
             each
-            for each in records.of_fact("ImagePullFailed")
+            for each in records.of_fact(ImagePullFailed)
             if each.fact.node == machine and STATIC_PODS[process] in each.fact.image
         ]
         found = [each for each in found if each.number > max(since, stopped)]
-        for each in reversed(records.of_fact("ManifestRejected")):
+        for each in reversed(records.of_fact(ManifestRejected)):
             if component_with_manifest(each.fact.node, each.fact.path) == address:
                 if each.number > max(since, context.world.machines[machine].last_file_change(each.fact.path)):
                     return each.number
@@ -68,42 +69,43 @@ def why_stopped(context: Context, address: str) -> str:
     change = context.records.find(last_obstacle(context, address))
     if change is None or context.world.process(address) is not None:
         return ""
-    causes = causes_of(context.records, change)
-    name, command, file = capital(program(address)), causes.get("CommandGiven"), causes.get("FileChanged")
+    causes = trace_causes(context.records, change)
+    name, file = capital(program(address)), nearest(causes, FileChanged)
+    command, failure = nearest(causes, CommandGiven), nearest(causes, ProcessFailed)
+    kill = nearest(causes, PodKilled)
     who, is_typed, line = command.fact.describes.partition(" typed: ") if command else ("", "", "")
     who = who.lower() if is_typed else "somebody"
     since = f" since {who} {done_to(file, line)} {file.fact.path}" if file else ""
-    match name_of(change):
-        case "ManifestRejected":
+    match change.fact:
+        case ManifestRejected():
             return f"{name} does not run because its manifest has been invalid{since}."
-        case "ImagePullFailed":
-            return f"{name} cannot start, because the image {change.fact.image} cannot be pulled."
-        case "ProcessFailed":
+        case ImagePullFailed(image=image):
+            return f"{name} cannot start, because the image {image} cannot be pulled."
+        case ProcessFailed(message=message):
             fails = f"has failed at every start{since}" if file else "fails when it starts"
-            return sentence_of(f"{name} {fails}: {without_header(change.fact.message)}")
-        case "ProcessStopped" if (cause := context.records.followed(change)) and cause is causes.get(
-            "ProcessFailed"
-        ):
-            return sentence_of(f"{name} exited with an error: {without_header(cause.fact.message)}")
-        case "ProcessStopped" | "PodKilled" if file and "PodKilled" in causes:
+            return sentence_of(f"{name} {fails}: {without_header(message)}")
+        case ProcessStopped() if failure and failure is context.records.followed(change):
+            return sentence_of(f"{name} exited with an error: {without_header(failure.fact.message)}")
+        case ProcessStopped() | PodKilled() if file and kill:
             return f"{name} stopped because {who} {done_to(file, line)} its manifest."
-        case "ProcessStopped" if is_typed:
+        case ProcessStopped() if is_typed:
             return f"{name} stopped because {who} typed: {line}"
     return ""
 
 
-def causes_of(records: Records, change: Change | None) -> dict[str, Change]:
-    """Return the nearest change of each kind in the chain that begins with `change`."""
-    found: dict[str, Change] = {}
-    for _ in range(STEPS_MAX):
-        if change is None:
-            break
-        found.setdefault(name_of(change), change)
-        change = records.followed(change)
-    return found
+def trace_causes(records: Records, change: Change) -> list[Change]:
+    """Return the chain that begins with `change`, newest first."""
+    chain = [change]
+    while len(chain) < STEPS_MAX and (cause := records.followed(chain[-1])):
+        chain.append(cause)
+    return chain
 
 
-def done_to(file: Change, line: str) -> str:
+def nearest(chain: list[Change], kind: type[F]) -> Change[F] | None:
+    return next((change for change in chain if has_fact(change, kind)), None)
+
+
+def done_to(file: Change[FileChanged], line: str) -> str:
     """Return the verb for what a typed line did to a file."""
     if file.fact.exists:
         return "changed"

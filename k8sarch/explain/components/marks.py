@@ -48,7 +48,7 @@ def mark_of(journal: Journal, change: Change, line: str) -> dict[str, Any] | Non
     message = MACHINE_MESSAGES.get(type(fact))
     machine, _, program = line.partition("/")
     if message is not None:
-        if fact.machine != machine or getattr(fact, "process", program) != program:
+        if getattr(fact, "machine", "") != machine or getattr(fact, "process", program) != program:
             return None
         you = is_act(journal, change)
         return {

@@ -10,12 +10,16 @@
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import Any
 
 from k8sarch.cluster.api.schema import RELEASE
+from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.apiserver.transitions import Scaled
+from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.facts import CommandGiven, FileChanged, ProcessStopped
+from k8sarch.cluster.kernel.journal import Change, Fact
+from k8sarch.cluster.kubelet.facts import PodAccepted, PodKilled
+from k8sarch.cluster.runtime.facts import ContainerStarted
 from k8sarch.explain.knowledge import is_known
 from k8sarch.explain.scenes import api_server, caches
 from k8sarch.explain.scenes.rows import Row, Tables
@@ -29,8 +33,8 @@ VERSIONED = ("api-server", "controller-manager", "scheduler", "kubelet", "kube-p
 WORKLOADS = ("deployments", "replicasets", "statefulsets", "daemonsets", "jobs", "pods")
 PAST = {"create": "created", "delete": "deleted", "scale": "scaled", "taint": "tainted"}
 ELECTIONS = {
-    "LeadershipAcquired": ("take the Lease", "took the Lease"),
-    "LeadershipLost": ("renew the Lease", "lost the Lease"),
+    LeadershipAcquired: ("take the Lease", "took the Lease"),
+    LeadershipLost: ("renew the Lease", "lost the Lease"),
 }
 FAULTS = ("fault ", "heal ")
 
@@ -94,12 +98,15 @@ def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
     for change in islice(cluster.world.journal.backwards(), CHANGES_MAX):
         if change.at < arrival:
             break
-        name = type(change.fact).__name__
-        is_write = name == "ObjectStored" and _client_of(change.fact).startswith("workstation/")
-        if is_write or (name in ("FileChanged", "ProcessStopped") and not hides):
+        fact = change.fact
+        is_write = type(fact) is ObjectStored and _client_of(fact).startswith("workstation/")
+        if is_write or (isinstance(fact, FileChanged | ProcessStopped) and not hides):
             writers.update(change.because)
-        is_command = name == "CommandGiven" and is_known(change)
-        if is_command and (change.number in writers or change.fact.line.startswith(FAULTS)):
+        if (
+            isinstance(fact, CommandGiven)
+            and is_known(change)
+            and (change.number in writers or fact.line.startswith(FAULTS))
+        ):
             effects = {change.number: change}
             for each in reversed(later):
                 if not effects.keys().isdisjoint(each.because) and (not hides or is_known(each)):
@@ -109,7 +116,7 @@ def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
     return []
 
 
-def _client_of(fact: Any) -> str:
+def _client_of(fact: ObjectStored) -> str:
     return fact.request[0] if fact.request else ""
 
 
@@ -119,7 +126,7 @@ def _steps(effects: list[Change]) -> dict[str, Row]:
     followed = ""
     for change in effects:
         fact = change.fact
-        if type(fact).__name__ == "ObjectStored" and fact.request and fact.request[3] == "pods/binding":
+        if isinstance(fact, ObjectStored) and fact.request and fact.request[3] == "pods/binding":
             followed = followed or f"{fact.namespace}/{fact.name}"
         for key, address, request, result in _steps_of(fact, followed):
             number = steps[key]["number"] if key in steps else len(steps) + 1
@@ -133,27 +140,26 @@ def _steps(effects: list[Change]) -> dict[str, Row]:
     return steps
 
 
-def _steps_of(fact: Any, followed: str) -> Iterator[Step]:
-    name = type(fact).__name__
-    if name == "ObjectStored":
+def _steps_of(fact: Fact, followed: str) -> Iterator[Step]:
+    if type(fact) is ObjectStored:  # not a routine one
         step = _write_of(fact, followed)
         if step is not None:
             yield step
             yield "etcd", "", "store", f"stored revision {fact.revision}"
-    elif name == "PodAccepted" and fact.pod == followed:
+    elif isinstance(fact, PodAccepted) and fact.pod == followed:
         yield "kubelet", f"{fact.node}/kubelet", "a pod for this node", "sets up the new pod"
-    elif name == "ContainerStarted" and fact.pod == followed:
+    elif isinstance(fact, ContainerStarted) and fact.pod == followed:
         yield "kubelet", f"{fact.node}/kubelet", "a pod for this node", f"started {fact.container[:NAME_MAX]}"
-    elif name in ELECTIONS and fact.lease in LEASES.values():
-        yield fact.leader.partition("/")[2], fact.leader, *ELECTIONS[name]
-    elif name == "PodKilled" and not followed:
+    elif isinstance(fact, LeadershipAcquired | LeadershipLost) and fact.lease in LEASES.values():
+        yield fact.leader.partition("/")[2], fact.leader, *ELECTIONS[type(fact)]
+    elif isinstance(fact, PodKilled) and not followed:
         yield "kubelet", f"{fact.node}/kubelet", "a pod to stop", "stops the pod"
 
 
-def _write_of(fact: Any, followed: str) -> Step | None:
+def _write_of(fact: ObjectStored, followed: str) -> Step | None:
     """Return the step for a stored object, or None if it is only bookkeeping."""
     address = _client_of(fact)
-    if not address:
+    if not fact.request or not address:
         return None
     program, (verb, resource) = address.partition("/")[2], fact.request[2:4]
     kind = fact.document["kind"][:NAME_MAX]

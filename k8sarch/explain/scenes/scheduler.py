@@ -100,7 +100,7 @@ def last_decisions(journal: Journal, pods: dict[str, Document]) -> dict[str, Cha
     for number in islice(reversed(journal.decisions), CHANGES_SOUGHT):
         change = journal.kept[number]
         fact = change.fact
-        if type(fact) in (PodScheduledTo, PodUnschedulable) and fact.pod in sought:
+        if isinstance(fact, PodScheduledTo | PodUnschedulable) and fact.pod in sought:
             found[fact.pod] = change
             sought.remove(fact.pod)
         elif type(fact) is ObjectStored and fact.verb == "created" and fact.resource == "pods":

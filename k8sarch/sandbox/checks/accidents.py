@@ -7,18 +7,24 @@ from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 from typing import cast
 
-from k8sarch.cluster import Change, Say, command_from
+from k8sarch.cluster import (
+    Change,
+    CommandGiven,
+    MachineWentDown,
+    ProcessStarted,
+    Say,
+    TerminalPrinted,
+    command_from,
+)
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
 from k8sarch.sandbox.checks.history import is_colleagues, is_own
 
 WRONG_CAUSE = "That is not the cause. Read the evidence again."
 
 
-def _accidents(evidence: Evidence) -> list[Change]:
+def _accidents(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands that began an accident, oldest first."""
-    return [
-        each for each in evidence.of("CommandGiven") if is_colleagues(each) and each.at >= evidence.arrival
-    ]
+    return [each for each in evidence.of(CommandGiven) if is_colleagues(each) and each.at >= evidence.arrival]
 
 
 def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], count: str = "1") -> PartState:
@@ -26,7 +32,7 @@ def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], coun
     each."""
     begun = next((each.at for each in _accidents(evidence) if each.at > since), evidence.at)
     seen: set[str] = set()
-    for change in evidence.of("TerminalPrinted"):
+    for change in evidence.of(TerminalPrinted):
         if change.at > begun:
             seen.update(line for line in lines if fnmatchcase(change.fact.line, line))
         if len(seen) >= int(count):
@@ -43,7 +49,7 @@ def cause_named(
     right = right_cause(evidence, since, choices)
     answers = [
         change
-        for change in evidence.of("CommandGiven")
+        for change in evidence.of(CommandGiven)
         if change.at >= since and change.fact.line.startswith("say ")
     ]
     for change in filter(is_own, answers):
@@ -69,17 +75,18 @@ def accident_repaired(evidence: Evidence, since: int) -> PartState:
     repair = _line_of_last(evidence, since).replace("fault ", "heal ", 1)
     tried = [
         each
-        for each in evidence.of("CommandGiven")
+        for each in evidence.of(CommandGiven)
         if each.at >= since and is_own(each) and each.fact.line.startswith("heal ")
     ]
     for change in tried:
         if change.fact.line == repair:
             return done(change.at, "It is repaired.")
-    for change in evidence.of("ProcessStarted", "MachineWentDown"):
-        if change.at < since or f"machine={change.fact.machine} " not in repair:
+    effects: list[Change[ProcessStarted | MachineWentDown]] = evidence.of(ProcessStarted, MachineWentDown)
+    for effect in effects:
+        if effect.at < since or f"machine={effect.fact.machine} " not in repair:
             continue
-        if type(change.fact).__name__ == "MachineWentDown":  # a reboot is more than the repair
+        if isinstance(effect.fact, MachineWentDown):  # a reboot is more than the repair
             break
-        if repair.endswith(f" process={change.fact.process}"):
-            return done(change.at, "It is repaired.")
+        if repair.endswith(f" process={effect.fact.process}"):
+            return done(effect.at, "It is repaired.")
     return working("That repair does not fit the cause.") if tried else todo("")

@@ -10,11 +10,11 @@ from hashlib import sha256
 from itertools import islice
 from typing import Any
 
-from k8sarch.cluster import Change
+from k8sarch.cluster import Change, ObjectStored, RoundEnded, has_fact
 from k8sarch.sandbox.checks.effects import EFFECTS
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.history import key_of
-from k8sarch.sandbox.checks.links import LINKS, WRITES, Causes, Find, Link, RecordedLink
+from k8sarch.sandbox.checks.links import LINKS, Causes, Find, Link, RecordedLink
 
 LINKS_MIN, LINKS_MAX = 3, 7  # cards that form the answer
 WRONG_MAX = 3  # wrong cards
@@ -94,7 +94,7 @@ def chains(
 ) -> Iterator[dict[str, Link] | None]:
     """Yield the links by name for each effect after the change with that number, oldest first; None if one is
     not recorded. Effects do not count while the learner does the work of a component."""
-    after = max([after, *(each.number for each in evidence.of("RoundEnded"))])
+    after = max([after, *(each.number for each in evidence.of(RoundEnded))])
     effects = (each for each in asked.effects(evidence) if each.number > after)
     for effect in islice(effects, EFFECTS_TRIED_MAX):
         yield _chain_to(find, evidence, effect, asked)
@@ -147,9 +147,10 @@ def _needs(
 
 def _words_of(effect: Change, called: Called) -> dict[str, Any]:
     """Return the values of the lesson's placeholders: the pod and the node of the effect."""
+    if has_fact(effect, ObjectStored):
+        node = effect.fact.document.get("spec", {}).get("nodeName", "")
+        return {"pod": called(key_of(effect)), "node": node}
     fact = effect.fact
-    if type(fact).__name__ in WRITES:
-        return {"pod": called(key_of(effect)), "node": fact.document.get("spec", {}).get("nodeName", "")}
     pod = getattr(fact, "pod", "") or getattr(fact, "at_pod", "")
     place = next(
         (getattr(fact, name) for name in ("node", "by", "member", "leader") if hasattr(fact, name)),

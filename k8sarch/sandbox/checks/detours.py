@@ -10,7 +10,7 @@ from bisect import bisect_right
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from k8sarch.cluster import RESOURCES, Change, typed_in
+from k8sarch.cluster import RESOURCES, Change, CommandGiven, typed_in
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.history import is_colleagues, is_inspection, is_own
@@ -31,7 +31,7 @@ class Given(NamedTuple):
     """A command in a history. `part`: the index of the part that was open. `asked`: the lines of that part's
     answer that it matches. `changes`: whether it may have changed the cluster."""
 
-    change: Change
+    change: Change[CommandGiven]
     words: frozenset[str]
     part: int
     asked: frozenset[str]
@@ -60,7 +60,7 @@ def history(evidence: Evidence, answers: Sequence[Sequence[str]], ends: Sequence
     """Return the commands since the learner's arrival, oldest first. `answers`: the commands of each part.
     `ends`: the instants at which the parts before the open one were done."""
     found = []
-    for change in evidence.of("CommandGiven")[-COMMANDS_MAX:]:
+    for change in evidence.of(CommandGiven)[-COMMANDS_MAX:]:
         line = change.fact.line
         if change.at < evidence.arrival or is_colleagues(change) or line.startswith("open "):
             continue

@@ -1,12 +1,12 @@
 """What checks know: the tables when the task was opened, the tables now, and the changes in between."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
-from typing import Any
+from typing import Any, TypeVar
 
-from k8sarch.cluster import Change, Cluster, Document
+from k8sarch.cluster import Change, Cluster, Document, Fact, ObjectStored
 from k8sarch.explain import ClusterView, Scope, StoredObjects
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import Tables
@@ -15,6 +15,9 @@ CHANGES_KEPT = 20_000
 # the same as DECISIONS_SIZE_MAX of the journal, which has the same changes
 CHANGES_SIZE_MAX = 8 * 1024 * 1024
 
+
+F = TypeVar("F", bound=Fact)
+Write = Change[ObjectStored]
 
 TO_DO, WORKING, DONE, MISSED = "todo", "working", "done", "missed"
 
@@ -86,8 +89,8 @@ class Evidence:
     before: Tables
     arrival: int
     changes: list[Change] = field(default_factory=list)
-    # name of a fact, or "stored RESOURCE" → its changes
-    kinds: dict[str, list[Change]] = field(default_factory=dict)
+    # class of a fact, or the resource of a stored object → its changes
+    kinds: dict[type[Fact] | str, list[Change[Any]]] = field(default_factory=dict)
     now: Tables = field(default_factory=dict)
     turning_points: dict[str, dict[str, Any]] = field(default_factory=dict)  # all, by number of the change
     # numbers of commands that failed at once and changed nothing
@@ -126,10 +129,9 @@ class Evidence:
             self.make_room()
         self.changes.append(change)
         self.size += change.size
-        name = type(fact).__name__
-        self.kinds.setdefault(name, []).append(change)
-        if name == "ObjectStored":
-            self.kinds.setdefault(f"stored {fact.resource}", []).append(change)
+        self.kinds.setdefault(type(fact), []).append(change)
+        if isinstance(fact, ObjectStored):
+            self.kinds.setdefault(fact.resource, []).append(change)
 
     def make_room(self) -> None:
         """Drop the older half of the kind of changes that uses most memory, or is most frequent. So hours of
@@ -154,14 +156,17 @@ class Evidence:
         self.turning_points = projection.turning_points.rows
         self.failed = projection.turning_points.failed
 
-    def of(self, *names: str) -> list[Change]:
-        """The changes whose facts have one of these names, oldest first."""
-        found = [change for name in names for change in self.kinds.get(name, ())]
-        return found if len(names) == 1 else sorted(found, key=lambda change: change.number)
+    def of(self, *kinds: type[F]) -> list[Change[F]]:
+        """The changes whose facts have one of these classes, oldest first."""
+        return self._merge(kinds)
 
-    def stored(self, resource: str) -> list[Change]:
-        """The writes of objects of `resource`, oldest first."""
-        return self.of(f"stored {resource}")
+    def stored(self, *resources: str) -> list[Write]:
+        """The writes of objects of these resources, oldest first."""
+        return self._merge(resources)
+
+    def _merge(self, kinds: Sequence[type[Fact] | str]) -> list[Change[Any]]:
+        changes = [change for kind in kinds for change in self.kinds.get(kind, ())]
+        return changes if len(kinds) == 1 else sorted(changes, key=lambda change: change.number)
 
     def objects(self, resource: str, pattern: str) -> list[Document] | None:
         """The objects in etcd now whose namespace/name matches the pattern; None if no member runs."""

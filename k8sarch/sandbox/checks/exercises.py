@@ -14,6 +14,7 @@ from k8sarch.cluster import (
     Command,
     CommandError,
     Interrupt,
+    RequestFailed,
     Script,
     TerminalPrinted,
     WorldSnapshot,
@@ -214,7 +215,7 @@ class Copy:
         if requirement.visitors:
             yield from self.run(seconds(requirement.visitors))
             slow = slow_answers(evidence, requirement.within) if requirement.within else []
-            return all(change.at < begun for change in [*evidence.of("RequestFailed"), *slow])
+            return all(change.at < begun for change in [*evidence.of(RequestFailed), *slow])
         text = yield from self.give(f'(\n{requirement.probe.strip()}\n)\necho "{STATUS}$?"')
         output, _, status = text.rpartition(STATUS)
         return status.isdecimal() and len(status) <= 3 and requirement.accepts(output.strip(), int(status))

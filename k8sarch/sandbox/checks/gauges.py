@@ -18,6 +18,7 @@ from k8sarch.cluster import (
     value_at,
 )
 from k8sarch.explain import ClusterView
+from k8sarch.explain.events import find_fact_class
 from k8sarch.sandbox.checks.general import matching
 
 SHOP_HOPS = 3
@@ -58,7 +59,8 @@ def requested_cpu(second: Second, name: str, values: Any = ()) -> float:
 
 def recorded(second: Second, fact: str, where: Any = ()) -> float:
     """The number of such facts in this second."""
-    of_kind = (each for each in second.changes if type(each.fact).__name__ == fact)
+    kind = find_fact_class(fact)
+    of_kind = (change for change in second.changes if type(change.fact) is kind)
     return sum(1 for _ in matching(of_kind, where))
 
 

@@ -8,9 +8,10 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, Document, Solved, value_at
+from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solved, TerminalPrinted, value_at
+from k8sarch.explain.events import find_fact_class
 from k8sarch.sandbox.checks import status
-from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
+from k8sarch.sandbox.checks.evidence import Evidence, F, PartState, Write, done, todo, working
 from k8sarch.sandbox.checks.history import first_instant, key_of, learners_commands, plural, stored, wait_of
 from k8sarch.sandbox.projection.commands import is_read_only
 
@@ -27,7 +28,7 @@ def recorded(
     """Facts of that class were recorded `count` times. `where`: their fields with a pattern for each. With
     `each`, only facts that differ in this field count."""
     first: dict[object, Change] = {}
-    for change in matching(evidence.of(fact), where):
+    for change in matching(evidence.of(find_fact_class(fact)), where):
         if change.at >= since:
             first.setdefault(getattr(change.fact, each) if each else change.number, change)
     found = list(first.values())
@@ -95,7 +96,7 @@ def printed(
 ) -> PartState:
     """The terminal printed `text` in answer to a command, `count` times. `line` and `exit_code`: patterns for
     the command and for how it ended."""
-    answers = [each for each in matching(evidence.of("TerminalPrinted"), {"line": line}) if each.at >= since]
+    answers = [each for each in matching(evidence.of(TerminalPrinted), {"line": line}) if each.at >= since]
     found = [each for each in matching(answers, {"exit_code": exit_code}) if text in each.fact.text]
     if len(found) >= int(count):
         return done(found[int(count) - 1].at, "You have read it.")
@@ -113,7 +114,7 @@ def requests_answered(evidence: Evidence, since: int, seconds: str, within: str 
     """No request to the shop has failed for that long. `within`: milliseconds, at least 100; slower answers
     count as failed."""
     slow = status.slow_answers(evidence, within) if within else []
-    failed = sorted(change.at for change in [*evidence.of("RequestFailed"), *slow] if change.at > since)
+    failed = sorted(change.at for change in [*evidence.of(RequestFailed), *slow] if change.at > since)
     begun = since
     for at in [*failed, evidence.at]:
         if at - begun >= wait_of(seconds):
@@ -124,11 +125,13 @@ def requests_answered(evidence: Evidence, since: int, seconds: str, within: str 
 
 def solved(evidence: Evidence, since: int, criteria: object) -> PartState:
     """The exercise has met its `criteria` when the learner asked for a check; see `exercises.py`."""
-    state = recorded(evidence, since, "CommandGiven", {"line": Solved.verb})
-    return state if state.at is not None else todo("No check of your work has passed yet.")
+    for change in evidence.of(CommandGiven):
+        if change.at >= since and change.fact.line == Solved.verb:
+            return done(change.at, f"{change.fact.describe()}.")
+    return todo("No check of your work has passed yet.")
 
 
-def matching(changes: Iterable[Change], where: Any) -> Iterator[Change]:
+def matching(changes: Iterable[Change[F]], where: Any) -> Iterator[Change[F]]:
     """Yield the changes whose facts match the pattern for each of these fields."""
     fields = dict(where)
     for change in changes:
@@ -136,7 +139,7 @@ def matching(changes: Iterable[Change], where: Any) -> Iterator[Change]:
             yield change
 
 
-def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Change]:
+def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Write]:
     return (change for change in stored(evidence, resource) if fnmatchcase(key_of(change), name))
 
 

@@ -3,22 +3,45 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from k8sarch.cluster import Change, condition_status, typed_in
-from k8sarch.sandbox.checks.evidence import Evidence
+from k8sarch.cluster import (
+    CableCut,
+    CableJoined,
+    Change,
+    CommandGiven,
+    MachineCameUp,
+    MachineWentDown,
+    ProcessFrozen,
+    ProcessStarted,
+    ProcessStopped,
+    ProcessThawed,
+    condition_status,
+    typed_in,
+)
+from k8sarch.sandbox.checks.evidence import Evidence, Write
 from k8sarch.sandbox.projection.commands import is_read_only
 
 NAMES = {"kube-proxy": "kube-proxy", "etcd": "etcd", "api-server": "The API server"}
+StateChange = (
+    ProcessStopped
+    | ProcessFrozen
+    | MachineWentDown
+    | CableCut
+    | ProcessStarted
+    | ProcessThawed
+    | MachineCameUp
+    | CableJoined
+)
 DOWNLOAD = re.compile(r"scp [\w@-]+:\S+ (?!\S*\.kube/config)[^\s:]+")  # unless it replaces the kubeconfig
 
 
-def stored(evidence: Evidence, resource: str, verb: str | None = None) -> Iterator[Change]:
+def stored(evidence: Evidence, resource: str, verb: str | None = None) -> Iterator[Write]:
     """Writes of objects of `resource`, oldest first."""
     for change in evidence.stored(resource):
         if verb is None or change.fact.verb == verb:
             yield change
 
 
-def key_of(change: Change) -> str:
+def key_of(change: Write) -> str:
     """Return namespace/name of the written object."""
     return f"{change.fact.namespace}/{change.fact.name}" if change.fact.namespace else change.fact.name
 
@@ -28,19 +51,19 @@ def app_of(workload: str) -> str:
     return workload.rpartition("/")[2]
 
 
-def belongs(change: Change, workload: str) -> bool:
+def belongs(change: Write, workload: str) -> bool:
     """Whether the written pod belongs to the workload."""
     namespace, _, name = workload.partition("/")
     return change.fact.namespace == namespace and change.fact.name.startswith(f"{name}-")
 
 
-def pods_deleted_by_hand(evidence: Evidence, workload: str = "") -> list[Change]:
+def pods_deleted_by_hand(evidence: Evidence, workload: str = "") -> list[Write]:
     """Return the write with which a person deleted each pod of the workload, or of any workload; oldest
     first.
 
     Counts writes instead of commands, because a command with a wrong name deletes nothing.
     """
-    first: dict[str, Change] = {}
+    first: dict[str, Write] = {}
     for change in stored(evidence, "pods"):
         metadata = change.fact.document["metadata"]
         if change.fact.verb == "deleted" or metadata.get("deletionTimestamp"):
@@ -57,20 +80,18 @@ def outages(evidence: Evidence, process: str) -> list[tuple[str, int, int | None
     power."""
     open_since: dict[str, int] = {}
     found: list[tuple[str, int, int | None]] = []
-    for change in evidence.of(
-        "ProcessStopped",
-        "ProcessFrozen",
-        "ProcessStarted",
-        "ProcessThawed",
-        "MachineWentDown",
-        "MachineCameUp",
-    ):
-        fact, name = change.fact, type(change.fact).__name__
+    changes: list[Change[StateChange]] = evidence.of(
+        ProcessStopped, ProcessFrozen, ProcessStarted, ProcessThawed, MachineWentDown, MachineCameUp
+    )
+    for change in changes:
+        fact = change.fact
         if getattr(fact, "process", process) != process:
             continue
-        if name == "MachineCameUp" and f"{fact.machine}/{process}" in evidence.now.get("components", ()):
+        if isinstance(fact, MachineCameUp) and f"{fact.machine}/{process}" in evidence.now.get(
+            "components", ()
+        ):
             continue  # the process starts later
-        if name in ("ProcessStopped", "ProcessFrozen", "MachineWentDown"):
+        if isinstance(fact, ProcessStopped | ProcessFrozen | MachineWentDown):
             open_since.setdefault(fact.machine, change.at)
         elif fact.machine in open_since:
             found.append((fact.machine, open_since.pop(fact.machine), change.at))
@@ -115,7 +136,7 @@ def replacements(evidence: Evidence, pods: Iterable[str]) -> list[tuple[str, str
     return [(old, new) for old, new in found if new]
 
 
-def bindings(evidence: Evidence, workload: str) -> Iterator[Change]:
+def bindings(evidence: Evidence, workload: str) -> Iterator[Write]:
     """Yield the write that assigned a node to each pod of the workload, oldest first."""
     seen: set[str] = set()
     for change in stored(evidence, "pods", "updated"):
@@ -131,7 +152,7 @@ def listed(names: Iterable[str]) -> str:
     return f"{', '.join(all_but_last)} and {last}" if all_but_last else last
 
 
-def unknowns(evidence: Evidence, machine: str) -> Iterator[Change]:
+def unknowns(evidence: Evidence, machine: str) -> Iterator[Write]:
     """Yield the writes that set the machine's node to Ready=Unknown, oldest first."""
     for change in stored(evidence, "nodes"):
         if key_of(change) == machine and condition_status(change.fact.document, "Ready") == "Unknown":
@@ -141,16 +162,16 @@ def unknowns(evidence: Evidence, machine: str) -> Iterator[Change]:
 # The learner, and the instants at which something was so
 
 
-def learners_commands(evidence: Evidence) -> list[Change]:
+def learners_commands(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands with which the learner changed the cluster, oldest first."""
     return [change for change in commands(evidence) if is_own(change)]
 
 
-def commands(evidence: Evidence) -> list[Change]:
+def commands(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands that changed the cluster, oldest first."""
     return [
         change
-        for change in evidence.of("CommandGiven")
+        for change in evidence.of(CommandGiven)
         if not is_read_only(change.fact.line) and change.number not in evidence.failed
     ]
 
@@ -161,14 +182,14 @@ def is_inspection(line: str) -> bool:
     return is_read_only(line) or typed.startswith("kubectl exec ") or DOWNLOAD.fullmatch(typed) is not None
 
 
-def is_own(command: Change) -> bool:
+def is_own(command: Change[CommandGiven]) -> bool:
     """Whether the learner gave the command, and not an instructor or, before, a colleague."""
     return command.fact.sender == "learner"
 
 
 def is_colleagues(change: Change) -> bool:
     """Whether this is a command that the cluster's own spec contains; see ClusterSpec."""
-    return type(change.fact).__name__ == "CommandGiven" and change.fact.sender == "colleague"
+    return isinstance(change.fact, CommandGiven) and change.fact.sender == "colleague"
 
 
 def is_learners(evidence: Evidence, at: int) -> bool:
@@ -194,7 +215,7 @@ def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
     being deleted is not ready."""
     ready: set[str] = set()
     desired = 0
-    for change in evidence.of("stored deployments", "stored pods"):
+    for change in evidence.stored("deployments", "pods"):
         document, is_gone = change.fact.document, change.fact.verb == "deleted"
         if key_of(change) == workload and change.fact.resource == "deployments":
             desired = 0 if is_gone else document["spec"].get("replicas", 1)

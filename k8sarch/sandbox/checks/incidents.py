@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import Any
 
-from k8sarch.cluster import Change, Solved
+from k8sarch.cluster import Change, CommandGiven, RequestFailed, Solved
 from k8sarch.sandbox.checks.evidence import DONE, Evidence
 from k8sarch.sandbox.checks.history import app_of, counts, is_inspection, learners_commands, plural
 from k8sarch.sandbox.checks.parts import Part
@@ -39,7 +39,7 @@ class IncidentMark:
     message: str
 
 
-def _changes_by_learner(evidence: Evidence) -> list[Change]:
+def _changes_by_learner(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands with which the learner changed the cluster, oldest first."""
     return [
         change
@@ -121,14 +121,14 @@ def _harm(incident: Incident, own: Evidence, baseline: Baseline) -> IncidentMark
 
 def _failed(evidence: Evidence) -> Counter[int]:
     """Count the failed requests by span."""
-    return Counter(change.at // SPAN for change in evidence.of("RequestFailed"))
+    return Counter(change.at // SPAN for change in evidence.of(RequestFailed))
 
 
 def _failed_more(own: Evidence, baseline: Baseline, end: int) -> int | None:
     """Return the instant of the first request that failed while far more failed than without the learner.
     The two histories send their requests at slightly different instants, so whole spans are compared."""
     failed = _failed(own)
-    for change in own.of("RequestFailed"):
+    for change in own.of(RequestFailed):
         span = change.at // SPAN
         around = max(baseline.failed[each] for each in (span - 1, span, span + 1))
         if change.at <= end and failed[span] > 2 * around:
@@ -166,7 +166,7 @@ def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
     def add(kind: str, at: int, until: int, message: str) -> None:
         rows.append({"at": at - arrival, "until": until - arrival, "kind": kind, "message": message})
 
-    for change in evidence.of("CommandGiven"):
+    for change in evidence.of(CommandGiven):
         if change.at >= arrival and not change.fact.line.startswith(("open ", Solved.verb)):
             kind = "look" if is_inspection(change.fact.line) else "change"
             add(kind, change.at, change.at, _told(change.fact.describes))
@@ -190,7 +190,7 @@ def _told(describes: str) -> str:
 def _outages(evidence: Evidence) -> list[list[int]]:
     """Return the instants of the failed requests, in groups with less than a span between two requests."""
     groups: list[list[int]] = []
-    for change in evidence.of("RequestFailed"):
+    for change in evidence.of(RequestFailed):
         if change.at < evidence.arrival:
             continue
         if groups and change.at - groups[-1][-1] < SPAN:

@@ -1,6 +1,14 @@
 """Checks about leaders: etcd's by election, those of the scheduler and the controller-manager by Lease."""
 
-from k8sarch.cluster import Change, machine_of
+from k8sarch.cluster import (
+    Change,
+    LeaderElected,
+    LeadershipAcquired,
+    LeadershipLost,
+    MachineWentDown,
+    ProcessStopped,
+    machine_of,
+)
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 
@@ -14,7 +22,7 @@ def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
         return done(won.at, f"etcd on {machine_of(won.fact.member)} leads term {won.fact.term}.")
     if cut is not None:
         return working(status.etcd(evidence))
-    for other in evidence.of("MachineWentDown"):
+    for other in evidence.of(MachineWentDown):
         if other.at >= since and not evidence.now["machines"].get(other.fact.machine, {}).get("power"):
             return missed(other.at, f"No etcd led on {other.fact.machine} when it lost its power.")
     return todo(status.etcd(evidence))
@@ -28,10 +36,12 @@ def leader_replaced(evidence: Evidence, since: int, program: str) -> PartState:
     return (todo if crashed is None else working)(status.leader(evidence, program))
 
 
-def election_after_cut(evidence: Evidence, since: int = 0) -> tuple[Change | None, Change | None]:
+def election_after_cut(
+    evidence: Evidence, since: int = 0
+) -> tuple[Change | None, Change[LeaderElected] | None]:
     """Return the first power cut, from `since` on, of a machine whose etcd led, and the next election."""
-    elected = evidence.of("LeaderElected")
-    for cut in evidence.of("MachineWentDown"):
+    elected = evidence.of(LeaderElected)
+    for cut in evidence.of(MachineWentDown):
         before = [change for change in elected if change.at < cut.at]
         leads = before and machine_of(before[-1].fact.member) == cut.fact.machine
         if cut.at >= since and leads:
@@ -41,13 +51,13 @@ def election_after_cut(evidence: Evidence, since: int = 0) -> tuple[Change | Non
 
 def takeover(
     evidence: Evidence, program: str, since: int = 0
-) -> tuple[tuple[str, int] | None, Change | None]:
+) -> tuple[tuple[str, int] | None, Change[LeadershipAcquired] | None]:
     """Return (machine, instant) at which the leading copy was first stopped, from `since` on, and the change
     in which another one took the Lease. A copy that gave up by itself, or got the Lease back, does not count.
     """
-    taken = [change for change in evidence.of("LeadershipAcquired") if change.fact.lease == LEASES[program]]
-    given_up = {(change.fact.leader, change.at) for change in evidence.of("LeadershipLost")}
-    for crash in evidence.of("ProcessStopped"):
+    taken = [change for change in evidence.of(LeadershipAcquired) if change.fact.lease == LEASES[program]]
+    given_up = {(change.fact.leader, change.at) for change in evidence.of(LeadershipLost)}
+    for crash in evidence.of(ProcessStopped):
         address = f"{crash.fact.machine}/{crash.fact.process}"
         before = [change for change in taken if change.at < crash.at]
         leads = before and before[-1].fact.leader == address and (address, crash.at) not in given_up

@@ -10,15 +10,43 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from k8sarch.cluster import Change, ObjectStored, machine_of, transitions
-from k8sarch.sandbox.checks.evidence import Evidence
+from k8sarch.cluster import (
+    CableCut,
+    CableJoined,
+    CertificatesExpired,
+    Change,
+    CommandGiven,
+    ContainerStarted,
+    ElectionStarted,
+    EvictionScheduled,
+    LeaderElected,
+    LeaderLost,
+    LeadershipAcquired,
+    MachineCameUp,
+    MachineWentDown,
+    NodeSilent,
+    ObjectStored,
+    PlanMade,
+    PodScheduledTo,
+    ProcessFrozen,
+    ProcessStarted,
+    ProcessStopped,
+    ProcessThawed,
+    RequestFailed,
+    SandboxCreated,
+    SandboxRemoved,
+    has_fact,
+    machine_of,
+    transitions,
+)
+from k8sarch.explain.events import find_fact_class
+from k8sarch.sandbox.checks.evidence import Evidence, F, Write
 from k8sarch.sandbox.checks.general import matching
-from k8sarch.sandbox.checks.history import app_of, is_colleagues, key_of, listed, plural
+from k8sarch.sandbox.checks.history import StateChange, app_of, is_colleagues, key_of, listed, plural
 
 CAUSES_MAX = 5_000  # changes to check for one link; a whole lesson has fewer
-WRITES = ("ObjectStored", "RoutineStored")
-ENDED = ("ProcessStopped", "ProcessFrozen", "MachineWentDown", "CableCut")
-BEGAN = ("ProcessStarted", "ProcessThawed", "MachineCameUp", "CableJoined")
+ENDED: tuple[type[StateChange], ...] = (ProcessStopped, ProcessFrozen, MachineWentDown, CableCut)
+BEGAN: tuple[type[StateChange], ...] = (ProcessStarted, ProcessThawed, MachineCameUp, CableJoined)
 FAULTS = ("fault ", "heal ")
 FIELD = re.compile(r"\{(\w+)\}")
 SPANS = ("delay", "grace", "took", "wait")  # fields in microseconds
@@ -49,9 +77,7 @@ class Causes:
         self.change = change
         found = {change.number: change}
         waiting = [change]
-        given = (
-            each.at for each in evidence.of("CommandGiven", "CertificatesExpired") if _is_beginning(each)
-        )
+        given = (each.at for each in evidence.of(CommandGiven, CertificatesExpired) if _is_beginning(each))
         oldest = min(given, default=evidence.arrival)
         for here in waiting:
             for number in here.because:
@@ -65,29 +91,26 @@ class Causes:
         self.found = found
         self.changes = [found[number] for number in sorted(found, reverse=True)]
 
-    def changes_of(self, name: str) -> Iterator[Change]:
-        """Yield the changes whose facts have that name, newest first."""
-        return (change for change in self.changes if type(change.fact).__name__ == name)
-
-    def last(self, *names: str, **fields: Any) -> Change | None:
-        """Return the newest change whose fact has one of these names and these values."""
+    def last(self, *kinds: type[F], **fields: Any) -> Change[F] | None:
+        """Return the newest change whose fact has one of these classes and these values."""
         for change in self.changes:
-            if type(change.fact).__name__ in names and all(
+            if has_fact(change, *kinds) and all(
                 getattr(change.fact, name, None) == value for name, value in fields.items()
             ):
                 return change
         return None
 
-    def write(self, resource: str, condition: Callable[[ObjectStored], object]) -> Change | None:
+    def write(self, resource: str, condition: Callable[[ObjectStored], object]) -> Write | None:
         """Return the newest write of an object of `resource` that meets the condition."""
-        writes = (each for each in self.changes if type(each.fact).__name__ in WRITES)
-        found = (each for each in writes if each.fact.resource == resource)
-        return next((each for each in found if condition(each.fact)), None)
+        for change in self.changes:
+            if has_fact(change, ObjectStored) and change.fact.resource == resource and condition(change.fact):
+                return change
+        return None
 
-    def parent(self, change: Change, name: str) -> Change | None:
-        """Return the direct cause of `change` whose fact has that name."""
+    def parent(self, change: Change, kind: type[F]) -> Change[F] | None:
+        """Return the direct cause of `change` whose fact has that class."""
         parents = (self.found.get(number) for number in change.because)
-        return next((each for each in parents if each is not None and type(each.fact).__name__ == name), None)
+        return next((parent for parent in parents if parent is not None and has_fact(parent, kind)), None)
 
 
 def _has(*kinds: type[transitions.Transition]) -> Callable[[ObjectStored], bool]:
@@ -96,7 +119,7 @@ def _has(*kinds: type[transitions.Transition]) -> Callable[[ObjectStored], bool]
 
 def _is_beginning(change: Change) -> bool:
     """Whether a chain may begin with this change although it happened before the learner's arrival."""
-    return is_colleagues(change) or type(change.fact).__name__ == "CertificatesExpired"
+    return is_colleagues(change) or isinstance(change.fact, CertificatesExpired)
 
 
 def _link_at(change: Change, message: str) -> Link:
@@ -109,7 +132,7 @@ def _link_at(change: Change, message: str) -> Link:
 
 def command(causes: Causes) -> Link | None:
     """The last command to the cluster that is not a fault."""
-    commands = (each for each in causes.changes if type(each.fact).__name__ == "CommandGiven")
+    commands = (each for each in causes.changes if has_fact(each, CommandGiven))
     asked = (each for each in commands if not each.fact.line.removeprefix("instructor ").startswith(FAULTS))
     return next((_link_at(each, each.fact.describe()) for each in asked), None)
 
@@ -117,21 +140,21 @@ def command(causes: Causes) -> Link | None:
 def fault(causes: Causes) -> Link | None:
     """The command that stopped a process, or cut a machine's power or cable. For a process that was
     restarted, it is the command that had stopped it."""
-    ended = causes.last(*ENDED)
+    ended: Change | None = causes.last(*ENDED)
     if ended is None and (over := _outage(causes)):
         ended = over[0]
     return None if ended is None else _act_behind(causes, ended)
 
 
-def _end_before(evidence: Evidence, began: Change) -> Change | None:
+def _end_before(evidence: Evidence, began: Change[StateChange]) -> Change | None:
     """Return the change that had stopped the process or machine that started again."""
     ends = [each for each in evidence.of(*ENDED) if _place_of(each) == _place_of(began)]
-    ends += matching(evidence.of("MachineWentDown"), {"machine": began.fact.machine})
+    ends += matching(evidence.of(MachineWentDown), {"machine": began.fact.machine})
     earlier = (each for each in ends if each.number < began.number)
     return max(earlier, key=lambda each: each.number, default=None)
 
 
-def _place_of(change: Change) -> tuple[str, str]:
+def _place_of(change: Change[StateChange]) -> tuple[str, str]:
     """Return the machine and the process whose state changed; no process for the machine itself."""
     fact = change.fact
     return fact.machine, getattr(fact, "process", "")
@@ -139,7 +162,7 @@ def _place_of(change: Change) -> tuple[str, str]:
 
 def _act_behind(causes: Causes, change: Change) -> Link | None:
     """Return the command that caused a change of state."""
-    act = Causes(causes.find, causes.evidence, change).last("CommandGiven")
+    act = Causes(causes.find, causes.evidence, change).last(CommandGiven)
     return None if act is None else _link_at(change, act.fact.describe())._replace(is_fixed=True)
 
 
@@ -150,13 +173,13 @@ def _outage(causes: Causes) -> tuple[Change, Change] | None:
     return None if began is None or ended is None else (ended, began)
 
 
-def _thawed_scheduler(causes: Causes) -> Change | None:
+def _thawed_scheduler(causes: Causes) -> Change[ProcessThawed] | None:
     """Return the change that resumed the scheduler between the creation of a pod and its binding. It is not
     a recorded cause, because the scheduler then reads messages that were sent while it was frozen."""
-    created, chosen = causes.write("pods", _has(transitions.Created)), causes.last("PodScheduledTo")
+    created, chosen = causes.write("pods", _has(transitions.Created)), causes.last(PodScheduledTo)
     if created is None or chosen is None:
         return None
-    thawed = matching(causes.evidence.of("ProcessThawed"), {"process": "scheduler"})
+    thawed = matching(causes.evidence.of(ProcessThawed), {"process": "scheduler"})
     return next((each for each in thawed if created.number < each.number < chosen.number), None)
 
 
@@ -166,16 +189,16 @@ def _thawed_scheduler(causes: Causes) -> Change | None:
 def replicaset_scaled(causes: Causes) -> Link | None:
     """The Deployment controller set the number of pods of a ReplicaSet."""
     written = causes.write("replicasets", _has(transitions.Created, transitions.Scaled))
-    plan = None if written is None else causes.parent(written, "PlanMade")
+    plan = None if written is None else causes.parent(written, PlanMade)
     if written is None or plan is None:
         return None
     app = app_of(plan.fact.key)
-    if written.fact.verb == "created":
+    scaled = written.fact.find(transitions.Scaled)
+    if scaled is None:
         pods = plural(written.fact.document["spec"]["replicas"], "pod")
         return _link_at(
             written, f"The Deployment controller created a ReplicaSet for {app}, which asks for {pods}"
         )
-    scaled = written.fact.find(transitions.Scaled)
     return _link_at(
         written,
         f"The Deployment controller scaled the ReplicaSet of {app} from {scaled.before} to {scaled.after}",
@@ -185,7 +208,7 @@ def replicaset_scaled(causes: Causes) -> Link | None:
 def pod_created(causes: Causes) -> Link | None:
     """The ReplicaSet controller counted its pods and created one."""
     created = causes.write("pods", _has(transitions.Created))
-    plan = None if created is None else causes.parent(created, "PlanMade")
+    plan = None if created is None else causes.parent(created, PlanMade)
     if created is None or plan is None:
         return None
     _, wanted, counted = plan.fact.compared[0]
@@ -205,7 +228,7 @@ def pod_bound(causes: Causes) -> Link | None:
 
 def sandbox_created(causes: Causes) -> Link | None:
     """A kubelet found a pod for its node and prepared it."""
-    created = causes.last("SandboxCreated")
+    created = causes.last(SandboxCreated)
     if created is None:
         return None
     node, pod = created.fact.node, created.fact.pod
@@ -214,7 +237,7 @@ def sandbox_created(causes: Causes) -> Link | None:
 
 def container_started(causes: Causes) -> Link | None:
     """A runtime started a container."""
-    started = causes.last("ContainerStarted")
+    started = causes.last(ContainerStarted)
     if started is None:
         return None
     node, pod = started.fact.node, started.fact.pod
@@ -233,7 +256,7 @@ def pod_marked(causes: Causes) -> Link | None:
 
 def pod_stopped(causes: Causes) -> Link | None:
     """A pod was stopped on its machine, and its address is gone."""
-    removed = causes.last("SandboxRemoved")
+    removed = causes.last(SandboxRemoved)
     if removed is None:
         return None
     message = f"The kubelet of {removed.fact.node} stopped {removed.fact.pod}, and its address was gone"
@@ -245,7 +268,7 @@ def pod_stopped(causes: Causes) -> Link | None:
 
 def node_silent(causes: Causes) -> Link | None:
     """The node controller received no sign of life from a node during its grace period."""
-    silent = causes.last("NodeSilent")
+    silent = causes.last(NodeSilent)
     if silent is None:
         return None
     wait = silent.fact.grace // 1_000_000
@@ -277,7 +300,7 @@ def pod_evicted(causes: Causes) -> Link | None:
     """A pod was deleted when its toleration ended."""
     marked, timer = (
         causes.write("pods", _has(transitions.MarkedForDeletion)),
-        causes.last("EvictionScheduled"),
+        causes.last(EvictionScheduled),
     )
     if marked is None or timer is None:
         return None
@@ -293,7 +316,7 @@ def pod_evicted(causes: Causes) -> Link | None:
 def endpoint_removed(causes: Causes) -> Link | None:
     """The EndpointSlice controller had removed the pod of a failed request, because it was deleted."""
     failed, marked = (
-        causes.last("RequestFailed"),
+        causes.last(RequestFailed),
         causes.write("pods", _has(transitions.MarkedForDeletion, transitions.Removed)),
     )
     if failed is None or marked is None:
@@ -309,7 +332,7 @@ def endpoint_removed(causes: Causes) -> Link | None:
 
 def rules_kept(causes: Causes) -> Link | None:
     """kube-proxy did not update the rules of its node when the EndpointSlice changed."""
-    failed, ended = causes.last("RequestFailed"), causes.last(*ENDED, process="kube-proxy")
+    failed, ended = causes.last(RequestFailed), causes.last(*ENDED, process="kube-proxy")
     removed = endpoint_removed(causes)
     if failed is None or ended is None or removed is None:
         return None
@@ -321,7 +344,7 @@ def rules_kept(causes: Causes) -> Link | None:
 
 def request_failed(causes: Causes) -> Link | None:
     """A request followed a rule to a pod that was gone."""
-    failed = causes.last("RequestFailed")
+    failed = causes.last(RequestFailed)
     if failed is None:
         return None
     return _link_at(
@@ -334,13 +357,13 @@ def request_failed(causes: Causes) -> Link | None:
 
 def leader_missed(causes: Causes) -> Link | None:
     """A member of etcd missed its leader's heartbeats."""
-    lost = causes.last("LeaderLost")
+    lost = causes.last(LeaderLost)
     return None if lost is None else _link_at(lost, lost.fact.describe())
 
 
 def votes_asked(causes: Causes) -> Link | None:
     """A member of etcd asked the others whether it would win an election."""
-    asked = causes.last("ElectionStarted", pre=True)
+    asked = causes.last(ElectionStarted, pre=True)
     if asked is None:
         return None
     member, term = machine_of(asked.fact.member), asked.fact.term
@@ -349,7 +372,7 @@ def votes_asked(causes: Causes) -> Link | None:
 
 def election_started(causes: Causes) -> Link | None:
     """A member of etcd started an election."""
-    stood = causes.last("ElectionStarted", pre=False)
+    stood = causes.last(ElectionStarted, pre=False)
     if stood is None:
         return None
     member, term = machine_of(stood.fact.member), stood.fact.term
@@ -358,7 +381,7 @@ def election_started(causes: Causes) -> Link | None:
 
 def votes_given(causes: Causes) -> Link | None:
     """Other members of etcd voted for the one that won."""
-    elected = causes.last("LeaderElected")
+    elected = causes.last(LeaderElected)
     if elected is None:
         return None
     fact = elected.fact
@@ -368,7 +391,7 @@ def votes_given(causes: Causes) -> Link | None:
 
 def leader_elected(causes: Causes) -> Link | None:
     """A member of etcd got a majority."""
-    elected = causes.last("LeaderElected")
+    elected = causes.last(LeaderElected)
     if elected is None:
         return None
     fact = elected.fact
@@ -380,7 +403,7 @@ def leader_elected(causes: Causes) -> Link | None:
 
 def lease_unrenewed(causes: Causes) -> Link | None:
     """The former leader did not renew its Lease, and the others waited until it ran out."""
-    taken, ended = causes.last("LeadershipAcquired"), causes.last(*ENDED)
+    taken, ended = causes.last(LeadershipAcquired), causes.last(*ENDED)
     if taken is None or ended is None:
         return None
     program = taken.fact.leader.rpartition("/")[2]
@@ -392,9 +415,9 @@ def lease_unrenewed(causes: Causes) -> Link | None:
 
 def lease_taken(causes: Causes) -> Link | None:
     """A process took the Lease: the one in question, or the one that made a later plan."""
-    taken, plan = causes.last("LeadershipAcquired"), causes.last("PlanMade")
+    taken, plan = causes.last(LeadershipAcquired), causes.last(PlanMade)
     if taken is None and plan is not None:
-        terms = causes.evidence.of("LeadershipAcquired")
+        terms = causes.evidence.of(LeadershipAcquired)
         mine = [each for each in terms if each.fact.leader == plan.fact.by and each.number < plan.number]
         taken = mine[-1] if mine else None
     if taken is None:
@@ -419,17 +442,18 @@ class RecordedLink:
     is_condition: bool = False
 
     def __call__(self, causes: Causes) -> Link | None:
-        changes = causes.changes_of(self.fact)
+        kind = find_fact_class(self.fact)
+        changes = (change for change in causes.changes if type(change.fact) is kind)
         if self.is_condition:
             evidence, later = causes.evidence, causes.change.number
-            earlier = (each for each in reversed(evidence.of(self.fact)) if each.number < later)
+            earlier = (each for each in reversed(evidence.of(kind)) if each.number < later)
             changes = (each for each in earlier if each.at >= evidence.arrival)
         found = next(matching(changes, self.where), None)
         return None if found is None else _link_at(found, self._sentence(found).removesuffix("."))
 
     def effects(self, evidence: Evidence) -> Iterator[Change]:
         """The recorded changes of this kind, oldest first."""
-        return matching(evidence.of(self.fact), self.where)
+        return matching(evidence.of(find_fact_class(self.fact)), self.where)
 
     def _sentence(self, change: Change) -> str:
         return FIELD.sub(lambda field: _in_words(change, field[1]), self.message) or change.fact.describe()
@@ -437,7 +461,7 @@ class RecordedLink:
 
 def _in_words(change: Change, name: str) -> str:
     """Return the text of a fact's field for a sentence. `key` is the namespace/name of a stored object."""
-    if name == "key":
+    if name == "key" and has_fact(change, ObjectStored):
         return key_of(change)
     value: Any = getattr(change.fact, name, "")
     return f"{value // 1_000_000} s" if name in SPANS else str(value)

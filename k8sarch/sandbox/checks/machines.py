@@ -2,7 +2,17 @@
 
 from fnmatch import fnmatchcase
 
-from k8sarch.cluster import INTERRUPTED, Change, condition_status
+from k8sarch.cluster import (
+    INTERRUPTED,
+    Change,
+    MachineCameUp,
+    MachineWentDown,
+    ProcessStopped,
+    RequestFailed,
+    RulesSynced,
+    TerminalPrinted,
+    condition_status,
+)
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
@@ -29,10 +39,10 @@ RULES_IN_STEP = 3_000_000  # microseconds; after that a running kube-proxy has a
 def process_down(evidence: Evidence, since: int, process: str, machine: str = "") -> PartState:
     """The learner stopped or froze the process, and its machine kept its power. Without `machine` it may be
     any. A crash does not count, because a restart follows."""
-    cuts = {(change.fact.machine, change.at) for change in evidence.of("MachineWentDown")}
+    cuts = {(change.fact.machine, change.at) for change in evidence.of(MachineWentDown)}
     crashes = {
         (change.fact.machine, change.at)
-        for change in evidence.of("ProcessStopped")
+        for change in evidence.of(ProcessStopped)
         if change.fact.process == process and change.fact.exit_code and not change.fact.is_held
     }
     name = f"{program(process)} of {machine}" if machine else program(process)
@@ -83,7 +93,7 @@ def kubectl_answered(evidence: Evidence, since: int) -> PartState:
 
 
 def _kubectl(evidence: Evidence, since: int, is_refused: bool) -> PartState:
-    lines = [change for change in evidence.of("TerminalPrinted") if change.at >= since]
+    lines = [change for change in evidence.of(TerminalPrinted) if change.at >= since]
     printed = [change for change in lines if "kubectl" in change.fact.line]
     for change in printed:
         if bool(change.fact.exit_code) == is_refused and change.fact.exit_code != INTERRUPTED:
@@ -99,7 +109,7 @@ def _kubectl(evidence: Evidence, since: int, is_refused: bool) -> PartState:
 def power_cut(evidence: Evidence, since: int, machine: str) -> PartState:
     """The learner cut the power of the machine while pods ran there."""
     problem = None
-    for cut in evidence.of("MachineWentDown"):
+    for cut in evidence.of(MachineWentDown):
         if cut.fact.machine != machine or cut.at < since or not is_learners(evidence, cut.at):
             continue
         if _victims(evidence, machine, cut.at):
@@ -113,9 +123,13 @@ def machines_off(evidence: Evidence, since: int, machines: str, count: str = "1"
     """`count` machines have no power at the same time. `machines`: a pattern for their names."""
     off: set[str] = set()
     history = []
-    for change in evidence.of("MachineWentDown", "MachineCameUp"):
+    changes: list[Change[MachineWentDown | MachineCameUp]] = evidence.of(MachineWentDown, MachineCameUp)
+    for change in changes:
         if fnmatchcase(change.fact.machine, machines):
-            (off.add if type(change.fact).__name__ == "MachineWentDown" else off.discard)(change.fact.machine)
+            if isinstance(change.fact, MachineWentDown):
+                off.add(change.fact.machine)
+            else:
+                off.discard(change.fact.machine)
             history.append((change.at, len(off) >= int(count)))
     at = first_instant(history, since)
     return todo(status.machines(evidence, machines)) if at is None else done(at, "The power is off.")
@@ -123,7 +137,7 @@ def machines_off(evidence: Evidence, since: int, machines: str, count: str = "1"
 
 def last_cut(evidence: Evidence, machine: str) -> Change | None:
     """Return the last time at which the machine lost its power."""
-    cuts = [change for change in evidence.of("MachineWentDown") if change.fact.machine == machine]
+    cuts = [change for change in evidence.of(MachineWentDown) if change.fact.machine == machine]
     return cuts[-1] if cuts else None
 
 
@@ -179,7 +193,7 @@ def errors_over(evidence: Evidence, since: int) -> PartState:
     """Visitors got errors, and these have ended."""
     for point in evidence.turning_points.values():
         if point["event"] == "errors_over" and point["at"] >= since:
-            failed = [change for change in evidence.of("RequestFailed") if change.at >= since]
+            failed = [change for change in evidence.of(RequestFailed) if change.at >= since]
             return done(point["at"], f"{plural(len(failed), 'request')} failed.")
     return working(status.visitors(evidence))
 
@@ -193,7 +207,7 @@ def pods_replaced_elsewhere(evidence: Evidence, since: int, machine: str) -> Par
     if ready:
         return done(ready[-1].at, "The lost pods were replaced on other workers.")
     marked = [key for key in pods if pods[key]["deleting"]]
-    back = [change for change in evidence.of("MachineCameUp") if change.fact.machine == machine]
+    back = [change for change in evidence.of(MachineCameUp) if change.fact.machine == machine]
     if back and back[-1].at > cut.at and len(marked) < len(pods):
         return missed(
             back[-1].at, f"{machine} came back before its pods were deleted, so there was nothing to replace."
@@ -267,7 +281,7 @@ def request_misled(evidence: Evidence, since: int, machine: str, seconds: str) -
     ends = since + wait_of(seconds)
     failed = [
         change
-        for change in evidence.of("RequestFailed")
+        for change in evidence.of(RequestFailed)
         if change.at > since + RULES_IN_STEP and change.fact.by == machine
     ]
     again = restarted(evidence, "kube-proxy", since, machine)
@@ -289,5 +303,5 @@ def rules_current(evidence: Evidence, since: int, machine: str, service: str) ->
     rules = evidence.now["proxies"].get(machine, {}).get("rules", {}).get(service, [])
     if sorted(rules) != sorted(pods[key]["ip"] for key in ready if key in pods):
         return working(f"The rules of {machine} are not up to date.")
-    synced = [change.at for change in evidence.of("RulesSynced") if change.fact.node == machine]
+    synced = [change.at for change in evidence.of(RulesSynced) if change.fact.node == machine]
     return done(next((at for at in synced if at >= begun), begun), f"{machine} has the new rules.")

@@ -8,9 +8,19 @@ A choice is whether the lesson's right choice is what happened.
 from collections.abc import Callable
 from typing import Any
 
-from k8sarch.cluster import Change
-from k8sarch.sandbox.checks.evidence import DONE, Begun, Evidence, Measured
+from k8sarch.cluster import (
+    Change,
+    LeadershipAcquired,
+    MachineWentDown,
+    MoveJudged,
+    ProcessFrozen,
+    ProcessStopped,
+    RequestFailed,
+    SandboxCreated,
+)
+from k8sarch.sandbox.checks.evidence import DONE, Begun, Evidence, Measured, Write
 from k8sarch.sandbox.checks.history import (
+    StateChange,
     belongs,
     bindings,
     finished_outages,
@@ -52,7 +62,7 @@ def seconds_from_power_cut_to_etcd_leader(evidence: Evidence) -> Measured | Begu
 def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> Measured | Begun | None:
     """From the start of an outage of the machine's kubelet to Ready=Unknown of its node, while the machine
     keeps running. An outage that ends sooner does not count."""
-    cuts = {change.at for change in evidence.of("MachineWentDown") if change.fact.machine == machine}
+    cuts = {change.at for change in evidence.of(MachineWentDown) if change.fact.machine == machine}
     for place, begun, ended in outages(evidence, "kubelet"):
         if place != machine or begun in cuts:
             continue
@@ -130,7 +140,7 @@ def writer_of_replacement(evidence: Evidence, workload: str) -> Measured | None:
     leader = next(
         (
             change.fact.leader.partition("/")[0]
-            for change in reversed(evidence.of("LeadershipAcquired"))
+            for change in reversed(evidence.of(LeadershipAcquired))
             if change.fact.lease == "kube-controller-manager" and change.at <= created.at
         ),
         None,
@@ -148,7 +158,7 @@ def writer_of_replacement(evidence: Evidence, workload: str) -> Measured | None:
 
 def node_that_the_scheduler_prefers(evidence: Evidence) -> Measured | None:
     """The worker that the scheduler would have chosen for the first pod that the learner had to bind."""
-    for change in evidence.of("MoveJudged"):
+    for change in evidence.of(MoveJudged):
         verb, _, node = change.fact.expected.partition(" ")
         if verb == "bind":
             message = f"{node} had the highest score"
@@ -202,7 +212,7 @@ def kubelet_heard_by_watch(evidence: Evidence, workload: str) -> Measured | None
         made = next(
             (
                 change
-                for change in evidence.of("SandboxCreated")
+                for change in evidence.of(SandboxCreated)
                 if change.at > bound.at and change.fact.pod == key_of(bound)
             ),
             None,
@@ -227,7 +237,7 @@ def nobody_noticed_the_outage(evidence: Evidence, process: str, seconds: str) ->
         end = evidence.at if until is None else until
         if end - since < span:
             continue
-        failed = [change for change in evidence.of("RequestFailed") if since <= change.at < end]
+        failed = [change for change in evidence.of(RequestFailed) if since <= change.at < end]
         last = failed[-1] if failed else next(iter(_ends(evidence, machine, since)), None)
         return Measured(
             not failed,
@@ -251,7 +261,7 @@ def nobody_followed_up(evidence: Evidence, workload: str) -> Measured | None:
             for change in stored(evidence, "pods", "created")
             if belongs(change, workload) and deleted[0].at < change.at < end
         ]
-        failed = [change for change in evidence.of("RequestFailed") if deleted[0].at < change.at < end]
+        failed = [change for change in evidence.of(RequestFailed) if deleted[0].at < change.at < end]
         return Measured(
             not made and bool(failed),
             deleted[0].at,
@@ -272,7 +282,7 @@ def only_requests_by_way_of(evidence: Evidence, machine: str) -> Measured | None
             continue
         failed = [
             change
-            for change in evidence.of("RequestFailed")
+            for change in evidence.of(RequestFailed)
             if deleted[0].at + RULES_IN_STEP < change.at < until
         ]
         others = [change for change in failed if change.fact.by != machine]
@@ -311,7 +321,7 @@ def _change_at(evidence: Evidence, at: int) -> int:
 # Queries that several measures use
 
 
-def _replacement(evidence: Evidence, workload: str) -> tuple[Change | None, Change | None]:
+def _replacement(evidence: Evidence, workload: str) -> tuple[Write | None, Write | None]:
     """Return the first deletion of one of the workload's pods by a person, and the creation of the next
     pod."""
     for deleted in pods_deleted_by_hand(evidence, workload):
@@ -329,11 +339,8 @@ def _replacement(evidence: Evidence, workload: str) -> tuple[Change | None, Chan
 
 def _ends(evidence: Evidence, machine: str, since: int) -> list[Change]:
     """Return the change that started an outage on that machine."""
-    return [
-        change
-        for change in evidence.of("ProcessStopped", "ProcessFrozen", "MachineWentDown")
-        if change.at == since and change.fact.machine == machine
-    ]
+    ends: list[Change[StateChange]] = evidence.of(ProcessStopped, ProcessFrozen, MachineWentDown)
+    return [change for change in ends if change.at == since and change.fact.machine == machine]
 
 
 MEASURES: dict[str, Callable[..., Measured | Begun | None]] = {

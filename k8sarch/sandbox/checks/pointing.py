@@ -4,6 +4,7 @@ import re
 from typing import Any, NamedTuple
 
 from k8sarch.cluster import Change, value_at
+from k8sarch.explain.events import find_fact_class
 from k8sarch.sandbox.checks.evidence import Evidence, Measured
 from k8sarch.sandbox.checks.general import matching
 from k8sarch.sandbox.checks.history import key_of
@@ -41,7 +42,11 @@ def recorded_shape(
 
 
 def _since_arrival(evidence: Evidence, fact: str, where: Any) -> list[Change]:
-    return [change for change in matching(evidence.of(fact), where) if change.at >= evidence.arrival]
+    return [
+        change
+        for change in matching(evidence.of(find_fact_class(fact)), where)
+        if change.at >= evidence.arrival
+    ]
 
 
 def _filled(text: str, change: Change) -> str:

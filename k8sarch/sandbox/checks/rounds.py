@@ -1,5 +1,6 @@
 """The check of a round in which the learner does the work of a component."""
 
+from k8sarch.cluster import MoveJudged, RoundEnded
 from k8sarch.sandbox.checks.evidence import MISSED, TO_DO, Evidence, PartState, done
 from k8sarch.sandbox.checks.history import commands, is_colleagues, is_inspection
 
@@ -7,14 +8,14 @@ from k8sarch.sandbox.checks.history import commands, is_colleagues, is_inspectio
 def round_played(evidence: Evidence, since: int, number: str) -> PartState:
     """The learner has played a round to its end. Any other command can spoil a round, so the way back leads
     to before the last such command, or else to before a wrong move."""
-    for ended in evidence.of("RoundEnded"):
+    for ended in evidence.of(RoundEnded):
         if ended.fact.round == int(number):
             return done(ended.at, f"Round {number} is over.")
     given = [each for each in commands(evidence) if each.at >= evidence.arrival and not is_colleagues(each)]
     lines = {each.fact.line for each in given}
     others = [each.at for each in given if not is_move(each.fact.line) and not is_inspection(each.fact.line)]
     back = max(others, default=None)
-    for judged in evidence.of("MoveJudged"):
+    for judged in evidence.of(MoveJudged):
         if judged.fact.grade == "wrong":
             return PartState(MISSED, "The last move was wrong.", back or judged.fact.moved_at)
     has_begun = f"move start {number}" in lines

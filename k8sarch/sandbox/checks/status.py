@@ -8,7 +8,18 @@ from collections import Counter
 from collections.abc import Callable
 from fnmatch import fnmatchcase
 
-from k8sarch.cluster import RESOURCES, Change, Document, condition_status, seconds, typed_in
+from k8sarch.cluster import (
+    RESOURCES,
+    Change,
+    CommandGiven,
+    Document,
+    RequestAnswered,
+    RequestFailed,
+    TerminalPrinted,
+    condition_status,
+    seconds,
+    typed_in,
+)
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.checks.history import listed, plural
 
@@ -45,7 +56,7 @@ def quoted(text: str) -> str:
 def visitors(evidence: Evidence, within: str = "") -> str:
     """Whether requests have failed lately. `within`: milliseconds; slower answers are told, too."""
     begun = evidence.at - seconds(RECENT)
-    if any(change.at > begun for change in evidence.of("RequestFailed")[-1:]):
+    if any(change.at > begun for change in evidence.of(RequestFailed)[-1:]):
         return f"Requests have failed in the last {RECENT} s."
     if not within:
         return f"No request has failed in the last {RECENT} s."
@@ -56,13 +67,14 @@ def visitors(evidence: Evidence, within: str = "") -> str:
 
 def slow_answers(evidence: Evidence, within: str) -> list[Change]:
     """Return the answers to visitors that took longer than `within` milliseconds."""
-    return [change for change in evidence.of("RequestAnswered") if change.fact.latency > int(within) * 1_000]
+    return [change for change in evidence.of(RequestAnswered) if change.fact.latency > int(within) * 1_000]
 
 
 def is_running(evidence: Evidence, since: int, line: str) -> bool:
     """Whether the last command from `since` on that matches the pattern `line` has not ended yet."""
-    for change in reversed(evidence.of("CommandGiven", "TerminalPrinted")):
-        is_given = type(change.fact).__name__ == "CommandGiven"
+    changes: list[Change[CommandGiven | TerminalPrinted]] = evidence.of(CommandGiven, TerminalPrinted)
+    for change in reversed(changes):
+        is_given = isinstance(change.fact, CommandGiven)
         typed = typed_in(change.fact.line) if is_given else change.fact.line
         if change.at >= since and typed and fnmatchcase(typed, line):
             return is_given

@@ -1,5 +1,6 @@
 """Checks about Deployments and their pods: how many are ready, which were deleted, and which wait."""
 
+from k8sarch.cluster import ContainerStarted
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
@@ -102,7 +103,7 @@ def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, 
 def pods_unstarted(evidence: Evidence, since: int, workload: str, machine: str, seconds: str) -> PartState:
     """Without a runtime, a pod that was bound to the machine waited that long for a container."""
     started: dict[str, int] = {}
-    for change in evidence.of("ContainerStarted"):
+    for change in evidence.of(ContainerStarted):
         started.setdefault(change.fact.pod, change.at)
     bound = {
         key_of(change): change.at

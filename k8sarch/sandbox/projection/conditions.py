@@ -3,7 +3,7 @@ the change."""
 
 from collections.abc import Callable
 
-from k8sarch.cluster import Change
+from k8sarch.cluster import ApiAnswered, Change, LeaderElected, TerminalPrinted, TerminalWrote, TurnCame
 from k8sarch.sandbox.projection.projection import Projection
 
 INTERESTING = ("node", "pod", "leader")
@@ -23,7 +23,7 @@ def _cause(projection: Projection, change: Change) -> bool:
 
 def _leader(projection: Projection, change: Change) -> bool:
     """A member of etcd was elected."""
-    return type(change.fact).__name__ == "LeaderElected"
+    return isinstance(change.fact, LeaderElected)
 
 
 def ready(projection: Projection, change: Change) -> bool:
@@ -73,15 +73,14 @@ def _quiet(projection: Projection, change: Change) -> bool:
 def has_printed(projection: Projection, change: Change) -> bool:
     """kubectl printed its output, or a client outside got its response. Only for a paused clock, so it has no
     name below."""
-    name = type(change.fact).__name__
-    if name == "TerminalWrote":
+    if isinstance(change.fact, TerminalWrote):
         return "kubeadm " not in change.fact.line  # its first lines only report its progress
-    return name in ("TerminalPrinted", "ApiAnswered")
+    return isinstance(change.fact, TerminalPrinted | ApiAnswered)
 
 
 def has_turn(projection: Projection, change: Change) -> bool:
     """The learner who does the work of a component has to decide."""
-    return type(change.fact).__name__ == "TurnCame"
+    return isinstance(change.fact, TurnCame)
 
 
 CONDITIONS: dict[str, Condition] = {

@@ -1,6 +1,6 @@
 """The projection of a cluster that hides its machines: what a page may show until the task is done."""
 
-from k8sarch.cluster import Change, Cluster, ProcessStarted
+from k8sarch.cluster import Change, Cluster, LeaderElected, LeadershipAcquired, MachineCameUp, ProcessStarted
 from k8sarch.explain import ClusterView, is_known
 from k8sarch.sandbox.projection.folds.api_server import add_first_objects
 from k8sarch.sandbox.projection.projection import Projection
@@ -24,27 +24,23 @@ class KnownProjection(Projection):
     each machine has been running since its first start."""
 
     def fold(self, change: Change) -> None:
+        fact = change.fact
         if is_known(change):
             super().fold(change)
-        elif self._is_first_start(change):
+        elif isinstance(fact, MachineCameUp) and not self.tables["machines"][fact.machine]["power"]:
+            # A new machine starts.
             for row in self.tables["components"].values():
-                if row["machine"] == change.fact.machine:
-                    super().fold(change._replace(fact=ProcessStarted(row["machine"], row["program"])))
+                if row["machine"] == fact.machine:
+                    started = ProcessStarted(row["machine"], row["program"])
+                    super().fold(change._replace(fact=started))
             super().fold(change)
-        if type(change.fact).__name__ in ("LeaderElected", "LeadershipAcquired"):
-            self._depose_others(change)
+        if isinstance(fact, LeaderElected):
+            self._depose_others(change, fact.member)
+        elif isinstance(fact, LeadershipAcquired):
+            self._depose_others(change, fact.leader)
 
-    def _is_first_start(self, change: Change) -> bool:
-        """Whether a new machine starts."""
-        return (
-            type(change.fact).__name__ == "MachineCameUp"
-            and not self.tables["machines"][change.fact.machine]["power"]
-        )
-
-    def _depose_others(self, change: Change) -> None:
+    def _depose_others(self, change: Change, leader: str) -> None:
         """An earlier leader may not have heard of the new one, and nobody can ask it."""
-        components = self.tables["components"]
-        leader = getattr(change.fact, "member", "") or change.fact.leader
-        for key, row in components.items():
+        for key, row in self.tables["components"].items():
             if key != leader and row["leads"] and row["program"] == leader.partition("/")[2]:
                 self.set("components", key, leads=False, word="", change=change.number)

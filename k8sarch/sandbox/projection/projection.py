@@ -108,7 +108,7 @@ class Projection:
         self.at, self.number = change.at, change.number
         if self.scope.omits(change.fact):
             return
-        fold = FOLDS.get(type(change.fact).__name__)
+        fold = FOLDS.get(type(change.fact))
         if fold is not None:
             fold(self, change, change.fact)
         counted = self.tally.take(change, self.tables)

@@ -17,26 +17,30 @@ marked for deletion. The track `up` of the timeline shows the same.
 from typing import Any
 
 from k8sarch.cluster import (
+    CableCut,
+    CableJoined,
     Change,
+    ContainerStarted,
     ContainerStopped,
     Fact,
+    MachineCameUp,
     MachineRemoved,
     MachineWentDown,
     ObjectStored,
+    RequestRefused,
     condition_status,
 )
 from k8sarch.sandbox.projection.rows import Tables
 
 SHOP = "shop/"
-OBJECTS = ("ObjectStored", "RoutineStored")
 STOPS = (
-    "MachineWentDown",
-    "MachineCameUp",
-    "MachineRemoved",
-    "CableCut",
-    "CableJoined",
-    "ContainerStarted",
-    "ContainerStopped",
+    MachineWentDown,
+    MachineCameUp,
+    MachineRemoved,
+    CableCut,
+    CableJoined,
+    ContainerStarted,
+    ContainerStopped,
 )
 
 
@@ -54,15 +58,14 @@ class Tally:
     def take(self, change: Change, tables: Tables) -> dict[str, Any] | None:
         """Return the row after `change`, or None if the change does not matter."""
         fact = change.fact
-        name = type(fact).__name__
-        if name in OBJECTS:
+        if isinstance(fact, ObjectStored):
             if fact.resource == "pods":
                 self._pod(fact)
             elif fact.resource != "deployments":
                 return None
-        elif name == "RequestRefused":
+        elif isinstance(fact, RequestRefused) and not fact.routine:
             self.refused += self.stood is not None
-        elif name in STOPS:
+        elif isinstance(fact, STOPS):
             self._containers_stopped(fact, tables)
         else:
             return None

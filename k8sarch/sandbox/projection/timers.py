@@ -173,8 +173,11 @@ class Timers:
                 stack.pop()
                 continue
             change = find(here)
-            if change is None or isinstance(change.fact, CommandGiven):
-                known[here] = change is not None and not change.fact.line.startswith("open ")
+            if change is None:
+                known[here] = False
+                continue
+            if isinstance(change.fact, CommandGiven):
+                known[here] = not change.fact.line.startswith("open ")
                 continue
             waiting = [parent for parent in change.because if parent not in known]
             if waiting:

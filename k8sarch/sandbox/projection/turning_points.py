@@ -30,6 +30,7 @@ from k8sarch.cluster import (
     BackendSilent,
     Change,
     ClusterSpec,
+    CommandGiven,
     ContainerBackedOff,
     ContainerStarted,
     ContainerStopped,
@@ -51,6 +52,7 @@ from k8sarch.cluster import (
     ObjectStored,
     OverloadBegan,
     OverloadEnded,
+    PlanRefused,
     PodUnschedulable,
     ProbeFailed,
     ProcessFailed,
@@ -61,6 +63,8 @@ from k8sarch.cluster import (
     RequestRefused,
     RequestsRejected,
     RouteChanged,
+    RulesSynced,
+    TerminalPrinted,
     condition_status,
     find_condition,
     in_short,
@@ -243,7 +247,7 @@ class TurningPoints:
     def take(self, change: Change) -> None:
         """Add a row if the change is a turning point."""
         fact = change.fact
-        if type(fact).__name__ == "CommandGiven":
+        if isinstance(fact, CommandGiven):
             if fact.sender == "colleague":  # see ClusterSpec.past
                 self.begun = change.at  # its effects can be turning points
             elif not fact.line.startswith("open ") and not is_read_only(fact.line):
@@ -256,7 +260,7 @@ class TurningPoints:
         self.now = change.at
         if self.command in change.because:
             self._follow_command(change)
-        finder = FINDERS.get(type(fact).__name__)
+        finder = FINDERS.get(type(fact))
         found = (finder and finder(self, fact)) or self._shop_complete()
         if self.begun is not None and found is not None and (found.event, found.once) not in self.seen:
             self.seen.add((found.event, found.once))
@@ -266,13 +270,12 @@ class TurningPoints:
         """Forget the last command if it failed at once and changed nothing. A command for a container may
         have changed something there, whatever its exit code."""
         fact = change.fact
-        name = type(fact).__name__
-        if name == "ObjectStored":
+        if type(fact) is ObjectStored:  # not a routine one
             self.command = 0
-        elif name.endswith("Refused"):
+        elif isinstance(fact, RequestRefused | PlanRefused):
             self.is_refused = True
         elif (
-            name == "TerminalPrinted"
+            isinstance(fact, TerminalPrinted)
             and fact.exit_code
             and (self.is_refused or fact.text.startswith("error"))
             and self.begun is not None
@@ -620,42 +623,42 @@ STORED: dict[str, Finder] = {
     "namespaces": TurningPoints._namespace_stored,
     "volumeattachments": TurningPoints._attachment_stored,
 }
-FINDERS: dict[str, Finder] = {
-    "RequestFailed": TurningPoints._request_failed,
-    "RequestAnswered": TurningPoints._request_answered,
-    "RulesSynced": TurningPoints._errors_over,
-    "EntryLeft": TurningPoints._entry_left,
-    "ObjectStored": TurningPoints._stored,
-    "NodeSilent": TurningPoints._node_silent,
-    "EvictionScheduled": TurningPoints._eviction_scheduled,
-    "EvictionCancelled": TurningPoints._eviction_cancelled,
-    "FileChanged": TurningPoints._file_changed,
-    "ManifestRejected": TurningPoints._manifest_rejected,
-    "ProbeFailed": TurningPoints._probe_failed,
-    "ProcessFailed": TurningPoints._process_failed,
-    "ProcessStarted": TurningPoints._process_started,
-    "ProcessStopped": TurningPoints._process_stopped,
-    "LeaderLost": TurningPoints._leader_lost,
-    "LeaderElected": TurningPoints._leader_elected,
-    "AlarmRaised": TurningPoints._alarm_raised,
-    "AlarmDisarmed": TurningPoints._alarm_disarmed,
-    "LeadershipAcquired": TurningPoints._lease_taken,
-    "LeadershipLost": TurningPoints._lease_lost,
-    "BackendDown": TurningPoints._backend_down,
-    "BackendSilent": TurningPoints._backend_silent,
-    "PodUnschedulable": TurningPoints._pod_unschedulable,
-    "ContainerStarted": TurningPoints._container_started,
-    "ContainerStopped": TurningPoints._container_stopped,
-    "ContainerBackedOff": TurningPoints._container_backed_off,
-    "ImagePullFailed": TurningPoints._image_pull_failed,
-    "DiskRanShort": TurningPoints._disk_short,
-    "MemoryRanShort": TurningPoints._memory_short,
-    "OverloadBegan": TurningPoints._overload_began,
-    "OverloadEnded": TurningPoints._overload_ended,
-    "RequestsRejected": TurningPoints._requests_rejected,
-    "RouteChanged": TurningPoints._route_changed,
-    "NameLookedUp": TurningPoints._name_looked_up,
-    "RequestRefused": TurningPoints._request_refused,
+FINDERS: dict[type[Fact], Finder] = {
+    RequestFailed: TurningPoints._request_failed,
+    RequestAnswered: TurningPoints._request_answered,
+    RulesSynced: TurningPoints._errors_over,
+    EntryLeft: TurningPoints._entry_left,
+    ObjectStored: TurningPoints._stored,
+    NodeSilent: TurningPoints._node_silent,
+    EvictionScheduled: TurningPoints._eviction_scheduled,
+    EvictionCancelled: TurningPoints._eviction_cancelled,
+    FileChanged: TurningPoints._file_changed,
+    ManifestRejected: TurningPoints._manifest_rejected,
+    ProbeFailed: TurningPoints._probe_failed,
+    ProcessFailed: TurningPoints._process_failed,
+    ProcessStarted: TurningPoints._process_started,
+    ProcessStopped: TurningPoints._process_stopped,
+    LeaderLost: TurningPoints._leader_lost,
+    LeaderElected: TurningPoints._leader_elected,
+    AlarmRaised: TurningPoints._alarm_raised,
+    AlarmDisarmed: TurningPoints._alarm_disarmed,
+    LeadershipAcquired: TurningPoints._lease_taken,
+    LeadershipLost: TurningPoints._lease_lost,
+    BackendDown: TurningPoints._backend_down,
+    BackendSilent: TurningPoints._backend_silent,
+    PodUnschedulable: TurningPoints._pod_unschedulable,
+    ContainerStarted: TurningPoints._container_started,
+    ContainerStopped: TurningPoints._container_stopped,
+    ContainerBackedOff: TurningPoints._container_backed_off,
+    ImagePullFailed: TurningPoints._image_pull_failed,
+    DiskRanShort: TurningPoints._disk_short,
+    MemoryRanShort: TurningPoints._memory_short,
+    OverloadBegan: TurningPoints._overload_began,
+    OverloadEnded: TurningPoints._overload_ended,
+    RequestsRejected: TurningPoints._requests_rejected,
+    RouteChanged: TurningPoints._route_changed,
+    NameLookedUp: TurningPoints._name_looked_up,
+    RequestRefused: TurningPoints._request_refused,
 }
 USUAL = frozenset(
     {

@@ -15,8 +15,8 @@ def test_flood_of_failed_requests_evicts_no_other_evidence():
         evidence.take(Change(number, number, (), failed))
     evidence.take(Change(CHANGES_KEPT + 50, CHANGES_KEPT + 50, (), MachineCameUp("worker-2")))
 
-    assert [len(evidence.of(name)) for name in ("MachineWentDown", "MachineCameUp")] == [1, 1]
-    assert evidence.of("RequestFailed")[-1].number == CHANGES_KEPT + 49
+    assert [len(evidence.of(kind)) for kind in (MachineWentDown, MachineCameUp)] == [1, 1]
+    assert evidence.of(RequestFailed)[-1].number == CHANGES_KEPT + 49
     assert len(evidence.changes) <= CHANGES_KEPT
 
 
@@ -28,5 +28,5 @@ def test_large_changes_do_not_evict_changes_of_another_kind():
     for number in range(2, 60):
         evidence.take(Change(number, number, (), failed, CHANGES_SIZE_MAX // 20))
 
-    assert [len(evidence.of("MachineWentDown")), evidence.of("RequestFailed")[-1].number] == [1, 59]
+    assert [len(evidence.of(MachineWentDown)), evidence.of(RequestFailed)[-1].number] == [1, 59]
     assert evidence.size <= CHANGES_SIZE_MAX * 1.1

@@ -23,6 +23,7 @@ from k8sarch.cluster.kubelet.pod_status import statuses_in
 from k8sarch.cluster.kubelet.pod_workers import containers_of
 from k8sarch.cluster.kubelet.probes import probes_of
 from k8sarch.cluster.runtime.containers import OOM_KILLED
+from k8sarch.cluster.runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed
 from k8sarch.cluster.runtime.image import MEBIBYTE
 from k8sarch.explain.scenes.node.subject import Subject
 from k8sarch.explain.scenes.rows import Row
@@ -111,11 +112,13 @@ def runs_of(subject: Subject, container: ContainerWorker) -> list[Row]:
     nothing recorded its end."""
     runs: dict[int, Row] = {}
     attempt = None
-    for change in sorted([*subject.changes("ContainerStarted"), *subject.changes("ContainerStopped")]):
+    changes: list[Change[ContainerStarted | ContainerStopped]]
+    changes = [*subject.changes(ContainerStarted), *subject.changes(ContainerStopped)]
+    for change in sorted(changes):
         fact = change.fact
         if fact.container != container.name:
             continue
-        if hasattr(fact, "attempt"):
+        if isinstance(fact, ContainerStarted):
             attempt = fact.attempt
             runs[attempt] = run_row(attempt, change.at)
             continue
@@ -141,9 +144,9 @@ def run_row(
     return {"attempt": attempt, "start": start, "end": end, "code": code, "cause": cause}
 
 
-def failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change]:
+def failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change[ImagePullFailed]]:
     """Return the failed pulls of the image of a container on its machine, since its pod was created."""
     created = instant_of(subject.pod["metadata"].get("creationTimestamp")) or 0
     wanted = subject.machine, container.spec.get("image")
-    changes = subject.history["ImagePullFailed"]
+    changes = subject.history[ImagePullFailed]
     return [each for each in changes if (each.fact.node, each.fact.image) == wanted and each.at >= created]

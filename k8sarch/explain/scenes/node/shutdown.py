@@ -8,8 +8,12 @@ number), `request` (the number of the last one) and `evicted`.
 """
 
 from k8sarch.cluster.api.document import get
+from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.kernel.clock import seconds
+from k8sarch.cluster.kubelet.facts import PodKilled
 from k8sarch.cluster.kubelet.pod_actions import ContainerWorker
+from k8sarch.cluster.outside.facts import RequestFailed
+from k8sarch.cluster.proxy.facts import RulesSynced
 from k8sarch.explain.scenes.node.subject import Subject
 from k8sarch.explain.scenes.rows import Row
 from k8sarch.explain.view import ClusterView
@@ -19,8 +23,8 @@ FAILURES_SHOWN = 20
 
 def shutdown_of(subject: Subject, container: ContainerWorker, row: Row) -> dict[str, Row]:
     """Return the row of a pod that is being deleted or was evicted. `row`: that of the container."""
-    metadata, killed = subject.pod["metadata"], subject.changes("PodKilled")
-    stored = subject.changes("ObjectStored")
+    metadata, killed = subject.pod["metadata"], subject.changes(PodKilled)
+    stored = subject.changes(ObjectStored)
     marks = [each.at for each in stored if "deletionTimestamp" in each.fact.document["metadata"]]
     if not marks and not killed:
         return {}
@@ -36,7 +40,7 @@ def shutdown_of(subject: Subject, container: ContainerWorker, row: Row) -> dict[
         signalled = min(begun + min(seconds(get(hook, "sleep.seconds") or 0), grace), exited)
     failed = [
         each
-        for each in subject.history["RequestFailed"]
+        for each in subject.history[RequestFailed]
         if each.fact.at_pod == subject.key and each.at >= marked
     ]
     addresses = [get(pod, "status.podIP") for pod in (subject.pod, *(each.fact.document for each in stored))]
@@ -70,7 +74,7 @@ def routing_of(subject: Subject, ip: str, since: int) -> Row:
         for plane in view.processes("dataplane")
     )
     dropped: dict[str, int] = {}
-    for change in subject.history["RulesSynced"]:
+    for change in subject.history[RulesSynced]:
         fact = change.fact
         if change.at >= since and fact.service in services and ip not in fact.endpoints:
             dropped.setdefault(fact.node, change.at)

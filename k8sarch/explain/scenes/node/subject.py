@@ -3,17 +3,23 @@
 from collections import defaultdict
 from dataclasses import dataclass
 from itertools import islice
+from typing import Any
 
 from k8sarch.cluster.api.conditions import find_condition
 from k8sarch.cluster.api.document import Document, key_of
 from k8sarch.cluster.api.pod_state import is_finished, is_ready
+from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.clock import Instant, seconds
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.journal import Change, F, Fact
+from k8sarch.cluster.kubelet.facts import PodKilled
 from k8sarch.cluster.kubelet.kubelet import Kubelet
 from k8sarch.cluster.kubelet.pod_actions import PodWorker
 from k8sarch.cluster.kubelet.static_pods import mirrored_uid
+from k8sarch.cluster.outside.facts import RequestFailed
+from k8sarch.cluster.proxy.facts import RulesSynced
 from k8sarch.cluster.runtime.containers import Containers, Process, Sandbox
+from k8sarch.cluster.runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed
 from k8sarch.explain.knowledge import KNOWN
 from k8sarch.explain.scope import component_of
 from k8sarch.explain.view import ClusterView
@@ -21,16 +27,16 @@ from k8sarch.explain.view import ClusterView
 CHANGES_READ = 3_000  # more than the routine changes that the journal keeps
 JUST_NOW = seconds(2)
 READ = (
-    "ContainerStarted",
-    "ContainerStopped",
-    "ImagePullFailed",
-    "ObjectStored",
-    "PodKilled",
-    "RequestFailed",
-    "RulesSynced",
+    ContainerStarted,
+    ContainerStopped,
+    ImagePullFailed,
+    ObjectStored,
+    PodKilled,
+    RequestFailed,
+    RulesSynced,
 )
 
-History = dict[str, list[Change]]  # name of a fact → its recent changes, oldest first
+History = dict[type[Fact], list[Change[Any]]]  # class of a fact → its recent changes, oldest first
 
 
 @dataclass(slots=True)
@@ -66,7 +72,7 @@ class Subject:
     def process(self, container: str) -> Process | None:
         return self.sandbox.processes.get(container) if self.sandbox else None
 
-    def changes(self, fact: str) -> list[Change]:
+    def changes(self, fact: type[F]) -> list[Change[F]]:
         """Return the recent changes of one kind that concern the pod, oldest first."""
         uid = self.uid
         return [change for change in self.history[fact] if change.fact.uid == uid]
@@ -87,7 +93,7 @@ def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
     table, _, pattern = focus.partition("/")
     deleted = {
         uid_of(change.fact.document): change.fact.document
-        for change in history["ObjectStored"]
+        for change in history[ObjectStored]
         if change.fact.verb == "deleted"
         and (change.at > cluster.now - JUST_NOW or key_of(change.fact.document) == pattern)
     }
@@ -128,13 +134,13 @@ def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
 
 def history_of(cluster: Cluster, hides: bool) -> History:
     """Return the recent changes that the scene reads. Of the stored objects, these are only the pods."""
-    found: History = {name: [] for name in READ}
+    found: History = {kind: [] for kind in READ}
     for change in islice(cluster.world.journal.backwards(), CHANGES_READ):
-        changes = found.get(type(change.fact).__name__)
+        changes = found.get(type(change.fact))
         if changes is not None:
             changes.append(change)
-    found["ObjectStored"] = [change for change in found["ObjectStored"] if change.fact.resource == "pods"]
-    return {name: [] if hides and name not in KNOWN else changes[::-1] for name, changes in found.items()}
+    found[ObjectStored] = [change for change in found[ObjectStored] if change.fact.resource == "pods"]
+    return {kind: [] if hides and kind not in KNOWN else changes[::-1] for kind, changes in found.items()}
 
 
 def matches(pattern: str, name: str) -> bool:
@@ -152,13 +158,13 @@ class Urgency:
     def __init__(self, now: Instant, history: History, stored: dict[str, Document]) -> None:
         self.stored = stored
         self.failed = {
-            each.fact.at_pod: each.number for each in history["RequestFailed"] if each.at > now - JUST_NOW
+            each.fact.at_pod: each.number for each in history[RequestFailed] if each.at > now - JUST_NOW
         }
         self.marked: dict[str, int] = defaultdict(int)  # uid → the change that began its deletion
         self.created: dict[str, int] = defaultdict(int)
         self.turned: dict[str, int] = defaultdict(int)  # uid → the change that has just made it ready or not
         was_ready: dict[str, bool] = {}
-        for change in history["ObjectStored"]:
+        for change in history[ObjectStored]:
             uid, pod = uid_of(change.fact.document), change.fact.document
             if change.fact.verb == "created":
                 self.created[uid] = change.number

@@ -14,7 +14,18 @@ from uuid import UUID
 import orjson
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Change, Cluster, ClusterSpec, Command, CommandError, Move, Tape, cost
+from k8sarch.cluster import (
+    Change,
+    Cluster,
+    ClusterSpec,
+    Command,
+    CommandError,
+    Move,
+    Tape,
+    TerminalPrinted,
+    TerminalWrote,
+    cost,
+)
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.engine.core import approaches, collector, dormancy, frames
 from k8sarch.sandbox.engine.core.cpu_shares import Account, CpuShares
@@ -272,7 +283,7 @@ class Worker:
         if not playback.is_paused or playback.limit is not None or sandbox.is_past:
             return
         changes = takewhile(lambda change: change.at == cluster.now, cluster.world.journal.backwards())
-        if any(type(change.fact).__name__ in ("TerminalPrinted", "TerminalWrote") for change in changes):
+        if any(isinstance(change.fact, TerminalPrinted | TerminalWrote) for change in changes):
             cluster.run(cluster.now + 1, events_max=1)
 
     def watch_task(self, sandbox: Sandbox, asked: Asked) -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 
-from k8sarch.cluster import Change, ClusterSpec, Tape, minutes
+from k8sarch.cluster import Change, ClusterSpec, Tape, TerminalPrinted, minutes
 from k8sarch.sandbox.checks.exercises import Assessment, Copy, Criteria, Steps, Value
 from k8sarch.sandbox.engine.jobs.replays import Play, plays
 from k8sarch.sandbox.timeline.snapshot_file import self_disposing
@@ -65,7 +65,7 @@ async def play_ways(
     """Judge each list of commands in its own copy of a new cluster. Raises like `examine`."""
 
     def playing(start: Copy) -> Steps[dict[str, Way]]:
-        found, setup = {}, [change.fact for change in start.evidence.of("TerminalPrinted")]
+        found, setup = {}, [change.fact for change in start.evidence.of(TerminalPrinted)]
         for name, lines in ways.items():
             copy = Copy.of(start.cluster, start.projection, start.evidence.changes)
             self_disposing(copy.cluster)

@@ -1,8 +1,10 @@
 """How each fact changes the tables of a projection, with one module for each component that records facts.
 
-A fold is a function `(projection, change, fact)`. Every kind of fact is either in FOLDS or in UNDRAWN.
+A fold is a function `(projection, change, fact)`. `tests/project/test_conventions.py` lists the facts that
+have none.
 """
 
+from k8sarch.cluster import Fact
 from k8sarch.sandbox.projection.folds import (
     api_server,
     commands,
@@ -19,8 +21,7 @@ from k8sarch.sandbox.projection.folds import (
 )
 from k8sarch.sandbox.projection.rows import Fold
 
-# By the name of the fact's class.
-FOLDS: dict[str, Fold] = {
+FOLDS: dict[type[Fact], Fold] = {
     **api_server.FOLDS,
     **commands.FOLDS,
     **controllers.FOLDS,
@@ -34,42 +35,3 @@ FOLDS: dict[str, Fold] = {
     **runtime.FOLDS,
     **users.FOLDS,
 }
-# Facts that are not shown, because their consequences are (a stored object, a new rule), or because only
-# programs read them.
-UNDRAWN = frozenset(
-    {
-        "ApiAnswered",
-        "ApiStreamEnded",
-        "ApiStreamed",
-        "BackendSilent",
-        "CacheFilled",
-        "MoveJudged",
-        "RoundEnded",
-        "TurnCame",
-        "CertificatesExpired",
-        "CertificatesRenewed",
-        "ConnectionFailed",
-        "LogWriteFailed",
-        "ClusterRacked",
-        "ConnectionLost",
-        "ContainerThrottled",
-        "DiskRanShort",
-        "ElectionRepeated",
-        "HistoryCompacted",
-        "ImagePulled",
-        "ImageRemoved",
-        "MemoryRanShort",
-        "NameLookedUp",
-        "NodeReadinessReported",
-        "PlanMade",
-        "Relisted",
-        "RequestTimedOut",
-        "RoutineRefused",
-        "RulesRemoved",
-        "SandboxCreated",
-        "SandboxRemoved",
-        "TerminalPrinted",
-        "TerminalWrote",
-        "VoteGranted",
-    }
-)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, Document, ObjectStored, find_condition
+from k8sarch.cluster import Change, Document, Fact, ObjectStored, RoutineStored, find_condition
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, Row, shortened
@@ -338,7 +338,7 @@ _BY_RESOURCE = {
 }
 
 
-FOLDS: dict[str, Fold] = {
-    "ObjectStored": _object_stored,
-    "RoutineStored": _object_stored,
+FOLDS: dict[type[Fact], Fold] = {
+    ObjectStored: _object_stored,
+    RoutineStored: _object_stored,
 }

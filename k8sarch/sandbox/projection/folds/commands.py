@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, CommandGiven
+from k8sarch.cluster import Change, CommandGiven, Fact
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.rows import Fold
 
@@ -30,6 +30,6 @@ def _command_given(projection: Projection, change: Change, fact: CommandGiven) -
         )
 
 
-FOLDS: dict[str, Fold] = {
-    "CommandGiven": _command_given,
+FOLDS: dict[type[Fact], Fold] = {
+    CommandGiven: _command_given,
 }

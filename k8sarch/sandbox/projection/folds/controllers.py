@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, EvictionCancelled, EvictionScheduled
+from k8sarch.cluster import Change, EvictionCancelled, EvictionScheduled, Fact
 from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
@@ -22,7 +22,7 @@ def _eviction_changed(
     projection.add_event(change, "event", f"pods/{fact.pod}")
 
 
-FOLDS: dict[str, Fold] = {
-    "EvictionScheduled": _eviction_changed,
-    "EvictionCancelled": _eviction_changed,
+FOLDS: dict[type[Fact], Fold] = {
+    EvictionScheduled: _eviction_changed,
+    EvictionCancelled: _eviction_changed,
 }

@@ -8,6 +8,7 @@ from k8sarch.cluster import (
     AlarmDisarmed,
     AlarmRaised,
     Change,
+    Fact,
     LeaderElected,
     LeaderFollowed,
     LeaderLost,
@@ -78,11 +79,11 @@ def _alarm_changed(projection: Projection, change: Change, fact: AlarmRaised | A
     update_writable(projection, change)
 
 
-FOLDS: dict[str, Fold] = {
-    "LeaderElected": _leader_elected,
-    "LeaderFollowed": _leader_followed,
-    "LeaderSteppedDown": _leader_stepped_down,
-    "LeaderLost": _leader_lost,
-    "AlarmRaised": _alarm_changed,
-    "AlarmDisarmed": _alarm_changed,
+FOLDS: dict[type[Fact], Fold] = {
+    LeaderElected: _leader_elected,
+    LeaderFollowed: _leader_followed,
+    LeaderSteppedDown: _leader_stepped_down,
+    LeaderLost: _leader_lost,
+    AlarmRaised: _alarm_changed,
+    AlarmDisarmed: _alarm_changed,
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, RulesSynced
+from k8sarch.cluster import Change, Fact, RulesSynced
 from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
@@ -19,6 +19,6 @@ def _rules_synced(projection: Projection, change: Change, fact: RulesSynced) -> 
         projection.set("components", f"{fact.node}/kube-proxy", change=change.number)
 
 
-FOLDS: dict[str, Fold] = {
-    "RulesSynced": _rules_synced,
+FOLDS: dict[type[Fact], Fold] = {
+    RulesSynced: _rules_synced,
 }

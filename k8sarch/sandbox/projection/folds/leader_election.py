@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, LeadershipAcquired, LeadershipLost
+from k8sarch.cluster import Change, Fact, LeadershipAcquired, LeadershipLost
 from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ def _leadership_changed(
     projection.add_event(change, "leader", f"components/{key}", warning=not leads)
 
 
-FOLDS: dict[str, Fold] = {
-    "LeadershipAcquired": _leadership_changed,
-    "LeadershipLost": _leadership_changed,
+FOLDS: dict[type[Fact], Fold] = {
+    LeadershipAcquired: _leadership_changed,
+    LeadershipLost: _leadership_changed,
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import BackendDown, BackendUp, Change
+from k8sarch.cluster import BackendDown, BackendUp, Change, Fact
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.folds.events import subject_of
 from k8sarch.sandbox.projection.rows import Fold
@@ -22,7 +22,7 @@ def _backend_changed(projection: Projection, change: Change, fact: BackendUp | B
     update_writable(projection, change)
 
 
-FOLDS: dict[str, Fold] = {
-    "BackendUp": _backend_changed,
-    "BackendDown": _backend_changed,
+FOLDS: dict[type[Fact], Fold] = {
+    BackendUp: _backend_changed,
+    BackendDown: _backend_changed,
 }

@@ -8,6 +8,7 @@ from k8sarch.cluster import (
     CableCut,
     CableJoined,
     Change,
+    Fact,
     LinkRestored,
     LinkSlowed,
     MachineAdded,
@@ -89,14 +90,14 @@ def _machine_came_up(projection: Projection, change: Change, fact: MachineCameUp
 
 
 def _cable_changed(projection: Projection, change: Change, fact: CableCut | CableJoined) -> None:
-    cut = type(fact).__name__ == "CableCut"
+    cut = isinstance(fact, CableCut)
     projection.set("machines", fact.machine, cable=not cut, since=change.at, change=change.number)
     projection.add_event(change, "event", f"machines/{fact.machine}", warning=cut)
     update_writable(projection, change)
 
 
 def _link_changed(projection: Projection, change: Change, fact: LinkSlowed | LinkRestored) -> None:
-    projection.set("machines", fact.machine, slow=type(fact).__name__ == "LinkSlowed", change=change.number)
+    projection.set("machines", fact.machine, slow=isinstance(fact, LinkSlowed), change=change.number)
     projection.add_event(change, "event", f"machines/{fact.machine}")
 
 
@@ -119,16 +120,16 @@ def _switched(projection: Projection, change: Change, fact: Switched) -> None:
         projection.set("switches", key, process=fact.process, part=fact.part, change=change.number)
 
 
-FOLDS: dict[str, Fold] = {
-    "MachineAdded": _machine_added,
-    "MachineRemoved": _machine_removed,
-    "MachineWentDown": _machine_went_down,
-    "MachineCameUp": _machine_came_up,
-    "CableCut": _cable_changed,
-    "CableJoined": _cable_changed,
-    "LinkSlowed": _link_changed,
-    "LinkRestored": _link_changed,
-    "MachineImpaired": _impairment_changed,
-    "MachineRepaired": _impairment_changed,
-    "Switched": _switched,
+FOLDS: dict[type[Fact], Fold] = {
+    MachineAdded: _machine_added,
+    MachineRemoved: _machine_removed,
+    MachineWentDown: _machine_went_down,
+    MachineCameUp: _machine_came_up,
+    CableCut: _cable_changed,
+    CableJoined: _cable_changed,
+    LinkSlowed: _link_changed,
+    LinkRestored: _link_changed,
+    MachineImpaired: _impairment_changed,
+    MachineRepaired: _impairment_changed,
+    Switched: _switched,
 }

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from k8sarch.cluster import (
     KILLED,
     Change,
+    Fact,
     FileChanged,
     ImagePullFailed,
     ManifestRejected,
@@ -165,16 +166,16 @@ def _image_pull_failed(projection: Projection, change: Change, fact: ImagePullFa
     projection.add_event(change, "event", f"nodes/{fact.node}", warning=True)
 
 
-FOLDS: dict[str, Fold] = {
-    "FileChanged": _file_changed,
-    "ImagePullFailed": _image_pull_failed,
-    "ManifestRejected": _manifest_rejected,
-    "PodAccepted": _pod_accepted,
-    "PodKilled": _pod_killed,
-    "ProbeFailed": _probe_failed,
-    "ProcessFailed": _process_failed,
-    "ProcessFrozen": _process_frozen,
-    "ProcessStarted": _process_started,
-    "ProcessStopped": _process_stopped,
-    "ProcessThawed": _process_started,
+FOLDS: dict[type[Fact], Fold] = {
+    FileChanged: _file_changed,
+    ImagePullFailed: _image_pull_failed,
+    ManifestRejected: _manifest_rejected,
+    PodAccepted: _pod_accepted,
+    PodKilled: _pod_killed,
+    ProbeFailed: _probe_failed,
+    ProcessFailed: _process_failed,
+    ProcessFrozen: _process_frozen,
+    ProcessStarted: _process_started,
+    ProcessStopped: _process_stopped,
+    ProcessThawed: _process_started,
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, ContainerStarted, ContainerStopped
+from k8sarch.cluster import Change, ContainerStarted, ContainerStopped, Fact
 from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
@@ -21,7 +21,7 @@ def _container_changed(
     projection.add_event(change, "event", f"pods/{fact.pod}", warning=stopped)
 
 
-FOLDS: dict[str, Fold] = {
-    "ContainerStarted": _container_changed,
-    "ContainerStopped": _container_changed,
+FOLDS: dict[type[Fact], Fold] = {
+    ContainerStarted: _container_changed,
+    ContainerStopped: _container_changed,
 }

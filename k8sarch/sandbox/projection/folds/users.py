@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, RequestAnswered, RequestFailed
+from k8sarch.cluster import Change, Fact, RequestAnswered, RequestFailed
 from k8sarch.sandbox.projection.rows import Fold
 from k8sarch.sandbox.projection.visitors import RUNS_MAX, runs_to_join
 
@@ -101,7 +101,7 @@ def _count_traffic(projection: Projection, change: Change) -> None:
         )
 
 
-FOLDS: dict[str, Fold] = {
-    "RequestAnswered": _request_answered,
-    "RequestFailed": _request_failed,
+FOLDS: dict[type[Fact], Fold] = {
+    RequestAnswered: _request_answered,
+    RequestFailed: _request_failed,
 }

@@ -30,6 +30,7 @@ from k8sarch.cluster import (
     BackendSilent,
     Change,
     ClusterSpec,
+    CommandGiven,
     ContainerBackedOff,
     ContainerStarted,
     ContainerStopped,
@@ -51,6 +52,7 @@ from k8sarch.cluster import (
     ObjectStored,
     OverloadBegan,
     OverloadEnded,
+    PlanRefused,
     PodUnschedulable,
     ProbeFailed,
     ProcessFailed,
@@ -61,11 +63,14 @@ from k8sarch.cluster import (
     RequestRefused,
     RequestsRejected,
     RouteChanged,
+    RulesSynced,
+    TerminalPrinted,
     condition_status,
     find_condition,
     in_short,
     machine_of,
     seconds,
+    transitions,
     typed_in,
 )
 from k8sarch.explain import STATIC_PODS, component_of, without_header
@@ -242,8 +247,8 @@ class TurningPoints:
     def take(self, change: Change) -> None:
         """Add a row if the change is a turning point."""
         fact = change.fact
-        if type(fact).__name__ == "CommandGiven":
-            if fact.describes.startswith("A colleague"):  # see ClusterSpec.past
+        if isinstance(fact, CommandGiven):
+            if fact.sender == "colleague":  # see ClusterSpec.past
                 self.begun = change.at  # its effects can be turning points
             elif not fact.line.startswith("open ") and not is_read_only(fact.line):
                 self.command, self.is_refused = change.number, False
@@ -255,7 +260,7 @@ class TurningPoints:
         self.now = change.at
         if self.command in change.because:
             self._follow_command(change)
-        finder = FINDERS.get(type(fact).__name__)
+        finder = FINDERS.get(type(fact))
         found = (finder and finder(self, fact)) or self._shop_complete()
         if self.begun is not None and found is not None and (found.event, found.once) not in self.seen:
             self.seen.add((found.event, found.once))
@@ -265,13 +270,12 @@ class TurningPoints:
         """Forget the last command if it failed at once and changed nothing. A command for a container may
         have changed something there, whatever its exit code."""
         fact = change.fact
-        name = type(fact).__name__
-        if name == "ObjectStored":
+        if type(fact) is ObjectStored:  # not a routine one
             self.command = 0
-        elif name.endswith("Refused"):
+        elif isinstance(fact, RequestRefused | PlanRefused):
             self.is_refused = True
         elif (
-            name == "TerminalPrinted"
+            isinstance(fact, TerminalPrinted)
             and fact.exit_code
             and (self.is_refused or fact.text.startswith("error"))
             and self.begun is not None
@@ -368,19 +372,19 @@ class TurningPoints:
         self.silences[fact.node] = fact.grace
 
     def _node_stored(self, fact: ObjectStored) -> Found | None:
-        node, what = fact.name, fact.what
+        node = fact.name
         if fact.verb == "created":
             return Found("node_registered", f"machines/{node}", f"{node} is registered as a node.", node)
-        if "Ready is Unknown" in what:
+        if transitions.ConditionChanged("Ready", "Unknown") in fact.transitions:
             message = f"{node} is now Unknown."
             if node in self.silences:  # otherwise a user has written that status
                 message = f"No sign of life for {self.silences[node] // 1_000_000} s: {message}"
             return Found(
                 "node_unknown", f"machines/{node}", message, node, timeout=self.silences.get(node, 0)
             )
-        if "Ready is True" in what:
+        if transitions.ConditionChanged("Ready", "True") in fact.transitions:
             return Found("node_ready", f"machines/{node}", f"{node} is Ready again.", node)
-        if what.startswith("tainted") and ":NoExecute" in what:
+        if any(map(transitions.is_eviction_taint, fact.transitions)):
             return Found(
                 "node_tainted", f"machines/{node}", f"A taint asks the pods of {node} to leave.", node
             )
@@ -400,22 +404,22 @@ class TurningPoints:
             return Found("pod_created", self._leading("controller-manager"), message, pod=key)
         if fact.verb == "deleted":
             return Found("pod_removed", f"machines/{node}" if node else "", "The old pod leaves the list.")
-        if "marked for deletion" in fact.what:
+        if fact.find(transitions.MarkedForDeletion):
             eviction = self.evictions.pop(key, None)
             if eviction is None or eviction.due > self.now:
                 return Found("pod_marked", f"pods/{key}", f"{pod} is marked for deletion.")
             message = f"{eviction.wait // 1_000_000} s are over: the pods of {node} are deleted."
             return Found("pod_evicted", f"machines/{node}", message, timeout=eviction.wait)
-        if fact.what == "ready" or fact.what.endswith(", ready"):
+        if transitions.ReadyChanged(is_ready=True) in fact.transitions:
             return Found("pod_ready", f"pods/{key}", f"{pod} is ready.", key)
-        if "not ready" in fact.what:
+        if transitions.ReadyChanged(is_ready=False) in fact.transitions:
             return Found("pod_not_ready", f"pods/{key}", f"{pod} is no longer ready.", key)
-        if "bound to" in fact.what:
+        if fact.find(transitions.Bound):
             return Found("pod_bound", f"pods/{key}", f"The scheduler chooses {node} for {pod}.")
         return None
 
     def _replicaset_stored(self, fact: ObjectStored) -> Found | None:
-        if fact.verb != "created" and "scaled" not in fact.what:
+        if fact.verb != "created" and not fact.find(transitions.Scaled):
             return None
         message = "The ReplicaSet asks for another number of pods."
         return Found("replicaset_scaled", self._leading("controller-manager"), message)
@@ -469,7 +473,7 @@ class TurningPoints:
         node = fact.document["spec"]["nodeName"]
         if fact.verb == "deleted":
             return Found("disk_detached", f"machines/{node}", f"A disk is detached from {node}.", node)
-        if fact.what == "attached":
+        if fact.find(transitions.Attached):
             return Found("disk_attached", f"machines/{node}", f"A disk is attached to {node}.", node)
         return None
 
@@ -619,42 +623,42 @@ STORED: dict[str, Finder] = {
     "namespaces": TurningPoints._namespace_stored,
     "volumeattachments": TurningPoints._attachment_stored,
 }
-FINDERS: dict[str, Finder] = {
-    "RequestFailed": TurningPoints._request_failed,
-    "RequestAnswered": TurningPoints._request_answered,
-    "RulesSynced": TurningPoints._errors_over,
-    "EntryLeft": TurningPoints._entry_left,
-    "ObjectStored": TurningPoints._stored,
-    "NodeSilent": TurningPoints._node_silent,
-    "EvictionScheduled": TurningPoints._eviction_scheduled,
-    "EvictionCancelled": TurningPoints._eviction_cancelled,
-    "FileChanged": TurningPoints._file_changed,
-    "ManifestRejected": TurningPoints._manifest_rejected,
-    "ProbeFailed": TurningPoints._probe_failed,
-    "ProcessFailed": TurningPoints._process_failed,
-    "ProcessStarted": TurningPoints._process_started,
-    "ProcessStopped": TurningPoints._process_stopped,
-    "LeaderLost": TurningPoints._leader_lost,
-    "LeaderElected": TurningPoints._leader_elected,
-    "AlarmRaised": TurningPoints._alarm_raised,
-    "AlarmDisarmed": TurningPoints._alarm_disarmed,
-    "LeadershipAcquired": TurningPoints._lease_taken,
-    "LeadershipLost": TurningPoints._lease_lost,
-    "BackendDown": TurningPoints._backend_down,
-    "BackendSilent": TurningPoints._backend_silent,
-    "PodUnschedulable": TurningPoints._pod_unschedulable,
-    "ContainerStarted": TurningPoints._container_started,
-    "ContainerStopped": TurningPoints._container_stopped,
-    "ContainerBackedOff": TurningPoints._container_backed_off,
-    "ImagePullFailed": TurningPoints._image_pull_failed,
-    "DiskRanShort": TurningPoints._disk_short,
-    "MemoryRanShort": TurningPoints._memory_short,
-    "OverloadBegan": TurningPoints._overload_began,
-    "OverloadEnded": TurningPoints._overload_ended,
-    "RequestsRejected": TurningPoints._requests_rejected,
-    "RouteChanged": TurningPoints._route_changed,
-    "NameLookedUp": TurningPoints._name_looked_up,
-    "RequestRefused": TurningPoints._request_refused,
+FINDERS: dict[type[Fact], Finder] = {
+    RequestFailed: TurningPoints._request_failed,
+    RequestAnswered: TurningPoints._request_answered,
+    RulesSynced: TurningPoints._errors_over,
+    EntryLeft: TurningPoints._entry_left,
+    ObjectStored: TurningPoints._stored,
+    NodeSilent: TurningPoints._node_silent,
+    EvictionScheduled: TurningPoints._eviction_scheduled,
+    EvictionCancelled: TurningPoints._eviction_cancelled,
+    FileChanged: TurningPoints._file_changed,
+    ManifestRejected: TurningPoints._manifest_rejected,
+    ProbeFailed: TurningPoints._probe_failed,
+    ProcessFailed: TurningPoints._process_failed,
+    ProcessStarted: TurningPoints._process_started,
+    ProcessStopped: TurningPoints._process_stopped,
+    LeaderLost: TurningPoints._leader_lost,
+    LeaderElected: TurningPoints._leader_elected,
+    AlarmRaised: TurningPoints._alarm_raised,
+    AlarmDisarmed: TurningPoints._alarm_disarmed,
+    LeadershipAcquired: TurningPoints._lease_taken,
+    LeadershipLost: TurningPoints._lease_lost,
+    BackendDown: TurningPoints._backend_down,
+    BackendSilent: TurningPoints._backend_silent,
+    PodUnschedulable: TurningPoints._pod_unschedulable,
+    ContainerStarted: TurningPoints._container_started,
+    ContainerStopped: TurningPoints._container_stopped,
+    ContainerBackedOff: TurningPoints._container_backed_off,
+    ImagePullFailed: TurningPoints._image_pull_failed,
+    DiskRanShort: TurningPoints._disk_short,
+    MemoryRanShort: TurningPoints._memory_short,
+    OverloadBegan: TurningPoints._overload_began,
+    OverloadEnded: TurningPoints._overload_ended,
+    RequestsRejected: TurningPoints._requests_rejected,
+    RouteChanged: TurningPoints._route_changed,
+    NameLookedUp: TurningPoints._name_looked_up,
+    RequestRefused: TurningPoints._request_refused,
 }
 USUAL = frozenset(
     {

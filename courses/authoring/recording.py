@@ -17,7 +17,13 @@ from k8sarch.cluster import (
     INTERRUPTED,
     Change,
     ClusterSpec,
+    FileChanged,
+    LeadershipAcquired,
+    ObjectStored,
+    ProcessStarted,
+    ProcessStopped,
     Tape,
+    TerminalPrinted,
     command_from,
     seconds,
     typed_in,
@@ -154,8 +160,8 @@ def _make_script(recorded: list[RecordedCommand], headless: HeadlessCluster) -> 
     """Return the commands with the pauses between them, and the seconds for the effects of the last."""
     evidence = headless.evidence
     changes = [
-        *(write for write in evidence.of("ObjectStored") if write.fact.resource not in ("events", "leases")),
-        *evidence.of("ProcessStarted", "ProcessStopped", "LeadershipAcquired", "FileChanged"),
+        *(write for write in evidence.of(ObjectStored) if write.fact.resource not in ("events", "leases")),
+        *evidence.of(ProcessStarted, ProcessStopped, LeadershipAcquired, FileChanged),
     ]
     kept = [command for command in recorded if not _has_failed(command, headless, changes)]
     ends = [*(command.at for command in kept[1:]), headless.cluster.now]
@@ -174,8 +180,8 @@ def _make_script(recorded: list[RecordedCommand], headless: HeadlessCluster) -> 
     return lines, wait
 
 
-def _find_output(command: RecordedCommand, headless: HeadlessCluster) -> Change | None:
-    later = (output for output in headless.evidence.of("TerminalPrinted") if output.number > command.number)
+def _find_output(command: RecordedCommand, headless: HeadlessCluster) -> Change[TerminalPrinted] | None:
+    later = (output for output in headless.evidence.of(TerminalPrinted) if output.number > command.number)
     return next((output for output in later if output.fact.line == command.typed), None)
 
 

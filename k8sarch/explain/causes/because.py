@@ -1,6 +1,7 @@
 """Answers "why?": the question in words, the answer, the timers to wait for, and the chain of causes."""
 
 from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.facts import CommandGiven
 
 from ..knowledge import UNTIL
 from ..replies import RecordedExplanation
@@ -47,7 +48,7 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> Record
         "missing": missing,
         "kept_from": kept_from,
         "forgotten": forgotten,
-        "command": last["number"] if last is not None and last["fact"] == "CommandGiven" else 0,
+        "command": last["number"] if last is not None and last["fact"] == CommandGiven.__name__ else 0,
     }
 
 

@@ -8,15 +8,15 @@ from k8sarch.cluster.apiserver.admission import plugin_names, refusing_stage
 from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.stages import STAGES, is_read_first
 from k8sarch.cluster.controllers.facts import PlanMade
-from k8sarch.cluster.etcd.facts import LeaderElected
+from k8sarch.cluster.etcd.facts import LeaderElected, VoteGranted
 from k8sarch.cluster.kernel.cost import TooExpensive
-from k8sarch.cluster.kernel.journal import Change
-from k8sarch.cluster.scheduler.facts import PodScheduledTo
+from k8sarch.cluster.kernel.journal import Change, has_fact
+from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodUnschedulable
 
 from ..records.differences import differences
 from ..replies import EvidenceTable
 from .fields import shown
-from .records import Records, is_stored, name_of
+from .records import Records, Write
 from .words import CONTROLLERS, author_of, counted, machine_names, program, seconds_of
 
 DIFFERENCES_MAX = 12
@@ -42,23 +42,21 @@ def table(
 
 def evidence_of(records: Records, change: Change, plan: Change | None = None) -> list[EvidenceTable]:
     """Return the tables for a link, the most important first."""
-    found = [*evidence_of(records, plan)] if plan is not None else []
-    fact = change.fact
-    if is_stored(change):
+    tables = evidence_of(records, plan) if plan is not None else []
+    if has_fact(change, ObjectStored):
         changed = diff(records, change)
-        return [*found, *([changed] if changed else []), *request(change), *round_(records, change)]
-    match name_of(change):
-        case "PodScheduledTo":
-            found += scores(fact)
-        case "PodUnschedulable":
-            found.append(refusals(fact.refusals, f"Why no node could take {fact.pod}"))
-        case "PlanMade":
-            found.append(comparison(change))
-        case "LeaderElected":
-            found.append(votes(records, change))
-        case "RequestRefused" | "RoutineRefused":
-            found.append(refused(change))
-    return found
+        tables += [*([changed] if changed else []), *request(change), *round_(records, change)]
+    elif has_fact(change, PodScheduledTo):
+        tables += scores(change.fact)
+    elif has_fact(change, PodUnschedulable):
+        tables.append(refusals(change.fact.refusals, f"Why no node could take {change.fact.pod}"))
+    elif has_fact(change, PlanMade):
+        tables.append(comparison(change))
+    elif has_fact(change, LeaderElected):
+        tables.append(votes(records, change))
+    elif has_fact(change, RequestRefused):
+        tables.append(refused(change))
+    return tables
 
 
 # The scheduler
@@ -105,9 +103,9 @@ def refusals(verdicts: Iterable[Iterable[str]], title: str) -> EvidenceTable:
 # Controllers
 
 
-def comparison(change: Change) -> EvidenceTable:
+def comparison(change: Change[PlanMade]) -> EvidenceTable:
     """Return what a controller compared, and its steps."""
-    fact: PlanMade = change.fact
+    fact = change.fact
     rows = [[what, desired, observed] for what, desired, observed in fact.compared]
     steps = [
         f"{verb} {resource}{f' {name}' if name else ''}{f' × {count}' if count > 1 else ''}"
@@ -127,9 +125,9 @@ def comparison(change: Change) -> EvidenceTable:
 # A write
 
 
-def request(change: Change) -> list[EvidenceTable]:
+def request(change: Write) -> list[EvidenceTable]:
     """Return the stages that a write has passed."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if not fact.request:
         return []
     client, server, verb, resource, asked, agent = fact.request
@@ -162,9 +160,9 @@ def request(change: Change) -> list[EvidenceTable]:
     return [table("request", "The stages of the request", ["stage", "outcome"], rows, notes)]
 
 
-def round_(records: Records, change: Change) -> list[EvidenceTable]:
+def round_(records: Records, change: Write) -> list[EvidenceTable]:
     """Return the log entry, and the members that had it when it was committed."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if not fact.round:
         return []
     term, index, leader, holders = fact.round
@@ -184,12 +182,12 @@ def round_(records: Records, change: Change) -> list[EvidenceTable]:
     return [table("round", "The Raft round", ["what", "value"], rows, notes)]
 
 
-def votes(records: Records, change: Change) -> EvidenceTable:
+def votes(records: Records, change: Change[LeaderElected]) -> EvidenceTable:
     """Return who voted for a leader, and when."""
-    fact: LeaderElected = change.fact
+    fact = change.fact
     given = {
         other.fact.member: other.at
-        for other in records.of_fact("VoteGranted")
+        for other in records.of_fact(VoteGranted)
         if other.fact.term == fact.term and other.fact.candidate == fact.member
     }
     rows = [
@@ -214,9 +212,9 @@ def votes(records: Records, change: Change) -> EvidenceTable:
     )
 
 
-def refused(change: Change) -> EvidenceTable:
+def refused(change: Change[RequestRefused]) -> EvidenceTable:
     """Return the stages that a refused write has passed, and the one that refused it."""
-    fact: RequestRefused = change.fact
+    fact = change.fact
     ended, _, plugin = fact.stage.partition(": ")
     ended = refusing_stage(plugin) if plugin else ended
     rows = []
@@ -244,9 +242,9 @@ def refused(change: Change) -> EvidenceTable:
     return table("request", "The stages of the request", ["stage", "outcome"], rows, notes, len(rows) - 1)
 
 
-def diff(records: Records, change: Change) -> EvidenceTable | None:
+def diff(records: Records, change: Write) -> EvidenceTable | None:
     """Return the fields that differ from the previous revision."""
-    fact: ObjectStored = change.fact
+    fact = change.fact
     if fact.verb != "updated":
         return None
     before = records.version_before(change)

@@ -11,6 +11,7 @@ from k8sarch.cluster import (
     Cluster,
     ClusterSpec,
     CommandError,
+    RequestFailed,
     TerminalPrinted,
     WorldSnapshot,
     seconds,
@@ -75,7 +76,7 @@ class HeadlessCluster:
     @property
     def printed(self) -> list[TerminalPrinted]:
         """The commands that have ended in the terminal, oldest first."""
-        return [change.fact for change in self.evidence.of("TerminalPrinted")]
+        return [change.fact for change in self.evidence.of(TerminalPrinted)]
 
     def play(self, lines: Iterable[str]) -> None:
         """Play the script of an exercise, in which every command is awaited. Raises CommandError."""
@@ -134,11 +135,11 @@ class HeadlessCluster:
         start = self.cluster.now
         self.runner.play(Wait(seconds(requirement.visitors)))
         slow = slow_answers(self.evidence, requirement.within) if requirement.within else []
-        return all(change.at < start for change in [*self.evidence.of("RequestFailed"), *slow])
+        return all(change.at < start for change in [*self.evidence.of(RequestFailed), *slow])
 
     def _probe(self, requirement: Requirement) -> bool:
         script = f'(\n{requirement.probe.strip()}\n)\necho "{EXIT_STATUS}$?"'
-        text = self.runner.play(Execute(script, is_awaited=True), PROBE_TIMEOUT)
+        text = self.runner.play(Execute(script, is_awaited=True, is_polled=True), PROBE_TIMEOUT)
         output, _, status = text.rpartition(EXIT_STATUS)
         return status.isdecimal() and len(status) <= 3 and requirement.accepts(output.strip(), int(status))
 

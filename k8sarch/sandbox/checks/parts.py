@@ -200,8 +200,9 @@ class Judge:
 
         if self.due is not None and evidence.at >= self.due:
             if strays:
-                name, told = (TO_DO, "") if followed is None else (MISSED, OVERDUE)
-                return self._blaming(strays, PartState(name, _joined(state.message, told)))
+                if followed is None:
+                    return self._blaming(strays, PartState(TO_DO, _joined(state.message)))
+                return self._blaming(strays, PartState(MISSED, _joined(state.message, OVERDUE)))
             again = f"{OVERDUE} Follow it once more, or go back to its start."
             start = min([since + 1, *(each.change.at for each in own if each.changes)])
             return PartState(TO_DO, _joined(state.message, again), start, is_restart=True)

@@ -12,6 +12,7 @@ from k8sarch.cluster import Cluster, CommandError, command_from, tolerated_for
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import COMMAND
+from k8sarch.sandbox.protocol.rows import MachineRow, PodRow
 
 APPS = ("web", "api", "db")
 NAMESPACE = "shop"
@@ -60,7 +61,7 @@ def prepared_of(projection: Projection, cluster: Cluster, lines: list[str]) -> t
     return tuple(found)
 
 
-def _affected_workers(machines: dict[str, dict[str, Any]], lines: list[str]) -> set[str]:
+def _affected_workers(machines: dict[str, MachineRow], lines: list[str]) -> set[str]:
     """Return the workers that the commands affect."""
     named = set()
     for line in lines:
@@ -71,7 +72,7 @@ def _affected_workers(machines: dict[str, dict[str, Any]], lines: list[str]) -> 
     return {name for name in named if machines.get(name, {}).get("role") == "worker"}
 
 
-def _nodes_of(pods: dict[str, dict[str, Any]], app: str) -> set[str]:
+def _nodes_of(pods: dict[str, PodRow], app: str) -> set[str]:
     """Return the nodes of the app's ready pods."""
     return {
         row["node"]

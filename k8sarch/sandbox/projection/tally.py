@@ -15,26 +15,30 @@ marked for deletion. The track `up` of the timeline shows the same.
 """
 
 from k8sarch.cluster import (
+    CableCut,
+    CableJoined,
     Change,
+    ContainerStarted,
     ContainerStopped,
     Fact,
+    MachineCameUp,
     MachineRemoved,
     MachineWentDown,
     ObjectStored,
+    RequestRefused,
     condition_status,
 )
 from k8sarch.sandbox.protocol.rows import PodRow, Tables, TallyRow
 
 SHOP = "shop/"
-OBJECTS = ("ObjectStored", "RoutineStored")
 STOPS = (
-    "MachineWentDown",
-    "MachineCameUp",
-    "MachineRemoved",
-    "CableCut",
-    "CableJoined",
-    "ContainerStarted",
-    "ContainerStopped",
+    MachineWentDown,
+    MachineCameUp,
+    MachineRemoved,
+    CableCut,
+    CableJoined,
+    ContainerStarted,
+    ContainerStopped,
 )
 
 
@@ -52,15 +56,14 @@ class Tally:
     def take(self, change: Change, tables: Tables) -> TallyRow | None:
         """Return the row after `change`, or None if the change does not matter."""
         fact = change.fact
-        name = type(fact).__name__
-        if name in OBJECTS:
+        if isinstance(fact, ObjectStored):
             if fact.resource == "pods":
                 self._pod(fact)
             elif fact.resource != "deployments":
                 return None
-        elif name == "RequestRefused":
+        elif isinstance(fact, RequestRefused) and not fact.routine:
             self.refused += self.stood is not None
-        elif name in STOPS:
+        elif isinstance(fact, STOPS):
             self._containers_stopped(fact, tables)
         else:
             return None

@@ -149,7 +149,7 @@ class PlaybackRequest(Request):
 class TravelRequest(Request):
     """A request that moves in time or between branches. `engine/host/travel_requests.py` carries it out."""
 
-    right = "travel"
+    right: ClassVar[Right] = "travel"
     moves_clock = True
 
 

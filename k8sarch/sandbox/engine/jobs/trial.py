@@ -20,6 +20,8 @@ from k8sarch.sandbox.engine.core.frames import verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, told
+from k8sarch.sandbox.protocol.messages import Verdict
+from k8sarch.sandbox.protocol.rows import TurningPointRow
 
 templates = Worker().templates  # warm clusters, for all trials of this process
 
@@ -72,7 +74,7 @@ class Trial:
         return right_cause(self.evidence, self.sandbox.now, choices)
 
     @property
-    def verdict(self) -> dict[str, Any]:
+    def verdict(self) -> Verdict:
         """What the sandbox reports about the task; see OpenTask.look."""
         verdict = verdict_of(self.sandbox, always=True)
         assert verdict is not None, "a trial is no instructor's branch"
@@ -83,7 +85,7 @@ class Trial:
         task = self.sandbox.task
         return task.cards(self.sandbox.cluster, self.sandbox.projection, seed) if task else None
 
-    def turning_points(self) -> list[dict[str, Any]]:
+    def turning_points(self) -> list[TurningPointRow]:
         """The commands and the instants at which the clock stops, oldest first."""
         rows = self.sandbox.projection.turning_points.rows
         found = told(rows, self.sandbox.turning_points, self.sandbox.now)

@@ -162,7 +162,16 @@ export interface TimerRow {
   count?: number;
 }
 
+export interface StopPicture {
+  scene?: string;
+  focus?: string;
+  names?: Array<string>;
+}
+
 export interface TurningPointRow {
+  scene?: string;
+  focus?: string;
+  names?: Array<string>;
   at: number;
   event: string;
   of: string;
@@ -170,9 +179,6 @@ export interface TurningPointRow {
   message: string;
   line?: string;
   wait?: string;
-  scene?: string;
-  focus?: string;
-  names?: Array<string>;
   pod?: string;
 }
 
@@ -237,6 +243,7 @@ export interface BytesField {
 }
 
 export interface Consequences {
+  kind: "caused";
   of: string;
   title: string;
   message: string;
@@ -259,6 +266,7 @@ export interface ConsequenceNode {
 }
 
 export interface Explanation {
+  kind: "because";
   of: string;
   title: string;
   message: string;
@@ -555,6 +563,7 @@ export interface PrintedMessage {
 }
 
 export interface BecauseMessage {
+  kind: "because";
   of: string;
   title: string;
   message: string;
@@ -565,10 +574,10 @@ export interface BecauseMessage {
   missing: string | null;
   kept_from: number | null;
   command: number;
-  kind: "because";
 }
 
 export interface CausedMessage {
+  kind: "caused";
   of: string;
   title: string;
   message: string;
@@ -576,7 +585,6 @@ export interface CausedMessage {
   counts: Array<[string, number]>;
   tree: ConsequenceNode | null;
   missing: string | null;
-  kind: "caused";
 }
 
 export interface SceneMessage {

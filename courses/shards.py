@@ -65,7 +65,7 @@ def shard_of_class(path: str) -> str:
 
 def shard_of_sandbox(sandbox_id: UUID) -> str:
     """The shard of its owner. An instructor's copy belongs to the class of the learner who gets help."""
-    record = sandboxes.record_of(sandbox_id)
+    record = sandboxes.load_record(sandbox_id)
     if record is None:
         return ""
     if record.kind != record.HELP:

@@ -145,7 +145,7 @@ def _add_exams(data: dict[str, list[dict[str, Any]]], learner: Learner) -> None:
 
 def counts_of(owner: str) -> dict[str, int]:
     """How much is stored about a learner, by kind."""
-    counts = sandboxes.counts_of(owner)
+    counts = sandboxes.count_data(owner)
     learner = Learner.objects.filter(id=owner).first()
     counts["lessons"] = learner.progress.count() if learner else 0
     counts["actions"] = learner.actions.count() if learner else 0

@@ -160,7 +160,7 @@ def graded_since(before: datetime) -> QuerySet[Learner]:
 
 def old_sandboxes(before: datetime) -> Iterator[Expired]:
     graded = set(graded_since(before).values_list("pk", flat=True))
-    for record in sandboxes.unused_since(before):
+    for record in sandboxes.list_unused_since(before):
         if record.owner in graded and record.kind in (record.LESSON, record.AGAIN, record.EXERCISE):
             continue
         message = f"{record.name} of {record.owner}, last used {record.used_at:%Y-%m-%d}"
@@ -175,7 +175,7 @@ def remove_idle_visitors() -> None:
     """
     before = timezone.now() - timedelta(seconds=VISITOR_IDLE_SECONDS)
     members = MEMBERS.filter(pk=OuterRef("owner"))
-    found = sandboxes.untouched_since(before).exclude(Exists(members)).values_list("pk", "owner")
+    found = sandboxes.filter_untouched_since(before).exclude(Exists(members)).values_list("pk", "owner")
     while batch := list(found[:VISITORS_REMOVED_AT_ONCE]):
         with transaction.atomic():
             sandboxes.remove_unloaded([sandbox_id for sandbox_id, _owner in batch])
@@ -190,7 +190,7 @@ def remove_surplus_visitors() -> None:
     surplus = find_surplus_visitors(VISITORS_MAX, VISITORS_BYTES_MAX, VISITORS_LINKS_MAX)
     for start in range(0, len(surplus), VISITORS_REMOVED_AT_ONCE):
         with transaction.atomic():
-            batch = set(surplus[start : start + VISITORS_REMOVED_AT_ONCE]) - sandboxes.owners_in_memory()
+            batch = set(surplus[start : start + VISITORS_REMOVED_AT_ONCE]) - sandboxes.list_owners_in_memory()
             batch -= set(MEMBERS.filter(pk__in=batch).values_list("pk", flat=True))  # joined meanwhile
             sandboxes.remove_all_unloaded(batch)
             Certificate.objects.filter(learner__in=batch).update(learner=None)
@@ -264,7 +264,7 @@ def inactive_learners(before: datetime) -> QuerySet[Learner]:
 
 
 def old_moments(before: datetime) -> Iterator[Expired]:
-    for moment in sandboxes.moments_before(before):
+    for moment in sandboxes.list_moments_before(before):
         message = f"{moment.name} at {moment.seconds} s of {moment.owner}, made {moment.created_at:%Y-%m-%d}"
         yield Expired(message, partial(sandboxes.remove_moment, moment))
 
@@ -363,7 +363,7 @@ def old_learners(before: datetime) -> Iterator[Expired]:
         .filter(latest__lt=before)
     )
     for learner in found:
-        if not sandboxes.used_since(learner.pk, before):
+        if not sandboxes.has_used_since(learner.pk, before):
             yield Expired(f"{learner}, last seen {learner.latest:%Y-%m-%d}", partial(remove_person, learner))
 
 
@@ -384,7 +384,7 @@ def old_accounts(before: datetime) -> Iterator[Expired]:
     is_in_class = Q(classrooms__isnull=False) | Q(learner__memberships__isnull=False)
     for user in User.objects.exclude(pk__in=User.objects.filter(used | stays | is_in_class).values("pk")):
         learner = Learner.objects.filter(user=user).first()
-        if learner is None or not sandboxes.used_since(learner.pk, before):
+        if learner is None or not sandboxes.has_used_since(learner.pk, before):
             yield Expired(
                 f"account {user}, made {user.date_joined:%Y-%m-%d}", partial(remove_person, learner, user)
             )

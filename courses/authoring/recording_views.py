@@ -138,7 +138,7 @@ def task(request: HtmxRequest, authored: str) -> HttpResponse:
 
 
 def _sandbox_of(request: HtmxRequest, row: AuthoredExercise) -> SandboxRecord:
-    record = sandboxes.record_of(UUID(row.recording["sandbox"])) if row.recording else None
+    record = sandboxes.load_record(UUID(row.recording["sandbox"])) if row.recording else None
     if record is None or not sandboxes.may_drive(request, record.id):
         raise Refused(_("The sandbox of this exercise no longer exists."))
     return record
@@ -147,7 +147,7 @@ def _sandbox_of(request: HtmxRequest, row: AuthoredExercise) -> SandboxRecord:
 def _shown(request: HtmxRequest, row: AuthoredExercise) -> tuple[Tape, int]:
     """The history up to the instant that the sandbox shows. Raises Refused and RequestError."""
     record = _sandbox_of(request, row)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     assert position is not None, "the record exists"
     return sandboxes.load_tape(record.id, position), position.at
 

@@ -45,7 +45,7 @@ def warming_up(lessons: Iterable[Lesson]) -> Iterator[None]:
             render_part(lesson, part)
             yield
         if not settings.IS_SHARDED:
-            yield from sandboxes.warming_up(dict(catalogue.current().clusters[lesson.cluster]))
+            yield from sandboxes.warm_up(dict(catalogue.current().clusters[lesson.cluster]))
 
 
 def render_part(lesson: Lesson, part: str) -> str:

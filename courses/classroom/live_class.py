@@ -53,7 +53,7 @@ class LiveClass:
     async def refresh(self) -> None:
         now, self.refreshed_at = time.monotonic(), -inf  # nobody may share a round that failed halfway
         saved, curves = await in_render_thread(self.begin_round)(now)
-        self.memo.provide(tiles.summaries_of, self.classroom, value=await sandboxes.with_live_state(saved))
+        self.memo.provide(tiles.summaries_of, self.classroom, value=await sandboxes.add_live_state(saved))
         if now >= self.curves_due:
             self.curves_due = now + CURVE_REFRESH_SECONDS - now % CURVE_REFRESH_SECONDS
             if grown := await class_faults.read_curves(curves):

@@ -215,7 +215,7 @@ def hold_clocks(classroom: Classroom, owners: list[str]) -> None:
 
 def release_free_clocks(owners: list[str]) -> None:
     """Return the clocks that no class of these learners holds any more."""
-    held = set(sandboxes.held_clocks(owners))
+    held = set(sandboxes.list_held_clocks(owners))
     if not held:
         return
     rows = Membership.objects.filter(learner_id__in=owners, classroom__in=Classroom.objects.filter(HOLDS))

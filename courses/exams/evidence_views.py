@@ -111,7 +111,7 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
             "help": copy,
             "membership": member,
             "back": evidence_url,
-            "sandbox": await sync_to_async(sandboxes.record_of)(copy.sandbox),
+            "sandbox": await sync_to_async(sandboxes.load_record)(copy.sandbox),
             "socket": f"/ws/sandboxes/{copy.sandbox}/",
             "may_differ": submission.tape["release"] != release(),
         }

@@ -90,7 +90,9 @@ def reopen(exam: ClassExam, *, by: User, minutes: int, owner: str = "") -> int:
     last = {each.learner_id: each for each in exam.sittings.order_by("pk") if owner in ("", each.learner_id)}
     over = [each.pk for each in last.values() if each.is_over]
     tapes = Submission.objects.filter(attempt__exam__in=over)
-    if not all(map(sandboxes.record_of, tapes.values_list("sandbox", flat=True))):  # after an earlier release
+    if not all(
+        map(sandboxes.load_record, tapes.values_list("sandbox", flat=True))
+    ):  # after an earlier release
         raise Refused(_("Some of the clusters no longer exist. Nothing was reopened."))
     for task in ExerciseAttempt.objects.filter(exam__in=over).select_for_update().order_by("pk"):
         times = {"handed_in": last[task.learner_id].ends_at.isoformat(), "reopened": now.isoformat()}

@@ -60,7 +60,7 @@ def _store_tape(sitting: Sitting, attempt: ExerciseAttempt, sandbox: UUID, tape:
     is_unchanged = Sitting.objects.select_for_update().filter(pk=sitting.pk, ends_at=sitting.ends_at).exists()
     if is_unchanged and not Submission.objects.filter(attempt=attempt).exists():
         data = {"spec": tape.spec.plain(), "lines": tape.lines, "release": tape.release, "end": tape.end}
-        record = sandboxes.record_of(sandbox)
+        record = sandboxes.load_record(sandbox)
         restarts = record.attempt - 1 if record else 0
         Submission.objects.create(attempt=attempt, sandbox=sandbox, tape=data, restarts=restarts)
 

@@ -109,7 +109,7 @@ def parts_of_exercise(owner: str, slug: str) -> tuple[Part, ...]:
     )
     facts = [Fact(text % {"when": formats.format_time(when)}) for when, text in times if when]
     sandbox = practice.sandbox_of(attempt)
-    if sandbox and (at := sandboxes.position_of(sandbox)):
+    if sandbox and (at := sandboxes.load_position(sandbox)):
         message = _("Hints opened in the latest variant: %(hints)d.") % {"hints": attempt.hints}
         facts.append(Fact(message, str(sandbox), at.attempt, at.branch, at.at))
     return (Part(ATTEMPTS, _("attempts"), None, None, tuple(facts)),)

@@ -45,7 +45,7 @@ def comment(*, score: Score, text: str, by: User, moment: dict[str, Any] | None 
 
 def assignment_of(copy: Help) -> Assignment | None:
     """The assignment for which the learner used the cluster of this copy."""
-    record, assigned = sandboxes.record_of(copy.source), copy.membership.classroom.assignments
+    record, assigned = sandboxes.load_record(copy.source), copy.membership.classroom.assignments
     if exam := assigned.filter(exam__sittings__attempts__submission__sandbox=copy.source).first():
         return exam
     if record is None or not record.lesson:

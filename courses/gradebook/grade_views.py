@@ -135,7 +135,7 @@ def add_comment(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
             place = {"sandbox": str(copy.source), "attempt": copy.attempt, "branch": copy.branch}
             moment = {**place, "at": at, "of": data["of"]}
             if score.exam:  # its clusters may not be kept, so the comment names the task
-                record = sandboxes.record_of(copy.sandbox or copy.source)
+                record = sandboxes.load_record(copy.sandbox or copy.source)
                 moment["task"] = record.name if record else ""
         feedback.comment(score=score, text=data["message"], by=request.user, moment=moment)
     except Refused as refusal:

@@ -76,6 +76,6 @@ def records_of(owners: Sequence[str], lesson: str = "") -> Records:
         "membership__learner", "fault__lesson", "fault__created_at"
     ):
         records.faulted[owner, number] = made
-    records.helped = sandboxes.instructor_commands(owners)
-    records.attempts = sandboxes.attempts_in_lessons(owners)
+    records.helped = sandboxes.list_instructor_commands(owners)
+    records.attempts = sandboxes.count_lesson_attempts(owners)
     return records

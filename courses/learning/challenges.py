@@ -56,8 +56,8 @@ def challenge_of(lesson: Lesson) -> Challenge | None:
 
 async def start_test(owner: str, network: str, lesson: Lesson, challenge: Challenge) -> None:
     """Start to test the instant that the learner's cluster shows. Raises ServerBusy and RequestError."""
-    found = await sync_to_async(sandboxes.clusters_in_lesson)([owner], lesson.number)
-    position = await sync_to_async(sandboxes.position_of)(found[0]) if found else None
+    found = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
+    position = await sync_to_async(sandboxes.load_position)(found[0]) if found else None
     if position is None:
         raise RequestError(_("Your cluster is not ready yet. Try again in a moment."))
     design = {"sandbox": str(found[0]), "position": asdict(position)}

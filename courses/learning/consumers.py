@@ -150,7 +150,7 @@ class LessonConsumer(SandboxConsumer):
     async def on_verdict(self, verdict: dict[str, Any]) -> None:
         """Save the measured results of the prediction, and that the task is passed."""
         assert self.sandbox_id is not None, "only a sandbox gives verdicts"
-        position = sandboxes.position_of(self.sandbox_id)
+        position = sandboxes.load_position(self.sandbox_id)
         if verdict["measured"] != self.scored and position is not None:
             location = {
                 "sandbox": str(self.sandbox_id),
@@ -182,7 +182,7 @@ class LessonConsumer(SandboxConsumer):
                 sandbox=str(self.sandbox_id),
                 position=position,
                 with_class=sandboxes.has_scheduled_fault_on_tape(self.sandbox_id),
-                cards=sandboxes.cards_of_chain(self.sandbox_id, seed=f"{self.owner}/{self.lesson.number}"),
+                cards=sandboxes.make_chain_cards(self.sandbox_id, seed=f"{self.owner}/{self.lesson.number}"),
             )
             self.is_passed, self.has_chain = True, verdict["explained"]
 
@@ -313,7 +313,7 @@ class MasteryConsumer(LessonConsumer):
                 owner=self.owner,
                 lesson=self.lesson,
                 sandbox=self.sandbox_id,
-                position=sandboxes.position_of(self.sandbox_id),
+                position=sandboxes.load_position(self.sandbox_id),
             )
             self.is_passed = True
 

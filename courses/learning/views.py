@@ -280,7 +280,7 @@ async def check(request: HtmxRequest, module: str, slug: str, *, is_again: bool 
         row = await sync_to_async(mastery.mastery_of)(owner, lesson)
         sandbox, variant = (row.sandbox, with_variant(lesson, row.seed).variant) if row else (None, None)
     else:
-        found = await sync_to_async(sandboxes.clusters_in_lesson)([owner], lesson.number)
+        found = await sync_to_async(sandboxes.list_lesson_sandboxes)([owner], lesson.number)
         sandbox, variant = next(iter(found), None), lesson.variant
     answer: dict[str, object] = {"refusal": _("Your cluster is not ready yet. Try again in a moment.")}
     if sandbox is not None and variant is not None:

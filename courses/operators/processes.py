@@ -98,7 +98,7 @@ def load_servers() -> list[Server]:
 def describe_this_server(address: str) -> Server:
     """Describe the one process of a site with SQLite. It has no shards, so it lists the classes whose
     clusters it has in memory."""
-    owners = sandboxes.owners_in_memory()
+    owners = sandboxes.list_owners_in_memory()
     memberships = list(Membership.objects.filter(learner__in=owners).values_list("learner", "classroom"))
     members = {learner_id for learner_id, _class_id in memberships}
     class_ids = sorted({class_id for _learner_id, class_id in memberships})

@@ -150,7 +150,7 @@ def export_refusal(record: SandboxRecord) -> str:
 async def final_work(attempt: ExerciseAttempt) -> tuple[UUID, Tape] | None:
     """The sandbox and the tape of a task whose exam is over; None if it was never opened."""
     sandbox = await sync_to_async(sandbox_of)(attempt)
-    tape = await sandboxes.final_tape(sandbox) if sandbox else None
+    tape = await sandboxes.collect_tape(sandbox) if sandbox else None
     return (sandbox, tape) if sandbox and tape else None
 
 
@@ -162,8 +162,8 @@ def examining_class(record: SandboxRecord) -> int | None:
 
 
 def summaries_for(classrooms: Iterable[Classroom], owners: list[str]) -> dict[str, dict[str, Any]]:
-    """Like `sandboxes.summaries`, without the clusters that belong to an exam of another class."""
-    found = sandboxes.summaries(owners)
+    """Like `sandboxes.load_summaries`, without the clusters that belong to an exam of another class."""
+    found = sandboxes.load_summaries(owners)
     in_exercise = [owner for owner, summary in found.items() if "/" in summary["lesson"]]
     if not in_exercise:
         return found

@@ -79,4 +79,4 @@ def _is_valid(sandbox_id: UUID, key: str) -> bool:
 def _digest_of(sandbox_id: UUID, key: str) -> str:
     """The stored form of a key. Keys are random, so a plain hash cannot be guessed. It includes the owner of
     the sandbox, so that a key becomes invalid when the owner changes."""
-    return sha256(f"{key} {sandboxes.owner_of(sandbox_id)}".encode()).hexdigest()
+    return sha256(f"{key} {sandboxes.load_owner(sandbox_id)}".encode()).hexdigest()

@@ -115,7 +115,7 @@ class SandboxGateway(Gateway):
         async with self._computing:
             await asyncio.sleep(0)  # lets other tasks run between two queued requests
             await self._room_to_read()
-            async with sandboxes.computing(self.sandbox):
+            async with sandboxes.take_turn(self.sandbox):
                 begun = time.thread_time()
                 try:
                     yield
@@ -231,7 +231,7 @@ async def serve_client(scope: Scope, receive: Receive, send: Send) -> None:
     """Serve a request or a WebSocket of an API client."""
     try:
         sandbox_id, scope = await authenticate(scope)
-        sandbox = sandboxes.watched_sandbox(sandbox_id)
+        sandbox = sandboxes.get_watched_sandbox(sandbox_id)
         if sandbox is None:
             raise ServiceUnavailable(NO_PAGE)
     except StatusError as error:

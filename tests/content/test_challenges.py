@@ -84,7 +84,7 @@ async def test_shared_replay_has_the_outage_of_the_test():
 
     sandbox = (await stranger.post(address)).url.split("/")[2]
     tape = await sync_to_async(store.tape_of)(sandbox, 1, "A")
-    start = (await sync_to_async(sandboxes.record_of)(sandbox)).position
+    start = (await sync_to_async(sandboxes.load_record)(sandbox)).position
     changes = tape.play(start + seconds(60)).world.journal.recent()
     first_error = next(each.at for each in changes if isinstance(each.fact, RequestFailed))
     works = Recording.from_plain(state["best"]["recording"]).series["works"]

@@ -284,5 +284,5 @@ async def test_the_wall_of_a_class_does_not_show_a_hidden_power_cut():
     record = await sync_to_async(store.create)(owner="a", kind=SandboxRecord.OWN, name="Mine", spec=spec)
     await host.open(record.id)
 
-    saved = await sync_to_async(sandboxes.summaries)(["a"])
-    assert (await sandboxes.with_live_state(saved))["a"]["workers"] == [True, True]
+    saved = await sync_to_async(sandboxes.load_summaries)(["a"])
+    assert (await sandboxes.add_live_state(saved))["a"]["workers"] == [True, True]

@@ -145,7 +145,7 @@ def own_fork_or_404(request: HtmxRequest, offer_id: int) -> tuple[Offer, str]:
     """
     offers = Offer.objects.filter(kind=OfferKind.FORK, withdrawn_at=None).select_related("membership")
     offer = get_object_or_404(offers, pk=offer_id, membership__learner=known_owner(request.session) or "-")
-    record = sandboxes.record_of(UUID(offer.content["sandbox"]))
+    record = sandboxes.load_record(UUID(offer.content["sandbox"]))
     if record is None:
         return offer, ""
     lesson = catalogue.current().numbered(record.lesson) if record.kind == record.LESSON else None

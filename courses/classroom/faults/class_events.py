@@ -45,13 +45,13 @@ def advance(*, classroom: Classroom) -> None:
     class_fault = current_fault(classroom)
     owners = [member.learner_id for member in presence.present_members(classroom)]
     if class_fault is None:
-        _send_to_event(sandboxes.clusters_in_lesson(owners, lesson.number), lesson)
+        _send_to_event(sandboxes.list_lesson_sandboxes(owners, lesson.number), lesson)
         return
     if pace.is_locked(classroom):
         reached = set(
             class_fault.outcomes.exclude(state=FaultOutcome.REFUSED).values_list("sandbox", flat=True)
         )
-        clusters = sandboxes.clusters_in_lesson(owners, lesson.number)
+        clusters = sandboxes.list_lesson_sandboxes(owners, lesson.number)
         _send_to_event([each for each in clusters if each not in reached], lesson)
     class_faults.update_curves(class_id=classroom.pk)
     affected = class_fault.outcomes.filter(state=FaultOutcome.DONE)

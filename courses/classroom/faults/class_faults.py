@@ -262,9 +262,9 @@ def _resume(classroom: Classroom) -> None:
         by_fault.setdefault(row.fault_id, []).append(row)
     for outcomes in by_fault.values():
         ids, class_fault = [row.sandbox for row in outcomes], outcomes[0].fault
-        pending = sandboxes.pending_faults(ids)
+        pending = sandboxes.list_pending_faults(ids)
         name = f"{NAME_PREFIX}{class_fault.pk}"
-        on_tape = sandboxes.branches_with_command(ids, class_fault.at, class_fault.lines)
+        on_tape = sandboxes.find_branches_with_command(ids, class_fault.at, class_fault.lines)
         lost = _("The server stopped before the fault reached this cluster.")
         record_outcomes(
             [
@@ -311,7 +311,7 @@ async def read_curves(rows: list[OpenCurve]) -> dict[int, dict[str, Any]]:
     """Read the clusters of these outcomes. Returns the new fields of those that changed, by key."""
     limit, grown = CURVE_SECONDS * SECOND, {}
     for row in rows:
-        recovery = await sandboxes.recovery(
+        recovery = await sandboxes.describe_recovery(
             row.sandbox, row.attempt, row.branch, row.at, CURVE_BEFORE_SECONDS * SECOND
         )
         if recovery is None:

@@ -53,7 +53,7 @@ class ClassFaultPart(ConsolePart):
 def spread_of(classroom: Classroom, lesson: str) -> dict[str, int]:
     """The times of the clusters furthest `behind` and `ahead`, in whole minutes; {} if they are close. It is
     read again whenever their positions are saved."""
-    behind, ahead = sandboxes.spread_in_lesson(list(presence.present_learners(classroom)), lesson)
+    behind, ahead = sandboxes.measure_lesson_spread(list(presence.present_learners(classroom)), lesson)
     if ahead - behind < CLUSTER_SPREAD_SECONDS * SECOND:
         return {}
     return {"behind": behind // (60 * SECOND), "ahead": ahead // (60 * SECOND)}

@@ -77,7 +77,7 @@ def moment_of(membership: Membership, hand: Hand | None = None) -> tuple[UUID, P
 
 def check_sandbox(membership: Membership, sandbox_id: UUID) -> None:
     """Raise Refused unless the sandbox is this learner's, and the team of this class may see it."""
-    record = sandboxes.record_of(sandbox_id)
+    record = sandboxes.load_record(sandbox_id)
     if record is None or record.owner != membership.learner_id:
         raise Refused(_("This cluster of %(nickname)s no longer exists.") % {"nickname": membership.nickname})
     if attempts.examining_class(record) not in (None, membership.classroom_id):
@@ -86,7 +86,7 @@ def check_sandbox(membership: Membership, sandbox_id: UUID) -> None:
 
 def check_attempt(content: dict[str, Any]) -> None:
     """Raise Refused if the learner has started over since then. Branch letters are then reused."""
-    record = sandboxes.record_of(UUID(content["sandbox"]))
+    record = sandboxes.load_record(UUID(content["sandbox"]))
     if record is not None and record.attempt != content.get("attempt", record.attempt):
         raise Refused(
             _("You started over since then, so this moment no longer exists. Your instructor can help.")
@@ -108,7 +108,7 @@ def find_copy(*, by: User, membership: Membership, sandbox: UUID, position: Posi
         )
         .last()
     )
-    if copy is None or copy.sandbox is None or sandboxes.record_of(copy.sandbox) is None:
+    if copy is None or copy.sandbox is None or sandboxes.load_record(copy.sandbox) is None:
         return None
     return copy
 

@@ -61,7 +61,7 @@ async def help_open(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
         )
         return copy_url(created, of)
 
-    record = await sync_to_async(sandboxes.record_of)(source)
+    record = await sync_to_async(sandboxes.load_record)(source)
     try:
         job = await sandboxes.copy_at(
             source=source,
@@ -129,7 +129,7 @@ def requested_moment(
 def help_page(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpResponse:
     """The copy: read-only, or writable once it is a fork."""
     copy = own_help_or_404(request, classroom, help_id)
-    record = sandboxes.record_of(copy.sandbox) if copy.sandbox else None
+    record = sandboxes.load_record(copy.sandbox) if copy.sandbox else None
     context = {
         "help": copy,
         "membership": copy.membership,
@@ -144,7 +144,7 @@ def help_page(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpR
 
 def lesson_of(copy: Help) -> str:
     """The number of the lesson whose cluster was copied, or ""."""
-    source = sandboxes.record_of(copy.source)
+    source = sandboxes.load_record(copy.source)
     return source.lesson if source is not None else ""
 
 

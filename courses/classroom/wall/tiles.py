@@ -118,7 +118,7 @@ def saved_summaries_of(classroom: Classroom) -> dict[str, dict[str, Any]]:
 def summaries_of(classroom: Classroom) -> dict[str, dict[str, Any]]:
     """Map each learner to the current summary of their cluster. In the render thread, which must not wait
     for the event loop, `LiveClass` provides the result."""
-    return async_to_sync(sandboxes.with_live_state)(saved_summaries_of(classroom))
+    return async_to_sync(sandboxes.add_live_state)(saved_summaries_of(classroom))
 
 
 @polled

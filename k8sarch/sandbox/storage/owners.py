@@ -1,7 +1,7 @@
 """Moves, exports and removes everything that belongs to one owner.
 
 These functions are synchronous and change only the database. The caller unloads removed sandboxes (see
-`api.py`).
+`api/owners.py`).
 """
 
 from collections.abc import Iterable

@@ -204,7 +204,7 @@ async def test_nothing_is_told_before_the_release(exam, task, amara, signed_in, 
     await sync_to_async(act)(signed_in, exam, "release")
     assert not exam.is_released and await told() == [] and await is_closed()
     with pytest.raises(sandboxes.CannotSend, match="belongs to an exam"):
-        position = sandboxes.position_of(sandbox.id)
+        position = sandboxes.load_position(sandbox.id)
         await sandboxes.send_branch(copy=sandbox.id, source=sandbox.id, position=position, name="")
 
     await host.saver.write_checkpoint(sandbox)  # the check starts from it
@@ -249,7 +249,7 @@ async def test_evidence_outlasts_the_sandbox(exam, task, amara, signed_in, room)
         exams.end(task.exam)
         for number in range(EXERCISES_KEPT):
             sandboxes.get_or_create_for_exercise(task.learner_id, f"0/{number}", "Task", {})
-        sandboxes.remove([each.id for each in sandboxes.unused_since(timezone.now())])
+        sandboxes.remove([each.id for each in sandboxes.list_unused_since(timezone.now())])
         amara.post(f"{task.exam.url}grade/", {"skip": task.key})
         amara.post("/join/leave/", {"classroom": room.pk})
         with pytest.raises(Refused):
@@ -324,7 +324,7 @@ def test_deleting_an_exam_needs_a_confirmation_and_leaves_no_cluster(exam, task,
 
     signed_in.post(f"{exam.results_url}act/", {"do": "delete", "is_sure": "on"})
 
-    assert not room.assignments.exists() and sandboxes.record_of(sandbox) is None
+    assert not room.assignments.exists() and sandboxes.load_record(sandbox) is None
 
 
 def test_team_of_another_class_neither_watches_nor_copies_a_task(task, room, other_room):

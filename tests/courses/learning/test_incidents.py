@@ -11,7 +11,7 @@ from courses.gradebook.records import records_of
 from courses.learning import incidents, mastery, progress
 from courses.models import QuizAnswer, TaskPass
 from k8sarch.cluster import spec_from
-from k8sarch.sandbox.api import Position, record_of
+from k8sarch.sandbox.api import Position, load_record
 from k8sarch.sandbox.engine.jobs.trial import answer_tape
 from k8sarch.sandbox.storage import store
 from tests.support.sandboxes import wait_for_jobs
@@ -101,4 +101,4 @@ def test_incident_is_repeated_with_another_cause(names_are_gone):
     begun = mastery.begin(owner=OWNER, lesson=names_are_gone)
 
     variant = names_are_gone.task.exercise.variant(begun.seed)
-    assert variant.cause != names_are_gone.variant.cause and record_of(begun.sandbox).spec == variant.spec
+    assert variant.cause != names_are_gone.variant.cause and load_record(begun.sandbox).spec == variant.spec

@@ -545,7 +545,7 @@ async def test_zone_is_resolved_in_each_cluster(room, join, number_lesson, signe
     affected = await sync_to_async(list)(TapeLine.objects.filter(at=at).values_list("line", flat=True))
     assert fault.label == "zone B lost its power"
     assert affected == [f"instructor fault power_off machine=worker-{number}" for number in (2, 3)]
-    assert await sync_to_async(sandboxes.branches_with_command)([record.id], at, fault.lines) == {
+    assert await sync_to_async(sandboxes.find_branches_with_command)([record.id], at, fault.lines) == {
         record.id: (1, "A")
     }
 
@@ -584,7 +584,7 @@ async def test_leader_is_resolved_in_each_cluster(room, join, number_lesson):
 
     lines = [line async for line in TapeLine.objects.filter(at=at).values_list("line", flat=True)]
     assert lines == [f"instructor fault power_off machine={leader}"]
-    assert await sync_to_async(sandboxes.branches_with_command)([record.id], at, fault.lines) == {
+    assert await sync_to_async(sandboxes.find_branches_with_command)([record.id], at, fault.lines) == {
         record.id: (1, "A")
     }
 
@@ -761,7 +761,7 @@ async def test_outcome_gets_the_events_that_were_not_projected_when_it_was_read(
     assert len(outcome.events) > 1
     sandbox.absorb()
     at = (await ClassFault.objects.aget()).at
-    whole = await sandboxes.recovery(outcome.sandbox, 1, "A", at, CURVE_BEFORE_SECONDS * SECOND)
+    whole = await sandboxes.describe_recovery(outcome.sandbox, 1, "A", at, CURVE_BEFORE_SECONDS * SECOND)
     assert (outcome.curve, outcome.marks) == (whole.curve, whole.marks)
 
 

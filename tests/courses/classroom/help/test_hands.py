@@ -86,7 +86,7 @@ def test_hand_cannot_refer_to_foreign_sandbox(room, join, choice_lesson):
     own = with_cluster("Amara", choice_lesson)
     amara.post("/class/hand/", {"sandbox": str(others.id)})
 
-    assert sandboxes.record_of(Hand.objects.get().sandbox).owner == own.learner_id
+    assert sandboxes.load_record(Hand.objects.get().sandbox).owner == own.learner_id
 
 
 def test_a_second_hand_replaces_the_first(room, join, choice_lesson):

@@ -196,7 +196,7 @@ def test_a_tile_shows_the_cluster_that_its_learner_used_last():
         SandboxRecord.objects.create(owner=owner, kind=SandboxRecord.LESSON, lesson=lesson, name="x", spec={})
     SandboxRecord.objects.get(lesson="1.1").save()  # it is used again
 
-    assert sandboxes.summaries([owner])[owner]["lesson"] == "1.1"
+    assert sandboxes.load_summaries([owner])[owner]["lesson"] == "1.1"
 
 
 @pytest.mark.parametrize(("step", "drawn"), [(None, "....."), (Step.WATCH, "ddh.."), (Step.DONE, "ddddd")])
@@ -212,7 +212,7 @@ def test_a_tile_shows_the_lessons_cluster_while_another_tab_has_the_home_page():
     SandboxRecord.objects.create(owner=owner, kind=SandboxRecord.HOME, name="Shop", spec={})
     SandboxRecord.objects.update(used_at=timezone.now())  # as both are written down each second
 
-    assert sandboxes.summaries([owner])[owner]["lesson"] == "1.1"
+    assert sandboxes.load_summaries([owner])[owner]["lesson"] == "1.1"
 
 
 @pytest.mark.parametrize(("rates", "answered"), [((None, None), None), ((None, 90), 90), ((0, 100), 50)])

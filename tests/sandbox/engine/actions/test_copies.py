@@ -64,7 +64,7 @@ async def test_copy_is_identical_and_paused():
     record = await sandbox_after((40, CUT), until=110)
     source = host.worker.sandboxes[record.id]
 
-    copy = await open_copy(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.load_position(record.id))
 
     assert copy.cluster.now == source.cluster.now == 110 * SECOND
     assert copy.cluster.digest == source.cluster.digest
@@ -85,7 +85,7 @@ async def test_copy_of_a_running_sandbox_starts_from_the_nearest_snapshot():
     # This invalid line would be refused if the tape before the snapshot were replayed.
     await TapeLine.objects.filter(line=CUT).aupdate(line="fault nothing machine=nowhere")
 
-    copy = await open_copy(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.load_position(record.id))
 
     assert copy.cluster.digest == source.cluster.digest
     assert copy.projection.tables == source.projection.tables
@@ -110,7 +110,7 @@ async def test_copy_within_the_warm_up_is_in_the_past():
 
 async def test_position_in_an_earlier_attempt_can_be_copied():
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     digest = host.worker.sandboxes[record.id].cluster.digest
     await host.start_over(record.id)
 
@@ -129,7 +129,7 @@ async def test_commands_in_a_copy_do_not_change_the_source():
     record = await sandbox_after((40, CUT), until=60)
     source = host.worker.sandboxes[record.id]
     before = source.cluster.digest, await sync_to_async(lines_of)(record.id), source.cluster.now
-    copy = await open_copy(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.load_position(record.id))
 
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
@@ -163,7 +163,7 @@ async def test_oldest_copy_is_deleted_above_the_limit_per_person():
 @pytest.mark.parametrize("is_alive", [True, False], ids=["alive", "unloaded"])
 async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
@@ -191,7 +191,7 @@ async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
 @pytest.mark.parametrize("started_over", [False, True], ids=["as a branch", "as a sandbox"])
 async def test_sent_fork_includes_commands_given_while_paused(started_over):
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     assert copy.playback.is_paused
     copy.viewers = 1
@@ -210,7 +210,7 @@ async def test_sent_fork_includes_commands_given_while_paused(started_over):
 
 async def test_sent_fork_is_durable_and_accepts_commands():
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
@@ -227,7 +227,7 @@ async def test_sent_fork_is_durable_and_accepts_commands():
 
 async def test_fork_without_commands_is_not_sent():
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     host.worker.run_folding(copy, 100 * SECOND)
 
@@ -237,7 +237,7 @@ async def test_fork_without_commands_is_not_sent():
 
 async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
@@ -245,7 +245,7 @@ async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
 
     sent = await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="From Ines")
 
-    made = await sync_to_async(sandboxes.record_of)(sent.sandbox)
+    made = await sync_to_async(sandboxes.load_record)(sent.sandbox)
     assert (made.owner, made.kind, made.name) == ("learner", SandboxRecord.OWN, "From Ines")
     assert list((await host.open(record.id)).timeline.branches) == ["A"]
     own = await host.open(made.id)
@@ -255,7 +255,7 @@ async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
 
 async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     places = []
     own = limits.SANDBOXES_A_PERSON - 1  # the learner's sandbox that is copied is one of the learner's own
@@ -275,7 +275,7 @@ async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
 
 async def test_viewers_see_a_sent_branch_at_once():
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("learner")) as viewer:
@@ -292,7 +292,7 @@ async def test_viewers_see_a_sent_branch_at_once():
 async def test_travel_right_allows_seeking_but_no_commands(monkeypatch):
     monkeypatch.setattr(get_policy(), "right_in_copy", a_traveller)
     record = await sandbox_after((40, CUT), until=60)
-    copy = await open_copy(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.load_position(record.id))
     async with Viewer(f"/ws/sandboxes/{copy.id}/", await cookie_of("whoever")) as viewer:
         await viewer.send({"do": "hello"})
         projection = await viewer.receive("projection")
@@ -323,7 +323,7 @@ def a_traveller(*, user, sandbox_id):
 
 async def test_copy_is_refused_without_a_right():
     record = await sandbox_after(until=40)
-    copy = await open_copy(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.load_position(record.id))
     async with Viewer(f"/ws/sandboxes/{copy.id}/", await cookie_of("user-2")) as viewer:
         assert "do not have access" in (await viewer.receive("error"))["message"]
 
@@ -352,7 +352,7 @@ async def test_received_branch_shares_only_snapshots_of_common_history():
 
 async def test_instructor_branch_is_flagged_and_gets_no_verdict():
     record = await sandbox_after((40, CUT), until=60)
-    position = sandboxes.position_of(record.id)
+    position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
     await host.act(copy.id, command_from(f"instructor {HEAL}"))
     host.worker.run_folding(copy, 100 * SECOND)

@@ -166,7 +166,7 @@ async def test_sandbox_past_the_instant_is_skipped_and_unchanged(outcomes):
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.0)
     ids = [behind.id, ahead.id]
-    spread = await sync_to_async(sandboxes.spread_in_lesson)(["a", "b", "c"], "6.1")
+    spread = await sync_to_async(sandboxes.measure_lesson_spread)(["a", "b", "c"], "6.1")
     at = await sandboxes.reserve_instant(ids, 60 * SECOND, leaves_out=True)
     await sandboxes.schedule_fault(ids, name="one", lines=CUT, at=at)
     await until(lambda: len(outcomes) == 2)
@@ -193,7 +193,7 @@ async def test_scheduled_fault_survives_a_server_crash(outcomes):
 
     assert (outcomes[0].name, outcomes[0].state) == ("one", DONE)
     assert await lines_of(record) == [(at, GIVEN)]
-    held = await sync_to_async(sandboxes.branches_with_command)([record.id], at, CUT)
+    held = await sync_to_async(sandboxes.find_branches_with_command)([record.id], at, CUT)
     assert held == {record.id: (1, "A")}
 
 
@@ -295,14 +295,14 @@ async def test_recovery_curve_follows_the_faulted_branch(outcomes):
     await host.travel(record.id, Go(at - 5 * SECOND))
     while host.worker.sandboxes[record.id].timeline.seek is not None:
         host.worker.tick(0.0)
-    recovered = await sandboxes.recovery(record.id, 1, "A", at, 10 * SECOND)
+    recovered = await sandboxes.describe_recovery(record.id, 1, "A", at, 10 * SECOND)
 
     assert recovered.reached >= 60 * SECOND
     assert recovered.curve[0] == [-10 * SECOND, 100]
     assert min(success for _, success in recovered.curve) < 100
     assert 40 * SECOND < recovered.marks["silent"] < 60 * SECOND
     assert "worker-2 is now Unknown" in recovered.events[1][1]
-    assert await sandboxes.recovery(record.id, 2, "A", at, 0) is None
+    assert await sandboxes.describe_recovery(record.id, 2, "A", at, 0) is None
     assert (await BranchRecord.objects.aget()).end >= at
 
 
@@ -314,7 +314,7 @@ async def test_recovery_marks_ignore_the_learners_own_fault(outcomes):
     at = await schedule([record], event=6)
     await until(lambda: outcomes and not sandbox.is_moving)
     nodes = sandbox.projection.tables["nodes"]
-    marks = (await sandboxes.recovery(record.id, 1, "A", at, 0)).marks
+    marks = (await sandboxes.describe_recovery(record.id, 1, "A", at, 0)).marks
 
     assert at < nodes["worker-1"]["since"] < nodes["worker-2"]["since"], "the learner's was silent first"
     assert marks["silent"] == nodes["worker-2"]["since"] - at

@@ -1,0 +1,104 @@
+"""The interface of the sandboxes for other apps, which import it as `sandboxes`."""
+
+from k8sarch.sandbox.api.clients import (
+    disconnect_clients,
+    execute,
+    execute_in_background,
+    get_watched_sandbox,
+    is_open,
+    load_owner,
+    may_drive,
+    read,
+    take_turn,
+    wait_for_undo,
+)
+from k8sarch.sandbox.api.clocks import hold_clocks, list_held_clocks, release_clocks
+from k8sarch.sandbox.api.copies import copy_at, copy_tape, send_branch, show_branch
+from k8sarch.sandbox.api.exercises import (
+    assess,
+    assess_tape,
+    collect_tape,
+    find_for_exercise,
+    get_or_create_for_exercise,
+)
+from k8sarch.sandbox.api.experiments import (
+    ExperimentState,
+    find_job,
+    get_cached_recording,
+    open_design_test,
+    poll_experiment,
+    start_design_test,
+)
+from k8sarch.sandbox.api.faults import (
+    RecoveryReport,
+    describe_recovery,
+    find_branches_with_command,
+    go_to_event,
+    has_scheduled_fault_on_tape,
+    is_presentable,
+    list_pending_faults,
+    measure_lesson_spread,
+    on_fault_outcome,
+    release_instant,
+    reserve_instant,
+    resume_faults,
+    schedule_fault,
+    undo_fault,
+)
+from k8sarch.sandbox.api.lessons import (
+    count_lesson_attempts,
+    exists_for_lesson,
+    get_or_create_for_lesson,
+    has_acted_in_lesson,
+    judge_incident,
+    list_lesson_sandboxes,
+    locate_shape,
+    make_chain_cards,
+    open_fresh_for_lesson,
+    record_tour,
+    warm_up,
+    watch_task,
+)
+from k8sarch.sandbox.api.owners import (
+    close_removed,
+    count_data,
+    count_in_memory,
+    export_data,
+    filter_untouched_since,
+    hand_over,
+    has_used_since,
+    list_moments_before,
+    list_owners_in_memory,
+    list_unused_since,
+    recheck_watchers,
+    remove,
+    remove_all,
+    remove_all_unloaded,
+    remove_moment,
+    remove_unloaded,
+)
+from k8sarch.sandbox.api.positions import (
+    Position,
+    SandboxPosition,
+    add_live_state,
+    describe_command,
+    is_moment,
+    list_instructor_commands,
+    load_position,
+    load_record,
+    load_summaries,
+    load_tape,
+    locate_lesson_sandbox,
+    locate_sandbox,
+)
+from k8sarch.sandbox.engine.actions.copies import CannotSend, Sent
+from k8sarch.sandbox.engine.actions.scheduled_faults import DONE, REFUSED, Outcome, TooLate
+from k8sarch.sandbox.engine.actions.undo import KEPT, UNDONE
+from k8sarch.sandbox.engine.core.sandbox import Sandbox
+from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.jobs import tours
+from k8sarch.sandbox.engine.jobs.incidents import IncidentReport
+from k8sarch.sandbox.engine.jobs.pool import Job, JobError, JobFailed, ServerBusy, jobs
+from k8sarch.sandbox.engine.jobs.trial import Trial
+from k8sarch.sandbox.policy import register_policy
+from k8sarch.sandbox.projection.commands import is_read_only

@@ -1,0 +1,156 @@
+"""Where sandboxes are in their history, and what they show there."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext as _
+
+from k8sarch.cluster import ByInstructor, CommandError, Tape, command_from, spec_from
+from k8sarch.sandbox.engine.core.frames import summary_of
+from k8sarch.sandbox.engine.host.host import host
+from k8sarch.sandbox.models import SandboxRecord, TapeLine
+from k8sarch.sandbox.projection.commands import is_read_only
+from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.storage import moments, store
+
+
+@dataclass(frozen=True, slots=True)
+class Position:
+    """A point in the history of a sandbox: the attempt, the letter of the branch, and the instant
+    (microseconds)."""
+
+    attempt: int
+    branch: str
+    at: int
+
+
+def load_record(sandbox_id: UUID) -> SandboxRecord | None:
+    return SandboxRecord.objects.filter(id=sandbox_id).first()
+
+
+def load_position(sandbox_id: UUID) -> Position | None:
+    """Return the current position of a sandbox, whether or not it is in memory; None if it does not exist."""
+    sandbox = host.worker.sandboxes.get(sandbox_id)
+    if sandbox is not None:
+        return Position(sandbox.attempt, sandbox.branch.letter, sandbox.now)
+    record = load_record(sandbox_id)
+    if record is None:
+        return None
+    return Position(record.attempt, record.branch, record.position or spec_from(record.spec).arrival)
+
+
+def load_tape(sandbox: UUID, position: Position) -> Tape:
+    """Return the tape of a sandbox up to a position. Raises RequestError if it was deleted."""
+    tape = store.tape_of(sandbox, position.attempt, position.branch)
+    if tape is None:
+        raise RequestError(_("This cluster no longer exists."))
+    return tape.cut(position.at)
+
+
+@dataclass(frozen=True, slots=True)
+class SandboxPosition:
+    """The position of a sandbox with its name. `is_of_lesson`: it belongs to the page of lesson `lesson`."""
+
+    sandbox_id: UUID
+    name: str
+    lesson: str
+    is_of_lesson: bool
+    attempt: int
+    branch: str
+    at: int
+
+
+def locate_sandbox(owner: str, sandbox_id: UUID) -> SandboxPosition | None:
+    """Return the position of this person's sandbox; None if the sandbox is not theirs."""
+    record = SandboxRecord.objects.filter(id=sandbox_id, owner=owner).first()
+    return _locate(record) if record else None
+
+
+def locate_lesson_sandbox(owner: str, lesson: str) -> SandboxPosition | None:
+    """Return the position of the person's sandbox for a lesson, or else of the one that they used last."""
+    records = SandboxRecord.objects.filter(owner=owner).order_by("-used_at")
+    record = records.filter(kind=SandboxRecord.LESSON, lesson=lesson).first() or records.first()
+    return _locate(record) if record else None
+
+
+def _locate(record: SandboxRecord) -> SandboxPosition:
+    position = load_position(record.id)
+    assert position is not None, "the record exists"
+    is_of_lesson = record.kind == SandboxRecord.LESSON
+    lesson = "" if record.kind == SandboxRecord.EXERCISE else record.lesson
+    return SandboxPosition(
+        record.id, record.name, lesson, is_of_lesson, position.attempt, position.branch, position.at
+    )
+
+
+def load_summaries(owners: list[str]) -> dict[str, dict[str, Any]]:
+    """Map each owner to a summary of the cluster they used last: {sandbox_id, name, lesson, alive, is_open,
+    attempt, branch, control_planes, workers, success, ready, desired, at}. `is_open` says whether a page
+    shows it. This reads only the database, which has the position; `add_live_state` adds the rest."""
+    summaries = {}
+    for owner, record in store.owners_sandboxes(owners).items():
+        summaries[owner] = {
+            "sandbox_id": record.id,
+            "name": record.name,
+            "lesson": record.lesson,
+            "alive": False,
+            "is_open": False,
+            "attempt": record.attempt,
+            "branch": record.branch,
+            "control_planes": [],
+            "workers": [],
+            "success": None,
+            "ready": 0,
+            "desired": 0,
+            "at": record.position,
+        }
+    return summaries
+
+
+async def add_live_state(saved: dict[str, dict[str, Any]]) -> dict[str, dict[str, Any]]:
+    """Return a copy of the result of `load_summaries` with the current state of the clusters that are in
+    memory."""
+    summaries = dict(saved)
+    for owner, summary in saved.items():
+        if (sandbox := host.worker.sandboxes.get(summary["sandbox_id"])) is not None:
+            summaries[owner] = {**summary, "alive": True, **summary_of(sandbox)}
+    return summaries
+
+
+def list_instructor_commands(owners: Sequence[str]) -> dict[str, list[Position]]:
+    """Map each sandbox ID, as text, to the positions at which instructors changed something, oldest first.
+    Covers the lesson sandboxes of these people: faults for the whole class and branches that were sent."""
+    kinds = (SandboxRecord.LESSON, SandboxRecord.AGAIN)
+    lines = TapeLine.objects.filter(
+        branch__sandbox__owner__in=list(owners),
+        branch__sandbox__kind__in=kinds,
+        line__startswith=f"{ByInstructor.verb} ",
+    ).order_by("at", "index")
+    by_sandbox: dict[str, dict[Position, None]] = {}
+    for sandbox_id, attempt, letter, at, line in lines.values_list(
+        "branch__sandbox", "branch__attempt", "branch__letter", "at", "line"
+    ):
+        if not is_read_only(line):
+            by_sandbox.setdefault(str(sandbox_id), {})[Position(attempt, letter, at)] = None
+    return {sandbox_id: list(positions) for sandbox_id, positions in by_sandbox.items()}
+
+
+def describe_command(line: str) -> str:
+    """Describe a command on a tape without its subject, for example "cut the power of worker-2"."""
+    try:
+        return (
+            command_from(line)
+            .describe()
+            .removeprefix("You ")
+            .removeprefix("The instructor ")
+            .removesuffix(".")
+        )
+    except CommandError:
+        return line
+
+
+def is_moment(token: str) -> bool:
+    """Whether a shared moment with this token in its link exists."""
+    return moments.found(token) is not None

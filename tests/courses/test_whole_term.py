@@ -51,7 +51,7 @@ from courses.rehearsal.demo_term import entry_of
 from courses.rehearsal.demo_work import InventedLearner, cards_of
 from courses.term.assignments import title_of
 from k8sarch.cluster import seconds
-from k8sarch.sandbox.checks.exercises import command_of
+from k8sarch.explain.script import parse_step
 from k8sarch.sandbox.engine.host.host import host
 from tests.support.exams import EXERCISE
 from tests.support.lms import Visitor
@@ -252,7 +252,7 @@ class Term:
         variant = await sync_to_async(attempts.variant_of)(task)
         sandbox = await host.open(await sync_to_async(attempts.open_sandbox)(task))
         for line in variant.solution if is_right else variant.wrong:
-            await host.act(sandbox.id, command_of(line))
+            await host.act(sandbox.id, parse_step(line, awaits=True).parse_command())
             host.worker.run_folding(sandbox, sandbox.cluster.now + seconds(2))
         if student.habit != "late":  # whose time runs out
             await sync_to_async(student.browser.post)(f"{sitting.url}end/")

@@ -9,7 +9,7 @@ from courses.authoring.forms import TaskForm
 from courses.authoring.proofs import run_proof
 from courses.authoring.recording_views import analyse
 from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, Tape, TerminalPrinted, seconds
-from k8sarch.sandbox.checks.exercises import command_of
+from k8sarch.explain.script import parse_step
 from k8sarch.sandbox.web.manifest import command_line
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -26,7 +26,7 @@ class Instructor:
         self.cluster.run(self.tape.spec.arrival)
 
     def do(self, line, wait=3):
-        command = command_of(line) if isinstance(line, str) else line
+        command = parse_step(line, awaits=True).parse_command() if isinstance(line, str) else line
         self.tape = self.tape.with_line(self.cluster.now, command.line())
         self.cluster.execute(command)
         self.cluster.run(self.cluster.now + seconds(wait))

@@ -1,5 +1,7 @@
 """An incident is judged once it is solved: the server compares clusters, and the learner keeps the result."""
 
+from dataclasses import replace
+
 import pytest
 from asgiref.sync import sync_to_async
 from django.test import AsyncClient
@@ -10,9 +12,8 @@ from courses.gradebook import evidence
 from courses.gradebook.records import records_of
 from courses.learning import incidents, mastery, progress
 from courses.models import QuizAnswer, TaskPass
-from k8sarch.cluster import spec_from
 from k8sarch.sandbox.api import Position, load_record
-from k8sarch.sandbox.engine.jobs.trial import answer_tape
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.storage import store
 from tests.support.sandboxes import wait_for_jobs
 
@@ -29,7 +30,9 @@ def names_are_gone(settings):
 
 def solve(owner, lesson, lines) -> None:
     """The learner has solved the incident with these commands."""
-    tape = answer_tape(spec_from(dict(catalogue.current().clusters[lesson.cluster])), lines, lesson.files)
+    commands = [line for line in lines if line != "solved"]
+    sandbox = Trial(catalogue.current().clusters[lesson.cluster], None, commands, lesson.files).sandbox
+    tape = replace(sandbox.tape, end=sandbox.now)
     record = store.create_played(owner=owner, name=lesson.title, tape=tape, position=tape.end)
     position = Position(1, "A", tape.end)
     progress.pass_task(

@@ -10,8 +10,8 @@ from courses.accounts import merging
 from courses.learning import progress
 from courses.models import Learner
 from courses.practice import attempts
+from k8sarch.explain.script import parse_step
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.checks.exercises import command_of
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.limits import EXERCISES_KEPT
 from k8sarch.sandbox.models import SandboxRecord
@@ -39,7 +39,7 @@ def post(client, action: str) -> str:
 async def repaired(attempt):
     sandbox = await host.open(await sync_to_async(attempts.open_sandbox)(attempt))
     for line in attempts.variant_of(attempt).solution:
-        await host.act(sandbox.id, command_of(line))
+        await host.act(sandbox.id, parse_step(line, awaits=True).parse_command())
     return sandbox
 
 
@@ -83,7 +83,7 @@ async def test_going_back_to_before_the_setup_solves_nothing(attempt):
     await attempts.assess(attempt, "")
     assert "before the task began" in attempt.result["message"]
 
-    await host.act(sandbox.id, command_of("kubectl cordon worker-1"))
+    await host.act(sandbox.id, parse_step("kubectl cordon worker-1", awaits=True).parse_command())
     host.worker.run_folding(sandbox, sandbox.tape.spec.arrival)
     await attempts.assess(attempt, "")
     assert "before the task began" in attempt.result["message"]

@@ -32,7 +32,7 @@ def solve(owner, lesson, lines) -> None:
     """The learner has solved the incident with these commands."""
     commands = [line for line in lines if line != "solved"]
     sandbox = Trial(catalogue.current().clusters[lesson.cluster], None, commands, lesson.files).sandbox
-    tape = replace(sandbox.tape, end=sandbox.now)
+    tape = replace(sandbox.tape.with_line(sandbox.now, "solved"), end=sandbox.now)
     record = store.create_played(owner=owner, name=lesson.title, tape=tape, position=tape.end)
     position = Position(1, "A", tape.end)
     progress.pass_task(

@@ -77,14 +77,20 @@ class WorkerProcess:
         )
 
     async def call(self, function: Callable[..., Result], arguments: tuple[Any, ...]) -> Result:
-        """Return `function(*arguments)`. Raises its exception, or one of Pebble if the process has ended."""
-        self.progress.value = 0
-        call = (function, arguments, translation.get_language(), limits.JOB_CPU_SECONDS_MAX)
+        """Return `function(*arguments)`. Raises its exception, TimeoutError if it has exceeded a time limit,
+        and ProcessExpired or BrokenProcessPool if the process has ended for another reason."""
         if not self._pool.active:
             raise BrokenProcessPool
-        return await asyncio.wrap_future(
-            self._pool.schedule(worker_process.call, call, timeout=limits.JOB_TIMEOUT)
-        )
+        self.progress.value = 0
+        call = (function, arguments, translation.get_language(), limits.JOB_CPU_SECONDS_MAX)
+        try:
+            return await asyncio.wrap_future(
+                self._pool.schedule(worker_process.call, call, timeout=limits.JOB_TIMEOUT)
+            )
+        except ProcessExpired as error:
+            if error.exitcode == OUT_OF_CPU_TIME:
+                raise TimeoutError from error
+            raise
 
     def stop(self) -> None:
         """End the process, without waiting for that."""
@@ -167,7 +173,7 @@ class Job(Generic[Result]):
             raise JobFailed(_("This needs more computing time than this server allows.")) from error
         except MemoryError as error:
             raise JobFailed(_("This needs more memory than this server allows.")) from error
-        except Exception as error:
+        except Exception as error:  # a bug in the job, or the second end of its process
             log.exception("the job %s failed", function.__qualname__)
             raise JobFailed(_("A bug stopped the simulation. Nothing was changed.")) from error
 
@@ -175,20 +181,20 @@ class Job(Generic[Result]):
         """Call the function in an idle or a new worker. One that may be damaged is not used again."""
         idle_workers = self._pool.idle_workers
         worker = self._worker = idle_workers.pop() if idle_workers else WorkerProcess()
+        is_reusable = False
         try:
             value = await worker.call(function, arguments)
+            is_reusable = True
+            return value
         except CommandError:
-            idle_workers.append(worker)
-            raise
-        except BaseException as error:
-            worker.stop()
-            if isinstance(error, ProcessExpired) and error.exitcode == OUT_OF_CPU_TIME:
-                raise TimeoutError from error
+            is_reusable = True
             raise
         finally:
             self._worker = None
-        idle_workers.append(worker)
-        return value
+            if is_reusable:
+                idle_workers.append(worker)
+            else:
+                worker.stop()
 
 
 class JobPool:
@@ -285,22 +291,20 @@ class JobPool:
     @staticmethod
     async def _run(job: Job[Result], work: Callable[[Job[Result]], Awaitable[Result]], language: str) -> None:
         translation.activate(language)
+        error_text = _(NOT_WRITTEN)  # after a database error or a bug, which `spawn` logs
         try:
             async with ThreadSensitiveContext():  # its own thread: others wait in theirs for this job
                 job.result = await work(job)
+            error_text = ""
         except JobError as error:
-            job.error = str(error)
-        except Exception:
-            log.exception("the result of a job was not saved")
-            job.error = _(NOT_WRITTEN)
+            error_text = str(error)
+        finally:
+            job.error = error_text
 
     def _finish(self, job: Job[Any]) -> None:
-        if job.task is not None and job.task.cancelled():
-            job.error = _(NOT_WRITTEN)
-        else:
-            self.finished[job.id] = job
         job.task = None
         del self.running[job.id]
+        self.finished[job.id] = job
 
 
 def make_key(function: Callable[..., object], *arguments: object) -> UUID:

@@ -52,21 +52,23 @@ def every(seconds: float, job: Callable[[], object]) -> asyncio.Task[None]:
 
 async def _repeat(seconds: float, job: Callable[[], object]) -> None:
     is_outage_logged = False
-    while True:
-        await asyncio.sleep(seconds)
+
+    async def call_once() -> None:
+        nonlocal is_outage_logged
         try:
             if iscoroutinefunction(job):
                 await job()
             else:
                 await asyncio.to_thread(_call_and_disconnect, job)
+            is_outage_logged = False
         except DatabaseError as error:
             if not is_outage_logged:
                 log.warning("The job %s waits for the database: %s", job.__qualname__, error)
             is_outage_logged = True
-        except Exception:
-            log.exception("The job %s failed.", job.__qualname__)
-        else:
-            is_outage_logged = False
+
+    while True:
+        await asyncio.sleep(seconds)
+        await asyncio.gather(spawn(call_once()), return_exceptions=True)  # `spawn` logs the exception
 
 
 def _call_and_disconnect(job: Callable[[], object]) -> None:

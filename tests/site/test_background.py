@@ -14,11 +14,12 @@ async def run_job(outcomes: list[Exception | None]) -> None:
 
     async def job():
         if not outcomes:
-            raise asyncio.CancelledError
-        if error := outcomes.pop(0):
+            task.cancel()
+        elif error := outcomes.pop(0):
             raise error
 
-    await asyncio.wait([every(0, job)])
+    task = every(0, job)
+    await asyncio.wait([task])
 
 
 async def test_error_of_a_task_is_logged(caplog):

@@ -130,7 +130,7 @@ def personal_links(request: HttpRequest, classroom: Classroom) -> HttpResponse:
                 url_of(request, claims.link_for(entry, request.user)),
             )
             for entry in entries.order_by("pk")
-            if not claims.link_refusal(each, request.user)
+            if not claims.link_refusal(entry, request.user)
         ]
     return HttpResponse(
         sheets.csv_of([_("Name"), _("Email"), _("Group"), _("Link")], rows),

@@ -9,7 +9,7 @@ from django.utils import timezone
 from courses.exams import submissions, variants
 from courses.models import ClassExam, Sitting
 from k8sarch.cluster import release
-from k8sarch.sandbox.api import CannotPlay
+from k8sarch.sandbox.api import ServerBusy
 
 
 async def collect_all() -> None:
@@ -20,7 +20,7 @@ async def collect_all() -> None:
 
 async def judge_all() -> None:
     waiting = Sitting.objects.filter(class_exam__isnull=False, is_collected=True, share=None)
-    with suppress(CannotPlay):  # the server is busy; the next call continues
+    with suppress(ServerBusy):  # the server is busy; the next call continues
         while sitting := await waiting.order_by("?").afirst():  # so that the processes share the work
             await submissions.judge(sitting)
 
@@ -32,6 +32,6 @@ async def prove_all() -> None:
     if not await exams.aexists():
         return
     order = ("proved_under", F("assignment__starts_at").asc(nulls_first=True), "pk")
-    with suppress(CannotPlay):  # the server is busy; the next call continues
+    with suppress(ServerBusy):  # the server is busy; the next call continues
         while exam := await exams.exclude(proved_under=release()).order_by(*order).afirst():
             await variants.prove_next(exam)

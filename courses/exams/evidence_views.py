@@ -22,7 +22,7 @@ from courses.practice import attempts
 from k8sarch.cluster import SpecError, release, seconds, typed_in
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import owner_of
-from k8sarch.sandbox.web.moment_views import tape_answer
+from k8sarch.sandbox.web.moment_views import make_tape_response
 from k8sarch.site.htmx import HtmxRequest
 
 
@@ -85,7 +85,7 @@ def _load_submission(
 def tape(request: HtmxRequest, classroom: Classroom, **ids: int) -> HttpResponse:
     _exam, _member, submission, evidence_url = _load_submission(classroom, **ids)
     try:
-        return tape_answer(submissions.tape_of(submission), f"exam-{submission.pk}")
+        return make_tape_response(submissions.tape_of(submission), f"exam-{submission.pk}")
     except SpecError as error:
         messages.error(request, str(error))
         return redirect(evidence_url)
@@ -111,7 +111,7 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
             "help": copy,
             "membership": member,
             "back": evidence_url,
-            "sandbox": await sync_to_async(sandboxes.record_of)(copy.sandbox),
+            "sandbox": await sync_to_async(sandboxes.load_record)(copy.sandbox),
             "socket": f"/ws/sandboxes/{copy.sandbox}/",
             "may_differ": submission.tape["release"] != release(),
         }
@@ -119,7 +119,7 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
     if copy is not None:
         return redirect(request.path)
 
-    def opened(sandbox_id: UUID) -> str:
+    def on_created(sandbox_id: UUID) -> str:
         copies.open_copy(by=user, membership=member, source=source, position=position, sandbox=sandbox_id)
         return request.path
 
@@ -127,14 +127,14 @@ async def replay(request: HtmxRequest, classroom: Classroom, **ids: int) -> Http
         submission.attempt.exercise, submission.attempt.version
     )
     try:
-        play = await sandboxes.copy_tape(
+        job = await sandboxes.copy_tape(
             submissions.tape_of(submission),
             owner=copies.owner_of(user),
             browser=await sync_to_async(owner_of)(request.session),
             name=(exercise.title if exercise else str(exam))[:80],
-            opened=opened,
+            on_created=on_created,
         )
-    except (sandboxes.CannotPlay, SpecError) as error:
+    except (sandboxes.ServerBusy, SpecError) as error:
         messages.error(request, str(error))
         return redirect(evidence_url)
-    return redirect("courses:help_playing", class_id=member.classroom_id, play_id=play.id)
+    return redirect("courses:help_playing", class_id=member.classroom_id, play_id=job.id)

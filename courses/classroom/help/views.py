@@ -24,7 +24,7 @@ from courses.errors import Refused
 from courses.formats import in_seconds
 from courses.models import Classroom, Hand, Help, Membership, Offer
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import CannotPlay, CannotSend, Position
+from k8sarch.sandbox.api import CannotSend, JobError, Position
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.sandbox.web.moment_views import playing
@@ -55,30 +55,30 @@ async def help_open(request: HtmxRequest, classroom: Classroom) -> HttpResponse:
     if existing is not None:
         return redirect(copy_url(existing, of))
 
-    def opened(sandbox_id: UUID) -> str:
+    def on_created(sandbox_id: UUID) -> str:
         created = copies.open_copy(
             by=user, membership=membership, source=source, position=position, sandbox=sandbox_id
         )
         return copy_url(created, of)
 
-    record = await sync_to_async(sandboxes.record_of)(source)
+    record = await sync_to_async(sandboxes.load_record)(source)
     try:
-        play = await sandboxes.copy_at(
+        job = await sandboxes.copy_at(
             source=source,
             position=position,
             owner=copies.owner_of(user),
             browser=await sync_to_async(owner_of)(request.session),
             name=record.name if record else "",  # permalinks made there show it
-            opened=opened,
+            on_created=on_created,
         )
-    except CannotPlay as error:
+    except JobError as error:
         refusal = str(error)
     else:
-        if not play.ended:
-            return redirect("courses:help_playing", class_id=classroom.pk, play_id=play.id)
-        if play.address:
-            return redirect(play.address)
-        refusal = play.refusal
+        if not job.is_done:
+            return redirect("courses:help_playing", class_id=classroom.pk, play_id=job.id)
+        if job.result:
+            return redirect(job.result.url)
+        refusal = job.error
     messages.error(request, refusal)
     return redirect(console_url(classroom, membership))
 
@@ -129,7 +129,7 @@ def requested_moment(
 def help_page(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpResponse:
     """The copy: read-only, or writable once it is a fork."""
     copy = own_help_or_404(request, classroom, help_id)
-    record = sandboxes.record_of(copy.sandbox) if copy.sandbox else None
+    record = sandboxes.load_record(copy.sandbox) if copy.sandbox else None
     context = {
         "help": copy,
         "membership": copy.membership,
@@ -144,7 +144,7 @@ def help_page(request: HtmxRequest, classroom: Classroom, help_id: int) -> HttpR
 
 def lesson_of(copy: Help) -> str:
     """The number of the lesson whose cluster was copied, or ""."""
-    source = sandboxes.record_of(copy.source)
+    source = sandboxes.load_record(copy.source)
     return source.lesson if source is not None else ""
 
 

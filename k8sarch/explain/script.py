@@ -1,7 +1,8 @@
 """The script language of stories, lessons, exercises, tours and experiments, and the runner that plays it.
 
     run 30s                             let time pass
-    until *pod shop/web-*: bound*       let time pass until a change has a sentence that matches
+    until pod_bound key=shop/web-*      let time pass until an event (see events.py) has these fields
+    until *Unauthorized*                or until a line of output or the sentence of a change matches
     mark The zone fails                 label this instant; only experiments show it
     fault power_off machine=worker-2    execute a command, or a line of the shell, and go on at once
     $ kubectl get pods | wc -l          execute any line, and wait for its end
@@ -42,6 +43,7 @@ from k8sarch.cluster import (
 from k8sarch.cluster.commands import StartFault
 from k8sarch.cluster.terminal.typed import begins_program
 
+from .events import EVENTS_BY_NAME
 from .view import ClusterView
 
 # Only these names, so that ${name}, awk's {print} and JSONPath's {end} stay as they are.
@@ -77,7 +79,7 @@ class Wait:
 
 @dataclass(frozen=True, slots=True)
 class WaitUntil:
-    """Let time pass until a sentence of a change matches `pattern`, which has wildcards as in the shell."""
+    """Let time pass until a change matches `pattern`; see `matches_until`."""
 
     pattern: str
 
@@ -177,6 +179,16 @@ def list_sentences(fact: Fact) -> list[str]:
     return [fact.describe()]
 
 
+def matches_until(pattern: str, change: Change) -> bool:
+    """Whether a change ends `until PATTERN`. The pattern is the name of an event with FIELD=PATTERN for some
+    of its fields, or else a pattern for one of the change's sentences."""
+    name, _, fields = pattern.partition(" ")
+    if event := EVENTS_BY_NAME.get(name):
+        where = dict(field.partition("=")[::2] for field in fields.split())
+        return any(event.select([change], where))
+    return any(fnmatchcase(sentence, pattern) for sentence in list_sentences(change.fact))
+
+
 class Runner:
     """Plays scripts and tapes in a cluster, and passes each change to the `observers`, in order.
 
@@ -215,7 +227,7 @@ class Runner:
             case Wait():
                 self.run_until(self.cluster.now + step.duration)
             case WaitUntil():
-                self._wait_for_sentence(self.fill_placeholders(step.pattern))
+                self._wait_for_match(self.fill_placeholders(step.pattern))
             case Execute():
                 self._unmatched.clear()
                 for line in self._expand(step.line):
@@ -322,17 +334,17 @@ class Runner:
         self.run_until(self.cluster.now)
         return ""
 
-    def _wait_for_sentence(self, pattern: str) -> None:
+    def _wait_for_match(self, pattern: str) -> None:
         """Run one event at a time, so that the clock stops right after the change that matches."""
         deadline = self.cluster.now + UNTIL_TIMEOUT
         first_sentences: list[str] = []
         while True:
             while self._unmatched:
-                sentences = list_sentences(self._unmatched.popleft().fact)
-                if any(fnmatchcase(sentence, pattern) for sentence in sentences):
+                change = self._unmatched.popleft()
+                if matches_until(pattern, change):
                     return
                 if len(first_sentences) < 30:
-                    first_sentences += sentences
+                    first_sentences += list_sentences(change.fact)
             if not self.cluster.run(deadline, events_max=1):
                 heading = f"Nothing matched {pattern!r} in {UNTIL_TIMEOUT // seconds(1)} s. This came first:"
                 raise CommandError("\n".join([heading, *first_sentences]))

@@ -23,7 +23,7 @@ from k8sarch.sandbox.engine.jobs.trial import Trial
 SPEC = {"control_planes": 1, "workers": 2, "zones": 2, "app": "none"}
 SCRIPT = (
     "$ kubectl create deployment web --image=nginx",
-    "until *deployment default/web: 1 of 1 ready*",
+    "until pod_ready key=default/web-*",
     "mark It runs",
     "$ echo {etcd-leader} | awk '{print}'",
     "$ fault power_off zone=b machine=worker-*",

@@ -24,6 +24,7 @@ from courses.learning.challenges import challenge_of
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import Cluster
 from k8sarch.cluster import CommandError as ClusterError
+from k8sarch.explain.events import EVENTS_BY_NAME
 from k8sarch.sandbox.api import Trial, tours
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, EVENTS, LINKS, MEASURES
 
@@ -136,6 +137,8 @@ class Command(BaseCommand):
                 self.stdout.write(f"  {name}({', '.join(arguments)}): {getdoc(function)}")
         self.stdout.write(self.style.MIGRATE_HEADING("Turning points (on:)"))
         self.stdout.write(f"  {', '.join(sorted(EVENTS))}")
+        self.stdout.write(self.style.MIGRATE_HEADING("Events (fact:, until)"))
+        self.stdout.write(f"  {', '.join(sorted(EVENTS_BY_NAME))}")
 
     def check_lesson(self, lesson: Lesson, clusters: dict[str, dict[str, Any]], path: Path) -> int:
         """Print what happens in the lesson. Returns the number of problems."""

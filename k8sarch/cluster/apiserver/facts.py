@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import TypeVar
 
-from ..api.document import Document
+from ..api.document import Document, get
 from ..etcd.messages import ETCDCTL
 from ..kernel.journal import Fact
 from .transitions import Transition, Transitions
@@ -38,6 +38,16 @@ class ObjectStored(Fact):
     _transitions: Transitions = ()
 
     @property
+    def key(self) -> str:
+        """namespace/name, or only the name."""
+        return f"{self.namespace}/{self.name}" if self.namespace else self.name
+
+    @property
+    def node_name(self) -> str:
+        """The node of a pod or a VolumeAttachment, or ""."""
+        return get(self.document, "spec.nodeName") or ""
+
+    @property
     def transitions(self) -> Transitions:
         return self._transitions
 
@@ -49,7 +59,7 @@ class ObjectStored(Fact):
         return None
 
     def describe(self) -> str:
-        named = f"{self.document['kind'].lower()} {self.namespace + '/' if self.namespace else ''}{self.name}"
+        named = f"{self.document['kind'].lower()} {self.key}"
         if self.by == ETCDCTL and not self.request:
             return f"etcdctl deleted {named} in etcd, rev {self.revision}"
         did = "removed" if self.verb == "deleted" else "stored"

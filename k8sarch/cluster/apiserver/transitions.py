@@ -140,11 +140,6 @@ class TaintChanged(Transition):
         return f"{'tainted' if self.is_added else 'no longer tainted'} {self.taint}:{self.effect}"
 
 
-def is_eviction_taint(transition: Transition) -> bool:
-    """Whether a node got a taint that asks its pods to leave."""
-    return isinstance(transition, TaintChanged) and transition.is_added and transition.effect == "NoExecute"
-
-
 @dataclass(frozen=True, slots=True)
 class AttachmentChanged(Transition):
     """A node has more or fewer attached volumes."""

@@ -14,11 +14,6 @@ from ..knowledge import hidden_among
 Write = Change[ObjectStored]
 
 
-def key_of(fact: ObjectStored) -> str:
-    """Return namespace/name of the object that a fact stored, or only its name."""
-    return f"{fact.namespace}/{fact.name}" if fact.namespace else fact.name
-
-
 class Records:
     """Changes by number, in the order of their numbers. With `hides`, only those that somebody in the cluster
     can know; see explain/knowledge.py.
@@ -87,7 +82,7 @@ class Records:
         versions: dict[tuple[str, str], list[Write]] = {}
         for change in self.changes.values():
             if has_fact(change, ObjectStored):
-                versions.setdefault((change.fact.resource, key_of(change.fact)), []).append(change)
+                versions.setdefault((change.fact.resource, change.fact.key), []).append(change)
         return versions
 
     def versions_of(self, resource: str, key: str) -> list[Write]:
@@ -99,7 +94,7 @@ class Records:
         between."""
         fact = change.fact
         before = None
-        for version in self.versions_of(fact.resource, key_of(fact)):
+        for version in self.versions_of(fact.resource, fact.key):
             if version.number >= change.number:
                 break
             before = version

@@ -36,7 +36,7 @@ from k8sarch.cluster.runtime.facts import SandboxCreated
 from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodUnschedulable
 
 from ..scope import CONTROL_PLANE
-from .records import Records, Write, key_of
+from .records import Records, Write
 from .words import (
     author,
     author_of,
@@ -123,7 +123,7 @@ def stored(records: Records, change: Write, plan: Change | None) -> str:
     """Describe a write by its effect on the object."""
     fact = change.fact
     if fact.by == ETCDCTL and not fact.request:
-        return f"etcdctl deleted {fact.document['kind']} {key_of(fact)} in etcd, without the API server"
+        return f"etcdctl deleted {fact.document['kind']} {fact.key} in etcd, without the API server"
     special = OBJECTS.get(fact.resource)
     if special is not None:
         text = special(records, change, fact, plan)
@@ -134,13 +134,13 @@ def stored(records: Records, change: Write, plan: Change | None) -> str:
     if fact.verb == "updated" and fact.find(MarkedForDeletion):
         did = "deleted"
     about = "" if fact.transitions in SAID_BY_THE_VERB else f": {fact.what}"
-    return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {did} {kind} {key_of(fact)}{about}"
+    return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {did} {kind} {fact.key}{about}"
 
 
 def pod(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a pod."""
     key, writer, why = (
-        key_of(fact),
+        fact.key,
         capital(author_of(fact).partition(" on ")[0]),
         plan.fact if plan else None,
     )
@@ -245,11 +245,11 @@ def workload(records: Records, change: Write, fact: ObjectStored, plan: Change |
     """Describe a write of a Deployment or ReplicaSet."""
     kind, writer = fact.document["kind"], capital(author_of(fact).partition(" on ")[0])
     if fact.verb == "created":
-        return f"{writer} created {kind} {key_of(fact)}"
+        return f"{writer} created {kind} {fact.key}"
     if scaled := fact.find(Scaled):
-        return f"{writer} scaled {kind} {key_of(fact)} from {scaled.before} to {scaled.after}"
+        return f"{writer} scaled {kind} {fact.key} from {scaled.before} to {scaled.after}"
     if fact.find(TemplateChanged):
-        return f"{writer} gave {kind} {key_of(fact)} a new template"
+        return f"{writer} gave {kind} {fact.key} a new template"
     return ""
 
 

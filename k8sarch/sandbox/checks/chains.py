@@ -13,7 +13,6 @@ from typing import Any
 from k8sarch.cluster import Change, ObjectStored, RoundEnded, has_fact
 from k8sarch.sandbox.checks.effects import EFFECTS
 from k8sarch.sandbox.checks.evidence import Evidence
-from k8sarch.sandbox.checks.history import key_of
 from k8sarch.sandbox.checks.links import LINKS, Causes, Find, Link, RecordedLink
 
 LINKS_MIN, LINKS_MAX = 3, 7  # cards that form the answer
@@ -148,8 +147,7 @@ def _needs(
 def _words_of(effect: Change, called: Called) -> dict[str, Any]:
     """Return the values of the lesson's placeholders: the pod and the node of the effect."""
     if has_fact(effect, ObjectStored):
-        node = effect.fact.document.get("spec", {}).get("nodeName", "")
-        return {"pod": called(key_of(effect)), "node": node}
+        return {"pod": called(effect.fact.key), "node": effect.fact.node_name}
     fact = effect.fact
     pod = getattr(fact, "pod", "") or getattr(fact, "at_pod", "")
     place = next(

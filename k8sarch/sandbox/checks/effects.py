@@ -6,30 +6,29 @@ the first one that has all links of the lesson among its causes.
 
 from collections.abc import Callable, Iterator
 
-from k8sarch.cluster import Change, ContainerStarted, LeaderElected, RequestFailed
+from k8sarch.cluster import Change
+from k8sarch.explain import events
 from k8sarch.sandbox.checks.evidence import Evidence
-from k8sarch.sandbox.checks.history import app_of, bindings
 
 
 def pod_bound(evidence: Evidence, workload: str) -> Iterator[Change]:
     """The writes that assigned a node to a pod of the workload."""
-    return bindings(evidence, workload)
+    return iter(evidence.find(events.POD_BOUND, {"key": f"{workload}-*"}))
 
 
 def container_started(evidence: Evidence, workload: str) -> Iterator[Change]:
     """The workload's containers that started."""
-    pods = f"{workload.partition('/')[0]}/{app_of(workload)}-"
-    return (change for change in evidence.of(ContainerStarted) if change.fact.pod.startswith(pods))
+    return iter(evidence.find(events.CONTAINER_STARTED, {"pod": f"{workload}-*"}))
 
 
 def leader_elected(evidence: Evidence) -> Iterator[Change]:
     """The elections that a member of etcd won."""
-    return iter(evidence.of(LeaderElected))
+    return iter(evidence.find(events.LEADER_ELECTED))
 
 
 def request_failed(evidence: Evidence) -> Iterator[Change]:
     """The requests that failed at a pod that the rules had chosen."""
-    return (change for change in evidence.of(RequestFailed) if change.fact.at_pod)
+    return (change for change in evidence.find(events.REQUEST_FAILED) if change.fact.at_pod)
 
 
 EFFECTS: dict[str, Callable[..., Iterator[Change]]] = {

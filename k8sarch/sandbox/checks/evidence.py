@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 
 from k8sarch.cluster import Change, Cluster, Document, Fact, ObjectStored
 from k8sarch.explain import ClusterView, Scope, StoredObjects
+from k8sarch.explain.events import Event, Patterns
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import Tables
 
@@ -159,6 +160,10 @@ class Evidence:
     def of(self, *kinds: type[F]) -> list[Change[F]]:
         """The changes whose facts have one of these classes, oldest first."""
         return self._merge(kinds)
+
+    def find(self, event: Event[F], where: Patterns = ()) -> list[Change[F]]:
+        """The changes of an event whose fields match the patterns, oldest first."""
+        return list(event.select(self.kinds.get(event.kind, ()), where))
 
     def stored(self, *resources: str) -> list[Write]:
         """The writes of objects of these resources, oldest first."""

@@ -12,14 +12,12 @@ from k8sarch.cluster import (
     Document,
     RequestAnswered,
     RequestFailed,
-    TerminalPrinted,
     condition_status,
     requests_of,
     value_at,
 )
 from k8sarch.explain import ClusterView
-from k8sarch.explain.events import find_fact_class
-from k8sarch.sandbox.checks.general import matching
+from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event
 
 SHOP_HOPS = 3
 
@@ -57,22 +55,16 @@ def requested_cpu(second: Second, name: str, values: Any = ()) -> float:
     return sum(requests_of(pod).get("cpu", 0) for pod in pods) / 1000
 
 
-def recorded(second: Second, fact: str, where: Any = ()) -> float:
-    """The number of such facts in this second."""
-    kind = find_fact_class(fact)
-    of_kind = (change for change in second.changes if type(change.fact) is kind)
-    return sum(1 for _ in matching(of_kind, where))
+def recorded(second: Second, fact: str, where: Patterns = ()) -> float:
+    """The number of such events in this second."""
+    return sum(1 for _ in find_event(fact).select(second.changes, where))
 
 
 def exited(second: Second, line: str, exit_code: str = "0", text: str = "*") -> float:
     """The number of the experiment's own commands that ended in this second with this output. The code of
     a script is that of its first kubectl that failed."""
-    own = (
-        each
-        for each in second.changes
-        if isinstance(each.fact, TerminalPrinted) and each.fact.line in second.typed
-    )
-    return sum(1 for _ in matching(own, {"line": line, "exit_code": exit_code, "text": text}))
+    outputs = COMMAND_ENDED.select(second.changes, {"line": line, "exit_code": exit_code, "text": text})
+    return sum(output.fact.line in second.typed for output in outputs)
 
 
 def memory(second: Second, name: str) -> float:

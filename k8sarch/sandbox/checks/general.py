@@ -8,11 +8,11 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solved, TerminalPrinted, value_at
-from k8sarch.explain.events import find_fact_class
+from k8sarch.cluster import Change, CommandGiven, Document, RequestFailed, Solved, value_at
+from k8sarch.explain.events import COMMAND_ENDED, Patterns, find_event, read_field
 from k8sarch.sandbox.checks import status
-from k8sarch.sandbox.checks.evidence import Evidence, F, PartState, Write, done, todo, working
-from k8sarch.sandbox.checks.history import first_instant, key_of, learners_commands, plural, stored, wait_of
+from k8sarch.sandbox.checks.evidence import Evidence, PartState, Write, done, todo, working
+from k8sarch.sandbox.checks.history import first_instant, learners_commands, plural, stored, wait_of
 from k8sarch.sandbox.projection.commands import is_read_only
 
 
@@ -20,17 +20,17 @@ def recorded(
     evidence: Evidence,
     since: int,
     fact: str,
-    where: Any = (),
+    where: Patterns = (),
     count: str = "1",
     each: str = "",
     counted: str = "",
 ) -> PartState:
-    """Facts of that class were recorded `count` times. `where`: their fields with a pattern for each. With
-    `each`, only facts that differ in this field count."""
+    """The event `fact` happened `count` times. `where`: its fields with a pattern for each. With
+    `each`, only events that differ in this field count."""
     first: dict[object, Change] = {}
-    for change in matching(evidence.of(find_fact_class(fact)), where):
+    for change in evidence.find(find_event(fact), where):
         if change.at >= since:
-            first.setdefault(getattr(change.fact, each) if each else change.number, change)
+            first.setdefault(read_field(change.fact, each) if each else change.number, change)
     found = list(first.values())
     if len(found) >= int(count):
         last = found[int(count) - 1]
@@ -65,7 +65,7 @@ def object_has(
     there: set[str] = set()
     for change in _writes(evidence, resource, name):
         is_there = change.fact.verb != "deleted" and has_values(change.fact.document)
-        (there.add if is_there else there.discard)(key_of(change))
+        (there.add if is_there else there.discard)(change.fact.key)
         history.append((change.at, len(there) >= int(count)))
     span = wait_of(seconds) if seconds != "0" else 0
     at = first_instant(_lasting(history, span, evidence.at), since)
@@ -86,7 +86,7 @@ def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> Par
     """An object was removed. `name`: a pattern for namespace/name."""
     for change in _writes(evidence, resource, name):
         if change.fact.verb == "deleted" and change.at >= since:
-            return done(change.at, f"{key_of(change)} is gone.")
+            return done(change.at, f"{change.fact.key} is gone.")
     message = status.objects(evidence, resource, name)
     return _not_yet(evidence, since, _writes(evidence, resource, name), message)
 
@@ -96,8 +96,12 @@ def printed(
 ) -> PartState:
     """The terminal printed `text` in answer to a command, `count` times. `line` and `exit_code`: patterns for
     the command and for how it ended."""
-    answers = [each for each in matching(evidence.of(TerminalPrinted), {"line": line}) if each.at >= since]
-    found = [each for each in matching(answers, {"exit_code": exit_code}) if text in each.fact.text]
+    answers = [answer for answer in evidence.find(COMMAND_ENDED, {"line": line}) if answer.at >= since]
+    found = [
+        answer
+        for answer in COMMAND_ENDED.select(answers, {"exit_code": exit_code})
+        if text in answer.fact.text
+    ]
     if len(found) >= int(count):
         return done(found[int(count) - 1].at, "You have read it.")
     if status.is_running(evidence, since, line):
@@ -131,16 +135,8 @@ def solved(evidence: Evidence, since: int, criteria: object) -> PartState:
     return todo("No check of your work has passed yet.")
 
 
-def matching(changes: Iterable[Change[F]], where: Any) -> Iterator[Change[F]]:
-    """Yield the changes whose facts match the pattern for each of these fields."""
-    fields = dict(where)
-    for change in changes:
-        if all(fnmatchcase(str(getattr(change.fact, name, "")), str(fields[name])) for name in fields):
-            yield change
-
-
 def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Write]:
-    return (change for change in stored(evidence, resource) if fnmatchcase(key_of(change), name))
+    return (change for change in stored(evidence, resource) if fnmatchcase(change.fact.key, name))
 
 
 def _lasting(history: list[tuple[int, bool]], span: int, now: int) -> Iterator[tuple[int, bool]]:

@@ -41,11 +41,6 @@ def stored(evidence: Evidence, resource: str, verb: str | None = None) -> Iterat
             yield change
 
 
-def key_of(change: Write) -> str:
-    """Return namespace/name of the written object."""
-    return f"{change.fact.namespace}/{change.fact.name}" if change.fact.namespace else change.fact.name
-
-
 def app_of(workload: str) -> str:
     """Return the app that a workload like shop/web runs: its own name."""
     return workload.rpartition("/")[2]
@@ -140,7 +135,7 @@ def bindings(evidence: Evidence, workload: str) -> Iterator[Write]:
     """Yield the write that assigned a node to each pod of the workload, oldest first."""
     seen: set[str] = set()
     for change in stored(evidence, "pods", "updated"):
-        key = key_of(change)
+        key = change.fact.key
         if belongs(change, workload) and change.fact.document["spec"].get("nodeName") and key not in seen:
             seen.add(key)
             yield change
@@ -150,13 +145,6 @@ def listed(names: Iterable[str]) -> str:
     """`a`, `a and b`, `a, b and c`."""
     *all_but_last, last = names
     return f"{', '.join(all_but_last)} and {last}" if all_but_last else last
-
-
-def unknowns(evidence: Evidence, machine: str) -> Iterator[Write]:
-    """Yield the writes that set the machine's node to Ready=Unknown, oldest first."""
-    for change in stored(evidence, "nodes"):
-        if key_of(change) == machine and condition_status(change.fact.document, "Ready") == "Unknown":
-            yield change
 
 
 # The learner, and the instants at which something was so
@@ -217,12 +205,12 @@ def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
     desired = 0
     for change in evidence.stored("deployments", "pods"):
         document, is_gone = change.fact.document, change.fact.verb == "deleted"
-        if key_of(change) == workload and change.fact.resource == "deployments":
+        if change.fact.key == workload and change.fact.resource == "deployments":
             desired = 0 if is_gone else document["spec"].get("replicas", 1)
         elif belongs(change, workload) and change.fact.resource == "pods":
             is_gone = is_gone or "deletionTimestamp" in document["metadata"]
             is_ready = condition_status(document, "Ready") == "True" and not is_gone
-            (ready.add if is_ready else ready.discard)(key_of(change))
+            (ready.add if is_ready else ready.discard)(change.fact.key)
         else:
             continue
         yield change.at, len(ready), desired

@@ -39,10 +39,10 @@ from k8sarch.cluster import (
     machine_of,
     transitions,
 )
-from k8sarch.explain.events import find_fact_class
-from k8sarch.sandbox.checks.evidence import Evidence, F, Write
-from k8sarch.sandbox.checks.general import matching
-from k8sarch.sandbox.checks.history import StateChange, app_of, is_colleagues, key_of, listed, plural
+from k8sarch.explain import events
+from k8sarch.explain.events import Event
+from k8sarch.sandbox.checks.evidence import Evidence, F
+from k8sarch.sandbox.checks.history import StateChange, app_of, is_colleagues, listed, plural
 
 CAUSES_MAX = 5_000  # changes to check for one link; a whole lesson has fewer
 ENDED: tuple[type[StateChange], ...] = (ProcessStopped, ProcessFrozen, MachineWentDown, CableCut)
@@ -100,21 +100,18 @@ class Causes:
                 return change
         return None
 
-    def write(self, resource: str, condition: Callable[[ObjectStored], object]) -> Write | None:
-        """Return the newest write of an object of `resource` that meets the condition."""
+    def newest(self, *wanted: Event[F]) -> Change[F] | None:
+        """Return the newest change of one of these events."""
         for change in self.changes:
-            if has_fact(change, ObjectStored) and change.fact.resource == resource and condition(change.fact):
-                return change
+            for event in wanted:
+                if event.matches(change):
+                    return change
         return None
 
     def parent(self, change: Change, kind: type[F]) -> Change[F] | None:
         """Return the direct cause of `change` whose fact has that class."""
         parents = (self.found.get(number) for number in change.because)
         return next((parent for parent in parents if parent is not None and has_fact(parent, kind)), None)
-
-
-def _has(*kinds: type[transitions.Transition]) -> Callable[[ObjectStored], bool]:
-    return lambda fact: any(map(fact.find, kinds))
 
 
 def _is_beginning(change: Change) -> bool:
@@ -125,6 +122,23 @@ def _is_beginning(change: Change) -> bool:
 def _link_at(change: Change, message: str) -> Link:
     """Return a link at the instant of its change."""
     return Link(f"{message}.", change.at, change)
+
+
+FindLink = Callable[[Causes], Link | None]
+
+
+def link_to(*wanted: Event[F]) -> Callable[[Callable[[F], str]], FindLink]:
+    """Turn a function that puts a fact into words into one that finds the link of the newest such event."""
+
+    def decorate(describe: Callable[[F], str]) -> FindLink:
+        def find_link(causes: Causes) -> Link | None:
+            change = causes.newest(*wanted)
+            return None if change is None else _link_at(change, describe(change.fact))
+
+        find_link.__name__, find_link.__doc__ = describe.__name__, describe.__doc__
+        return find_link
+
+    return decorate
 
 
 # What the learner did
@@ -149,7 +163,7 @@ def fault(causes: Causes) -> Link | None:
 def _end_before(evidence: Evidence, began: Change[StateChange]) -> Change | None:
     """Return the change that had stopped the process or machine that started again."""
     ends = [each for each in evidence.of(*ENDED) if _place_of(each) == _place_of(began)]
-    ends += matching(evidence.of(MachineWentDown), {"machine": began.fact.machine})
+    ends += [cut for cut in evidence.of(MachineWentDown) if cut.fact.machine == began.fact.machine]
     earlier = (each for each in ends if each.number < began.number)
     return max(earlier, key=lambda each: each.number, default=None)
 
@@ -176,10 +190,10 @@ def _outage(causes: Causes) -> tuple[Change, Change] | None:
 def _thawed_scheduler(causes: Causes) -> Change[ProcessThawed] | None:
     """Return the change that resumed the scheduler between the creation of a pod and its binding. It is not
     a recorded cause, because the scheduler then reads messages that were sent while it was frozen."""
-    created, chosen = causes.write("pods", _has(transitions.Created)), causes.last(PodScheduledTo)
+    created, chosen = causes.newest(events.POD_CREATED), causes.last(PodScheduledTo)
     if created is None or chosen is None:
         return None
-    thawed = matching(causes.evidence.of(ProcessThawed), {"process": "scheduler"})
+    thawed = (thaw for thaw in causes.evidence.of(ProcessThawed) if thaw.fact.process == "scheduler")
     return next((each for each in thawed if created.number < each.number < chosen.number), None)
 
 
@@ -188,7 +202,7 @@ def _thawed_scheduler(causes: Causes) -> Change[ProcessThawed] | None:
 
 def replicaset_scaled(causes: Causes) -> Link | None:
     """The Deployment controller set the number of pods of a ReplicaSet."""
-    written = causes.write("replicasets", _has(transitions.Created, transitions.Scaled))
+    written = causes.newest(events.REPLICASET_SCALED)
     plan = None if written is None else causes.parent(written, PlanMade)
     if written is None or plan is None:
         return None
@@ -207,106 +221,75 @@ def replicaset_scaled(causes: Causes) -> Link | None:
 
 def pod_created(causes: Causes) -> Link | None:
     """The ReplicaSet controller counted its pods and created one."""
-    created = causes.write("pods", _has(transitions.Created))
+    created = causes.newest(events.POD_CREATED)
     plan = None if created is None else causes.parent(created, PlanMade)
     if created is None or plan is None:
         return None
     _, wanted, counted = plan.fact.compared[0]
-    message = f"The ReplicaSet controller counted {counted} of {wanted} pods and created {key_of(created)}"
+    message = f"The ReplicaSet controller counted {counted} of {wanted} pods and created {created.fact.key}"
     return _link_at(created, message)
 
 
-def pod_bound(causes: Causes) -> Link | None:
+@link_to(events.POD_BOUND)
+def pod_bound(fact: ObjectStored) -> str:
     """The scheduler assigned a node to a pod."""
-    bound = causes.write("pods", _has(transitions.Bound))
-    if bound is None:
-        return None
-    return _link_at(
-        bound, f"The scheduler bound {key_of(bound)} to {bound.fact.document['spec']['nodeName']}"
-    )
+    return f"The scheduler bound {fact.key} to {fact.node_name}"
 
 
-def sandbox_created(causes: Causes) -> Link | None:
+@link_to(events.SANDBOX_CREATED)
+def sandbox_created(fact: SandboxCreated) -> str:
     """A kubelet found a pod for its node and prepared it."""
-    created = causes.last(SandboxCreated)
-    if created is None:
-        return None
-    node, pod = created.fact.node, created.fact.pod
-    return _link_at(created, f"The kubelet of {node} saw the name of its node in {pod} and prepared the pod")
+    return f"The kubelet of {fact.node} saw the name of its node in {fact.pod} and prepared the pod"
 
 
-def container_started(causes: Causes) -> Link | None:
+@link_to(events.CONTAINER_STARTED)
+def container_started(fact: ContainerStarted) -> str:
     """A runtime started a container."""
-    started = causes.last(ContainerStarted)
-    if started is None:
-        return None
-    node, pod = started.fact.node, started.fact.pod
-    return _link_at(started, f"The runtime of {node} started the container of {pod}")
+    return f"The runtime of {fact.node} started the container of {fact.pod}"
 
 
-def pod_marked(causes: Causes) -> Link | None:
+@link_to(events.POD_MARKED, events.POD_REMOVED)
+def pod_marked(fact: ObjectStored) -> str:
     """A pod was marked for deletion."""
-    marked = causes.write("pods", _has(transitions.MarkedForDeletion, transitions.Removed))
-    if marked is None:
-        return None
-    if marked.fact.verb == "deleted":
-        return _link_at(marked, f"The API server removed {key_of(marked)} at once")
-    return _link_at(marked, f"The API server marked {key_of(marked)} for deletion")
+    if fact.verb == "deleted":
+        return f"The API server removed {fact.key} at once"
+    return f"The API server marked {fact.key} for deletion"
 
 
-def pod_stopped(causes: Causes) -> Link | None:
+@link_to(events.POD_STOPPED)
+def pod_stopped(fact: SandboxRemoved) -> str:
     """A pod was stopped on its machine, and its address is gone."""
-    removed = causes.last(SandboxRemoved)
-    if removed is None:
-        return None
-    message = f"The kubelet of {removed.fact.node} stopped {removed.fact.pod}, and its address was gone"
-    return _link_at(removed, message)
+    return f"The kubelet of {fact.node} stopped {fact.pod}, and its address was gone"
 
 
 # A worker that is not heard from
 
 
-def node_silent(causes: Causes) -> Link | None:
+@link_to(events.NODE_SILENT)
+def node_silent(fact: NodeSilent) -> str:
     """The node controller received no sign of life from a node during its grace period."""
-    silent = causes.last(NodeSilent)
-    if silent is None:
-        return None
-    wait = silent.fact.grace // 1_000_000
-    return _link_at(silent, f"The node controller heard nothing from {silent.fact.node} for {wait} s")
+    return f"The node controller heard nothing from {fact.node} for {fact.grace // 1_000_000} s"
 
 
-def node_unknown(causes: Causes) -> Link | None:
+@link_to(events.NODE_UNKNOWN)
+def node_unknown(fact: ObjectStored) -> str:
     """The node controller marked a node as Unknown."""
-    unknown = causes.write(
-        "nodes", lambda fact: transitions.ConditionChanged("Ready", "Unknown") in fact.transitions
-    )
-    return (
-        None
-        if unknown is None
-        else _link_at(unknown, f"The node controller marked {unknown.fact.name} as Unknown")
-    )
+    return f"The node controller marked {fact.name} as Unknown"
 
 
-def node_tainted(causes: Causes) -> Link | None:
+@link_to(events.NODE_TAINTED)
+def node_tainted(fact: ObjectStored) -> str:
     """The node controller tainted a node, so that its pods leave."""
-    tainted = causes.write("nodes", lambda fact: any(map(transitions.is_eviction_taint, fact.transitions)))
-    if tainted is None:
-        return None
-    message = f"The node controller gave {tainted.fact.name} a taint that asks its pods to leave"
-    return _link_at(tainted, message)
+    return f"The node controller gave {fact.name} a taint that asks its pods to leave"
 
 
 def pod_evicted(causes: Causes) -> Link | None:
     """A pod was deleted when its toleration ended."""
-    marked, timer = (
-        causes.write("pods", _has(transitions.MarkedForDeletion)),
-        causes.last(EvictionScheduled),
-    )
+    marked, timer = causes.newest(events.POD_MARKED), causes.last(EvictionScheduled)
     if marked is None or timer is None:
         return None
     wait = timer.fact.wait // 1_000_000
-    node = marked.fact.document["spec"]["nodeName"]
-    message = f"The taint eviction controller waited {wait} s and deleted the pod on {node}"
+    message = f"The taint eviction controller waited {wait} s and deleted the pod on {marked.fact.node_name}"
     return _link_at(marked, message)
 
 
@@ -315,10 +298,7 @@ def pod_evicted(causes: Causes) -> Link | None:
 
 def endpoint_removed(causes: Causes) -> Link | None:
     """The EndpointSlice controller had removed the pod of a failed request, because it was deleted."""
-    failed, marked = (
-        causes.last(RequestFailed),
-        causes.write("pods", _has(transitions.MarkedForDeletion, transitions.Removed)),
-    )
+    failed, marked = causes.last(RequestFailed), causes.newest(events.POD_MARKED, events.POD_REMOVED)
     if failed is None or marked is None:
         return None
     message = f"The EndpointSlice controller no longer listed {failed.fact.at_pod} as ready"
@@ -342,63 +322,45 @@ def rules_kept(causes: Causes) -> Link | None:
     return Link(f"{message}.", removed.at + 1, removed.change)
 
 
-def request_failed(causes: Causes) -> Link | None:
+@link_to(events.REQUEST_FAILED)
+def request_failed(fact: RequestFailed) -> str:
     """A request followed a rule to a pod that was gone."""
-    failed = causes.last(RequestFailed)
-    if failed is None:
-        return None
-    return _link_at(
-        failed, f"A request followed the rules of {failed.fact.by} to {failed.fact.at_pod} and failed"
-    )
+    return f"A request followed the rules of {fact.by} to {fact.at_pod} and failed"
 
 
 # Leaders
 
 
-def leader_missed(causes: Causes) -> Link | None:
+@link_to(events.LEADER_LOST)
+def leader_missed(fact: LeaderLost) -> str:
     """A member of etcd missed its leader's heartbeats."""
-    lost = causes.last(LeaderLost)
-    return None if lost is None else _link_at(lost, lost.fact.describe())
+    return fact.describe()
 
 
-def votes_asked(causes: Causes) -> Link | None:
+@link_to(events.VOTES_ASKED)
+def votes_asked(fact: ElectionStarted) -> str:
     """A member of etcd asked the others whether it would win an election."""
-    asked = causes.last(ElectionStarted, pre=True)
-    if asked is None:
-        return None
-    member, term = machine_of(asked.fact.member), asked.fact.term
-    return _link_at(asked, f"etcd on {member} asked the others whether they would vote for it in term {term}")
+    member = machine_of(fact.member)
+    return f"etcd on {member} asked the others whether they would vote for it in term {fact.term}"
 
 
-def election_started(causes: Causes) -> Link | None:
+@link_to(events.ELECTION_STARTED)
+def election_started(fact: ElectionStarted) -> str:
     """A member of etcd started an election."""
-    stood = causes.last(ElectionStarted, pre=False)
-    if stood is None:
-        return None
-    member, term = machine_of(stood.fact.member), stood.fact.term
-    return _link_at(stood, f"etcd on {member} stood for election in term {term} and voted for itself")
+    return f"etcd on {machine_of(fact.member)} stood for election in term {fact.term} and voted for itself"
 
 
-def votes_given(causes: Causes) -> Link | None:
+@link_to(events.LEADER_ELECTED)
+def votes_given(fact: LeaderElected) -> str:
     """Other members of etcd voted for the one that won."""
-    elected = causes.last(LeaderElected)
-    if elected is None:
-        return None
-    fact = elected.fact
     others = listed(machine_of(voter) for voter in fact.voters if voter != fact.member)
-    return _link_at(elected, f"etcd on {others} voted for {machine_of(fact.member)}")
+    return f"etcd on {others} voted for {machine_of(fact.member)}"
 
 
-def leader_elected(causes: Causes) -> Link | None:
+@link_to(events.LEADER_ELECTED)
+def leader_elected(fact: LeaderElected) -> str:
     """A member of etcd got a majority."""
-    elected = causes.last(LeaderElected)
-    if elected is None:
-        return None
-    fact = elected.fact
-    message = (
-        f"etcd on {machine_of(fact.member)} had {fact.votes} of {fact.members} votes and became the leader"
-    )
-    return _link_at(elected, message)
+    return f"etcd on {machine_of(fact.member)} had {fact.votes} of {fact.members} votes and became the leader"
 
 
 def lease_unrenewed(causes: Causes) -> Link | None:
@@ -431,7 +393,7 @@ def lease_taken(causes: Causes) -> Link | None:
 
 @dataclass(frozen=True, slots=True)
 class RecordedLink:
-    """A link that a lesson defines: the newest cause whose fact has this class and matches. `where`: a
+    """A link that a lesson defines: the newest cause that is the event `fact` and matches. `where`: a
     pattern for each field. `message`: a sentence with fields of the fact in braces, or "" for the fact's
     own. `is_condition`: it only has to be earlier, such as a rule that allowed what came next. The journal
     does not record such conditions as causes."""
@@ -442,32 +404,35 @@ class RecordedLink:
     is_condition: bool = False
 
     def __call__(self, causes: Causes) -> Link | None:
-        kind = find_fact_class(self.fact)
-        changes = (change for change in causes.changes if type(change.fact) is kind)
+        candidates = causes.changes
         if self.is_condition:
-            evidence, later = causes.evidence, causes.change.number
-            earlier = (each for each in reversed(evidence.of(kind)) if each.number < later)
-            changes = (each for each in earlier if each.at >= evidence.arrival)
-        found = next(matching(changes, self.where), None)
-        return None if found is None else _link_at(found, self._sentence(found).removesuffix("."))
+            candidates = [
+                change
+                for change in reversed(causes.evidence.find(self.event))
+                if change.number < causes.change.number and change.at >= causes.evidence.arrival
+            ]
+        newest = next(self.event.select(candidates, self.where), None)
+        return None if newest is None else _link_at(newest, self._sentence(newest).removesuffix("."))
+
+    @property
+    def event(self) -> Event[Any]:
+        return events.find_event(self.fact)
 
     def effects(self, evidence: Evidence) -> Iterator[Change]:
         """The recorded changes of this kind, oldest first."""
-        return matching(evidence.of(find_fact_class(self.fact)), self.where)
+        return iter(evidence.find(self.event, self.where))
 
     def _sentence(self, change: Change) -> str:
         return FIELD.sub(lambda field: _in_words(change, field[1]), self.message) or change.fact.describe()
 
 
 def _in_words(change: Change, name: str) -> str:
-    """Return the text of a fact's field for a sentence. `key` is the namespace/name of a stored object."""
-    if name == "key" and has_fact(change, ObjectStored):
-        return key_of(change)
+    """Return the text of a fact's field for a sentence."""
     value: Any = getattr(change.fact, name, "")
     return f"{value // 1_000_000} s" if name in SPANS else str(value)
 
 
-LINKS: dict[str, Callable[[Causes], Link | None]] = {
+LINKS: dict[str, FindLink] = {
     link.__name__: link
     for link in (
         command,

@@ -18,7 +18,6 @@ from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, t
 from k8sarch.sandbox.checks.history import (
     first_instant,
     is_learners,
-    key_of,
     learners_commands,
     outages,
     plural,
@@ -146,7 +145,7 @@ def node_closed(evidence: Evidence, since: int, machine: str) -> PartState:
     history = (
         (change.at, bool(change.fact.document["spec"].get("unschedulable")))
         for change in stored(evidence, "nodes")
-        if key_of(change) == machine
+        if change.fact.key == machine
     )
     at = first_instant(history, since)
     if at is None:
@@ -180,7 +179,7 @@ def node_ready(evidence: Evidence, since: int, machine: str) -> PartState:
 
 def _since_when(evidence: Evidence, machine: str, ready: str, since: int) -> int | None:
     """Return the first instant from `since` on at which the node had this status of Ready."""
-    nodes = (change for change in stored(evidence, "nodes") if key_of(change) == machine)
+    nodes = (change for change in stored(evidence, "nodes") if change.fact.key == machine)
     return first_instant(
         ((change.at, condition_status(change.fact.document, "Ready") == ready) for change in nodes), since
     )
@@ -232,10 +231,10 @@ def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row]
         if change.at <= cut or owner not in owners:
             continue
         if change.fact.verb == "created":
-            fresh.add(key_of(change))
+            fresh.add(change.fact.key)
         is_elsewhere = document["spec"].get("nodeName") != machine
-        if key_of(change) in fresh and is_elsewhere and condition_status(document, "Ready") == "True":
-            ready.setdefault(key_of(change), change)
+        if change.fact.key in fresh and is_elsewhere and condition_status(document, "Ready") == "True":
+            ready.setdefault(change.fact.key, change)
     return pods, sorted(ready.values())[: len(pods)] if len(ready) >= len(pods) else []
 
 
@@ -246,7 +245,7 @@ def _victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row
     if cut is None:
         return pods
     for change in stored(evidence, "pods"):
-        key, document = key_of(change), change.fact.document
+        key, document = change.fact.key, change.fact.document
         if document["spec"].get("nodeName") != machine:
             continue
         if change.at <= cut:

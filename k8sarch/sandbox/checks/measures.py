@@ -18,13 +18,13 @@ from k8sarch.cluster import (
     RequestFailed,
     SandboxCreated,
 )
+from k8sarch.explain.events import NODE_UNKNOWN
 from k8sarch.sandbox.checks.evidence import DONE, Begun, Evidence, Measured, Write
 from k8sarch.sandbox.checks.history import (
     StateChange,
     belongs,
     bindings,
     finished_outages,
-    key_of,
     learners_commands,
     listed,
     outages,
@@ -34,7 +34,6 @@ from k8sarch.sandbox.checks.history import (
     replacements,
     seconds_text,
     stored,
-    unknowns,
 )
 from k8sarch.sandbox.checks.leaders import election_after_cut, takeover
 from k8sarch.sandbox.checks.machines import RULES_IN_STEP, last_cut, replaced
@@ -63,10 +62,11 @@ def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> M
     """From the start of an outage of the machine's kubelet to Ready=Unknown of its node, while the machine
     keeps running. An outage that ends sooner does not count."""
     cuts = {change.at for change in evidence.of(MachineWentDown) if change.fact.machine == machine}
+    unknowns = evidence.find(NODE_UNKNOWN, {"name": machine})
     for place, begun, ended in outages(evidence, "kubelet"):
         if place != machine or begun in cuts:
             continue
-        unknown = next((change for change in unknowns(evidence, machine) if change.at > begun), None)
+        unknown = next((change for change in unknowns if change.at > begun), None)
         if unknown is not None and (ended is None or unknown.at <= ended):
             silence = seconds_text(unknown.at - begun)
             message = f"node {machine} was Ready=Unknown after {silence} without its kubelet"
@@ -174,14 +174,14 @@ def replaced_by_a_new_name(evidence: Evidence, workload: str) -> Measured | None
     deleted, created = _replacement(evidence, workload)
     desired = evidence.now["workloads"].get(workload, {}).get("desired", 0)
     ready = ready_pods(evidence, workload)
-    if deleted is None or created is None or key_of(created) not in ready or len(ready) < desired:
+    if deleted is None or created is None or created.fact.key not in ready or len(ready) < desired:
         return None
     return Measured(
         True,
         deleted.at,
         evidence.at,
         created.number,
-        f"{plural(len(ready), 'pod')} are ready, and {key_of(created)} is one that was not there before",
+        f"{plural(len(ready), 'pod')} are ready, and {created.fact.key} is one that was not there before",
     )
 
 
@@ -213,7 +213,7 @@ def kubelet_heard_by_watch(evidence: Evidence, workload: str) -> Measured | None
             (
                 change
                 for change in evidence.of(SandboxCreated)
-                if change.at > bound.at and change.fact.pod == key_of(bound)
+                if change.at > bound.at and change.fact.pod == bound.fact.key
             ),
             None,
         )

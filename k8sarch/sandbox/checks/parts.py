@@ -18,7 +18,7 @@ from k8sarch.explain.script import PLACEHOLDER, Execute, Step, parse_script, sum
 from k8sarch.sandbox.checks import accidents, detours, general, leaders, machines, rounds, status, workloads
 from k8sarch.sandbox.checks.detours import Given
 from k8sarch.sandbox.checks.evidence import DONE, MISSED, TO_DO, WORKING, Evidence, PartState, missed
-from k8sarch.sandbox.checks.history import is_own, key_of, stored
+from k8sarch.sandbox.checks.history import is_own, stored
 from k8sarch.sandbox.projection.commands import is_read_only
 
 PATIENCE = seconds(60)  # that a part may take longer than in the lesson's answer
@@ -110,7 +110,7 @@ class Part:
         for subject, what in self.keep:
             resource, _, key = subject.partition("/")
             removed: int | None = None
-            for write in (each for each in stored(evidence, resource) if key_of(each) == key):
+            for write in (each for each in stored(evidence, resource) if each.fact.key == key):
                 if removed is not None:  # it is back: what was reached without it does not count
                     removed, state = None, self._checked(evidence, max(since, write.at))
                 is_in_time = state.name == DONE and state.at is not None and state.at < write.at

@@ -1,13 +1,11 @@
 """Finds the thing in the picture that a question is about, in the history of the learner's own cluster."""
 
 import re
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from k8sarch.cluster import Change, value_at
-from k8sarch.explain.events import find_fact_class
+from k8sarch.cluster import Change
+from k8sarch.explain.events import Patterns, find_event, read_field
 from k8sarch.sandbox.checks.evidence import Evidence, Measured
-from k8sarch.sandbox.checks.general import matching
-from k8sarch.sandbox.checks.history import key_of
 
 FIELD = re.compile(r"\{([\w.]+)\}", re.ASCII)
 PODS_MAX = 100
@@ -21,19 +19,19 @@ class Located(NamedTuple):
     pods: list[str]
 
 
-def locate(evidence: Evidence, fact: str, where: Any, shape: str) -> Located | None:
+def locate(evidence: Evidence, fact: str, where: Patterns, shape: str) -> Located | None:
     """Fill in `shape` from the last such fact. Returns None if there is none."""
     changes = _since_arrival(evidence, fact, where)
     if not changes:
         return None
     last = changes[-1]
-    verbs = {key_of(each): each.fact.verb for each in evidence.stored("pods") if each.at <= last.at}
+    verbs = {each.fact.key: each.fact.verb for each in evidence.stored("pods") if each.at <= last.at}
     pods = [f"pods/{key}" for key, verb in verbs.items() if verb != "deleted"]
     return Located(_filled(shape, last), last.at, sorted(pods[-PODS_MAX:]))
 
 
 def recorded_shape(
-    evidence: Evidence, fact: str, shape: str, message: str, where: Any = ()
+    evidence: Evidence, fact: str, shape: str, message: str, where: Patterns = ()
 ) -> Measured | None:
     """What the first such fact names. `shape` and `message` can contain its fields: machines/{node}."""
     for change in _since_arrival(evidence, fact, where):
@@ -41,20 +39,10 @@ def recorded_shape(
     return None
 
 
-def _since_arrival(evidence: Evidence, fact: str, where: Any) -> list[Change]:
-    return [
-        change
-        for change in matching(evidence.of(find_fact_class(fact)), where)
-        if change.at >= evidence.arrival
-    ]
+def _since_arrival(evidence: Evidence, fact: str, where: Patterns) -> list[Change]:
+    return [change for change in evidence.find(find_event(fact), where) if change.at >= evidence.arrival]
 
 
 def _filled(text: str, change: Change) -> str:
     """Replace {node} with a field of the fact, and {.spec.nodeName} with one of the object that it stored."""
-
-    def value(match: re.Match[str]) -> str:
-        if match[1].startswith("."):
-            return value_at(match[1], getattr(change.fact, "document", {}))
-        return str(getattr(change.fact, match[1], ""))
-
-    return FIELD.sub(value, text)
+    return FIELD.sub(lambda field: read_field(change.fact, field[1]), text)

@@ -10,7 +10,6 @@ from k8sarch.sandbox.checks.history import (
     counts,
     first_instant,
     is_learners,
-    key_of,
     plural,
     pods_deleted_by_hand,
     program,
@@ -91,9 +90,9 @@ def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> 
 
 def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, seconds: str) -> PartState:
     """Without a scheduler, `count` new pods waited that long for a node."""
-    bound = {key_of(change): change.at for change in bindings(evidence, workload)}
+    bound = {change.fact.key: change.at for change in bindings(evidence, workload)}
     made = {
-        key_of(change): change.at
+        change.fact.key: change.at
         for change in stored(evidence, "pods", "created")
         if belongs(change, workload) and change.at >= since
     }
@@ -106,7 +105,7 @@ def pods_unstarted(evidence: Evidence, since: int, workload: str, machine: str, 
     for change in evidence.of(ContainerStarted):
         started.setdefault(change.fact.pod, change.at)
     bound = {
-        key_of(change): change.at
+        change.fact.key: change.at
         for change in bindings(evidence, workload)
         if change.fact.document["spec"]["nodeName"] == machine and change.at >= since
     }

@@ -3,7 +3,7 @@
 `TurningPoints.rows` has a row for each, by the number of its change:
 
     at      the instant
-    event   one of EVENTS
+    event   one of EVENTS; see `turning_point`
     of      a reference to the thing on the stage where it happened; empty for the visitors of the shop
     after   microseconds since the last command that changed the cluster
     message a sentence of at most 12 words
@@ -21,7 +21,7 @@ example because of a typo.
 
 from collections.abc import Callable
 from fnmatch import fnmatchcase
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from k8sarch.cluster import (
     AlarmDisarmed,
@@ -66,21 +66,23 @@ from k8sarch.cluster import (
     RulesSynced,
     TerminalPrinted,
     condition_status,
-    find_condition,
     in_short,
     machine_of,
     seconds,
-    transitions,
     typed_in,
 )
-from k8sarch.explain import STATIC_PODS, component_of, without_header
+from k8sarch.explain import STATIC_PODS, component_of, events, without_header
+from k8sarch.explain.events import Event
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, shortened
 
+F = TypeVar("F", bound=Fact)
+
 COMMAND = "command"
 TIME = "time"
+SHOP_COMPLETE = "shop_complete"  # any fact can complete the shop, so it has no rule
 KEPT = 100  # rows of one cluster; a command has about ten
 POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
 TIMEOUT = "{timeout}"  # such as "50 s"; an event without a timeout keeps its usual sentence
@@ -210,16 +212,47 @@ def stops_after(since: int, shown: dict[str, Row]) -> list[Row]:
     return list(stops.values())
 
 
-class Found(NamedTuple):
-    """An event, where it happened, and the sentence about it. An event counts once after a command, or with
+class Point(NamedTuple):
+    """Where a turning point happened, and the sentence about it. It counts once after a command, or with
     `once` as often as that differs. `pod`: the key of its pod, unless `of` refers to it."""
 
-    event: str
     of: str
     message: str
     once: str = ""
     pod: str = ""
     timeout: int = 0
+
+
+Describe = Callable[["TurningPoints", F], Point | None]
+
+
+class Rule(NamedTuple):
+    """How an event becomes a turning point; see `turning_point`."""
+
+    name: str
+    event: Event[Any]
+    describe: Describe[Any]
+    is_usual: bool
+    has_pod: bool
+
+
+RULES: dict[type[Fact], list[Rule]] = {}  # in the order of their definition; the first that applies counts
+
+
+def turning_point(
+    event: Event[F], *, name: str = "", is_usual: bool = False, has_pod: bool = False
+) -> Callable[[Describe[F]], Describe[F]]:
+    """Register a method that describes an event, or returns None if this time it is not worth a stop.
+
+    `name`: for a turning point that means more than the event, because it depends on earlier facts.
+    `is_usual`: the clock stops there if a lesson names no stops. `has_pod`: a lesson can use POD.
+    """
+
+    def register(describe: Describe[F]) -> Describe[F]:
+        RULES.setdefault(event.kind, []).append(Rule(name or event.name, event, describe, is_usual, has_pod))
+        return describe
+
+    return register
 
 
 class TurningPoints:
@@ -236,7 +269,7 @@ class TurningPoints:
         self.is_failing = False  # requests fail, and rules still lead to pods that are gone
         self.is_short = False  # pods of the shop are missing
         self.silences: dict[str, int] = {}  # node → microseconds without a heartbeat
-        self.evictions: dict[str, Any] = {}  # pod → the fact that says when a taint will evict it
+        self.evictions: dict[str, EvictionScheduled] = {}  # by the key of the pod
         self.command = 0  # the number of the last command, until it has stored an object
         self.is_refused = False  # an API server has refused a request of that command
         self.before: dict[str, Any] = {}  # what was known before that command
@@ -255,16 +288,29 @@ class TurningPoints:
                 self.before = {name: getattr(self, name) for name in ("seen", "begun", "is_failing", "line")}
                 self.seen, self.begun, self.is_failing = set(), change.at, False
                 self.line = shortened(in_short(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
-                self.add(change, Found(COMMAND, "", f"{fact.describes}."))
+                self.add(change, COMMAND, Point("", f"{fact.describes}."))
             return
         self.now = change.at
         if self.command in change.because:
             self._follow_command(change)
-        finder = FINDERS.get(type(fact))
-        found = (finder and finder(self, fact)) or self._shop_complete()
-        if self.begun is not None and found is not None and (found.event, found.once) not in self.seen:
-            self.seen.add((found.event, found.once))
-            self.add(change, found)
+        match fact:
+            case NodeSilent():  # the node controller marks the node as Unknown next
+                self.silences[fact.node] = fact.grace
+            case EvictionScheduled():
+                self.evictions[fact.pod] = fact
+            case EvictionCancelled():
+                self.evictions.pop(fact.pod, None)
+        for rule in RULES.get(type(fact), ()):
+            if rule.event.matches(change) and (point := rule.describe(self, fact)):
+                self._add_once(change, rule.name, point)
+                return
+        if point := self._shop_complete():
+            self._add_once(change, SHOP_COMPLETE, point)
+
+    def _add_once(self, change: Change, name: str, point: Point) -> None:
+        if self.begun is not None and (name, point.once) not in self.seen:
+            self.seen.add((name, point.once))
+            self.add(change, name, point)
 
     def _follow_command(self, change: Change) -> None:
         """Forget the last command if it failed at once and changed nothing. A command for a container may
@@ -288,17 +334,17 @@ class TurningPoints:
             for name, value in self.before.items():
                 setattr(self, name, value)
 
-    def add(self, change: Change, found: Found) -> None:
+    def add(self, change: Change, name: str, point: Point) -> None:
         assert self.begun is not None, "there are no turning points before the first command"
-        pod = found.of.removeprefix("pods/") if found.of.startswith("pods/") else found.pod
+        pod = point.of.removeprefix("pods/") if point.of.startswith("pods/") else point.pod
         self.rows[str(change.number)] = {
             "at": change.at,
-            "event": found.event,
-            "of": found.of,
+            "event": name,
+            "of": point.of,
             "after": change.at - self.begun,
-            "message": shortened(found.message),
+            "message": shortened(point.message),
             "line": self.line,
-        } | {name: value for name, value in (("pod", pod), ("timeout", found.timeout)) if value}
+        } | {field: value for field, value in (("pod", pod), ("timeout", point.timeout)) if value}
         if len(self.rows) > KEPT:
             first = next((number for number, row in self.rows.items() if row["event"] == COMMAND), None)
             del self.rows[next(number for number in self.rows if number != first)]  # see clock_start
@@ -312,24 +358,25 @@ class TurningPoints:
 
     # The visitors of the shop
 
-    def _request_failed(self, fact: RequestFailed) -> Found:
+    @turning_point(events.REQUEST_FAILED, is_usual=True)
+    def _request_failed(self, fact: RequestFailed) -> Point:
         self.is_failing = True
         of = f"pods/{fact.at_pod}" if fact.at_pod else ""
         if fact.entry and not fact.by:  # the request reached no node
             of = f"machines/{fact.entry}"
-        return Found("request_failed", of, "A request gets no answer.")
+        return Point(of, "A request gets no answer.")
 
-    def _request_answered(self, fact: RequestAnswered) -> Found | None:
-        if fact.routine:
-            return None
-        return Found("request_slow", "", f"A visitor waited {fact.latency // 1_000} ms for a page.")
+    @turning_point(events.REQUEST_SLOW)
+    def _request_slow(self, fact: RequestAnswered) -> Point:
+        return Point("", f"A visitor waited {fact.latency // 1_000} ms for a page.")
 
-    def _errors_over(self, fact: Fact) -> Found | None:
+    @turning_point(events.RULES_SYNCED, name="errors_over", is_usual=True)
+    def _errors_over(self, fact: RulesSynced) -> Point | None:
         """The rules of a node have changed, and no longer lead to pods that cannot answer."""
         if not self.is_failing or self._has_stale_rules():
             return None
         self.is_failing = False
-        return Found("errors_over", "", "Requests go only to living pods again.")
+        return Point("", "Requests go only to living pods again.")
 
     def _has_stale_rules(self) -> bool:
         """Whether the rules of a node that can be reached lead nowhere, or to a pod that cannot answer."""
@@ -345,7 +392,7 @@ class TurningPoints:
         ]
         return any(not addresses or not addresses <= answering for addresses in rules)
 
-    def _shop_complete(self) -> Found | None:
+    def _shop_complete(self) -> Point | None:
         """All pods of the shop are ready, and some were not before this change."""
         was_short, run = self.is_short, self.tables["tally"].get("run")
         self.is_short = run is not None and run["below_since"] is not None
@@ -355,140 +402,139 @@ class TurningPoints:
         newest = max(
             ((row["born"], f"pods/{key}") for key, row in pods if key.startswith("shop/")), default=("", "")
         )
-        return Found("shop_complete", newest[1], "All pods of the shop are ready.")
+        return Point(newest[1], "All pods of the shop are ready.")
 
-    def _entry_left(self, fact: EntryLeft) -> Found:
+    @turning_point(events.ENTRY_LEFT)
+    def _entry_left(self, fact: EntryLeft) -> Point:
         message = f"The load balancer sends no more visitors to {fact.machine}."
-        return Found("entry_left", f"machines/{fact.machine}", message, fact.machine)
+        return Point(f"machines/{fact.machine}", message, fact.machine)
 
     # Objects in the API server
 
-    def _stored(self, fact: ObjectStored) -> Found | None:
-        finder = STORED.get(fact.resource)
-        return None if finder is None else finder(self, fact)
+    @turning_point(events.NODE_REGISTERED)
+    def _node_registered(self, fact: ObjectStored) -> Point:
+        return Point(f"machines/{fact.name}", f"{fact.name} is registered as a node.", fact.name)
 
-    def _node_silent(self, fact: NodeSilent) -> None:
-        """The node controller marks the node as Unknown next."""
-        self.silences[fact.node] = fact.grace
-
-    def _node_stored(self, fact: ObjectStored) -> Found | None:
+    @turning_point(events.NODE_UNKNOWN, is_usual=True)
+    def _node_unknown(self, fact: ObjectStored) -> Point:
         node = fact.name
-        if fact.verb == "created":
-            return Found("node_registered", f"machines/{node}", f"{node} is registered as a node.", node)
-        if transitions.ConditionChanged("Ready", "Unknown") in fact.transitions:
-            message = f"{node} is now Unknown."
-            if node in self.silences:  # otherwise a user has written that status
-                message = f"No sign of life for {self.silences[node] // 1_000_000} s: {message}"
-            return Found(
-                "node_unknown", f"machines/{node}", message, node, timeout=self.silences.get(node, 0)
-            )
-        if transitions.ConditionChanged("Ready", "True") in fact.transitions:
-            return Found("node_ready", f"machines/{node}", f"{node} is Ready again.", node)
-        if any(map(transitions.is_eviction_taint, fact.transitions)):
-            return Found(
-                "node_tainted", f"machines/{node}", f"A taint asks the pods of {node} to leave.", node
-            )
-        return None
+        message = f"{node} is now Unknown."
+        if node in self.silences:  # otherwise a user has written that status
+            message = f"No sign of life for {self.silences[node] // 1_000_000} s: {message}"
+        return Point(f"machines/{node}", message, node, timeout=self.silences.get(node, 0))
 
-    def _eviction_scheduled(self, fact: EvictionScheduled) -> None:
-        self.evictions[fact.pod] = fact
+    @turning_point(events.NODE_READY, is_usual=True)
+    def _node_ready(self, fact: ObjectStored) -> Point:
+        return Point(f"machines/{fact.name}", f"{fact.name} is Ready again.", fact.name)
 
-    def _eviction_cancelled(self, fact: EvictionCancelled) -> None:
-        self.evictions.pop(fact.pod, None)
+    @turning_point(events.NODE_TAINTED, is_usual=True)
+    def _node_tainted(self, fact: ObjectStored) -> Point:
+        return Point(f"machines/{fact.name}", f"A taint asks the pods of {fact.name} to leave.", fact.name)
 
-    def _pod_stored(self, fact: ObjectStored) -> Found | None:
-        key = f"{fact.namespace}/{fact.name}"
-        node, pod = fact.document.get("spec", {}).get("nodeName", ""), short_name(key)
-        if fact.verb == "created":
-            message = f"A new pod is created: {pod}."
-            return Found("pod_created", self._leading("controller-manager"), message, pod=key)
-        if fact.verb == "deleted":
-            return Found("pod_removed", f"machines/{node}" if node else "", "The old pod leaves the list.")
-        if fact.find(transitions.MarkedForDeletion):
-            eviction = self.evictions.pop(key, None)
-            if eviction is None or eviction.due > self.now:
-                return Found("pod_marked", f"pods/{key}", f"{pod} is marked for deletion.")
-            message = f"{eviction.wait // 1_000_000} s are over: the pods of {node} are deleted."
-            return Found("pod_evicted", f"machines/{node}", message, timeout=eviction.wait)
-        if transitions.ReadyChanged(is_ready=True) in fact.transitions:
-            return Found("pod_ready", f"pods/{key}", f"{pod} is ready.", key)
-        if transitions.ReadyChanged(is_ready=False) in fact.transitions:
-            return Found("pod_not_ready", f"pods/{key}", f"{pod} is no longer ready.", key)
-        if fact.find(transitions.Bound):
-            return Found("pod_bound", f"pods/{key}", f"The scheduler chooses {node} for {pod}.")
-        return None
+    @turning_point(events.POD_CREATED, has_pod=True)
+    def _pod_created(self, fact: ObjectStored) -> Point:
+        message = f"A new pod is created: {short_name(fact.key)}."
+        return Point(self._leading("controller-manager"), message, pod=fact.key)
 
-    def _replicaset_stored(self, fact: ObjectStored) -> Found | None:
-        if fact.verb != "created" and not fact.find(transitions.Scaled):
+    @turning_point(events.POD_REMOVED)
+    def _pod_removed(self, fact: ObjectStored) -> Point:
+        return Point(f"machines/{fact.node_name}" if fact.node_name else "", "The old pod leaves the list.")
+
+    @turning_point(events.POD_MARKED, name="pod_evicted", is_usual=True)
+    def _pod_evicted(self, fact: ObjectStored) -> Point | None:
+        eviction = self.evictions.pop(fact.key, None)
+        if eviction is None or eviction.due > self.now:
             return None
-        message = "The ReplicaSet asks for another number of pods."
-        return Found("replicaset_scaled", self._leading("controller-manager"), message)
+        message = f"{eviction.wait // 1_000_000} s are over: the pods of {fact.node_name} are deleted."
+        return Point(f"machines/{fact.node_name}", message, timeout=eviction.wait)
 
-    def _deployment_stored(self, fact: ObjectStored) -> Found | None:
-        progress = find_condition(fact.document, "Progressing")
-        if progress is None or progress.get("reason") != "ProgressDeadlineExceeded":
-            return None
+    @turning_point(events.POD_MARKED, has_pod=True)
+    def _pod_marked(self, fact: ObjectStored) -> Point:
+        return Point(f"pods/{fact.key}", f"{short_name(fact.key)} is marked for deletion.")
+
+    @turning_point(events.POD_READY, has_pod=True)
+    def _pod_ready(self, fact: ObjectStored) -> Point:
+        return Point(f"pods/{fact.key}", f"{short_name(fact.key)} is ready.", fact.key)
+
+    @turning_point(events.POD_NOT_READY, has_pod=True)
+    def _pod_not_ready(self, fact: ObjectStored) -> Point:
+        return Point(f"pods/{fact.key}", f"{short_name(fact.key)} is no longer ready.", fact.key)
+
+    @turning_point(events.POD_BOUND, has_pod=True)
+    def _pod_bound(self, fact: ObjectStored) -> Point:
+        return Point(
+            f"pods/{fact.key}", f"The scheduler chooses {fact.node_name} for {short_name(fact.key)}."
+        )
+
+    @turning_point(events.REPLICASET_SCALED)
+    def _replicaset_scaled(self, fact: ObjectStored) -> Point:
+        return Point(self._leading("controller-manager"), "The ReplicaSet asks for another number of pods.")
+
+    @turning_point(events.ROLLOUT_STUCK)
+    def _rollout_stuck(self, fact: ObjectStored) -> Point:
         message = f"The rollout of {fact.name} has made no progress for too long."
-        return Found("rollout_stuck", self._leading("controller-manager"), message, fact.name)
+        return Point(self._leading("controller-manager"), message, fact.name)
 
-    def _autoscaler_stored(self, fact: ObjectStored) -> Found | None:
-        status, key = fact.document.get("status") or {}, f"{fact.namespace}/{fact.name}"
-        wanted = status.get("desiredReplicas")
-        if fact.verb != "updated" or not wanted or wanted == status.get("currentReplicas"):
-            return None
-        message = f"The autoscaler {fact.name} sets the number of pods to {wanted}."
-        return Found("autoscaled", f"object/{fact.resource}/{key}", message, f"{key} {wanted}")
+    @turning_point(events.AUTOSCALED)
+    def _autoscaled(self, fact: ObjectStored) -> Point:
+        desired = fact.document["status"]["desiredReplicas"]
+        message = f"The autoscaler {fact.name} sets the number of pods to {desired}."
+        return Point(f"object/{fact.resource}/{fact.key}", message, f"{fact.key} {desired}")
 
-    def _job_stored(self, fact: ObjectStored) -> Found | None:
-        for condition, message in (("Complete", "has done its work"), ("Failed", "has failed for good")):
-            if fact.verb != "deleted" and condition_status(fact.document, condition) == "True":
-                message = f"The Job {fact.name} {message}."
-                return Found("job_finished", self._leading("controller-manager"), message, fact.name)
-        return None
+    @turning_point(events.JOB_FINISHED)
+    def _job_finished(self, fact: ObjectStored) -> Point:
+        is_complete = condition_status(fact.document, "Complete") == "True"
+        message = f"The Job {fact.name} {'has done its work' if is_complete else 'has failed for good'}."
+        return Point(self._leading("controller-manager"), message, fact.name)
 
-    def _namespace_stored(self, fact: ObjectStored) -> Found | None:
-        if fact.verb != "deleted":
-            return None
+    @turning_point(events.NAMESPACE_REMOVED)
+    def _namespace_removed(self, fact: ObjectStored) -> Point:
         message = f"The namespace {fact.name} is empty and gone."
-        return Found("namespace_removed", self._leading("controller-manager"), message, fact.name)
+        return Point(self._leading("controller-manager"), message, fact.name)
 
-    def _request_refused(self, fact: RequestRefused) -> Found:
+    @turning_point(events.DISK_ATTACHED)
+    def _disk_attached(self, fact: ObjectStored) -> Point:
+        return Point(f"machines/{fact.node_name}", f"A disk is attached to {fact.node_name}.", fact.node_name)
+
+    @turning_point(events.DISK_DETACHED)
+    def _disk_detached(self, fact: ObjectStored) -> Point:
+        node = fact.node_name
+        return Point(f"machines/{node}", f"A disk is detached from {node}.", node)
+
+    @turning_point(events.REQUEST_REFUSED)
+    def _request_refused(self, fact: RequestRefused) -> Point:
         message = f"The API server refuses a request with code {fact.code}."
-        return Found("request_refused", f"components/{fact.server}", message, str(fact.code))
+        return Point(f"components/{fact.server}", message, str(fact.code))
 
-    def _of_load(self, event: str, server: str, words: str) -> Found | None:
+    def _describe_load(self, server: str, words: str) -> Point | None:
         message = f"The API server on {machine_of(server)} {words}."
-        return None if self.hides else Found(event, f"components/{server}", message)
+        return None if self.hides else Point(f"components/{server}", message)
 
-    def _overload_began(self, fact: OverloadBegan) -> Found | None:
-        return self._of_load("overload_began", fact.server, "is overloaded")
+    @turning_point(events.OVERLOAD_BEGAN)
+    def _overload_began(self, fact: OverloadBegan) -> Point | None:
+        return self._describe_load(fact.server, "is overloaded")
 
-    def _requests_rejected(self, fact: RequestsRejected) -> Found | None:
-        return self._of_load("requests_rejected", fact.server, "rejects requests with code 429")
+    @turning_point(events.REQUESTS_REJECTED)
+    def _requests_rejected(self, fact: RequestsRejected) -> Point | None:
+        return self._describe_load(fact.server, "rejects requests with code 429")
 
-    def _overload_ended(self, fact: OverloadEnded) -> Found | None:
-        return self._of_load("overload_ended", fact.server, "is no longer overloaded")
-
-    def _attachment_stored(self, fact: ObjectStored) -> Found | None:
-        node = fact.document["spec"]["nodeName"]
-        if fact.verb == "deleted":
-            return Found("disk_detached", f"machines/{node}", f"A disk is detached from {node}.", node)
-        if fact.find(transitions.Attached):
-            return Found("disk_attached", f"machines/{node}", f"A disk is attached to {node}.", node)
-        return None
+    @turning_point(events.OVERLOAD_ENDED)
+    def _overload_ended(self, fact: OverloadEnded) -> Point | None:
+        return self._describe_load(fact.server, "is no longer overloaded")
 
     # Files and programs
 
-    def _of_process(self, event: str, machine: str, process: str, words: str) -> Found | None:
+    def _describe_process(self, machine: str, process: str, words: str) -> Point | None:
         key = f"{machine}/{process}"
         if self.hides or key not in self.tables["components"]:
             return None
         # A compact control plane does not draw its kubelets.
         is_drawn = process in STATIC_PODS or self.tables["machines"][machine]["role"] == "worker"
         message = f"{SPOKEN.get(process, f'The {process}')} on {machine} {words}."
-        return Found(event, f"components/{key}" if is_drawn else f"machines/{machine}", message, key)
+        return Point(f"components/{key}" if is_drawn else f"machines/{machine}", message, key)
 
-    def _process_stopped(self, fact: ProcessStopped) -> Found | None:
+    @turning_point(events.PROCESS_STOPPED, is_usual=True)
+    def _process_stopped(self, fact: ProcessStopped) -> Point | None:
         key = f"{fact.machine}/{fact.process}"
         why = self.tables["components"].get(key, {}).get("why")
         if why == "failed":
@@ -497,235 +543,134 @@ class TurningPoints:
         words = {"gone": "stops: its manifest is gone", "stopped": "is stopped"}.get(why or "")
         if words is None or fact.is_held:  # the command of a fault has said so
             return None
-        return self._of_process("process_stopped", fact.machine, fact.process, words)
+        return self._describe_process(fact.machine, fact.process, words)
 
-    def _probe_failed(self, fact: ProbeFailed) -> Found | None:
+    @turning_point(events.PROCESS_UNHEALTHY, is_usual=True)
+    def _process_unhealthy(self, fact: ProbeFailed) -> Point | None:
         machine, _, process = component_of(fact.pod).partition("/")
-        if not fact.ends_container or not process:
-            return None
         words = f"has failed {fact.failures} probes: its kubelet ends it"
-        return self._of_process("process_unhealthy", machine, process, words)
+        return self._describe_process(machine, process, words)
 
-    def _process_failed(self, fact: ProcessFailed) -> Found | None:
+    @turning_point(events.PROCESS_FAILED, is_usual=True)
+    def _process_failed(self, fact: ProcessFailed) -> Point | None:
         key, error = f"{fact.machine}/{fact.process}", without_header(fact.message)
         if self.broken.get(key) == error:
             return None
         self.broken[key] = error
-        return self._of_process("process_failed", fact.machine, fact.process, "exits with an error")
+        return self._describe_process(fact.machine, fact.process, "exits with an error")
 
-    def _process_started(self, fact: ProcessStarted) -> Found | None:
+    @turning_point(events.PROCESS_STARTED, is_usual=True)
+    def _process_started(self, fact: ProcessStarted) -> Point | None:
         why = self.broken.pop(f"{fact.machine}/{fact.process}", None)
         if why is None:
             return None
         supervisor = "systemd" if fact.process in ("kubelet", "runtime") else "its kubelet"
         words = f"is restarted by {supervisor}" if why in ("crashed", "exited", "unhealthy") else "starts"
-        return self._of_process("process_started", fact.machine, fact.process, words)
+        return self._describe_process(fact.machine, fact.process, words)
 
-    def _manifest_rejected(self, fact: ManifestRejected) -> Found | None:
+    @turning_point(events.MANIFEST_REJECTED, is_usual=True)
+    def _manifest_rejected(self, fact: ManifestRejected) -> Point | None:
         message = f"The kubelet on {fact.node} rejects {fact.path.rpartition('/')[2]}: it is invalid."
-        return None if self.hides else Found("manifest_rejected", f"machines/{fact.node}", message, fact.node)
+        return None if self.hides else Point(f"machines/{fact.node}", message, fact.node)
 
-    def _file_changed(self, fact: FileChanged) -> Found | None:
-        return (
-            None if self.hides else Found("file_changed", f"machines/{fact.machine}", f"{fact.describe()}.")
-        )
+    @turning_point(events.FILE_CHANGED)
+    def _file_changed(self, fact: FileChanged) -> Point | None:
+        return None if self.hides else Point(f"machines/{fact.machine}", f"{fact.describe()}.")
 
     # Leaders
 
-    def _leader_lost(self, fact: LeaderLost) -> Found:
+    @turning_point(events.LEADER_LOST)
+    def _leader_lost(self, fact: LeaderLost) -> Point:
         message = f"etcd on {machine_of(fact.member)} hears nothing from its leader."
-        return Found("leader_lost", f"components/{fact.member}", message)
+        return Point(f"components/{fact.member}", message)
 
-    def _leader_elected(self, fact: LeaderElected) -> Found:
+    @turning_point(events.LEADER_ELECTED, is_usual=True)
+    def _leader_elected(self, fact: LeaderElected) -> Point:
         leader = machine_of(fact.member)
         message = f"{leader} is the new leader of etcd."
-        return Found("leader_elected", f"components/{fact.member}", message, leader)
+        return Point(f"components/{fact.member}", message, leader)
 
-    def _alarm_raised(self, fact: AlarmRaised) -> Found:
+    @turning_point(events.ALARM_RAISED, is_usual=True)
+    def _alarm_raised(self, fact: AlarmRaised) -> Point:
         message = "etcd's database is full: it refuses every write except deletions."
-        return Found("alarm_raised", f"components/{fact.member}", message)
+        return Point(f"components/{fact.member}", message)
 
-    def _alarm_disarmed(self, fact: AlarmDisarmed) -> Found:
-        return Found("alarm_disarmed", f"components/{fact.members[0]}", "etcd accepts writes again.")
+    @turning_point(events.ALARM_DISARMED)
+    def _alarm_disarmed(self, fact: AlarmDisarmed) -> Point:
+        return Point(f"components/{fact.members[0]}", "etcd accepts writes again.")
 
-    def _lease_taken(self, fact: LeadershipAcquired) -> Found:
+    @turning_point(events.LEASE_TAKEN, is_usual=True)
+    def _lease_taken(self, fact: LeadershipAcquired) -> Point:
         machine, _, program = fact.leader.partition("/")
         message = f"The {program} on {machine} takes over."
-        return Found("lease_taken", f"components/{fact.leader}", message, program)
+        return Point(f"components/{fact.leader}", message, program)
 
-    def _lease_lost(self, fact: LeadershipLost) -> Found:
+    @turning_point(events.LEASE_LOST, is_usual=True)
+    def _lease_lost(self, fact: LeadershipLost) -> Point:
         machine, _, program = fact.leader.partition("/")
         message = f"The {program} on {machine} cannot renew its Lease, and exits."
-        return Found("lease_lost", f"components/{fact.leader}", message, program)
+        return Point(f"components/{fact.leader}", message, program)
 
-    def _backend_down(self, fact: BackendDown) -> Found:
+    @turning_point(events.BACKEND_DOWN)
+    def _backend_down(self, fact: BackendDown) -> Point:
         machine = machine_of(fact.backend)
         message = f"Clients are no longer sent to the API server on {machine}."
-        return Found("backend_down", f"components/{fact.backend}", message, machine)
+        return Point(f"components/{fact.backend}", message, machine)
 
-    def _backend_silent(self, fact: BackendSilent) -> Found | None:
-        if not fact.waited:
-            return None
+    @turning_point(events.BACKEND_SILENT)
+    def _backend_silent(self, fact: BackendSilent) -> Point:
         machine = machine_of(fact.backend)
         message = f"The API server on {machine} has not answered. Another one is tried."
-        return Found("backend_silent", f"components/{fact.backend}", message, fact.client)
+        return Point(f"components/{fact.backend}", message, fact.client)
 
     # Scheduler and nodes
 
-    def _memory_short(self, fact: MemoryRanShort) -> Found:
+    @turning_point(events.MEMORY_SHORT, is_usual=True)
+    def _memory_short(self, fact: MemoryRanShort) -> Point:
         message = f"{fact.node} has too little free memory: its kubelet evicts pods."
-        return Found("memory_short", f"machines/{fact.node}", message, fact.node)
+        return Point(f"machines/{fact.node}", message, fact.node)
 
-    def _disk_short(self, fact: DiskRanShort) -> Found:
+    @turning_point(events.DISK_SHORT, is_usual=True)
+    def _disk_short(self, fact: DiskRanShort) -> Point:
         message = f"{fact.node} has too little free disk space: its kubelet makes room."
-        return Found("disk_short", f"machines/{fact.node}", message, fact.node)
+        return Point(f"machines/{fact.node}", message, fact.node)
 
-    def _pod_unschedulable(self, fact: PodUnschedulable) -> Found:
+    @turning_point(events.POD_UNSCHEDULABLE, is_usual=True)
+    def _pod_unschedulable(self, fact: PodUnschedulable) -> Point:
         message = f"No node fits {short_name(fact.pod)}: it waits."
-        return Found("pod_unschedulable", self._leading("scheduler"), message)
+        return Point(self._leading("scheduler"), message)
 
-    def _container_started(self, fact: ContainerStarted) -> Found:
-        return Found(
-            "container_started", f"pods/{fact.pod}", f"The container of {short_name(fact.pod)} runs."
-        )
+    @turning_point(events.CONTAINER_STARTED, has_pod=True)
+    def _container_started(self, fact: ContainerStarted) -> Point:
+        return Point(f"pods/{fact.pod}", f"The container of {short_name(fact.pod)} runs.")
 
-    def _container_stopped(self, fact: ContainerStopped) -> Found:
+    @turning_point(events.CONTAINER_STOPPED, has_pod=True)
+    def _container_stopped(self, fact: ContainerStopped) -> Point:
         message = f"The container of {short_name(fact.pod)} ended with code {fact.exit_code}."
-        return Found("container_stopped", f"pods/{fact.pod}", message, f"{fact.pod} {fact.exit_code}")
+        return Point(f"pods/{fact.pod}", message, f"{fact.pod} {fact.exit_code}")
 
-    def _container_backed_off(self, fact: ContainerBackedOff) -> Found:
+    @turning_point(events.CONTAINER_BACKED_OFF, is_usual=True, has_pod=True)
+    def _container_backed_off(self, fact: ContainerBackedOff) -> Point:
         wait = fact.delay // 1_000_000
         message = f"The container of {short_name(fact.pod)} stopped again: its kubelet waits {wait} s."
-        return Found("container_backed_off", f"pods/{fact.pod}", message, str(wait))
+        return Point(f"pods/{fact.pod}", message, str(wait))
 
-    def _route_changed(self, fact: RouteChanged) -> Found | None:
-        found = Found("route_added", f"machines/{fact.node}", f"{fact.describe()}.", fact.node)
-        return None if self.hides or fact.verb != "added" else found
+    @turning_point(events.ROUTE_ADDED)
+    def _route_added(self, fact: RouteChanged) -> Point | None:
+        return None if self.hides else Point(f"machines/{fact.node}", f"{fact.describe()}.", fact.node)
 
-    def _name_looked_up(self, fact: NameLookedUp) -> Found:
+    @turning_point(events.NAME_LOOKED_UP)
+    def _name_looked_up(self, fact: NameLookedUp) -> Point:
         message = (
             f"{fact.name} leads to {fact.address}." if fact.address else f"DNS has no answer for {fact.name}."
         )
-        return Found("name_looked_up", f"pods/{fact.pod}", message, f"{fact.name} {fact.address}")
+        return Point(f"pods/{fact.pod}", message, f"{fact.name} {fact.address}")
 
-    def _image_pull_failed(self, fact: ImagePullFailed) -> Found:
-        return Found("image_pull_failed", f"machines/{fact.node}", f"{fact.node} cannot get the image.")
+    @turning_point(events.IMAGE_PULL_FAILED, is_usual=True)
+    def _image_pull_failed(self, fact: ImagePullFailed) -> Point:
+        return Point(f"machines/{fact.node}", f"{fact.node} cannot get the image.")
 
 
-Finder = Callable[[TurningPoints, Any], Found | None]
-STORED: dict[str, Finder] = {
-    "nodes": TurningPoints._node_stored,
-    "pods": TurningPoints._pod_stored,
-    "replicasets": TurningPoints._replicaset_stored,
-    "deployments": TurningPoints._deployment_stored,
-    "horizontalpodautoscalers": TurningPoints._autoscaler_stored,
-    "jobs": TurningPoints._job_stored,
-    "namespaces": TurningPoints._namespace_stored,
-    "volumeattachments": TurningPoints._attachment_stored,
-}
-FINDERS: dict[type[Fact], Finder] = {
-    RequestFailed: TurningPoints._request_failed,
-    RequestAnswered: TurningPoints._request_answered,
-    RulesSynced: TurningPoints._errors_over,
-    EntryLeft: TurningPoints._entry_left,
-    ObjectStored: TurningPoints._stored,
-    NodeSilent: TurningPoints._node_silent,
-    EvictionScheduled: TurningPoints._eviction_scheduled,
-    EvictionCancelled: TurningPoints._eviction_cancelled,
-    FileChanged: TurningPoints._file_changed,
-    ManifestRejected: TurningPoints._manifest_rejected,
-    ProbeFailed: TurningPoints._probe_failed,
-    ProcessFailed: TurningPoints._process_failed,
-    ProcessStarted: TurningPoints._process_started,
-    ProcessStopped: TurningPoints._process_stopped,
-    LeaderLost: TurningPoints._leader_lost,
-    LeaderElected: TurningPoints._leader_elected,
-    AlarmRaised: TurningPoints._alarm_raised,
-    AlarmDisarmed: TurningPoints._alarm_disarmed,
-    LeadershipAcquired: TurningPoints._lease_taken,
-    LeadershipLost: TurningPoints._lease_lost,
-    BackendDown: TurningPoints._backend_down,
-    BackendSilent: TurningPoints._backend_silent,
-    PodUnschedulable: TurningPoints._pod_unschedulable,
-    ContainerStarted: TurningPoints._container_started,
-    ContainerStopped: TurningPoints._container_stopped,
-    ContainerBackedOff: TurningPoints._container_backed_off,
-    ImagePullFailed: TurningPoints._image_pull_failed,
-    DiskRanShort: TurningPoints._disk_short,
-    MemoryRanShort: TurningPoints._memory_short,
-    OverloadBegan: TurningPoints._overload_began,
-    OverloadEnded: TurningPoints._overload_ended,
-    RequestsRejected: TurningPoints._requests_rejected,
-    RouteChanged: TurningPoints._route_changed,
-    NameLookedUp: TurningPoints._name_looked_up,
-    RequestRefused: TurningPoints._request_refused,
-}
-USUAL = frozenset(
-    {
-        "alarm_raised",
-        "container_backed_off",
-        "disk_short",
-        "errors_over",
-        "image_pull_failed",
-        "leader_elected",
-        "lease_lost",
-        "lease_taken",
-        "manifest_rejected",
-        "memory_short",
-        "node_ready",
-        "node_tainted",
-        "node_unknown",
-        "pod_evicted",
-        "pod_unschedulable",
-        "process_failed",
-        "process_started",
-        "process_stopped",
-        "process_unhealthy",
-        "request_failed",
-        "shop_complete",
-    }
-)
-# The events whose sentence can contain POD
-POD_EVENTS = frozenset(
-    {
-        "container_backed_off",
-        "container_started",
-        "container_stopped",
-        "pod_bound",
-        "pod_created",
-        "pod_marked",
-        "pod_not_ready",
-        "pod_ready",
-    }
-)
-EVENTS = USUAL | {
-    "alarm_disarmed",
-    "autoscaled",
-    "backend_down",
-    "backend_silent",
-    "container_started",
-    "container_stopped",
-    "disk_attached",
-    "disk_detached",
-    "entry_left",
-    "file_changed",
-    "job_finished",
-    "leader_lost",
-    "name_looked_up",
-    "namespace_removed",
-    "node_registered",
-    "overload_began",
-    "overload_ended",
-    "pod_bound",
-    "pod_created",
-    "pod_marked",
-    "pod_not_ready",
-    "pod_ready",
-    "pod_removed",
-    "replicaset_scaled",
-    "request_refused",
-    "request_slow",
-    "requests_rejected",
-    "rollout_stuck",
-    "route_added",
-}
+EVENTS = frozenset(rule.name for rules in RULES.values() for rule in rules) | {SHOP_COMPLETE}
+USUAL = frozenset(rule.name for rules in RULES.values() for rule in rules if rule.is_usual) | {SHOP_COMPLETE}
+POD_EVENTS = frozenset(rule.name for rules in RULES.values() for rule in rules if rule.has_pod)

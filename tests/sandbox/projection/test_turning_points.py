@@ -235,7 +235,7 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(shor
 def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(monkeypatch, hidden, runs_on):
     monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(400))
     clock = Clock(spec=replace(SMALL, hidden=hidden))
-    part = Part("recorded", {"fact": "ObjectStored", "where": {"what": "*marked for deletion*"}})
+    part = Part("recorded", {"fact": "pod_marked"})
     clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("alarm_raised"),)))
     begun = clock.act(CUT)
 

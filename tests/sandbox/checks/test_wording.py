@@ -1,0 +1,72 @@
+"""Stops, chains and verdicts depend on the transitions of a write, and not on the words for them."""
+
+import re
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from django.conf import settings
+
+from k8sarch.cluster import Change, Cluster, ClusterSpec, ObjectStored
+from k8sarch.explain.script import Runner, parse_script
+from k8sarch.sandbox.checks import Evidence, Explained, Judge, Part, question
+from k8sarch.sandbox.projection.known import projection_for
+
+SCRIPT = (
+    "run 30s",
+    "kubectl scale deployment web --replicas=4 -n shop",
+    "run 10s",
+    "fault power_off machine=worker-2",
+    "run 370s",
+)
+PARTS = (
+    Part("recorded", {"fact": "deployment_scaled"}, done="Scaled."),
+    Part("node_unknown", {"machine": "worker-2"}),
+    Part("pods_replaced_elsewhere", {"machine": "worker-2"}),
+)
+CHAINS = (
+    Explained("pod_bound", {"workload": "shop/web"}, ("command", "replicaset_scaled", "pod_created")),
+    Explained(
+        "pod_bound", {"workload": "shop/web"}, ("fault", "node_unknown", "node_tainted", "pod_evicted")
+    ),
+)
+
+
+def reword(change: Change) -> Change:
+    if isinstance(change.fact, ObjectStored):
+        return change._replace(fact=replace(change.fact, what="something happened"))
+    return change
+
+
+def judge(cluster: Cluster, changes: list[Change]) -> dict:
+    """Return the turning points, the states of PARTS and the cards of CHAINS in this history."""
+    projection, evidence = projection_for(cluster), Evidence({}, cluster.spec.arrival)
+    for change in changes:
+        projection.fold(change)
+        evidence.take(change)
+    evidence.look(cluster, projection)
+    by_number = {change.number: change for change in changes}
+    return {
+        "stops": projection.turning_points.rows,
+        "parts": Judge(PARTS).look(evidence),
+        "chains": [question(by_number.get, evidence, chain, str, "seed", 0) for chain in CHAINS],
+    }
+
+
+@pytest.mark.slow
+def test_rewording_the_writes_changes_no_stop_chain_or_verdict():
+    cluster, changes = Cluster(ClusterSpec(control_planes=1, workers=2, seed=7)), []
+    Runner(cluster, changes.append).play_script(parse_script(SCRIPT))
+
+    original = judge(cluster, changes)
+
+    assert [state.name for state in original["parts"]] == ["done"] * len(PARTS)
+    assert all(original["chains"])
+    assert judge(cluster, [reword(change) for change in changes]) == original
+
+
+def test_no_lesson_matches_the_words_of_a_write():
+    paths = [path for path in Path(settings.LESSON_CONTENT).rglob("*") if path.suffix in (".md", ".yaml")]
+
+    assert paths
+    assert [path.name for path in paths if re.search(r"where:.*\bwhat:", path.read_text("utf-8"))] == []

@@ -18,6 +18,7 @@ from courses import notices
 from courses.learning import needs
 from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT, ACTIONS_PERIOD_SECONDS, ACTIONS_WAITING_MAX
 from courses.models import Learner, LearnerAction, LessonProgress, Membership
+from k8sarch.site.background import spawn
 
 log = logging.getLogger(__name__)
 
@@ -45,7 +46,7 @@ class ActionQueue:
         del self.pending[:-ACTIONS_WAITING_MAX]
         task, loop = self.task, asyncio.get_running_loop()
         if task is None or task.done() or task.get_loop() is not loop:
-            self.task = asyncio.create_task(self.write_all())
+            self.task = spawn(self.write_all())
 
     async def write_all(self) -> None:
         """Write batches until the queue is empty."""
@@ -81,14 +82,17 @@ def write(pending: Iterable[PendingAction]) -> None:
     """
     pending = list(pending)
     existing = set(
-        Learner.objects.filter(id__in={each.owner for each in pending}).values_list("id", flat=True)
+        Learner.objects.filter(id__in={action.owner for action in pending}).values_list("id", flat=True)
     )
     LearnerAction.objects.bulk_create(
         LearnerAction(
-            learner_id=each.owner, lesson=each.lesson, kind=each.kind, of=each.of[:ACTION_CHARACTERS_MAX]
+            learner_id=action.owner,
+            lesson=action.lesson,
+            kind=action.kind,
+            of=action.of[:ACTION_CHARACTERS_MAX],
         )
-        for each in pending
-        if each.owner in existing
+        for action in pending
+        if action.owner in existing
     )
     update_needs(existing)
 

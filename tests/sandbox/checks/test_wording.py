@@ -5,29 +5,33 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from django.conf import settings
 
 from k8sarch.cluster import Change, Cluster, ClusterSpec, ObjectStored
 from k8sarch.explain.script import Runner, parse_script
-from k8sarch.sandbox.checks import Evidence, Explained, Judge, Part, question
+from k8sarch.sandbox.checks import Evidence, Explained, Judge, Part, RecordedLink, question
 from k8sarch.sandbox.projection.known import projection_for
 
+CONTENT = Path(__file__).parents[3] / "courses" / "content"
 SCRIPT = (
-    "run 30s",
+    "run 20s",
     "kubectl scale deployment web --replicas=4 -n shop",
-    "run 10s",
+    "run 5s",
+    "kubectl delete pod {pod:web} -n shop",
+    "run 5s",
     "fault power_off machine=worker-2",
-    "run 370s",
+    "run 60s",
 )
-PARTS = (
-    Part("recorded", {"fact": "deployment_scaled"}, done="Scaled."),
-    Part("node_unknown", {"machine": "worker-2"}),
-    Part("pods_replaced_elsewhere", {"machine": "worker-2"}),
+PARTS = tuple(
+    Part("recorded", {"fact": event}, done="Done.")
+    for event in ("deployment_scaled", "pod_ready", "pod_marked", "pod_not_ready")
 )
 CHAINS = (
     Explained("pod_bound", {"workload": "shop/web"}, ("command", "replicaset_scaled", "pod_created")),
+    Explained("pod_bound", {"workload": "shop/web"}, ("command", "pod_marked", "pod_created")),
     Explained(
-        "pod_bound", {"workload": "shop/web"}, ("fault", "node_unknown", "node_tainted", "pod_evicted")
+        "tainted",
+        links=("fault", "node_unknown"),
+        own={"tainted": RecordedLink("node_tainted", message="Tainted.")},
     ),
 )
 
@@ -66,7 +70,7 @@ def test_rewording_the_writes_changes_no_stop_chain_or_verdict():
 
 
 def test_no_lesson_matches_the_words_of_a_write():
-    paths = [path for path in Path(settings.LESSON_CONTENT).rglob("*") if path.suffix in (".md", ".yaml")]
+    paths = [path for path in CONTENT.rglob("*") if path.suffix in (".md", ".yaml")]
 
     assert paths
     assert [path.name for path in paths if re.search(r"where:.*\bwhat:", path.read_text("utf-8"))] == []

@@ -5,6 +5,8 @@ from typing import ClassVar
 
 from ..kernel.journal import Fact, Notice
 
+MANIFEST_GONE = "its manifest is gone"  # why a static pod is stopped
+
 
 @dataclass(frozen=True, slots=True)
 class NodeRegistered(Fact):
@@ -168,6 +170,10 @@ class PodKilled(Fact):
     uid: str
     why: str
     grace: int
+
+    @property
+    def is_manifest_gone(self) -> bool:
+        return self.why == MANIFEST_GONE
 
     def describe(self) -> str:
         return f"The kubelet of {self.node} stops pod {self.pod}: {self.why}"

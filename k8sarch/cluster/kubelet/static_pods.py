@@ -34,7 +34,7 @@ from ..kernel.clock import ms, seconds
 from ..kernel.cost import TooExpensive, budget, charge, unmetered
 from ..kernel.files import FileFault, is_within
 from ..kernel.journal import Causes, merge
-from .facts import ManifestRejected
+from .facts import MANIFEST_GONE, ManifestRejected
 from .pod_actions import PodWorker
 
 if TYPE_CHECKING:
@@ -84,10 +84,10 @@ class StaticPods:
         for worker in list(kubelet.pods.workers.values()):
             if worker.is_static and not worker.is_gone and self.uid_of(worker.key) != worker.uid:
                 path = paths[worker.key]
-                why = "was changed" if kubelet.machine.files.is_file(path) else "is gone"
+                why = "its manifest was changed" if kubelet.machine.files.is_file(path) else MANIFEST_GONE
                 worker.is_gone = True
                 because = self.causes_of(self.paths.get(worker.key, path))
-                kubelet.pods.end(worker, f"its manifest {why}", because, None)
+                kubelet.pods.end(worker, why, because, None)
                 kubelet.pods.sync(worker)
         self.start_wanted()
 

@@ -65,9 +65,9 @@ def describe(
 ) -> str:
     """Describe what happened, in a sentence without a full stop."""
     if has_fact(change, ObjectStored):
-        return stored(records, change, plan)
+        return describe_write(records, change, plan)
     if has_fact(change, RulesSynced):
-        return rules(records, change)
+        return describe_rules(records, change)
     match change.fact, child and child.fact:
         case NodeSilent(node=name, grace=grace), _:
             return f"{seconds_of(grace).replace('.0 s', ' s')} of grace ended with no news of {name}"
@@ -119,7 +119,7 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
 # Objects
 
 
-def stored(records: Records, change: Write, plan: Change | None) -> str:
+def describe_write(records: Records, change: Write, plan: Change | None) -> str:
     """Describe a write by its effect on the object."""
     fact = change.fact
     if fact.by == ETCDCTL and not fact.request:
@@ -137,20 +137,17 @@ def stored(records: Records, change: Write, plan: Change | None) -> str:
     return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {did} {kind} {fact.key}{about}"
 
 
-def pod(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
+def describe_pod_write(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a pod."""
-    key, writer, why = (
-        fact.key,
-        capital(author_of(fact).partition(" on ")[0]),
-        plan.fact if plan else None,
-    )
+    key, writer = fact.key, capital(author_of(fact).partition(" on ")[0])
+    decision = plan.fact if plan and isinstance(plan.fact, PlanMade) else None
+    need = next((row for row in decision.compared if row[0] == "pods"), None) if decision else None
     if fact.verb == "created":
-        need = next((each for each in getattr(why, "compared", ()) if each[0] == "pods"), None)
         return f"{writer} created {key}{f', because it had {need[2]} of {need[1]}' if need else ''}"
     if fact.verb == "deleted":
         return f"{capital(author_of(fact)) or 'Somebody'} removed pod {key} for good"
     if fact.find(MarkedForDeletion):
-        if isinstance(why, PlanMade) and why.controller == "taint-eviction":
+        if decision and decision.controller == "taint-eviction":
             ended = records.last(EvictionScheduled, pod=key)
             over = (
                 f"{ended.fact.wait // 1_000_000} s of toleration ended"
@@ -158,7 +155,6 @@ def pod(records: Records, change: Write, fact: ObjectStored, plan: Change | None
                 else "it does not tolerate the taint"
             )
             return f"Taint eviction deleted {key}: {over}"
-        need = next((each for each in getattr(why, "compared", ()) if each[0] == "pods"), None)
         return f"{writer} deleted {key}{f', because it had {need[2]} and wants {need[1]}' if need else ''}"
     is_by_kubelet, reporter = fact.by.startswith("system:node:"), capital(author(fact.by))
     match fact.transitions:
@@ -181,7 +177,7 @@ NODE_PHRASES: dict[Transition, str] = {  # how a sentence about the node goes on
 }
 
 
-def node(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
+def describe_node_write(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a node: another condition, taint or use."""
     if ready := new_readiness(fact):
         return f"Node {fact.name} became Ready={ready}"
@@ -208,16 +204,16 @@ def new_readiness(fact: ObjectStored) -> str:
 
 def endpoints_of(document: Document) -> dict[str, bool]:
     """Map the key of each pod in a slice to its readiness."""
-    found = {}
+    readiness = {}
     for endpoint in document.get("endpoints") or ():
         target = endpoint.get("targetRef") or {}
-        found[f"{target.get('namespace')}/{target.get('name')}"] = bool(
+        readiness[f"{target.get('namespace')}/{target.get('name')}"] = bool(
             (endpoint.get("conditions") or {}).get("ready")
         )
-    return found
+    return readiness
 
 
-def slice_(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
+def describe_slice_write(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe what a new version of a slice says differently about its pods."""
     service = (fact.document["metadata"].get("labels") or {}).get("kubernetes.io/service-name", fact.name)
     if fact.verb == "deleted":
@@ -241,7 +237,7 @@ def slice_(records: Records, change: Write, fact: ObjectStored, plan: Change | N
     )
 
 
-def workload(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
+def describe_workload_write(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a Deployment or ReplicaSet."""
     kind, writer = fact.document["kind"], capital(author_of(fact).partition(" on ")[0])
     if fact.verb == "created":
@@ -253,7 +249,7 @@ def workload(records: Records, change: Write, fact: ObjectStored, plan: Change |
     return ""
 
 
-def lease(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
+def describe_lease_write(records: Records, change: Write, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a Lease."""
     if fact.verb == "deleted":
         return ""
@@ -263,12 +259,12 @@ def lease(records: Records, change: Write, fact: ObjectStored, plan: Change | No
 
 
 OBJECTS: dict[str, Callable[..., str]] = {
-    "pods": pod,
-    "nodes": node,
-    "endpointslices": slice_,
-    "deployments": workload,
-    "replicasets": workload,
-    "leases": lease,
+    "pods": describe_pod_write,
+    "nodes": describe_node_write,
+    "endpointslices": describe_slice_write,
+    "deployments": describe_workload_write,
+    "replicasets": describe_workload_write,
+    "leases": describe_lease_write,
 }
 
 
@@ -333,14 +329,14 @@ def pod_at(records: Records, ip: str, number: int) -> str:
     return ip if made is None else made.fact.pod
 
 
-def rules(records: Records, change: Change[RulesSynced]) -> str:
+def describe_rules(records: Records, change: Change[RulesSynced]) -> str:
     """Describe new rules of kube-proxy: which pods were added and removed, on all nodes with the same
     change."""
     fact = change.fact
     earlier = records.last(RulesSynced, before=change.number, node=fact.node, service=fact.service)
     before: tuple[str, ...] | None = None if earlier is None else earlier.fact.endpoints
     nodes = machine_names(
-        [each.fact.node for each in siblings(records, change)] if change.because else [fact.node]
+        [sibling.fact.node for sibling in siblings(records, change)] if change.because else [fact.node]
     )
     if before is None:
         return f"kube-proxy on {nodes} wrote rules for {fact.service}"

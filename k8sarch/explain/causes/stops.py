@@ -23,31 +23,32 @@ def last_obstacle(context: Context, address: str) -> int:
     stopped = max(changes.get(address, 0), changes.get(machine, 0))
     if context.world.process(address) is not None or not context.world.machines[machine].power:
         return stopped
-    found: list[Change] = [
-        each
-        for each in records.of_fact(ProcessFailed)
-        if (each.fact.machine, each.fact.process) == (machine, process) and each.number > stopped
+    obstacles: list[Change] = [
+        failure
+        for failure in records.of_fact(ProcessFailed)
+        if (failure.fact.machine, failure.fact.process) == (machine, process) and failure.number > stopped
     ]
     if process in STATIC_PODS:
         pod = f"kube-system/{STATIC_PODS[process]}-{machine}"
         since = context.change(records.last(PodAccepted, pod=pod))
-        found += [each for each in records.of_fact(PodKilled) if each.fact.pod == pod]
-        found += [
-            each
-            for each in records.of_fact(ImagePullFailed)
-            if each.fact.node == machine and STATIC_PODS[process] in each.fact.image
+        obstacles += [kill for kill in records.of_fact(PodKilled) if kill.fact.pod == pod]
+        obstacles += [
+            pull
+            for pull in records.of_fact(ImagePullFailed)
+            if pull.fact.node == machine and STATIC_PODS[process] in pull.fact.image
         ]
-        found = [each for each in found if each.number > max(since, stopped)]
-        for each in reversed(records.of_fact(ManifestRejected)):
-            if component_with_manifest(each.fact.node, each.fact.path) == address:
-                if each.number > max(since, context.world.machines[machine].last_file_change(each.fact.path)):
-                    return each.number
+        obstacles = [obstacle for obstacle in obstacles if obstacle.number > max(since, stopped)]
+        for rejection in reversed(records.of_fact(ManifestRejected)):
+            if component_with_manifest(rejection.fact.node, rejection.fact.path) == address:
+                edited = context.world.machines[machine].last_file_change(rejection.fact.path)
+                if rejection.number > max(since, edited):
+                    return rejection.number
                 break
-    if not found:
+    if not obstacles:
         return stopped
     # In a crash loop the same error repeats, and its first occurrence is closest to the cause.
-    last = max(found, key=lambda each: each.number)
-    return next(change.number for change in found if is_same_failure(change.fact, last.fact))
+    last = max(obstacles, key=lambda obstacle: obstacle.number)
+    return next(change.number for change in obstacles if is_same_failure(change.fact, last.fact))
 
 
 def is_same_failure(first: Fact, second: Fact) -> bool:
@@ -70,12 +71,12 @@ def why_stopped(context: Context, address: str) -> str:
     if change is None or context.world.process(address) is not None:
         return ""
     causes = trace_causes(context.records, change)
-    name, file = capital(program(address)), nearest(causes, FileChanged)
-    command, failure = nearest(causes, CommandGiven), nearest(causes, ProcessFailed)
-    kill = nearest(causes, PodKilled)
+    name, file = capital(program(address)), find_nearest(causes, FileChanged)
+    command, failure = find_nearest(causes, CommandGiven), find_nearest(causes, ProcessFailed)
+    kill = find_nearest(causes, PodKilled)
     who, is_typed, line = command.fact.describes.partition(" typed: ") if command else ("", "", "")
     who = who.lower() if is_typed else "somebody"
-    since = f" since {who} {done_to(file, line)} {file.fact.path}" if file else ""
+    since = f" since {who} {file_verb(file, line)} {file.fact.path}" if file else ""
     match change.fact:
         case ManifestRejected():
             return f"{name} does not run because its manifest has been invalid{since}."
@@ -87,7 +88,7 @@ def why_stopped(context: Context, address: str) -> str:
         case ProcessStopped() if failure and failure is context.records.followed(change):
             return sentence_of(f"{name} exited with an error: {without_header(failure.fact.message)}")
         case ProcessStopped() | PodKilled() if file and kill:
-            return f"{name} stopped because {who} {done_to(file, line)} its manifest."
+            return f"{name} stopped because {who} {file_verb(file, line)} its manifest."
         case ProcessStopped() if is_typed:
             return f"{name} stopped because {who} typed: {line}"
     return ""
@@ -101,11 +102,11 @@ def trace_causes(records: Records, change: Change) -> list[Change]:
     return chain
 
 
-def nearest(chain: list[Change], kind: type[F]) -> Change[F] | None:
+def find_nearest(chain: list[Change], kind: type[F]) -> Change[F] | None:
     return next((change for change in chain if has_fact(change, kind)), None)
 
 
-def done_to(file: Change[FileChanged], line: str) -> str:
+def file_verb(file: Change[FileChanged], line: str) -> str:
     """Return the verb for what a typed line did to a file."""
     if file.fact.exists:
         return "changed"

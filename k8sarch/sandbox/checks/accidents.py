@@ -24,13 +24,17 @@ WRONG_CAUSE = "That is not the cause. Read the evidence again."
 
 def _accidents(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands that began an accident, oldest first."""
-    return [each for each in evidence.of(CommandGiven) if is_colleagues(each) and each.at >= evidence.arrival]
+    return [
+        command
+        for command in evidence.of(CommandGiven)
+        if is_colleagues(command) and command.at >= evidence.arrival
+    ]
 
 
 def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], count: str = "1") -> PartState:
     """There was another accident, and then `count` of these commands were answered. `lines`: a pattern for
     each."""
-    begun = next((each.at for each in _accidents(evidence) if each.at > since), evidence.at)
+    begun = next((accident.at for accident in _accidents(evidence) if accident.at > since), evidence.at)
     seen: set[str] = set()
     for change in evidence.of(TerminalPrinted):
         if change.at > begun:
@@ -67,16 +71,16 @@ def right_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:
 
 def _line_of_last(evidence: Evidence, at: int) -> str:
     """Return the command of the last accident until the instant `at`, or ""."""
-    return next((each.fact.line for each in reversed(_accidents(evidence)) if each.at <= at), "")
+    return next((accident.fact.line for accident in reversed(_accidents(evidence)) if accident.at <= at), "")
 
 
 def accident_repaired(evidence: Evidence, since: int) -> PartState:
     """The learner ended the last accident, from the menu or by starting the stopped process."""
     repair = _line_of_last(evidence, since).replace("fault ", "heal ", 1)
     tried = [
-        each
-        for each in evidence.of(CommandGiven)
-        if each.at >= since and is_own(each) and each.fact.line.startswith("heal ")
+        command
+        for command in evidence.of(CommandGiven)
+        if command.at >= since and is_own(command) and command.fact.line.startswith("heal ")
     ]
     for change in tried:
         if change.fact.line == repair:

@@ -82,10 +82,10 @@ def question(
         {"message": "".join(_filled(message, words)), "because": _filled(because, words)}
         for message, because in asked.wrong
     ]
-    order = sorted(range(len(cards)), key=lambda each: sha256(f"{seed}/{each}".encode()).digest())
+    order = sorted(range(len(cards)), key=lambda index: sha256(f"{seed}/{index}".encode()).digest())
     for card in cards[: len(links)]:
         card["needs"] = sorted(map(order.index, card["needs"]))
-    return [cards[each] for each in order]
+    return [cards[index] for index in order]
 
 
 def chains(
@@ -93,8 +93,8 @@ def chains(
 ) -> Iterator[dict[str, Link] | None]:
     """Yield the links by name for each effect after the change with that number, oldest first; None if one is
     not recorded. Effects do not count while the learner does the work of a component."""
-    after = max([after, *(each.number for each in evidence.of(RoundEnded))])
-    effects = (each for each in asked.effects(evidence) if each.number > after)
+    after = max([after, *(end.number for end in evidence.of(RoundEnded))])
+    effects = (effect for effect in asked.effects(evidence) if effect.number > after)
     for effect in islice(effects, EFFECTS_TRIED_MAX):
         yield _chain_to(find, evidence, effect, asked)
 
@@ -102,16 +102,16 @@ def chains(
 def _chain_to(find: Find, evidence: Evidence, effect: Change, asked: Explained) -> dict[str, Link] | None:
     """Find the links by name, in the order of the lesson. Each is searched among the causes of the next link
     first, then among those of later links, because two chains may meet in one effect."""
-    found: dict[str, Link] = {}
+    links: dict[str, Link] = {}
     later: list[Causes] = []
     for name in (asked.effect, *reversed(asked.links)):
         places = reversed(later) if later else (Causes(find, evidence, effect),)
         link = next(filter(None, map(asked.link(name), places)), None)
         if link is None:
             return None
-        found[name] = link
+        links[name] = link
         later.append(Causes(find, evidence, link.change))
-    return dict(reversed(found.items()))
+    return dict(reversed(links.items()))
 
 
 # The order of the cards
@@ -131,8 +131,10 @@ def _needs(
     causes = Causes(find, evidence, link.change)
 
     def is_cause(name: str, earlier: Link) -> bool:
-        found = asked.link(name)(causes)  # some links are not among the recorded causes, but found by them
-        return earlier.change.number in causes.found or (found is not None and found.change == earlier.change)
+        if earlier.change.number in causes.by_number:
+            return True
+        derived = asked.link(name)(causes)  # some links are not among the recorded causes, but found by them
+        return derived is not None and derived.change == earlier.change
 
     return [
         before

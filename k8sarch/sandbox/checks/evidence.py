@@ -137,8 +137,8 @@ class Evidence:
     def make_room(self) -> None:
         """Drop the older half of the kind of changes that uses most memory, or is most frequent. So hours of
         failed requests replace each other, and not the fault that caused them."""
-        most = max(self.kinds.values(), key=lambda kind: (sum(each.size for each in kind), len(kind)))
-        gone = {change.number for change in most[: len(most) // 2 + 1]}
+        largest = max(self.kinds.values(), key=lambda kind: (sum(change.size for change in kind), len(kind)))
+        gone = {change.number for change in largest[: len(largest) // 2 + 1]}
         self.begin_again([change for change in self.changes if change.number not in gone])
 
     def begin_again(self, changes: Iterable[Change]) -> None:
@@ -177,7 +177,11 @@ class Evidence:
         """The objects in etcd now whose namespace/name matches the pattern; None if no member runs."""
         if self.view is None or self.view.entries() is None:
             return None
-        return [each for each in self.view.shown(resource) if fnmatchcase(_key(each["metadata"]), pattern)]
+        return [
+            document
+            for document in self.view.shown(resource)
+            if fnmatchcase(_key(document["metadata"]), pattern)
+        ]
 
 
 def _key(metadata: Document) -> str:

@@ -31,11 +31,11 @@ def recorded(
     for change in evidence.find(find_event(fact), where):
         if change.at >= since:
             first.setdefault(read_field(change.fact, each) if each else change.number, change)
-    found = list(first.values())
-    if len(found) >= int(count):
-        last = found[int(count) - 1]
+    occurrences = list(first.values())
+    if len(occurrences) >= int(count):
+        last = occurrences[int(count) - 1]
         return done(last.at, f"{last.fact.describe()}.")
-    return todo(f"{counted}: {len(found)} of {count}." if counted else "")
+    return todo(f"{counted}: {len(occurrences)} of {count}." if counted else "")
 
 
 def object_has(
@@ -57,27 +57,29 @@ def object_has(
 
     def has_values(document: Document) -> bool:
         return all(
-            any(fnmatchcase(value_at(path, document), str(each)) for each in allowed)
+            any(fnmatchcase(value_at(path, document), str(pattern)) for pattern in allowed)
             for path, allowed in patterns.items()
         )
 
     history: list[tuple[int, bool]] = []
-    there: set[str] = set()
+    matching_keys: set[str] = set()
     for change in _writes(evidence, resource, name):
-        is_there = change.fact.verb != "deleted" and has_values(change.fact.document)
-        (there.add if is_there else there.discard)(change.fact.key)
-        history.append((change.at, len(there) >= int(count)))
+        if change.fact.verb != "deleted" and has_values(change.fact.document):
+            matching_keys.add(change.fact.key)
+        else:
+            matching_keys.discard(change.fact.key)
+        history.append((change.at, len(matching_keys) >= int(count)))
     span = wait_of(seconds) if seconds != "0" else 0
     at = first_instant(_lasting(history, span, evidence.at), since)
     if at is not None:
         return done(at, f"{plural(int(count), resource.removesuffix('s'))} as asked.")
     documents = evidence.objects(resource, name)
-    found = sum(map(has_values, documents or ()))
+    present = sum(map(has_values, documents or ()))
     if counted and documents is not None:
-        message = f"{counted}: {min(found, int(count))} of {count}."
+        message = f"{counted}: {min(present, int(count))} of {count}."
     else:
         message = status.objects(evidence, resource, name)
-    if span and found >= int(count):
+    if span and present >= int(count):
         return working(f"{message} This has to last for {seconds} s.")
     return _not_yet(evidence, since, _writes(evidence, resource, name), message)
 
@@ -97,19 +99,19 @@ def printed(
     """The terminal printed `text` in answer to a command, `count` times. `line` and `exit_code`: patterns for
     the command and for how it ended."""
     answers = [answer for answer in evidence.find(COMMAND_ENDED, {"line": line}) if answer.at >= since]
-    found = [
+    hits = [
         answer
         for answer in COMMAND_ENDED.select(answers, {"exit_code": exit_code})
         if text in answer.fact.text
     ]
-    if len(found) >= int(count):
-        return done(found[int(count) - 1].at, "You have read it.")
+    if len(hits) >= int(count):
+        return done(hits[int(count) - 1].at, "You have read it.")
     if status.is_running(evidence, since, line):
         return working("Your command has not ended yet.")
-    if found:
-        return todo(f"Answers so far: {len(found)} of {count}.")
+    if hits:
+        return todo(f"Answers so far: {len(hits)} of {count}.")
     # A command that changes something was not an attempt to read it.
-    if tried := [each for each in answers if is_read_only(each.fact.line)]:
+    if tried := [answer for answer in answers if is_read_only(answer.fact.line)]:
         return todo(f"The answer to {status.quoted(tried[-1].fact.line)} is not what this step looks for.")
     return todo("The terminal has not shown what this step looks for.")
 

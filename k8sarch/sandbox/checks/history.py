@@ -74,7 +74,7 @@ def outages(evidence: Evidence, process: str) -> list[tuple[str, int, int | None
     """Return (machine, start, end or None) of the times at which a process was killed, frozen, or without
     power."""
     open_since: dict[str, int] = {}
-    found: list[tuple[str, int, int | None]] = []
+    finished: list[tuple[str, int, int | None]] = []
     changes: list[Change[StateChange]] = evidence.of(
         ProcessStopped, ProcessFrozen, ProcessStarted, ProcessThawed, MachineWentDown, MachineCameUp
     )
@@ -82,15 +82,14 @@ def outages(evidence: Evidence, process: str) -> list[tuple[str, int, int | None
         fact = change.fact
         if getattr(fact, "process", process) != process:
             continue
-        if isinstance(fact, MachineCameUp) and f"{fact.machine}/{process}" in evidence.now.get(
-            "components", ()
-        ):
+        is_component = f"{fact.machine}/{process}" in evidence.now.get("components", ())
+        if isinstance(fact, MachineCameUp) and is_component:
             continue  # the process starts later
         if isinstance(fact, ProcessStopped | ProcessFrozen | MachineWentDown):
             open_since.setdefault(fact.machine, change.at)
         elif fact.machine in open_since:
-            found.append((fact.machine, open_since.pop(fact.machine), change.at))
-    return found + [(machine, since, None) for machine, since in open_since.items()]
+            finished.append((fact.machine, open_since.pop(fact.machine), change.at))
+    return finished + [(machine, since, None) for machine, since in open_since.items()]
 
 
 def finished_outages(evidence: Evidence, process: str) -> list[tuple[str, int, int]]:
@@ -127,8 +126,8 @@ def replacements(evidence: Evidence, pods: Iterable[str]) -> list[tuple[str, str
     """Return (old, new) for each of `pods` that was replaced, as the map pairs them."""
     rows = evidence.now["pods"]
     successors = {row["replaces"]: key for key, row in rows.items() if row["replaces"]}
-    found = [(old, rows.get(old, {}).get("replaced") or successors.get(old)) for old in sorted(pods)]
-    return [(old, new) for old, new in found if new]
+    pairs = [(old, rows.get(old, {}).get("replaced") or successors.get(old)) for old in sorted(pods)]
+    return [(old, new) for old, new in pairs if new]
 
 
 def bindings(evidence: Evidence, workload: str) -> Iterator[Write]:
@@ -209,8 +208,10 @@ def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
             desired = 0 if is_gone else document["spec"].get("replicas", 1)
         elif belongs(change, workload) and change.fact.resource == "pods":
             is_gone = is_gone or "deletionTimestamp" in document["metadata"]
-            is_ready = condition_status(document, "Ready") == "True" and not is_gone
-            (ready.add if is_ready else ready.discard)(change.fact.key)
+            if condition_status(document, "Ready") == "True" and not is_gone:
+                ready.add(change.fact.key)
+            else:
+                ready.discard(change.fact.key)
         else:
             continue
         yield change.at, len(ready), desired
@@ -229,6 +230,8 @@ def program(process: str) -> str:
 
 def restarted(evidence: Evidence, process: str, since: int, machine: str = "") -> int | None:
     """Return the instant, from `since` on, at which the process began to run again, or None."""
-    found = [until for place, _, until in outages(evidence, process) if machine in ("", place)]
-    ended = [until for until in found if until is not None]
-    return max(ended) if len(ended) == len(found) and found and max(ended) >= since else None
+    ends = [until for place, _, until in outages(evidence, process) if machine in ("", place)]
+    if not ends or None in ends:
+        return None
+    last_end = max(filter(None, ends), default=0)
+    return last_end if last_end >= since else None

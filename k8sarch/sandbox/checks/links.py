@@ -21,7 +21,6 @@ from k8sarch.cluster import (
     EvictionScheduled,
     LeaderElected,
     LeaderLost,
-    LeadershipAcquired,
     MachineCameUp,
     MachineWentDown,
     NodeSilent,
@@ -69,27 +68,29 @@ Find = Callable[[int], Change | None]
 
 class Causes:
     """A change and its recorded causes, newest first. Causes from before the learner's arrival are included
-    only if a chain may begin with one of them; see `is_beginning`."""
+    only if a chain may begin with one of them; see `_is_beginning`."""
 
     def __init__(self, find: Find, evidence: Evidence, change: Change) -> None:
         self.find = find
         self.evidence = evidence
         self.change = change
-        found = {change.number: change}
+        by_number = {change.number: change}
         waiting = [change]
-        given = (each.at for each in evidence.of(CommandGiven, CertificatesExpired) if _is_beginning(each))
-        oldest = min(given, default=evidence.arrival)
-        for here in waiting:
-            for number in here.because:
+        starts = (
+            start.at for start in evidence.of(CommandGiven, CertificatesExpired) if _is_beginning(start)
+        )
+        oldest = min(starts, default=evidence.arrival)
+        for effect in waiting:
+            for number in effect.because:
                 parent = find(number)
-                if parent is not None and parent.at >= oldest and len(found) < CAUSES_MAX:
-                    if number not in found:
+                if parent is not None and parent.at >= oldest and len(by_number) < CAUSES_MAX:
+                    if number not in by_number:
                         waiting.append(parent)
-                    found[number] = parent
-        if not any(map(_is_beginning, found.values())):
-            found = {number: each for number, each in found.items() if each.at >= evidence.arrival}
-        self.found = found
-        self.changes = [found[number] for number in sorted(found, reverse=True)]
+                    by_number[number] = parent
+        if not any(map(_is_beginning, by_number.values())):
+            by_number = {number: cause for number, cause in by_number.items() if cause.at >= evidence.arrival}
+        self.by_number = by_number
+        self.changes = [by_number[number] for number in sorted(by_number, reverse=True)]
 
     def last(self, *kinds: type[F], **fields: Any) -> Change[F] | None:
         """Return the newest change whose fact has one of these classes and these values."""
@@ -100,7 +101,7 @@ class Causes:
                 return change
         return None
 
-    def newest(self, *wanted: Event[F]) -> Change[F] | None:
+    def last_event(self, *wanted: Event[F]) -> Change[F] | None:
         """Return the newest change of one of these events."""
         for change in self.changes:
             for event in wanted:
@@ -110,7 +111,7 @@ class Causes:
 
     def parent(self, change: Change, kind: type[F]) -> Change[F] | None:
         """Return the direct cause of `change` whose fact has that class."""
-        parents = (self.found.get(number) for number in change.because)
+        parents = (self.by_number.get(number) for number in change.because)
         return next((parent for parent in parents if parent is not None and has_fact(parent, kind)), None)
 
 
@@ -132,7 +133,7 @@ def link_to(*wanted: Event[F]) -> Callable[[Callable[[F], str]], FindLink]:
 
     def decorate(describe: Callable[[F], str]) -> FindLink:
         def find_link(causes: Causes) -> Link | None:
-            change = causes.newest(*wanted)
+            change = causes.last_event(*wanted)
             return None if change is None else _link_at(change, describe(change.fact))
 
         find_link.__name__, find_link.__doc__ = describe.__name__, describe.__doc__
@@ -146,9 +147,11 @@ def link_to(*wanted: Event[F]) -> Callable[[Callable[[F], str]], FindLink]:
 
 def command(causes: Causes) -> Link | None:
     """The last command to the cluster that is not a fault."""
-    commands = (each for each in causes.changes if has_fact(each, CommandGiven))
-    asked = (each for each in commands if not each.fact.line.removeprefix("instructor ").startswith(FAULTS))
-    return next((_link_at(each, each.fact.describe()) for each in asked), None)
+    for cause in causes.changes:
+        fact = cause.fact
+        if isinstance(fact, CommandGiven) and not fact.line.removeprefix("instructor ").startswith(FAULTS):
+            return _link_at(cause, fact.describe())
+    return None
 
 
 def fault(causes: Causes) -> Link | None:
@@ -162,13 +165,13 @@ def fault(causes: Causes) -> Link | None:
 
 def _end_before(evidence: Evidence, began: Change[StateChange]) -> Change | None:
     """Return the change that had stopped the process or machine that started again."""
-    ends = [each for each in evidence.of(*ENDED) if _place_of(each) == _place_of(began)]
+    ends = [end for end in evidence.of(*ENDED) if _affected_program(end) == _affected_program(began)]
     ends += [cut for cut in evidence.of(MachineWentDown) if cut.fact.machine == began.fact.machine]
-    earlier = (each for each in ends if each.number < began.number)
-    return max(earlier, key=lambda each: each.number, default=None)
+    earlier = (end for end in ends if end.number < began.number)
+    return max(earlier, key=lambda end: end.number, default=None)
 
 
-def _place_of(change: Change[StateChange]) -> tuple[str, str]:
+def _affected_program(change: Change[StateChange]) -> tuple[str, str]:
     """Return the machine and the process whose state changed; no process for the machine itself."""
     fact = change.fact
     return fact.machine, getattr(fact, "process", "")
@@ -190,11 +193,11 @@ def _outage(causes: Causes) -> tuple[Change, Change] | None:
 def _thawed_scheduler(causes: Causes) -> Change[ProcessThawed] | None:
     """Return the change that resumed the scheduler between the creation of a pod and its binding. It is not
     a recorded cause, because the scheduler then reads messages that were sent while it was frozen."""
-    created, chosen = causes.newest(events.POD_CREATED), causes.last(PodScheduledTo)
+    created, chosen = causes.last_event(events.POD_CREATED), causes.last(PodScheduledTo)
     if created is None or chosen is None:
         return None
     thawed = (thaw for thaw in causes.evidence.of(ProcessThawed) if thaw.fact.process == "scheduler")
-    return next((each for each in thawed if created.number < each.number < chosen.number), None)
+    return next((thaw for thaw in thawed if created.number < thaw.number < chosen.number), None)
 
 
 # Workloads
@@ -202,7 +205,7 @@ def _thawed_scheduler(causes: Causes) -> Change[ProcessThawed] | None:
 
 def replicaset_scaled(causes: Causes) -> Link | None:
     """The Deployment controller set the number of pods of a ReplicaSet."""
-    written = causes.newest(events.REPLICASET_SCALED)
+    written = causes.last_event(events.REPLICASET_SCALED)
     plan = None if written is None else causes.parent(written, PlanMade)
     if written is None or plan is None:
         return None
@@ -210,18 +213,15 @@ def replicaset_scaled(causes: Causes) -> Link | None:
     scaled = written.fact.find(transitions.Scaled)
     if scaled is None:
         pods = plural(written.fact.document["spec"]["replicas"], "pod")
-        return _link_at(
-            written, f"The Deployment controller created a ReplicaSet for {app}, which asks for {pods}"
-        )
-    return _link_at(
-        written,
-        f"The Deployment controller scaled the ReplicaSet of {app} from {scaled.before} to {scaled.after}",
-    )
+        action = f"created a ReplicaSet for {app}, which asks for {pods}"
+    else:
+        action = f"scaled the ReplicaSet of {app} from {scaled.before} to {scaled.after}"
+    return _link_at(written, f"The Deployment controller {action}")
 
 
 def pod_created(causes: Causes) -> Link | None:
     """The ReplicaSet controller counted its pods and created one."""
-    created = causes.newest(events.POD_CREATED)
+    created = causes.last_event(events.POD_CREATED)
     plan = None if created is None else causes.parent(created, PlanMade)
     if created is None or plan is None:
         return None
@@ -285,7 +285,7 @@ def node_tainted(fact: ObjectStored) -> str:
 
 def pod_evicted(causes: Causes) -> Link | None:
     """A pod was deleted when its toleration ended."""
-    marked, timer = causes.newest(events.POD_MARKED), causes.last(EvictionScheduled)
+    marked, timer = causes.last_event(events.POD_MARKED), causes.last(EvictionScheduled)
     if marked is None or timer is None:
         return None
     wait = timer.fact.wait // 1_000_000
@@ -298,21 +298,24 @@ def pod_evicted(causes: Causes) -> Link | None:
 
 def endpoint_removed(causes: Causes) -> Link | None:
     """The EndpointSlice controller had removed the pod of a failed request, because it was deleted."""
-    failed, marked = causes.last(RequestFailed), causes.newest(events.POD_MARKED, events.POD_REMOVED)
+    failed, marked = (
+        causes.last_event(events.REQUEST_FAILED),
+        causes.last_event(events.POD_MARKED, events.POD_REMOVED),
+    )
     if failed is None or marked is None:
         return None
     message = f"The EndpointSlice controller no longer listed {failed.fact.at_pod} as ready"
     for slice_ in causes.evidence.stored("endpointslices"):
         if marked.number < slice_.number < failed.number:
             behind = Causes(causes.find, causes.evidence, slice_)
-            if marked.number in behind.found:
+            if marked.number in behind.by_number:
                 return _link_at(slice_, message)
     return None
 
 
 def rules_kept(causes: Causes) -> Link | None:
     """kube-proxy did not update the rules of its node when the EndpointSlice changed."""
-    failed, ended = causes.last(RequestFailed), causes.last(*ENDED, process="kube-proxy")
+    failed, ended = causes.last_event(events.REQUEST_FAILED), causes.last(*ENDED, process="kube-proxy")
     removed = endpoint_removed(causes)
     if failed is None or ended is None or removed is None:
         return None
@@ -365,7 +368,7 @@ def leader_elected(fact: LeaderElected) -> str:
 
 def lease_unrenewed(causes: Causes) -> Link | None:
     """The former leader did not renew its Lease, and the others waited until it ran out."""
-    taken, ended = causes.last(LeadershipAcquired), causes.last(*ENDED)
+    taken, ended = causes.last_event(events.LEASE_TAKEN), causes.last(*ENDED)
     if taken is None or ended is None:
         return None
     program = taken.fact.leader.rpartition("/")[2]
@@ -377,11 +380,11 @@ def lease_unrenewed(causes: Causes) -> Link | None:
 
 def lease_taken(causes: Causes) -> Link | None:
     """A process took the Lease: the one in question, or the one that made a later plan."""
-    taken, plan = causes.last(LeadershipAcquired), causes.last(PlanMade)
+    taken, plan = causes.last_event(events.LEASE_TAKEN), causes.last(PlanMade)
     if taken is None and plan is not None:
-        terms = causes.evidence.of(LeadershipAcquired)
-        mine = [each for each in terms if each.fact.leader == plan.fact.by and each.number < plan.number]
-        taken = mine[-1] if mine else None
+        terms = causes.evidence.find(events.LEASE_TAKEN)
+        own_terms = [term for term in terms if term.fact.leader == plan.fact.by and term.number < plan.number]
+        taken = own_terms[-1] if own_terms else None
     if taken is None:
         return None
     machine, _, program = taken.fact.leader.partition("/")
@@ -412,7 +415,7 @@ class RecordedLink:
                 if change.number < causes.change.number and change.at >= causes.evidence.arrival
             ]
         newest = next(self.event.select(candidates, self.where), None)
-        return None if newest is None else _link_at(newest, self._sentence(newest).removesuffix("."))
+        return None if newest is None else _link_at(newest, self._describe(newest).removesuffix("."))
 
     @property
     def event(self) -> Event[Any]:
@@ -422,11 +425,13 @@ class RecordedLink:
         """The recorded changes of this kind, oldest first."""
         return iter(evidence.find(self.event, self.where))
 
-    def _sentence(self, change: Change) -> str:
-        return FIELD.sub(lambda field: _in_words(change, field[1]), self.message) or change.fact.describe()
+    def _describe(self, change: Change) -> str:
+        return (
+            FIELD.sub(lambda field: _format_field(change, field[1]), self.message) or change.fact.describe()
+        )
 
 
-def _in_words(change: Change, name: str) -> str:
+def _format_field(change: Change, name: str) -> str:
     """Return the text of a fact's field for a sentence."""
     value: Any = getattr(change.fact, name, "")
     return f"{value // 1_000_000} s" if name in SPANS else str(value)

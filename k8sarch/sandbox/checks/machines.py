@@ -62,22 +62,22 @@ def process_down(evidence: Evidence, since: int, process: str, machine: str = ""
 def outage_lasted(evidence: Evidence, since: int, process: str, seconds: str) -> PartState:
     """The process ran again after an outage that had lasted that long."""
     name, span = program(process), int(seconds) * 1_000_000
-    found = [
+    spans = [
         (begun, ended)
         for machine, begun, ended in outages(evidence, process)
         if f"{machine}/{process}" in evidence.now["components"] and begun >= evidence.arrival
     ]
-    for begun, ended in found:
+    for begun, ended in spans:
         if ended is not None and ended - begun >= span:
             return done(ended, f"{name} ran again after {seconds_text(ended - begun)}.")
-    for begun, ended in found:
+    for begun, ended in spans:
         if ended is None and evidence.at - begun >= span:
             return todo(f"{name} has been down for more than {seconds} s. Start it again.")
         if ended is None:
             return working(f"{name} is down. Continue until {seconds} s have passed.")
-    if not found:
+    if not spans:
         return todo(f"{name} runs.")
-    begun, ended = found[-1]
+    begun, ended = spans[-1]
     return missed(ended or 0, f"{name} was down for only {seconds_text((ended or 0) - begun)}.")
 
 

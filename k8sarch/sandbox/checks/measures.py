@@ -308,7 +308,8 @@ def happened(evidence: Evidence, check: str, message: str, **arguments: Any) -> 
     if state.at is None or state.name != DONE:
         return None
     begun = max(
-        (each.at for each in learners_commands(evidence) if each.at <= state.at), default=evidence.arrival
+        (command.at for command in learners_commands(evidence) if command.at <= state.at),
+        default=evidence.arrival,
     )
     return Measured(True, begun, state.at, _change_at(evidence, state.at), message)
 

@@ -122,7 +122,7 @@ def stops_in(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Named]
     for number, row in rows.items():
         if row["event"] == COMMAND or (not named and row["event"] in USUAL):
             stops[number], unused = Named(row["event"]), list(named)
-        elif stop := next((each for each in unused if _matches(row, each)), None):
+        elif stop := next((candidate for candidate in unused if _matches(row, candidate)), None):
             stops[number] = stop
             if stop.message:
                 unused.remove(stop)
@@ -167,7 +167,7 @@ def _with_timeout(message: str, timeout: int) -> str:
 def _picture_of(stop: Named, of: str, pod: str = "") -> Row:
     """Return the `scene`, `focus` and `names` of a stop whose subject is `of`, with the key of its pod."""
     own = {OF: of, POD: f"pods/{pod}" if pod else ""}
-    names = [name for each in stop.names.split() or [OF] if (name := own.get(each, each))]
+    names = [name for word in stop.names.split() or [OF] if (name := own.get(word, word))]
     if not stop.scene:
         return {"names": names} if stop.names else {}
     return {"scene": stop.scene, "focus": own.get(stop.focus, stop.focus), "names": names}
@@ -185,21 +185,17 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Row]:
     cancels those to come, because then nothing lasts any more."""
     commands = {number: row for number, row in rows.items() if row["event"] == COMMAND}
     repairs = [row["at"] for row in commands.values() if row["line"].startswith("heal ")]
-    return {
-        f"{number}.{each.seconds}": {
-            "at": at,
-            "event": TIME,
-            "of": each.of,
-            "after": each.seconds * 1_000_000,
-            "message": each.message,
-            **_picture_of(each, each.of),
-        }
-        for number, row in commands.items()
-        for each in named
-        if each.event == TIME and _is_after(row, each)
-        for at in (row["at"] + each.seconds * 1_000_000,)
-        if not any(row["at"] < repair <= at for repair in repairs)
-    }
+    points = {}
+    for number, row in commands.items():
+        for stop in named:
+            if stop.event != TIME or not _is_after(row, stop):
+                continue
+            after = stop.seconds * 1_000_000
+            at = row["at"] + after
+            if not any(row["at"] < repair <= at for repair in repairs):
+                point = {"at": at, "event": TIME, "of": stop.of, "after": after, "message": stop.message}
+                points[f"{number}.{stop.seconds}"] = point | _picture_of(stop, stop.of)
+    return points
 
 
 def stops_after(since: int, shown: dict[str, Row]) -> list[Row]:

@@ -152,7 +152,7 @@ def _pod_accepted(projection: Projection, change: Change, fact: PodAccepted) -> 
 
 def _pod_killed(projection: Projection, change: Change, fact: PodKilled) -> None:
     key = component_of(fact.pod)
-    if fact.why == "its manifest is gone":
+    if fact.is_manifest_gone:
         _set_why(projection, key, "gone")
     elif projection.tables["components"].get(key, {}).get("why") != "invalid":
         _set_why(projection, key, "starting")

@@ -11,7 +11,7 @@ from k8sarch.cluster.client.facts import RequestFailed
 from k8sarch.cluster.commands import command_typed
 from k8sarch.cluster.logs.entry import Entry, formatted
 from k8sarch.cluster.logs.tables import TABLES, VARIANTS
-from k8sarch.cluster.runtime.log import LOG_BYTES_MAX
+from k8sarch.cluster.shell.log import LOG_BYTES_MAX
 from k8sarch.cluster.snapshot import WorldSnapshot
 from tests.support.clusters import started_cluster
 

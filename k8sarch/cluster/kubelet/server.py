@@ -27,9 +27,9 @@ from ..apiserver.kubelet_messages import (
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..runtime.container_states import RUNNING
 from ..runtime.containers import SYSTEM_MEMORY, containers_of
-from ..runtime.log import LogLine, Output
 from ..runtime.programs import EXEC_TIME_MAX, KILLED, UNFINISHED_MAX
 from ..shell.commands.network import headers_in
+from ..shell.log import LogLine, Output
 from .pod_status import statuses_in
 from .static_pods import mirrored_uid
 

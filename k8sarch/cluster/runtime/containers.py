@@ -25,6 +25,7 @@ from ..kernel.machine import Machine
 from ..shell.call import Program
 from ..shell.commands.network import SERVER_STAGES
 from ..shell.credit import Credit
+from ..shell.log import Log, LogLine, Output
 from ..shell.tasks import Tasks
 from .components import Shim, component_in
 from .container_config import DEFAULT, ContainerConfig
@@ -36,7 +37,6 @@ from .facts import ContainerStarted, ContainerStopped, ContainerThrottled, Sandb
 from .image import MEBIBYTE, Image
 from .image_store import FILE as IMAGES
 from .images import image_named
-from .log import Log, LogLine, Output
 from .lookups import Lookup, look_up, names_to_try
 from .messages import (
     ContainerExited,

@@ -29,6 +29,7 @@ from ..shell.code import Compiled
 from ..shell.commands import find_program, not_executable
 from ..shell.commands.network import EMPTY, Headers, HttpRequest, HttpResponse
 from ..shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
+from ..shell.log import Output
 from ..shell.task import Command, Input, Pipe, Sink
 from ..shell.tasks import Tasks
 from . import nginx
@@ -37,7 +38,6 @@ from .container_states import RUNNING
 from .cpu_time import PERIOD
 from .host_paths import HOST
 from .image import Image
-from .log import Output
 from .lookups import ANSWER_TIME, ask, names_to_try
 from .messages import START_ERROR, HookEnded
 from .pages import ALL_HEALTHY, HEALTHY, page

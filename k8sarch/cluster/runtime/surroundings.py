@@ -37,12 +37,12 @@ from ..kernel.files import Files
 from ..kernel.machine import Machine
 from ..shell.call import Later, Program
 from ..shell.commands.network import NO_FILE, UNKNOWN_HOST, HttpRequest, HttpResponse
+from ..shell.log import Log
 from ..shell.task import Task
 from .container_config import ContainerConfig, User
 from .coredns import USUAL, find_dns_server
 from .facts import NameLookedUp
 from .image import Image
-from .log import Log
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox

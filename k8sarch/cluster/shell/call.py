@@ -14,8 +14,8 @@ from ..kernel.files import Files
 from ..kernel.machine import Machine
 from ..runtime.container_config import User
 from ..runtime.image import Image
-from ..runtime.log import Log
 from .known_options import KNOWN_OPTIONS
+from .log import Log
 from .task import Task
 
 if TYPE_CHECKING:

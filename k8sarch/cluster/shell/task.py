@@ -5,9 +5,9 @@ from typing import Any, NamedTuple
 
 from ..kernel.clock import Instant
 from ..kernel.cost import charge, charge_bytes
-from ..runtime.log import Log
 from .code import Check, Compiled, Jump
 from .expansion import LETTERS_MAX, ExpansionFault
+from .log import Log
 
 OUTPUT_MAX = 65_536
 VARIABLES_MAX = 2_000

@@ -18,7 +18,6 @@ from ..kernel.clock import Instant
 from ..kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, charge_copy, meter
 from ..kernel.files import FileFault, Files
 from ..runtime.images.unknown import MARK
-from ..runtime.log import LOG_LINES_MAX, Log
 from .call import Call, Exit, Host, Later, NeedsInput, NotSimulated, Pause, Unfinished
 from .code import (
     Again,
@@ -48,6 +47,7 @@ from .code import (
 from .commands import find_command, find_program
 from .credit import STEP_COST_MAX, Credit
 from .expansion import ITEMS_MAX, Expansion, ExpansionFault
+from .log import LOG_LINES_MAX, Log
 from .parser import parse
 from .patterns import BadPattern, matches
 from .signals import SIGNALS

@@ -6,12 +6,12 @@
 - None, when its status will be that of a task that it waits for.
 """
 
+from ...runtime.commands.programs import ENTRYPOINT, PROGRAMS, print_version
 from ...runtime.versions import VERSIONS, asks_about
 from ..call import Call, Program
 from .control import CONTROL, run_script
 from .files import BINARY, FILES
 from .network import NETWORK, serve
-from .programs import ENTRYPOINT, PROGRAMS, print_version
 from .system import SYSTEM
 from .text import TEXT
 

@@ -5,8 +5,8 @@ from typing import NamedTuple
 from ...kernel.cost import charge
 from ...kernel.machine import Machine
 from ...runtime.containers import Containers, Process, Sandbox
-from ...runtime.log import LogLine
 from ...runtime.programs import command_of
+from ...shell.log import LogLine
 
 FIRST_PID = 40_000
 

@@ -18,10 +18,10 @@ from ...kernel.cost import charge
 from ...runtime.container_states import RUNNING
 from ...runtime.containers import Containers, containers_of
 from ...runtime.images.names import pull_error
-from ...runtime.log import Output
 from ...runtime.messages import PullImage
 from ...runtime.runtime import Runtime, cri_error
 from ...shell.call import Call, NotSimulated, Outcome, Pause, count_of
+from ...shell.log import Output
 from ..host import host_of
 from . import crictl_views as views
 from .calls import ACTION_COST, act, complain, follow, print_lines

@@ -6,13 +6,13 @@ from decimal import Decimal
 from ...etcdctl.command_line import version_of
 from ...kernel.clock import seconds
 from ...kernel.cost import charge
-from ...runtime.image import MEBIBYTE
-from ...runtime.images.unknown import MARK, output_of
-from ...runtime.nginx import IMAGES, MAIN_FILE, ConfigError, load_config
-from ...runtime.versions import describe
-from ..call import Call, Outcome, Pause, Program, count_of
-from .control import succeed
-from .network import in_background, pretend, serve, serve_on
+from ...shell.call import Call, Outcome, Pause, Program, count_of
+from ...shell.commands.control import succeed
+from ...shell.commands.network import in_background, pretend, serve, serve_on
+from ..image import MEBIBYTE
+from ..images.unknown import MARK, output_of
+from ..nginx import IMAGES, MAIN_FILE, ConfigError, load_config
+from ..versions import describe
 from .python import python
 from .redis import redis_client
 from .sql import PSQL_OPTIONS, mysql, psql, read_options, refused

@@ -14,10 +14,10 @@ from typing import Any
 
 from ...kernel.clock import Duration
 from ...kernel.cost import charge, charge_bytes, meter
-from ...runtime.images.unknown import MARK
-from ..call import Call, Outcome, Pause, Unfinished
-from ..credit import SPEED
-from .network import serve, serve_on
+from ...shell.call import Call, Outcome, Pause, Unfinished
+from ...shell.commands.network import serve, serve_on
+from ...shell.credit import SPEED
+from ..images.unknown import MARK
 
 SCRIPT_MAX = 8_192
 TEXT_MAX = 16_384

@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from itertools import pairwise
 
 from ...kernel.cost import charge
-from ...runtime.images.unknown import MARK
-from ..call import Call
+from ...shell.call import Call
+from ..images.unknown import MARK
 
 MYSQL_OPTIONS = {"h": "host", "u": "user", "P": "port", "e": "execute"}
 PSQL_OPTIONS = {"h": "host", "U": "username", "p": "port", "c": "command"}

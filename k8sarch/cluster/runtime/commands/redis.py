@@ -16,10 +16,10 @@ import orjson
 from ...kernel.clock import Instant, seconds
 from ...kernel.cost import charge, charge_bytes
 from ...kernel.files import FileFault, Files
-from ...runtime.container_config import ContainerConfig
-from ..call import Call, count_of
-from ..patterns import matches
-from .lines import joined, lines_of
+from ...shell.call import Call, count_of
+from ...shell.commands.lines import joined, lines_of
+from ...shell.patterns import matches
+from ..container_config import ContainerConfig
 
 DATA = "/data/dump.rdb"
 EXPIRES = "\0expires"  # the key of the snapshot file that lists when the others expire

@@ -34,9 +34,11 @@ ACTIVITIES = (
     Activity("kubectl", gettext_noop("Using kubectl"), "kubectl/|terminal/|jsonpath|openapi"),
     Activity("workloads", gettext_noop("Running and scaling workloads"), "controllers/|disruption|metrics"),
     Activity(
-        "containers", gettext_noop("Starting and inspecting containers"), "kubelet|runtime/|image_registry"
+        "containers",
+        gettext_noop("Starting and inspecting containers"),
+        "kubelet|runtime/|shell/log|image_registry",
     ),
-    Activity("shell", gettext_noop("Working in a shell"), "shell/|terminal/script"),
+    Activity("shell", gettext_noop("Working in a shell"), "shell/(?!log)|runtime/commands/|terminal/script"),
     Activity(
         "scheduling", gettext_noop("Placing pods on nodes"), "scheduler/|kubelet/admission|resource_?claim"
     ),
@@ -61,7 +63,7 @@ ACTIVITIES = (
         "nodes",
         gettext_noop("Breaking and repairing machines"),
         "binaries/|^logs|faults/|kernel/|node_lifecycle|node_status|eviction|machine_host|systemd|"
-        "tools/(?!apt|kernel_settings|etcd|kubeadm)",
+        "tools/(?!apt|kernel_settings|kubectl|network|openssl)",
     ),
     Activity(
         "installation",

@@ -56,7 +56,7 @@ from .spec import WORKERS_MAX, ClusterSpec, accidents_of, past_command
 from .systemd.systemd import Systemd
 from .terminal.host import login_shell
 from .terminal.in_pod import run_kubectl_in_pod
-from .terminal.terminal import Kubectl
+from .terminal.terminal import Terminal
 
 OUTSIDE = "outside"
 ADMIN_CONFIG = "/tmp/.admin.conf"  # noqa: S108 - on the simulated workstation
@@ -152,7 +152,7 @@ class Cluster:
         workstation = self.world.add_machine("workstation", OUTSIDE, "a")
         admin = admin_kubeconfig(self.configuration, spec.control_plane_names(), self.installed)
         workstation.programs = {
-            "kubectl": (Kubectl, {"kubeconfig": "" if spec.is_bare else admin}),
+            "kubectl": (Terminal, {"kubeconfig": "" if spec.is_bare else admin}),
             "api-client": (ApiClient, {}),
             "installer": (Installer, {"app": spec.app, "objects": spec.objects}),
         }

@@ -14,7 +14,7 @@ import re
 from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, Protocol, cast
+from typing import Any
 
 from ..etcd.facts import machine_of
 from ..etcd.member import EtcdMember
@@ -27,7 +27,6 @@ from ..kernel.cost import charge
 from ..kernel.machine import Machine
 from ..kernel.tls import UNTRUSTED, TLSError, TLSFiles, handshake_error, parse_certificates, read_file, verify
 from ..shell.call import Call, Later
-from ..shell.task import Task
 from .command_line import CommandLine, ToolError, log
 
 PROCESS = "etcdctl"
@@ -44,14 +43,6 @@ LEADER_TIMEOUT = seconds(3)  # etcd ends a watch after three election time-outs 
 
 Request = Callable[[int], object]  # makes a message with the given number
 Header = tuple[int, int, int]  # ID of the cluster, ID of the member, term
-
-
-class Place(Protocol):
-    """The host of a shell that has the tools of etcd."""
-
-    @property
-    def machine(self) -> Machine: ...
-    def wake(self, task: Task) -> None: ...
 
 
 class Waiting(Exception):
@@ -102,7 +93,7 @@ class Session(Later):
 
     def __init__(self, call: Call) -> None:
         super().__init__()
-        self.value, self.task, self.host = self, call.task, cast(Place, call.host)
+        self.value, self.task, self.host = self, call.task, call.host
         self.rounds: list[list[Exchange]] = []
         self.input: str | None = None
         self.stream: Stream | None = None
@@ -174,7 +165,7 @@ def header_of(member: EtcdMember) -> Header:
 
 
 def machine_running(call: Call) -> Machine:
-    return cast(Place, call.host).machine
+    return call.host.machine
 
 
 class Connection:

@@ -1,3 +1,1 @@
-"""kubectl on the workstation: executes a command line with requests to the API server, and returns the
-printed text.
-"""
+"""kubectl: executes a command line with requests to the API server, and returns the printed text."""

@@ -28,7 +28,7 @@ class CommandClient(Client):
 
     def __init__(self, verb: Verb, endpoint: Endpoint, identity: Options, timeout: Duration) -> None:
         self.verb = verb
-        self.client = verb.kubectl.client
+        self.client = verb.terminal.client
         self.config = endpoint
         self.error = ""  # why its server cannot be used
         self.user = endpoint.certificate.common_name if endpoint.certificate else ""
@@ -54,9 +54,9 @@ class CommandClient(Client):
         writing = {"tracksFields": True, "fieldManager": self.verb.manager} if verb in WRITES else {}
         options = {**writing, **(options or {}), **self.identity}
         request = Request(0, verb, resource, namespace, name, subresource, body, options)
-        logged = LoggedRequest(request, self.verb.kubectl.now, self.config.url)
+        logged = LoggedRequest(request, self.verb.terminal.now, self.config.url)
         if self.error:
-            self.verb.kubectl.after(0, self.fail_call, (then or self.ignore_reply, argument, logged))
+            self.verb.terminal.after(0, self.fail_call, (then or self.ignore_reply, argument, logged))
             return
         self.client.sign_in(self.config)
         self.client.call(
@@ -82,7 +82,7 @@ class CommandClient(Client):
         self.last_request = logged
         if self.verb.verbosity >= LOGS_REQUESTS:
             with self.verb.printing():
-                self.verb.notice(logged.text(reply, self.verb.kubectl.world, self.verb.verbosity))
+                self.verb.notice(logged.text(reply, self.verb.terminal.world, self.verb.verbosity))
         for warning in reply.warnings:
             self.verb.warn(warning)
         then(reply, argument)

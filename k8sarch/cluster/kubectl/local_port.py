@@ -4,42 +4,36 @@ Other lines of the terminal send them with curl and wget. Such a verb has its po
 each request in `serve`, until it is ended.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from ..kernel.clock import Instant
 from ..shell.call import Later
 from ..shell.commands.network import HttpRequest, HttpResponse
-
-if TYPE_CHECKING:
-    from ..terminal.script import Script
-    from ..terminal.terminal import Kubectl
-
+from .protocols import Terminal
 
 LOCALHOST = "127.0.0.1"
 
 
 @dataclass(eq=False, slots=True)
 class LocalRequest:
-    """A request to a local port. `script`: the line that waits for `reply`."""
+    """A request to a local port. `resume` continues the line that waits for `reply`."""
 
     request: HttpRequest
     reply: Later
-    script: Script
+    terminal: Terminal
+    resume: Callable[[object], None]
     began: Instant
 
     def answer(self, reply: HttpResponse) -> None:
         """Give the reply to curl or wget."""
-        kubectl = self.script.kubectl
-        self.reply.arrive(reply._replace(address=LOCALHOST, took=kubectl.world.now - self.began))
-        kubectl.after(0, self.script.go_on)
+        self.reply.arrive(reply._replace(address=LOCALHOST, took=self.terminal.world.now - self.began))
+        self.terminal.after(0, self.resume)
 
 
-def is_free(port: int, kubectl: Kubectl) -> bool:
+def is_free(port: int, terminal: Terminal) -> bool:
     """Return whether no command listens on a port."""
-    return not any(port in verb.ports for verb in kubectl.running)
+    return not any(port in verb.ports for verb in terminal.running)
 
 
 def reply_from(response: str) -> HttpResponse:

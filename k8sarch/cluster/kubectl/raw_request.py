@@ -66,7 +66,7 @@ class RawRequest:
         if path == "/":
             return {"paths": list(ROOT)}
         try:
-            return discovered(path, custom=kinds_defined_in(self.verb.kubectl.world))
+            return discovered(path, custom=kinds_defined_in(self.verb.terminal.world))
         except NoSuchPath:
             return None
 
@@ -74,9 +74,11 @@ class RawRequest:
         """Pass on the answer."""
         body = reply.body
         if self.known is not None and reply.ok:
-            kubectl = self.verb.kubectl
+            terminal = self.verb.terminal
             body = (
-                served_version(kubectl.world, kubectl.client.server) if self.known is VERSION else self.known
+                served_version(terminal.world, terminal.client.server)
+                if self.known is VERSION
+                else self.known
             )
             if isinstance(body, dict) and body.get("kind") == "Status":
                 reply = Reply(False, body["code"], body, body["reason"], reply.because)

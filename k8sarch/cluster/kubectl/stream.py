@@ -56,7 +56,7 @@ class Stream:
 
     def call_after(self, delay: Duration, then: Callable[[], None]) -> None:
         self.alarms.append(Alarm(then))
-        self.verb.kubectl.after(min(delay, TIMEOUT_MAX), self.alarms[-1].ring, None, self.verb.because)
+        self.verb.terminal.after(min(delay, TIMEOUT_MAX), self.alarms[-1].ring, None, self.verb.because)
 
     def end_after(self, timeout: Duration, then: Callable[[], None]) -> None:
         """If the stream is still open after this time, call `then` and finish it."""
@@ -98,9 +98,9 @@ class Stream:
 
     def disconnected(self) -> None:
         """Close the stream soon. The client still iterates over its streams now."""
-        client = self.verb.kubectl.client
+        client = self.verb.terminal.client
         is_silent = client.pinged is not None and client.heard < client.pinged
-        self.verb.kubectl.after(0, self.lost, is_silent)
+        self.verb.terminal.after(0, self.lost, is_silent)
 
     def lost(self, is_silent: bool) -> None:
         """Close the stream after the connection was lost. A watch takes a closed one for its normal end."""

@@ -32,11 +32,10 @@ from .local_port import LocalRequest
 from .output import OUTPUT_FLAGS, Notice, OutputFormat, joined
 from .parser import Arguments, UsageError, duration_of, kind_of, targets
 from .printers import OUTPUT_MAX, full_name
+from .protocols import ScriptRun, Terminal
 from .refusals import is_from_server, is_unreachable, refusal, sole_refusal
 
 if TYPE_CHECKING:
-    from ..terminal.terminal import Kubectl
-    from ..terminal.tools.kubectl import Run
     from .stream import Stream
 
 
@@ -73,13 +72,13 @@ class Verb:
     takes_command: ClassVar[bool] = False  # whether a command may follow after "--"
     ports: dict[int, int] = {}  # on which it listens → the port that it forwards to; see local_port.py
 
-    def __init__(self, kubectl: Kubectl, arguments: Arguments) -> None:
-        self.kubectl = kubectl
+    def __init__(self, terminal: Terminal, arguments: Arguments) -> None:
+        self.terminal = terminal
         self.arguments = arguments
-        self.run: Run | None = None  # the `Run` of a command in a script; see script.py
+        self.run: ScriptRun | None = None  # only a command in a script has one
         self.streams: list[Stream] = []  # its open watches; see stream.py
         self.shown = 0  # how many of the texts in `printed` are shown already
-        self.because: Causes = kubectl.world.because  # the user's command: the cause of all requests
+        self.because: Causes = terminal.world.because  # the user's command: the cause of all requests
         self.printed: list[str] = []
         self.size = 0  # characters in `printed` and `errors`
         self.number = 0  # among the commands of the terminal
@@ -118,8 +117,8 @@ class Verb:
 
     def config_files(self, may_create: bool = False) -> ConfigFiles:
         """Read the kubeconfig of the shell in which the command runs. Raises UsageError."""
-        run, shell = self.run, self.kubectl.shell
-        files, task = (run.tasks.files, run.task) if run else (shell.files, shell.task)
+        run, terminal = self.run, self.terminal
+        files, task = (run.tasks.files, run.task) if run else (terminal.files, terminal.task)
         return ConfigFiles(files, task, self.arguments.flags.get("kubeconfig", ""), may_create)
 
     # Defined by each verb
@@ -426,8 +425,8 @@ class Verb:
     def flush(self) -> None:
         """Show what was printed since the last call, while the command continues."""
         texts, self.shown = self.printed[self.shown :], len(self.printed)
-        if texts and self in self.kubectl.running:
-            self.kubectl.write(self, texts)
+        if texts and self in self.terminal.running:
+            self.terminal.write(self, texts)
 
     def print_error(self, text: str, sole: str = "") -> None:
         """Print an error message, without duplicates. `sole`: its wording if it stays the only one. The exit
@@ -459,7 +458,7 @@ class Verb:
     def print_failure(self, reply: Reply, words: str) -> None:
         """Print a refusal as an error of kubectl's own: `words`, and then the message."""
         if is_unreachable(reply) and isinstance(self.client, CommandClient) and self.client.last_request:
-            words += f"{self.client.last_request.describe(self.kubectl.world)}: "
+            words += f"{self.client.last_request.describe(self.terminal.world)}: "
         elif not is_from_server(reply):
             self.print_refusal(reply)
             return
@@ -484,7 +483,7 @@ class Verb:
             count = len(self.warnings)
             self.print_error(f"error: {count} warning{'s' * (count > 1)} received")
         text = joined([*self.printed, *self.error_lines()]).removesuffix("\n")
-        self.kubectl.ended(self, text, self.exit_code if self.has_failed else 0)
+        self.terminal.ended(self, text, self.exit_code if self.has_failed else 0)
 
     def hang_up(self) -> None:
         """Close the watches, and send no more requests."""

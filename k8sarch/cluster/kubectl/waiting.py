@@ -35,7 +35,7 @@ class Waiter:
     def start(self, targets: list[Reference], timeout: Duration) -> None:
         """Wait for the objects. The command goes on until they all meet the condition, or time is up."""
         self.queue = targets[::-1]
-        self.timeout, self.deadline = timeout, self.verb.kubectl.now + timeout
+        self.timeout, self.deadline = timeout, self.verb.terminal.now + timeout
         self.verb.pending += 1
         self.look(None)
 
@@ -51,19 +51,19 @@ class Waiter:
     def listed(self, reply: Reply, _: object) -> None:
         """Go on with the next object, or watch this one."""
         verb, target = self.verb, self.queue[-1]
-        left = self.deadline - verb.kubectl.now
+        left = self.deadline - verb.terminal.now
         if not reply.ok and (is_from_server(reply) or left <= 0):
             if not (self.is_optional and is_from_server(reply)):
                 verb.print_refusal(reply)
             self.queue.pop()
             self.look(None)
         elif not reply.ok:
-            verb.kubectl.after(RETRY, self.look, None, verb.because)
+            verb.terminal.after(RETRY, self.look, None, verb.because)
         elif self.check(next(iter(reply.body["items"]), None)):
             self.look(None)
         elif left <= 0:
             self.give_up()
-        elif verb in verb.kubectl.running:
+        elif verb in verb.terminal.running:
             options = {**self.options, "resourceVersion": get(reply.body, "metadata.resourceVersion")}
             options = in_version(target.kind, options)
             stream = Stream(verb, target.kind.plural, target.namespace, options, self.changed_to)
@@ -83,13 +83,13 @@ class Waiter:
     def changed_to(self, type_: str, document: Document, stream: Stream) -> None:
         if type_ != "BOOKMARK" and self.check(None if type_ == "DELETED" else document):
             if self.pause:
-                self.verb.kubectl.after(self.pause, self.look, None, self.verb.because)
+                self.verb.terminal.after(self.pause, self.look, None, self.verb.because)
             else:
                 self.look(None)
             stream.finish()
 
     def resume(self) -> None:
-        self.verb.kubectl.after(RETRY, self.look, None, self.verb.because)
+        self.verb.terminal.after(RETRY, self.look, None, self.verb.because)
 
     def give_up(self) -> None:
         """Report the current object, and look once at each of the others."""

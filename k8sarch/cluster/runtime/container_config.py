@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from ..api.document import Document
 from ..cni.names import Resolver
+from ..shell.user import User
 
 ROOTLESS = {  # part of an image's name → the user and the group of its USER
     "unprivileged": (101, 101),
@@ -33,16 +34,6 @@ class Mount(NamedTuple):
     is_read_only: bool = False
     sub_path: str = ""
     is_executable: bool = True  # whether the mode of its files lets them run as programs
-
-
-class User(NamedTuple):
-    """Whom the processes of a container run as. `groups` are all groups; `owner` is the one that owns its
-    volumes (fsGroup)."""
-
-    id: int = 0
-    group: int = 0
-    groups: tuple[int, ...] = (0,)
-    owner: int | None = None
 
 
 def user_of(pod: Document, container: Document, image: str) -> User:

@@ -23,10 +23,10 @@ from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from ..shell.call import Program
-from ..shell.commands.network import SERVER_STAGES
 from ..shell.credit import Credit
 from ..shell.log import Log, LogLine, Output
 from ..shell.tasks import Tasks
+from .commands.servers import SERVER_STAGES
 from .components import Shim, component_in
 from .container_config import DEFAULT, ContainerConfig
 from .container_states import ABSENT, CREATE, EXIT, EXITED, RUNNING, START, next_state

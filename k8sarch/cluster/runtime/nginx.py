@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING
 
 from ..kernel.cost import charge
 from ..kernel.files import Files
-from .images.unknown import MARK
+from ..shell.call import MARK
 
 if TYPE_CHECKING:
     from .surroundings import Surroundings

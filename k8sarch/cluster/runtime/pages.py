@@ -9,7 +9,8 @@ import re
 from ..kernel.clock import seconds
 from ..kernel.cost import charge_bytes
 from ..kernel.files import Files
-from .images.unknown import MARK, response_of
+from ..shell.call import MARK
+from .images.unknown import response_of
 from .policy_server import RULES_FILE, log_line, reviewed
 from .root_files import ROOTS
 from .surroundings import Surroundings

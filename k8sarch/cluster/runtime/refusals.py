@@ -12,10 +12,10 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from ..kernel.binary import StartError
+from ..shell.call import MARK
 from . import nginx
 from .container_states import RUNNING
 from .coredns import load_corefile
-from .images.unknown import MARK
 
 if TYPE_CHECKING:
     from .surroundings import Surroundings

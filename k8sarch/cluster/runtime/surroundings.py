@@ -36,13 +36,19 @@ from ..kernel.cost import Cost, charge
 from ..kernel.files import Files
 from ..kernel.machine import Machine
 from ..shell.call import Later, Program
+from ..shell.commands import name_in_path
 from ..shell.commands.network import NO_FILE, UNKNOWN_HOST, HttpRequest, HttpResponse
 from ..shell.log import Log
 from ..shell.task import Task
-from .container_config import ContainerConfig, User
+from ..shell.user import User
+from .commands import IN_CONTAINERS
+from .commands.programs import ENTRYPOINT, print_version
+from .commands.servers import serve
+from .container_config import ContainerConfig
 from .coredns import USUAL, find_dns_server
 from .facts import NameLookedUp
 from .image import Image
+from .versions import VERSIONS, asks_about
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
@@ -139,6 +145,20 @@ class Surroundings:
         return ETCD_TOOLS if self.image.program == "etcd" and self.process.config.has_host_network else {}
 
     @property
+    def stand_in(self) -> Program:
+        """What runs in place of a program that is not simulated."""
+        return serve
+
+    def find_installed(self, word: str, arguments: list[str]) -> Program | None:
+        """Return the program of the image that the first word of a command names."""
+        name = word.rpartition("/")[2]
+        is_installed = name in (name_in_path(word), ENTRYPOINT) and self.has(name)
+        is_described = self.is_known and (name in VERSIONS or name not in IN_CONTAINERS)
+        if is_described and (is_installed or self.has_own(word)) and asks_about(name, arguments):
+            return print_version
+        return IN_CONTAINERS.get(name, serve) if is_installed else None
+
+    @property
     def machine(self) -> Machine:
         return self.containers.machine
 
@@ -153,6 +173,16 @@ class Surroundings:
     def image(self) -> Image:
         """The image of the container."""
         return self.process.image
+
+    @property
+    def is_known(self) -> bool:
+        """Whether the files and programs of the image are known."""
+        return self.image.is_known
+
+    @property
+    def stop_code(self) -> int:
+        """The exit code of the image's server after SIGTERM."""
+        return self.image.stop_code
 
     @property
     def files(self) -> Files:

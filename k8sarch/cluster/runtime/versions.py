@@ -6,7 +6,7 @@ of its build, are not printed.
 
 import re
 
-from .images.unknown import MARK
+from ..shell.call import MARK
 
 ETCD = "etcd Version: {}\nGo OS/Arch: linux/amd64"
 VERSIONS = {  # program → the arguments that ask for its version, the answer, and a recent version

@@ -6,23 +6,23 @@ import posixpath
 from collections.abc import Callable, Mapping
 from datetime import datetime
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from ..kernel.clock import Duration, Instant
 from ..kernel.cost import charge, charge_bytes, charge_copy
 from ..kernel.files import Files
 from ..kernel.machine import Machine
-from ..runtime.container_config import User
-from ..runtime.image import Image
 from .known_options import KNOWN_OPTIONS
 from .log import Log
 from .task import Task
+from .user import User
 
 if TYPE_CHECKING:
-    from ..runtime.surroundings import Surroundings
+    from .commands.network import HttpRequest, HttpResponse
     from .tasks import Tasks
 
 
+MARK = "[simulated]"  # begins a line that the real program would not print
 DEVICE_SIZE = 512  # bytes that a read from a device returns
 INPUTS_MAX = 2_097_152  # characters of all files that one command reads
 NONE: Mapping[str, str] = MappingProxyType({})
@@ -65,29 +65,44 @@ class Host(Protocol):
     """The container or machine in which a shell runs."""
 
     @property
-    def own_programs(self) -> Mapping[str, Program]: ...
-    @property
     def machine(self) -> Machine: ...
     @property
     def hostname(self) -> str: ...
     @property
     def ip(self) -> str: ...
     @property
-    def image(self) -> Image: ...
-    @property
     def user(self) -> User: ...
     @property
     def log(self) -> Log | None: ...
     @property
     def is_busybox(self) -> bool: ...
-    def wake(self, task: Task) -> None: ...
-    def has(self, name: str) -> bool: ...
+    @property
+    def is_known(self) -> bool:
+        """Whether its files and programs are known. If not, any of them may exist."""
+
+    @property
+    def stop_code(self) -> int:
+        """The exit code of its server after SIGTERM."""
+
+    @property
+    def own_programs(self) -> Mapping[str, Program]:
+        """The programs that take precedence over all others, even over those of the shell."""
+
+    @property
+    def stand_in(self) -> Program:
+        """What runs in place of a program that exists, but is not simulated."""
+
+    def find_installed(self, word: str, arguments: list[str]) -> Program | None:
+        """Return the installed program that the first word of a command names."""
+
     def has_own(self, word: str) -> bool: ...
     def advice(self, words: list[str]) -> str: ...
+    def wake(self, task: Task) -> None: ...
     def date(self, now: Instant) -> datetime: ...
     def random(self) -> int: ...
     def allocate(self, size: int, cpu: int) -> None: ...
     def free_disk(self) -> int: ...
+    def fetch(self, request: HttpRequest) -> HttpResponse | Later: ...
 
 
 class Later:
@@ -130,11 +145,6 @@ class Call:
         """The container or machine in which the command runs."""
         return self.tasks.host
 
-    @property
-    def container(self) -> Surroundings:
-        """The host and its network, for the programs that only containers have."""
-        return cast("Surroundings", self.tasks.host)
-
     def print(self, text: str) -> None:
         """Write to the standard output."""
         self.tasks.write(self.task, 1, text)
@@ -153,7 +163,7 @@ class Call:
     def may_exist(self, name: str) -> bool:
         """Return whether a file that is missing here could be there in a real container, because the image is
         unknown. The files of a read-only volume, such as a ConfigMap, are known."""
-        if self.host.image.is_known:
+        if self.host.is_known:
             return False
         place, _ = self.files.find(self.path(name))
         return "/" not in name or not (place.path and place.is_read_only)

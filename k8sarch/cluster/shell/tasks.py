@@ -17,8 +17,7 @@ from contextlib import suppress
 from ..kernel.clock import Instant
 from ..kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, charge_copy, meter
 from ..kernel.files import FileFault, Files
-from ..runtime.images.unknown import MARK
-from .call import Call, Exit, Host, Later, NeedsInput, NotSimulated, Pause, Unfinished
+from .call import MARK, Call, Exit, Host, Later, NeedsInput, NotSimulated, Pause, Unfinished
 from .code import (
     Again,
     Case,
@@ -67,8 +66,7 @@ CHANGES_STREAMS = ("exec", "break", "continue")
 
 
 class Tasks:
-    """The processes of a container. `host`: what the commands see of the container, see
-    `Surroundings`."""
+    """The processes of a container. `host`: what the commands see of the container."""
 
     __slots__ = (
         "host",
@@ -195,7 +193,7 @@ class Tasks:
             if task.traps[name]:
                 task.signals.append(name)
         elif task.ports and name in ("TERM", "INT", "QUIT") and task.is_at_end:
-            self.end(task, self.host.image.stop_code)
+            self.end(task, self.host.stop_code)
         elif name not in ("0", "CHLD", "STOP", "CONT") and (number != 1 or name == "KILL"):
             self.end(task, 128 + SIGNALS.get(name, 15))
         return True

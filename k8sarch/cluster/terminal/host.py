@@ -15,15 +15,15 @@ from ..kernel.clock import Instant, ms
 from ..kernel.component import Component
 from ..kernel.files import FULL_DISK
 from ..kubectl.local_port import LOCALHOST, LocalRequest
-from ..runtime.container_config import User
 from ..runtime.containers import Containers
-from ..runtime.image import Image
 from ..runtime.surroundings import TOOLS, with_reply
 from ..shell.call import Call, Later, Program
 from ..shell.code import Compiled
+from ..shell.commands import COMMANDS, name_in_path
 from ..shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
 from ..shell.task import Task
 from ..shell.tasks import PATH
+from ..shell.user import User
 from .absent_programs import advice_for
 
 if TYPE_CHECKING:
@@ -40,29 +40,37 @@ PROGRAMS = TOOLS["debian"] - {"apt", "apt-get", "getent", "perl"}
 
 
 class Host:
-    """A machine, not a container. `kubectl`: the component that runs the shell."""
+    """A machine, not a container. `terminal`: the component that runs the shell."""
 
     hostname = ""
     ip = "127.0.1.1"
-    image = Image("host", 0)
+    is_known = True
+    stop_code = 0
     is_busybox = False
     log = None
     user = User()
+    installed = PROGRAMS  # the names of the commands that it shares with containers
     own_programs: Mapping[str, Program] = MappingProxyType({})
 
     def __init__(self, script: Script) -> None:
         self.script = script
-        self.kubectl = script.kubectl
-        self.machine = self.kubectl.machine
+        self.terminal = script.terminal
+        self.machine = self.terminal.machine
 
     def wake(self, task: Task) -> None:
         """Call the paused command of a task again."""
         task.wakes = 0
-        self.kubectl.after(0, self.script.go_on)
+        self.terminal.after(0, self.script.go_on)
 
-    def has(self, name: str) -> bool:
-        """Return whether there is such a program."""
-        return name in PROGRAMS
+    @property
+    def stand_in(self) -> Program:
+        """What runs in place of a binary file."""
+        return refuse_binary
+
+    def find_installed(self, word: str, arguments: list[str]) -> Program | None:
+        """Return the command of the shell that a word names, if the machine has it."""
+        name = name_in_path(word)
+        return COMMANDS.get(name) if name in self.installed else None
 
     def has_own(self, word: str) -> bool:
         """Return False: only a container has a main program of its own."""
@@ -78,7 +86,7 @@ class Host:
 
     def random(self) -> int:
         """Return a random number below 32768."""
-        return self.kubectl.rng.below(32_768)
+        return self.terminal.rng.below(32_768)
 
     def allocate(self, size: int, cpu: int) -> None:
         """Do nothing: there is always enough memory and CPU."""
@@ -89,11 +97,11 @@ class Host:
 
     def ask_local_port(self, request: HttpRequest) -> Later | None:
         """Send a request to `kubectl port-forward` or `kubectl proxy`, if one listens on its port."""
-        verb = next((each for each in self.kubectl.running if request.port in each.ports), None)
+        verb = next((each for each in self.terminal.running if request.port in each.ports), None)
         if verb is None:
             return None
-        asked = LocalRequest(request, Later(), self.script, self.kubectl.world.now)
-        self.kubectl.after(0, verb.serve, asked)
+        asked = LocalRequest(request, Later(), self.terminal, self.script.go_on, self.terminal.world.now)
+        self.terminal.after(0, verb.serve, asked)
         return asked.reply
 
     def ask_pod(self, sender: Component, request: HttpRequest) -> HttpResponse:
@@ -120,9 +128,14 @@ class Host:
             delay += world.links.request_delay(trace.node, machine_of(reached.ip))
             reply = reply._replace(took=reply.took + delay)
             trace = (reply.onward or with_reply(trace, reply))._replace(balancer=trace.balancer)
-        if sender is self.kubectl:
+        if sender is self.terminal:
             world.traces.typed = trace
         return reply._replace(address=host)
+
+
+def refuse_binary(call: Call) -> int:
+    """Report that a binary file cannot run."""
+    return call.print_error("cannot execute binary file: Exec format error", 126)
 
 
 def login_shell(hostname: str) -> Task:

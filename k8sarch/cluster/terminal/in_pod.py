@@ -9,10 +9,11 @@ from ..apiserver.direct_reads import next_server
 from ..kernel.clock import ms
 from ..kernel.tls import Endpoint
 from ..kubectl.verb import Verb
+from ..runtime.commands.container import get_container
 from ..runtime.surroundings import API_ENDPOINT
 from ..shell.call import Call, Later, NotSimulated, Outcome, Pause
 from ..shell.task import size_of_memory
-from .terminal import Kubectl
+from .terminal import Terminal
 from .tools.kubectl import Run, print_output, start_command
 
 PROCESS = "kubectl"
@@ -25,7 +26,7 @@ class PodRun(Run):
 
     def __init__(self, call: Call) -> None:
         super().__init__(call)
-        self.container = call.container
+        self.container = get_container(call)
 
     def write(self, texts: list[str]) -> None:
         self.tasks.credit.spend(sum(map(len, texts)) // 5)
@@ -45,7 +46,7 @@ class LaterRun(Later):
         return size_of_memory(self.value)
 
 
-class PodKubectl(Kubectl):
+class PodKubectl(Terminal):
     """Runs the kubectl commands of all containers on a machine. The first command starts this process."""
 
     def connect(self, run: Run | None, endpoint: Endpoint) -> str:
@@ -80,12 +81,12 @@ def run_kubectl_in_pod(call: Call) -> Outcome:
     if isinstance(call.memory, Run):
         later.value = call.memory
     else:
-        machine = call.container.machine
+        machine = call.host.machine
         if PROCESS not in machine.components:
             machine.components[PROCESS] = PodKubectl(machine, PROCESS)
-        kubectl = machine.component(PROCESS, PodKubectl)
-        kubectl.drop_orphans()
+        terminal = machine.component(PROCESS, PodKubectl)
+        terminal.drop_orphans()
         call.tasks.credit.spend(START_COST)
-        later.value = start_command(call, PodRun(call), kubectl)
+        later.value = start_command(call, PodRun(call), terminal)
     exit_code = print_output(call, later.value)
     return Pause(None, later) if exit_code is None else exit_code

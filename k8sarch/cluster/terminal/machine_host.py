@@ -38,13 +38,14 @@ from .tools.ssh import find_machine
 if TYPE_CHECKING:
     from .script import Script
 
-SHARED = PROGRAMS | {"curl", "nc", "time", "watch", "wget"}  # the same programs as in containers
 HTTPS_PORT, KUBELET_PORT = 443, 10250
 NO_ANSWER = HttpResponse(took=days(365))  # the kernel accepts the connection, but the process is silent
 
 
 class MachineHost(Host):
     """A control plane machine or a worker."""
+
+    installed = PROGRAMS | {"curl", "nc", "time", "watch", "wget"}
 
     def __init__(self, script: Script, machine: Machine) -> None:
         super().__init__(script)
@@ -64,9 +65,6 @@ class MachineHost(Host):
             if missing
             else ON_MACHINES
         )
-
-    def has(self, name: str) -> bool:
-        return name in SHARED
 
     def free_disk(self) -> int:
         charge(10 + 5 * len(self.containers.sandboxes))

@@ -47,7 +47,7 @@ from .tools import EVERYWHERE
 from .typed import PROGRAMS
 
 if TYPE_CHECKING:
-    from .terminal import Kubectl
+    from .terminal import Terminal
 
 
 SCRIPTS_MAX = 8  # that run at the same time
@@ -67,10 +67,10 @@ def end_jobs(call: Call) -> int:
     for word in words:
         charge(20 + 3 * len(options))
         word = jobs.get(word, word)
-        owner = next((each for each in script.kubectl.scripts if each.has_process(word)), script)
+        owner = next((each for each in script.terminal.scripts if each.has_process(word)), script)
         status = kill(Call(owner.tasks, call.task, ["kill", *options, word], None)) or status
-        script.kubectl.drop(owner)
-        script.kubectl.after(0, owner.go_on)
+        script.terminal.drop(owner)
+        script.terminal.after(0, owner.go_on)
     return status
 
 
@@ -84,7 +84,7 @@ def list_jobs(call: Call) -> int:
     """jobs"""
     script = cast("Workstation", call.host).script
     for number, process in script.running_jobs().items():
-        owner = next(each for each in script.kubectl.scripts if each.has_process(str(process)))
+        owner = next(each for each in script.terminal.scripts if each.has_process(str(process)))
         charge(10)
         call.print(f"[{number}]   Running                 {owner.line}\n")
     return 0
@@ -95,16 +95,13 @@ class Workstation(Host):
 
     hostname = "workstation"
     ip = "198.51.100.10"
+    installed = PROGRAMS
     own_programs: Mapping[str, Program] = {
         **EVERYWHERE,
         "kill": end_jobs,
         "jobs": list_jobs,
         "kubeadm": run_elsewhere,
     }
-
-    def has(self, name: str) -> bool:
-        """Return whether there is such a program."""
-        return name in PROGRAMS
 
     def job(self, process: int) -> int:
         """Return the number of a new job in the background."""
@@ -121,7 +118,7 @@ class Workstation(Host):
             return self.ask_local_port(request) or HttpResponse(error=REFUSED, address=LOCALHOST)
         if request.path != "/" and PUBLIC.search(request.host[:253]):
             return ask_internet(request)
-        return self.ask_pod(self.kubectl, request)
+        return self.ask_pod(self.terminal, request)
 
 
 class Shell:
@@ -148,19 +145,19 @@ class Shell:
 class Script:
     """A running script: one line, or several such as a loop."""
 
-    def __init__(self, kubectl: Kubectl, shell: Shell, line: str) -> None:
-        self.kubectl = kubectl
+    def __init__(self, terminal: Terminal, shell: Shell, line: str) -> None:
+        self.terminal = terminal
         self.shell = shell
         self.line = line
-        self.because: Causes = kubectl.world.because
+        self.because: Causes = terminal.world.because
         self.refusals: Causes = ()
         self.exit_code = 0  # of the first kubectl that failed
         self.text = ""
         self.shown = 0  # the characters of `text` that are shown already
-        self.ends = kubectl.world.now + LASTS_MAX
+        self.ends = terminal.world.now + LASTS_MAX
         self.wakes: Instant | None = None
         self.output = Pipe()
-        credit = Credit(shell.processor, kubectl.world.now, BURST)
+        credit = Credit(shell.processor, terminal.world.now, BURST)
         self.tasks = Tasks(Workstation(self), shell.files, credit, PIPE_MAX)
         self.tasks.count = shell.processes
         shell.processes += PROCESSES
@@ -186,9 +183,9 @@ class Script:
 
     def go_on(self, _: object = None) -> None:
         """Run the programs until all of them wait."""
-        if self not in self.kubectl.scripts:
+        if self not in self.terminal.scripts:
             return
-        world = self.kubectl.world
+        world = self.terminal.world
         world.because = self.because
         while True:
             wake = self.run(world.now)
@@ -196,11 +193,11 @@ class Script:
             self.text += text
             if not text or len(self.text) > PRINTED_MAX:
                 break
-        if sum(each.memory for each in self.kubectl.scripts) > MEMORY_MAX:
-            max(self.kubectl.scripts, key=lambda each: each.memory).kill()
-            if self not in self.kubectl.scripts:
+        if sum(each.memory for each in self.terminal.scripts) > MEMORY_MAX:
+            max(self.terminal.scripts, key=lambda each: each.memory).kill()
+            if self not in self.terminal.scripts:
                 return
-        self.kubectl.drop(self)
+        self.terminal.drop(self)
         is_over = not self.tasks.tasks or len(self.text) > PRINTED_MAX or world.now >= self.ends
         if self.root is not None and (is_over or not self.has_process(str(self.root.number))):
             keep_shell(self.shell.task, self.root)
@@ -208,10 +205,10 @@ class Script:
         if is_over:
             self.end()
         elif len(self.text) > self.shown:
-            self.kubectl.record(TerminalWrote(self.line, self.text[self.shown :]), self.because)
+            self.terminal.record(TerminalWrote(self.line, self.text[self.shown :]), self.because)
             self.shown = len(self.text)
         if wake is not None and wake != self.wakes:
-            self.kubectl.after(min(wake, self.ends) - world.now, self.wake, wake, self.because)
+            self.terminal.after(min(wake, self.ends) - world.now, self.wake, wake, self.because)
         self.wakes = wake
 
     def run(self, now: Instant) -> Instant | None:
@@ -260,7 +257,7 @@ class Script:
 
     def running_jobs(self) -> dict[int, int]:
         """Return the jobs in the background of all lines: number → process."""
-        jobs, scripts = self.shell.jobs, self.kubectl.scripts
+        jobs, scripts = self.shell.jobs, self.terminal.scripts
         for number, process in list(jobs.items()):
             if not any(each.has_process(str(process)) for each in scripts):
                 del jobs[number]
@@ -278,9 +275,9 @@ class Script:
 
     def end(self) -> None:
         """Record the output of the script."""
-        self.kubectl.scripts.remove(self)
-        self.kubectl.drop(self)
-        self.kubectl.show(
+        self.terminal.scripts.remove(self)
+        self.terminal.drop(self)
+        self.terminal.show(
             self.line,
             self.text.removesuffix("\n"),
             self.exit_code,

@@ -1,4 +1,4 @@
-"""The kubectl component: executes the lines of the terminal, several at a time, and records their output.
+"""The component that executes the lines of the terminal, several at a time, and records their output.
 
 Exactly one TerminalPrinted follows for each line. Its causes include the user's command. What a line prints
 while it runs is also a TerminalWrote.
@@ -20,6 +20,7 @@ from ..kernel.clock import seconds
 from ..kernel.component import Component
 from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.facts import INTERRUPTED, TerminalPrinted, TerminalWrote
+from ..kernel.files import Files
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from ..kernel.tls import Endpoint
@@ -31,6 +32,7 @@ from ..kubectl.printers import PRINTED_MAX
 from ..kubectl.raw_request import Raw
 from ..kubectl.verb import TOO_LARGE, Verb
 from ..kubectl.verbs import VERBS
+from ..shell.task import Task
 from .remote_lines import leaves_machines_unchanged, unwrap
 from .script import SCRIPTS_MAX, Script, Shell
 from .tools.kubectl import Run
@@ -78,8 +80,11 @@ def reads(line: str) -> bool:
     return arguments.verb in READING or arguments.path in READING
 
 
-class Kubectl(Component):
-    """kubectl on the workstation. `kubeconfig`: the first content of ~/.kube/config."""
+class Terminal(Component):
+    """The terminal of the workstation, whose process is named kubectl.
+
+    `kubeconfig`: the first content of ~/.kube/config.
+    """
 
     def __init__(self, machine: Machine, name: str, kubeconfig: str = "") -> None:
         super().__init__(machine, name)
@@ -93,10 +98,20 @@ class Kubectl(Component):
             self.shell.files.write(HOME_CONFIG, kubeconfig)
 
     @property
+    def files(self) -> Files:
+        """The files of the workstation."""
+        return self.shell.files
+
+    @property
+    def task(self) -> Task:
+        """The shell that keeps the variables and the current directory from line to line."""
+        return self.shell.task
+
+    @property
     def config(self) -> Kubeconfig:
         """The kubeconfig of the workstation's shell. It is empty if it cannot be read."""
         try:
-            return ConfigFiles(self.shell.files, self.shell.task).merged
+            return ConfigFiles(self.files, self.task).merged
         except UsageError:
             return Kubeconfig()
 
@@ -211,7 +226,7 @@ class Kubectl(Component):
         ended = [
             verb
             for verb in self.running
-            if verb.run is not None
+            if isinstance(verb.run, Run)
             and verb.run.script is script
             and (is_over or verb.run.task.number not in verb.run.tasks.tasks)
         ]

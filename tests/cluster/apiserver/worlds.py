@@ -12,7 +12,7 @@ from k8sarch.cluster.kernel.clock import ms, seconds
 from k8sarch.cluster.kernel.component import Component
 from k8sarch.cluster.kernel.world import World
 from k8sarch.cluster.outside.load_balancer import LoadBalancer
-from k8sarch.cluster.terminal.terminal import Kubectl
+from k8sarch.cluster.terminal.terminal import Terminal
 
 WARM_UP, MOMENT, TERMINAL_MOMENT = seconds(4), ms(50), ms(300)
 ADMIN_BINDING = stored(admin_binding())
@@ -54,7 +54,7 @@ class Context:
         workstation = world.add_machine("workstation", "outside", "a")
         config = admin_kubeconfig(ClusterConfiguration(), ("cp-1",), 0)
         config = config.replace("- context:\n", "- context:\n    namespace: shop\n")
-        workstation.programs = {"asker": (Asker, {}), "kubectl": (Kubectl, {"kubeconfig": config})}
+        workstation.programs = {"asker": (Asker, {}), "kubectl": (Terminal, {"kubeconfig": config})}
         for machine in world.machines.values():
             machine.power_on()
         world.because = ()

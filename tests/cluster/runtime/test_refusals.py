@@ -3,7 +3,8 @@
 import pytest
 
 from k8sarch.cluster.kernel.clock import seconds
-from k8sarch.cluster.runtime.container_config import ContainerConfig, Mount, User
+from k8sarch.cluster.runtime.container_config import ContainerConfig, Mount
+from k8sarch.cluster.shell.user import User
 from tests.cluster.runtime.worlds import printed, run_command
 
 PASSWORDS = (("MYSQL_ROOT_PASSWORD", "secret"), ("POSTGRES_PASSWORD", "secret"))

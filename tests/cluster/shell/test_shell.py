@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8sarch.cluster.shell.commands import COMMANDS
+from k8sarch.cluster.runtime.commands import IN_CONTAINERS
 from k8sarch.cluster.shell.commands.control import CONTROL
 from tests.cluster.runtime.worlds import printed, run_command
 
@@ -133,7 +133,7 @@ def test_an_expensive_pattern_is_stopped():
     assert "CPU time limit exceeded" in printed(containers)
 
 
-WORDS = sorted({*COMMANDS, *CONTROL})
+WORDS = sorted({*IN_CONTAINERS, *CONTROL})
 PIECES = [
     "$x", '"', "'", "$(", "`", ")", "((", "{", "}", "|", "||", "&&", "&", ";", ";;", "\n", "if ", "then ",
     "fi", "while ", "do ", "done", "for i in ", "case ", "esac", "in ", "<<EOF\n", "EOF\n", "< ", "> ",

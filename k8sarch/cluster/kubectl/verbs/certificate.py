@@ -44,7 +44,7 @@ class Certificate(Verb):
         if not view.condition(decision):
             message = f"This CSR was {decision.lower()} by kubectl certificate {self.action}."
             document = view.with_condition(
-                decision, f"Kubectl{self.action.title()}", message, self.kubectl.now
+                decision, f"Kubectl{self.action.title()}", message, self.terminal.now
             )
         elif not self.arguments.has("force"):
             self.show(kind, document, decision.lower())

@@ -69,10 +69,10 @@ class Version(ClusterInfo):
             super().begin()
 
     def text(self) -> str:
-        client = self.kubectl.client
-        files = self.run.tasks.files if self.run else self.kubectl.machine.files
+        client = self.terminal.client
+        files = self.run.tasks.files if self.run else self.terminal.machine.files
         own = version_info(str(installed(files, "kubectl") or NEWEST))
-        served = served_version(self.kubectl.world, client.server)
+        served = served_version(self.terminal.world, client.server)
         server = {} if self.arguments.has("client") else {"serverVersion": served}
         if self.format.shows_objects:
             return self.format.formatted([{"clientVersion": own, "kustomizeVersion": KUSTOMIZE, **server}])

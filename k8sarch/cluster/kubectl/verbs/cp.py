@@ -52,11 +52,11 @@ class Cp(PodVerb):
     @property
     def files(self) -> Files:
         """The files of the shell in which the command runs."""
-        return self.kubectl.shell.files if self.run is None else self.run.tasks.files
+        return self.terminal.files if self.run is None else self.run.tasks.files
 
     def local(self, name: str) -> str:
         """Return the absolute path of one of these files."""
-        task = self.kubectl.shell.task if self.run is None else self.run.task
+        task = self.terminal.task if self.run is None else self.run.task
         return posixpath.normpath(posixpath.join(task.folder, name))
 
     def use(self, pod: Document) -> None:

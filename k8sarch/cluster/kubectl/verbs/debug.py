@@ -154,7 +154,7 @@ class Debug(PodVerb):
             elif self.polls < COLLECTIONS_MAX:
                 self.polls += 1
                 self.pending += 1
-                self.kubectl.after(POLL, self.poll, (pod, name), self.because)
+                self.terminal.after(POLL, self.poll, (pod, name), self.because)
             else:
                 self.print_error("error: timed out waiting for the condition")
         self.request_done()

@@ -140,7 +140,7 @@ class Describe(Verb):
             texts = []
             with self.printing():
                 for each in found:
-                    texts.append(description(each.document, each.related, self.kubectl.now))
+                    texts.append(description(each.document, each.related, self.terminal.now))
             if texts:
                 self.output(self.gap.join(texts))
             elif not self.has_failed:

@@ -81,7 +81,7 @@ class Diff(Apply):
         hunks = list(hunks_of(before, after))
         old, new = (f"/tmp/{folder}-{self.because[0]}/{name}" for folder in ("LIVE", "MERGED"))
         self.output(f"diff -u -N {old} {new}")
-        stamp = micro_timestamp(self.kubectl.world.now).replace("T", " ").replace("Z", "000 +0000")
+        stamp = micro_timestamp(self.terminal.world.now).replace("T", " ").replace("Z", "000 +0000")
         for line in (f"--- {old}\t{stamp}", f"+++ {new}\t{stamp}", *hunks):
             self.output(line)
 

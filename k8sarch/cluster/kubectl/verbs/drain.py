@@ -90,7 +90,7 @@ class Drain(Cordon):
             if not self.problems:
                 if warnings:
                     self.warn("; ".join(warnings))
-                self.deadline = self.kubectl.now + self.time_limit
+                self.deadline = self.terminal.now + self.time_limit
                 self.remaining = {reference(Pod, each.document): each.uid for each in evicted}
                 for pod in list(self.remaining):
                     self.pending += 1
@@ -103,7 +103,7 @@ class Drain(Cordon):
     def is_skipped(self, pod: Document) -> bool:
         """Whether the pod should have been gone for longer than --skip-wait-for-delete-timeout."""
         due = instant_of(get(pod, "metadata.deletionTimestamp"))
-        return self.patience > 0 and due is not None and self.kubectl.now - due > seconds(self.patience)
+        return self.patience > 0 and due is not None and self.terminal.now - due > seconds(self.patience)
 
     def evict(self, pod: Reference) -> None:
         """Send the eviction of one pod, or with --disable-eviction its deletion."""
@@ -111,7 +111,7 @@ class Drain(Cordon):
         if is_evicted or self.dry_run == "client":
             self.output(f"evicting pod {pod.namespace}/{pod.name}{DRY_RUNS[self.dry_run]}")
         options = {**self.options, **self.write_options}
-        if self.kubectl.now >= self.deadline:
+        if self.terminal.now >= self.deadline:
             self.problems.append(f"{when_evicting(pod)}: {self.timeout_message}")
         elif self.dry_run != "client" and is_evicted:
             metadata = {"name": pod.name, "namespace": pod.namespace}
@@ -131,7 +131,7 @@ class Drain(Cordon):
         if reply.reason == "TooManyRequests":
             self.notice(f"{when_evicting(pod)} (will retry after 5s): {reply.message}")
             self.flush()
-            self.kubectl.after(RETRY_TOO_MANY, self.evict, pod, self.because)
+            self.terminal.after(RETRY_TOO_MANY, self.evict, pod, self.because)
             return
         if not reply.ok and reply.reason != "NotFound":
             self.problems.append(f"{when_evicting(pod)}: {reply.message}")
@@ -151,7 +151,7 @@ class Drain(Cordon):
                 f"pod/{pod.name} {'deleted' if self.arguments.has('disable-eviction') else 'evicted'}"
             )
             self.flush()
-        elif not reply.ok or self.kubectl.now >= self.deadline:
+        elif not reply.ok or self.terminal.now >= self.deadline:
             self.problems.append(
                 f'error when waiting for pod "{pod.name}" in namespace "{pod.namespace}" to terminate: '
                 + ("context deadline exceeded" if reply.ok else reply.message)
@@ -161,7 +161,7 @@ class Drain(Cordon):
                 f'pod "{pod.name}" has DeletionTimestamp older than {self.patience} seconds, skipping'
             )
         else:
-            self.kubectl.after(POLL, self.check_again, pod, self.because)
+            self.terminal.after(POLL, self.check_again, pod, self.because)
             return
         self.request_done()
 

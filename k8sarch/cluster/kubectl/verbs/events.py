@@ -80,7 +80,7 @@ class Events(Verb):
         rows = [
             [each.namespace] * self.everywhere
             + [
-                last_seen_cell(each, self.kubectl.now),
+                last_seen_cell(each, self.terminal.now),
                 each.type,
                 each.reason,
                 f"{each.involved_kind}/{each.involved_name}",

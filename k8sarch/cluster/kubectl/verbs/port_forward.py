@@ -61,7 +61,7 @@ class PortForward(PodVerb):
             return
         self.ports = {}
         for local, remote in pairs:
-            if is_free(local, self.kubectl) and local not in self.ports:
+            if is_free(local, self.terminal) and local not in self.ports:
                 self.ports[local] = remote
                 for address in ("127.0.0.1", "[::1]"):
                     self.output(f"Forwarding from {address}:{local} -> {remote}")
@@ -102,7 +102,7 @@ class PortForward(PodVerb):
                     f"error: error parsing {end} port '{text}': strconv.ParseUint: parsing \"{text}\": {why}"
                 )
         first, last = FREE_PORTS
-        return int(local or 0) or first + self.kubectl.rng.below(last - first + 1), int(number)
+        return int(local or 0) or first + self.terminal.rng.below(last - first + 1), int(number)
 
     def serve(self, asked: LocalRequest) -> None:
         """Send a request to the pod."""
@@ -132,7 +132,7 @@ class PortForward(PodVerb):
             asked.answer(reply_from(reply.body["response"]))
             return
         asked.answer(HttpResponse(error=EMPTY))
-        if self not in self.kubectl.running:
+        if self not in self.terminal.running:
             return
         local, remote = asked.request.port, self.ports[asked.request.port]
         why = reply.body.get("text")
@@ -141,7 +141,7 @@ class PortForward(PodVerb):
             why = f"error forwarding port {remote} to pod {uid}, uid : "
             why += f'failed to find sandbox "{uid}" in store: not found'
         if why:
-            at = (EPOCH + timedelta(microseconds=self.kubectl.world.now)).strftime("%m%d %H:%M:%S.%f")
+            at = (EPOCH + timedelta(microseconds=self.terminal.world.now)).strftime("%m%d %H:%M:%S.%f")
             self.notice(
                 f'E{at}    1001 portforward.go:424] "Unhandled Error" '
                 f'err="an error occurred forwarding {local} -> {remote}: {why}"'

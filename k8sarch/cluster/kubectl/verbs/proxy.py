@@ -30,7 +30,7 @@ class Proxy(Verb):
     def check(self) -> None:
         port = self.arguments.number("port")
         self.port = PORT if port is None else port
-        if not is_free(self.port, self.kubectl):
+        if not is_free(self.port, self.terminal):
             raise UsageError(f"error: listen tcp 127.0.0.1:{self.port}: bind: address already in use")
 
     def begin(self) -> None:

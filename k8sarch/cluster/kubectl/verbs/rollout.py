@@ -79,7 +79,7 @@ class Rollout(Verb):
 
     def restart(self, kind: type[Resource], document: Document) -> None:
         """Replace all pods by changing an annotation in the template."""
-        name, now = document["metadata"]["name"], timestamp(self.kubectl.now)
+        name, now = document["metadata"]["name"], timestamp(self.terminal.now)
         if get(document, "spec.paused"):
             why = "can't restart paused deployment (run rollout resume first)"
             self.print_error(f'error: {kind.qualified()} "{name}" {why}')

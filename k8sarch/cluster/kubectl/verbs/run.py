@@ -112,7 +112,7 @@ class Run(CreatingVerb):
         if not reply.ok or not self.is_attached:
             self.written(reply, asked)
             return
-        self.deadline = self.kubectl.world.now + self.patience
+        self.deadline = self.terminal.world.now + self.patience
         self.poll(None)
 
     # Attached: until the pod has finished
@@ -153,8 +153,8 @@ class Run(CreatingVerb):
             self.exit_code = get(statuses[0], "state.terminated.exitCode") or 0
             self.has_failed = bool(self.exit_code)
             self.ask("get", "log", self.logged)
-        elif self.kubectl.world.now < self.deadline:
-            self.kubectl.after(POLL, self.poll, None, self.because)
+        elif self.terminal.world.now < self.deadline:
+            self.terminal.after(POLL, self.poll, None, self.because)
         else:
             self.print_error("error: timed out waiting for the condition")
             self.remove()

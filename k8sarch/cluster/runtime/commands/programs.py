@@ -6,15 +6,18 @@ from decimal import Decimal
 from ...etcdctl.command_line import version_of
 from ...kernel.clock import seconds
 from ...kernel.cost import charge
-from ...shell.call import Call, Outcome, Pause, Program, count_of
+from ...shell.call import MARK, Call, Outcome, Pause, Program, count_of
 from ...shell.commands.control import succeed
-from ...shell.commands.network import in_background, pretend, serve, serve_on
+from ...shell.commands.network import serve_on
+from ...shell.commands.system import name_of
 from ..image import MEBIBYTE
-from ..images.unknown import MARK, output_of
+from ..images.unknown import output_of
 from ..nginx import IMAGES, MAIN_FILE, ConfigError, load_config
 from ..versions import describe
+from .container import get_container
 from .python import python
 from .redis import redis_client
+from .servers import in_background, pretend, serve, web_server
 from .sql import PSQL_OPTIONS, mysql, psql, read_options, refused
 
 ENTRYPOINT = "docker-entrypoint.sh"
@@ -32,7 +35,7 @@ CACHE_GROWTH = 10  # MiB in a second
 
 def print_version(call: Call) -> int:
     """A program that is asked for its version or its help"""
-    text, status = describe(call.name, call.arguments, call.container.process.reference)
+    text, status = describe(call.name, call.arguments, get_container(call).process.reference)
     call.tasks.write(
         call.task, 2 if status or call.name == "nginx" or text.startswith(MARK) else 1, f"{text}\n"
     )
@@ -41,7 +44,7 @@ def print_version(call: Call) -> int:
 
 def entrypoint(call: Call) -> Outcome:
     """docker-entrypoint.sh: runs its arguments. Except for nginx, options are those of the server."""
-    program, first = call.host.image.program, next(iter(call.arguments), "")
+    program, first = get_container(call).image.program, next(iter(call.arguments), "")
     if program != "nginx" and first.startswith("-"):
         return [program, *call.arguments]
     if program == "nginx" and first and not call.tasks.has_program(call, first):
@@ -60,13 +63,13 @@ def nginx(call: Call) -> Outcome:
     if call.memory is not None:
         return serve(call)
     options, _ = call.options("gcs")
-    path, process = options.get("c", MAIN_FILE), call.container.process
+    path, process = options.get("c", MAIN_FILE), get_container(call).process
     if options.get("s") in ("quit", "stop"):
         call.tasks.signal(1, "QUIT")
         return 0
     is_test = "t" in options or "T" in options
     try:
-        config = load_config(call.container, call.arguments)
+        config = load_config(get_container(call), call.arguments)
     except ConfigError as error:
         call.print_error(f"[emerg] {str(error)[:500]}")
         return call.print_error(f"configuration file {path} test failed") if is_test else 1
@@ -75,7 +78,7 @@ def nginx(call: Call) -> Outcome:
         call.print_error(f"configuration file {path} test is successful")
         for name, text in config.texts.items() if "T" in options else ():
             call.print(f"# configuration file {name}:\n{text}\n")
-    elif options.get("s") == "reload" and call.host.image.name in IMAGES:
+    elif options.get("s") == "reload" and get_container(call).image.name in IMAGES:
         process.nginx = config
     elif "s" not in options:
         is_daemon = "daemon" not in config.locations[""] and "daemon" not in " ".join(call.arguments)
@@ -85,27 +88,27 @@ def nginx(call: Call) -> Outcome:
 
 def ask_server(call: Call) -> Outcome:
     """The client or the health check of the server that runs in the container"""
-    if not call.host.image.is_known:
+    if not get_container(call).image.is_known:
         return serve(call)
     if (call.name, call.arguments) == ("etcdctl", ["version"]):
         call.print(f"{version_of(call.name)}\n")
         return 0
-    if not call.container.is_serving:
+    if not get_container(call).is_serving:
         return call.print_error("connection refused")
     if call.name == "mysqladmin" and "ping" in call.arguments:
         call.print("mysqld is alive\n")
     else:
-        call.print(output_of(call.name, call.host.image))
+        call.print(output_of(call.name, get_container(call).image))
     return 0
 
 
 def ask_postgres(call: Call) -> Outcome:
     """pg_isready"""
-    if not call.host.image.is_known:
+    if not get_container(call).image.is_known:
         return serve(call)
     options = read_options(call.arguments, PSQL_OPTIONS)
     host, port = options.get("host", ""), count_of(options.get("port", ""), 5432)
-    is_up = not isinstance(call.container.server_at(host, port), str)
+    is_up = not isinstance(get_container(call).server_at(host, port), str)
     call.print(
         f"{host or '/var/run/postgresql'}:{port} - {'accepting connections' if is_up else 'no response'}\n"
     )
@@ -149,7 +152,7 @@ def pi(digits: int) -> str:
 
 def interpreter(call: Call) -> Outcome:
     """node, ruby, java, php and others. Without arguments they read an empty input, and end."""
-    script, image = next(iter(call.arguments), "-"), call.host.image
+    script, image = next(iter(call.arguments), "-"), get_container(call).image
     has_no_application = image.is_known and image.starts is None
     is_missing = has_no_application and "." in script[1:] and not call.files.exists(call.path(script))
     if is_missing and call.name in MISSING_SCRIPT and not script.startswith("-"):
@@ -175,7 +178,7 @@ def install(call: Call) -> Outcome:
         return Pause(seconds(2))
     call.print_error(f"{MARK} Nothing is downloaded. We pretend that these packages exist.")
     for name in names[1:20]:
-        call.container.install(name.partition("=")[0][:60])
+        get_container(call).install(name.partition("=")[0][:60])
         call.print(f"Setting up {name[:60]} ...\n")
     return 0
 
@@ -192,7 +195,7 @@ def cache(call: Call) -> Outcome:
     """cache, the program of the image of this name. `call.memory`: the MiB that it uses"""
     used = call.memory or 0
     limit = count_of(call.task.environment().get("CACHE_SIZE", ""), 0)
-    call.task.ports = call.host.image.ports
+    call.task.ports = get_container(call).image.ports
     call.print(f"GET /products/{used // CACHE_GROWTH + 1} 200\n")
     if limit and used + CACHE_GROWTH > limit:
         call.print(f"{used} MiB are full, forgetting old pages from now on\n")
@@ -201,9 +204,49 @@ def cache(call: Call) -> Outcome:
     return Pause(seconds(1), used + CACHE_GROWTH)
 
 
+def processes(call: Call) -> int:
+    """ps and top"""
+    if get_container(call).process.config.shares_processes:
+        call.print_error("a shared process namespace is not simulated; these are of this container only")
+    is_short = call.host.is_busybox
+    rows = ["PID   USER     TIME  COMMAND" if is_short else "    PID TTY          TIME CMD"]
+    for task in call.tasks.tasks.values():
+        words = task.command.arguments if task.command is not None and task.number != call.task.number else []
+        words = words if words and task.is_replaced else [task.name, *task.arguments[:100]]
+        charge(3 + len(words) // 4)
+        shown = " ".join(word[:200] for word in words[:100])[:200]
+        shown = " ".join([call.name, *call.arguments]) if task.number == call.task.number else shown
+        if is_short:
+            rows.append(f"{task.number:5} {name_of(call.host.user.id):8}  0:00 {shown}")
+        else:
+            rows.append(f"{task.number:7} ?        00:00:00 {shown.split()[0] if shown.strip() else '-'}")
+    call.print("".join(f"{row}\n" for row in rows))
+    return 0
+
+
+def allocate(call: Call) -> Outcome:
+    """stress: use processors and memory"""
+    if call.memory is not None:
+        return 0
+    words = " ".join(call.arguments)
+    charge(len(words) // 10)
+    units = {"": 1, "B": 1, "K": 2**10, "M": 2**20, "G": 2**30}
+    found = re.search(r"(?:vm-bytes|mem-total)[= ](\d{1,9})([KMGB]?)", words, re.IGNORECASE)
+    size = int(found[1]) * units[found[2].upper()] if found else 0
+    workers = re.search(r"--vm[= ](\d{1,3})(?!\d)|-m (\d{1,3})(?!\d)", words)
+    size *= int(workers[1] or workers[2]) if workers else 1
+    cpus = re.search(r"(?:--?cpus?|-c)[= ](\d{1,3})", words)
+    if get_container(call).image.name == "polinux/stress":
+        call.print("stress: info: [1] dispatching hogs: 0 cpu, 0 io, 1 vm, 0 hdd\n")
+    call.host.allocate(size, 1_000 * int(cpus[1]) if cpus else 0)
+    limit = re.search(r"(?:--timeout|-t)[= ](\d{1,9})", words)
+    return Pause(seconds(int(limit[1])) if limit else None)
+
+
 PROGRAMS: dict[str, Program] = {
     ENTRYPOINT: entrypoint,
     "httpd-foreground": apache,
+    "httpd": web_server,
     "nginx": nginx,
     "pg_isready": ask_postgres,
     **dict.fromkeys(
@@ -223,4 +266,6 @@ PROGRAMS: dict[str, Program] = {
     "migrate": succeed,
     "hello": hello,
     "cache": cache,
+    **dict.fromkeys(("ps", "top"), processes),
+    "stress": allocate,
 }  # fmt: skip

@@ -14,10 +14,11 @@ from typing import Any
 
 from ...kernel.clock import Duration
 from ...kernel.cost import charge, charge_bytes, meter
-from ...shell.call import Call, Outcome, Pause, Unfinished
-from ...shell.commands.network import serve, serve_on
+from ...shell.call import MARK, Call, Outcome, Pause, Unfinished
+from ...shell.commands.network import serve_on
 from ...shell.credit import SPEED
-from ..images.unknown import MARK
+from .container import get_container
+from .servers import serve
 
 SCRIPT_MAX = 8_192
 TEXT_MAX = 16_384
@@ -387,7 +388,7 @@ def evaluate(call: Call, text: str = "", arguments: list[str] | None = None) -> 
         return 1
     except (Unknown, RecursionError, MemoryError):  # `ast.parse` raises the last two for deep nesting
         call.task.progress = None
-        ends = call.container.process.config.runs_to_completion
+        ends = get_container(call).process.config.runs_to_completion
         behaviour = "succeeds" if ends else "answers requests"
         call.print(
             f"{MARK} This script needs more of Python than is simulated. We pretend that it {behaviour}.\n"

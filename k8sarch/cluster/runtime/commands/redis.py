@@ -20,6 +20,7 @@ from ...shell.call import Call, count_of
 from ...shell.commands.lines import joined, lines_of
 from ...shell.patterns import matches
 from ..container_config import ContainerConfig
+from .container import get_container
 
 DATA = "/data/dump.rdb"
 EXPIRES = "\0expires"  # the key of the snapshot file that lists when the others expire
@@ -49,7 +50,7 @@ def redis_client(call: Call) -> int:
     """redis-cli"""
     options, words = call.options("hpanu", until_operand=True)
     host, port = options.get("h") or "127.0.0.1", options.get("p") or str(PORT)
-    server = call.container.server_at(host, count_of(port, 0))
+    server = get_container(call).server_at(host, count_of(port, 0))
     if isinstance(server, str):
         call.tasks.write(call.task, 2, f"Could not connect to Redis at {host}:{port}: {server}\n")
         return 1

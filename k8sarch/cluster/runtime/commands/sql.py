@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from itertools import pairwise
 
 from ...kernel.cost import charge
-from ...shell.call import Call
-from ..images.unknown import MARK
+from ...shell.call import MARK, Call
+from .container import get_container
 
 MYSQL_OPTIONS = {"h": "host", "u": "user", "P": "port", "e": "execute"}
 PSQL_OPTIONS = {"h": "host", "U": "username", "p": "port", "c": "command"}
@@ -35,7 +35,7 @@ def mysql(call: Call) -> int:
     """mysql and mariadb"""
     options = read_options(call.arguments, MYSQL_OPTIONS)
     host, user, port = options.get("host") or "localhost", options.get("user") or "root", options.get("port")
-    server = call.container.server_at(
+    server = get_container(call).server_at(
         host, int(port) if port and port.isdecimal() and len(port) < 6 else 3306
     )
     if isinstance(server, str):
@@ -71,7 +71,7 @@ def psql(call: Call) -> int:
     """psql"""
     options = read_options(call.arguments, PSQL_OPTIONS)
     host, port = options.get("host", ""), options.get("port")
-    server = call.container.server_at(
+    server = get_container(call).server_at(
         host or "localhost", int(port) if port and port.isdecimal() and len(port) < 6 else 5432
     )
     if isinstance(server, str):

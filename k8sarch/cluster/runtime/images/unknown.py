@@ -10,10 +10,10 @@ that is called; such a program does nothing and succeeds. Its log and an event s
 """
 
 from ...kernel.clock import ms, seconds
+from ...shell.call import MARK
 from ..image import Image
 
 WORK_TIME = seconds(2)  # of a container that runs to completion
-MARK = "[simulated]"  # begins each line that stands for output that is not known
 # official images that start a shell, which ends at once without a terminal
 SYSTEMS = ("almalinux", "amazonlinux", "archlinux", "eclipse-temurin", "oraclelinux", "photon", "rust")
 

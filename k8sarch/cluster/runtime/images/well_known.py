@@ -6,8 +6,8 @@ Source: the images' Dockerfiles (ports, entrypoints, signals) and their output.
 """
 
 from ...kernel.clock import Duration, ms, seconds
+from ...shell.call import MARK
 from ..image import MEBIBYTE, Image
-from .unknown import MARK
 
 QUICK, AT_ONCE, FAST = ms(500), ms(200), ms(1)
 

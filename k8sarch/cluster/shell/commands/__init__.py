@@ -1,4 +1,4 @@
-"""The commands of a container. Each takes a `Call` and returns one of these:
+"""The commands that containers and machines share. Each takes a `Call` and returns one of these:
 
 - its exit status;
 - a `Pause`, after which it is called again;
@@ -6,16 +6,14 @@
 - None, when its status will be that of a task that it waits for.
 """
 
-from ...runtime.commands.programs import ENTRYPOINT, PROGRAMS, print_version
-from ...runtime.versions import VERSIONS, asks_about
 from ..call import Call, Program
 from .control import CONTROL, run_script
 from .files import BINARY, FILES
-from .network import NETWORK, serve
+from .network import NETWORK
 from .system import SYSTEM
 from .text import TEXT
 
-COMMANDS: dict[str, Program] = {**PROGRAMS, **FILES, **NETWORK, **SYSTEM, **TEXT}
+COMMANDS: dict[str, Program] = {**FILES, **NETWORK, **SYSTEM, **TEXT}
 FOLDERS = ("/bin", "/usr/bin", "/usr/local/bin", "/sbin", "/usr/sbin", "/usr/local/sbin")
 
 
@@ -28,21 +26,21 @@ def find_command(call: Call) -> Program:
 
 
 def find_program(call: Call, word: str) -> Program | None:
-    """Return a program of the container, or None."""
-    folder, _, name = word.rpartition("/")
-    if (not folder or folder in FOLDERS) and name in call.host.own_programs:
-        return call.host.own_programs[name]
-    is_installed = (not folder or folder in FOLDERS or name == ENTRYPOINT) and call.host.has(name)
-    is_described = call.host.image.is_known and (name in VERSIONS or name not in COMMANDS)
-    if is_described and (is_installed or call.host.has_own(word)) and asks_about(name, call.arguments):
-        return print_version
-    if is_installed:
-        return COMMANDS.get(name, serve)
+    """Return a program of the host, or None."""
+    host = call.host
+    if program := host.own_programs.get(name_in_path(word)) or host.find_installed(word, call.arguments):
+        return program
     if "/" in word and (content := call.files.content(call.path(word))) is not None:
         if not call.files.is_executable(call.path(word)):
             return not_executable
-        return serve if content == BINARY else run_script
-    return serve if call.host.has_own(word) or call.may_exist(word) else None
+        return host.stand_in if content == BINARY else run_script
+    return host.stand_in if host.has_own(word) or call.may_exist(word) else None
+
+
+def name_in_path(word: str) -> str:
+    """Return "ls" for "ls" and "/bin/ls", and "" for a file outside the folders of programs."""
+    folder, _, name = word.rpartition("/")
+    return name if not folder or folder in FOLDERS else ""
 
 
 def not_executable(call: Call) -> int:

@@ -6,8 +6,7 @@ from tarfile import DIRTYPE, HeaderError, TarInfo
 
 from ...kernel.cost import charge
 from ...kernel.files import FULL_DISK, FileFault, Files
-from ...runtime.images.unknown import MARK
-from ..call import INPUTS_MAX, Call, NotSimulated, Outcome, Pause, Program, count_of
+from ..call import INPUTS_MAX, MARK, Call, NotSimulated, Outcome, Pause, Program, count_of
 from ..expansion import LETTERS_MAX
 from ..patterns import matches
 from .text import all_of
@@ -146,7 +145,7 @@ def copy(call: Call) -> Outcome:
         if call.files.is_directory(into):
             into = posixpath.join(into, posixpath.basename(path))
         if not call.files.exists(path):
-            if call.host.image.is_known:
+            if call.host.is_known:
                 return call.print_error(f"can't stat '{source}': No such file or directory")
             call.print_error(f"{MARK} The image is not known here. We pretend that it has {source}.")
             call.files.write(into, BINARY if posixpath.dirname(path).endswith("bin") else "")

@@ -4,10 +4,8 @@ import re
 import shlex
 from datetime import timedelta
 
-from ...kernel.clock import seconds
 from ...kernel.cost import charge
-from ...runtime.images.unknown import MARK
-from ..call import Call, NotSimulated, Outcome, Pause, Program, count_of
+from ..call import MARK, Call, NotSimulated, Outcome, Program, count_of
 from ..signals import signal_name
 from ..task import Task
 from .conditions import test
@@ -109,26 +107,6 @@ def who(call: Call) -> int:
     return 0
 
 
-def processes(call: Call) -> int:
-    """ps and top"""
-    if call.container.process.config.shares_processes:
-        call.print_error("a shared process namespace is not simulated; these are of this container only")
-    is_short = call.host.is_busybox
-    rows = ["PID   USER     TIME  COMMAND" if is_short else "    PID TTY          TIME CMD"]
-    for task in call.tasks.tasks.values():
-        words = task.command.arguments if task.command is not None and task.number != call.task.number else []
-        words = words if words and task.is_replaced else [task.name, *task.arguments[:100]]
-        charge(3 + len(words) // 4)
-        shown = " ".join(word[:200] for word in words[:100])[:200]
-        shown = " ".join([call.name, *call.arguments]) if task.number == call.task.number else shown
-        if is_short:
-            rows.append(f"{task.number:5} {name_of(call.host.user.id):8}  0:00 {shown}")
-        else:
-            rows.append(f"{task.number:7} ?        00:00:00 {shown.split()[0] if shown.strip() else '-'}")
-    call.print("".join(f"{row}\n" for row in rows))
-    return 0
-
-
 def kill(call: Call) -> int:
     """kill and killall"""
     name, words = "TERM", list(call.arguments)
@@ -215,25 +193,6 @@ def watch(call: Call) -> Outcome:
     return ["sh", "-c", f"while true; do echo {heading}; {command}; sleep {period}; done"] if words else 1
 
 
-def allocate(call: Call) -> Outcome:
-    """stress: use processors and memory"""
-    if call.memory is not None:
-        return 0
-    words = " ".join(call.arguments)
-    charge(len(words) // 10)
-    units = {"": 1, "B": 1, "K": 2**10, "M": 2**20, "G": 2**30}
-    found = re.search(r"(?:vm-bytes|mem-total)[= ](\d{1,9})([KMGB]?)", words, re.IGNORECASE)
-    size = int(found[1]) * units[found[2].upper()] if found else 0
-    workers = re.search(r"--vm[= ](\d{1,3})(?!\d)|-m (\d{1,3})(?!\d)", words)
-    size *= int(workers[1] or workers[2]) if workers else 1
-    cpus = re.search(r"(?:--?cpus?|-c)[= ](\d{1,3})", words)
-    if call.host.image.name == "polinux/stress":
-        call.print("stress: info: [1] dispatching hogs: 0 cpu, 0 io, 1 vm, 0 hdd\n")
-    call.host.allocate(size, 1_000 * int(cpus[1]) if cpus else 0)
-    limit = re.search(r"(?:--timeout|-t)[= ](\d{1,9})", words)
-    return Pause(seconds(int(limit[1])) if limit else None)
-
-
 SYSTEM: dict[str, Program] = {
     **dict.fromkeys(SHELLS, shell),
     "true": succeed,
@@ -247,7 +206,6 @@ SYSTEM: dict[str, Program] = {
     **dict.fromkeys(("env", "printenv"), environment),
     "id": identity,
     "whoami": who,
-    **dict.fromkeys(("ps", "top"), processes),
     **dict.fromkeys(("kill", "killall", "pkill"), kill),
     **dict.fromkeys(("pidof", "pgrep"), find_processes),
     "uname": system_name,
@@ -256,5 +214,4 @@ SYSTEM: dict[str, Program] = {
         ("nohup", "nice", "time", "setsid", "stdbuf", "tini", "dumb-init", "su-exec", "gosu"), run_rest
     ),
     "watch": watch,
-    "stress": allocate,
 }

@@ -33,7 +33,7 @@ def act(call: Call, actions: Sequence[Callable[[], object]]) -> Pause:
     charge(ACTION_COST + 500 * len(actions))
     later = Later()
     later.task = call.task
-    host_of(call).kubectl.after(0, partial(carry_out, call, later), actions)
+    host_of(call).terminal.after(0, partial(carry_out, call, later), actions)
     return Pause(None, later)
 
 

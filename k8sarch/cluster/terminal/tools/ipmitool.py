@@ -13,7 +13,7 @@ def ipmitool(call: Call) -> int:
     """ipmitool"""
     options, words = call.options("IHUPpLfCy")
     name, is_controller, _ = options.get("H", "").partition("-bmc")
-    machine = host_of(call).kubectl.world.machines.get(name)
+    machine = host_of(call).terminal.world.machines.get(name)
     if not is_controller or machine is None or machine.role == "outside":
         call.tasks.write(call.task, 2, "Error: Unable to establish IPMI v2 / RMCP+ session\n")
         return 1

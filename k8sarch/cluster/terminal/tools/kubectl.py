@@ -18,7 +18,7 @@ from ...shell.call import Call, Outcome, Pause
 from ..host import PIPE_MAX, Host, host_of
 
 if TYPE_CHECKING:
-    from ..terminal import Kubectl
+    from ..terminal import Terminal
 
 KUBECTL_COST = 200  # of starting a command
 
@@ -59,7 +59,7 @@ class Run:
 
 def run_kubectl(call: Call) -> Outcome:
     """kubectl"""
-    run: Run = call.memory or start_command(call, Run(call), host_of(call).kubectl)
+    run: Run = call.memory or start_command(call, Run(call), host_of(call).terminal)
     exit_code = print_output(call, run)
     return Pause(None, run) if exit_code is None else exit_code
 
@@ -72,7 +72,7 @@ def print_output(call: Call, run: Run) -> int | None:
     return run.exit_code
 
 
-def start_command(call: Call, run: Run, kubectl: Kubectl) -> Run:
+def start_command(call: Call, run: Run, terminal: Terminal) -> Run:
     """Start a kubectl command. If it is not valid, the result already has the error."""
     before = meter.spent
     charge(KUBECTL_COST)
@@ -83,7 +83,7 @@ def start_command(call: Call, run: Run, kubectl: Kubectl) -> Run:
         except UsageError as error:
             raise UsageError(error.text, VERBS[arguments.verb].exit_code) from error
         run.read = (meter.spent - before) * BYTES_PER_UNIT
-        kubectl.begin(arguments, run)
+        terminal.begin(arguments, run)
     except UsageError as error:
         run.errors, run.exit_code = f"{error.text}\n", error.exit_code
         if not error.exit_code:

@@ -1,0 +1,144 @@
+"""The commands with which a container looks up names and examines its network."""
+
+from itertools import pairwise
+
+from ...cni.address_plan import DNS_SERVER
+from ...cni.names import LOOKUP_TIMEOUT
+from ...kernel.clock import seconds
+from ...shell.call import Call, NotSimulated, Outcome, Pause, Program, count_of
+from .container import get_container
+
+
+def wait_for_dns(call: Call) -> Outcome:
+    """Wait in vain for the answer of a DNS server."""
+    if call.memory is None:
+        return Pause(LOOKUP_TIMEOUT)
+    call.print("" if call.name == "getent" else ";; connection timed out; no servers could be reached\n")
+    return 2 if call.name == "getent" else 1
+
+
+def look_up(call: Call) -> Outcome:
+    """nslookup"""
+    if not get_container(call).has_dns:
+        return wait_for_dns(call)
+    if asks_for_services(call):
+        return print_service_records(call)
+    _, words = call.options()
+    name = words[0] if words else "localhost"
+    full, addresses = get_container(call).look_up(name)
+    if get_container(call).has_old_nslookup:
+        call.print(
+            f"Server:    {DNS_SERVER}\nAddress 1: {DNS_SERVER} kube-dns.kube-system.svc.cluster.local\n\n"
+        )
+        if not addresses:
+            return call.print_error(f"can't resolve '{name}'")
+        rows = [f"Address {place}: {address} {full}\n" for place, address in enumerate(addresses, 1)]
+        call.print(f"Name:      {name}\n" + "".join(rows))
+        return 0
+    call.print(f"Server:\t\t{DNS_SERVER}\nAddress:\t{DNS_SERVER}:53\n\n")
+    aliases = get_container(call).aliases(name)
+    call.print("".join(f"{one}\tcanonical name = {other}\n" for one, other in pairwise(aliases)))
+    if not addresses and not aliases:
+        call.print(f"** server can't find {name}: NXDOMAIN\n\n")
+        return 1
+    call.print("".join(f"Name:\t{full}\nAddress: {address}\n" for address in addresses) + "\n")
+    return 0
+
+
+def asks_for_services(call: Call) -> bool:
+    """Return whether the arguments name the record type SRV, as in `dig SRV` or `nslookup -type=srv`."""
+    return len(call.arguments) > 1 and any(
+        word.lower().endswith("=srv") or word.lower() == "srv" for word in call.arguments
+    )
+
+
+def print_service_records(call: Call) -> Outcome:
+    """nslookup, dig and host, for the record type SRV"""
+    names = [
+        word for word in call.arguments if not word.startswith(("+", "-", "@")) and word.lower() != "srv"
+    ]
+    full, records = get_container(call).service_records(names[0] if names else "")
+    if call.name == "dig":
+        head = "" if "+short" in call.arguments else f"{full}.\t30\tIN\tSRV\t"
+        call.print("".join(f"{head}{record}\n" for record in records))
+        return 0
+    if not records:
+        call.print(f"** server can't find {full}: NXDOMAIN\n")
+        return 1
+    words = " has SRV record " if call.name == "host" else "\tservice = "
+    call.print("".join(f"{full}{words}{record}\n" for record in records))
+    return 0
+
+
+def dig(call: Call) -> Outcome:
+    """dig, host and getent hosts"""
+    if not get_container(call).has_dns:
+        return wait_for_dns(call)
+    if asks_for_services(call):
+        return print_service_records(call)
+    words = [
+        word for word in call.arguments if not word.startswith(("+", "-", "@")) and word not in ("hosts", "A")
+    ]
+    name = words[0] if words else ""
+    full, addresses = get_container(call).look_up(name)
+    if call.name == "getent":
+        call.print("".join(f"{address:15} {full}\n" for address in addresses[:1]))
+        return 0 if addresses else 2
+    if call.name == "host":
+        missing = f"Host {name} not found: 3(NXDOMAIN)\n"
+        call.print("".join(f"{full} has address {address}\n" for address in addresses) or missing)
+        return int(not addresses)
+    if "+short" in call.arguments:
+        call.print("".join(f"{address}\n" for address in addresses))
+        return 0
+    rows = "".join(f"{full}.\t30\tIN\tA\t{address}\n" for address in addresses)
+    status = "NOERROR" if addresses else "NXDOMAIN"
+    call.print(
+        f";; ->>HEADER<<- opcode: QUERY, status: {status}\n\n;; ANSWER SECTION:\n{rows}\n"
+        f";; SERVER: {DNS_SERVER}#53\n"
+    )
+    return 0
+
+
+def ping(call: Call) -> Outcome:
+    """ping"""
+    options, words = call.options("cwWi")
+    name = words[0] if words else ""
+    _, addresses = get_container(call).look_up(name)
+    if not addresses:
+        return call.print_error(f"bad address '{name}'")
+    most = count_of(options.get("c", ""), 0)
+    sent, received = call.memory or (0, 0)
+    if sent == 0:
+        call.print(f"PING {name} ({addresses[0]}): 56 data bytes\n")
+    if not most or sent < most:
+        is_there = get_container(call).reaches(addresses[0])
+        if is_there:
+            call.print(f"64 bytes from {addresses[0]}: seq={sent} ttl=62 time=0.312 ms\n")
+        return Pause(seconds(1), (sent + 1, received + is_there))
+    loss = 100 * (sent - received) // sent
+    call.print(
+        f"\n--- {name} ping statistics ---\n"
+        f"{sent} packets transmitted, {received} packets received, {loss}% packet loss\n"
+    )
+    return int(received == 0)
+
+
+def interfaces(call: Call) -> int:
+    """ip and ifconfig"""
+    subject = next((word for word in call.arguments if not word.startswith("-")), "")
+    if call.name == "ip" and not "address".startswith(subject) and not "link".startswith(subject):
+        raise NotSimulated(f"`ip {subject}` in a container")
+    call.print(
+        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536\n    inet 127.0.0.1/8 scope host lo\n"
+        f"2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450\n    inet {call.host.ip}/24 scope global eth0\n"
+    )
+    return 0
+
+
+NETWORK: dict[str, Program] = {
+    "nslookup": look_up,
+    **dict.fromkeys(("dig", "host", "getent"), dig),
+    "ping": ping,
+    **dict.fromkeys(("ip", "ifconfig"), interfaces),
+}

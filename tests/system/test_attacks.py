@@ -8,11 +8,7 @@ import logging
 import re
 import socket as plain
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, suppress
-from http.cookiejar import CookieJar
-from urllib.error import HTTPError
-from urllib.parse import urlencode
-from urllib.request import HTTPCookieProcessor, Request, build_opener
+from contextlib import ExitStack, suppress
 
 import orjson
 import pytest
@@ -21,7 +17,7 @@ from django.contrib.auth import get_user_model
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver
 from websockets.exceptions import ConnectionClosed, InvalidStatus
-from websockets.sync.client import ClientConnection, connect
+from websockets.sync.client import ClientConnection
 
 from courses.limits import JOIN_TRIES_MAX
 from k8sarch.sandbox.limits import COMMANDS_A_SECOND, COMMANDS_BURST, MESSAGE_BYTES_MAX
@@ -39,9 +35,10 @@ from k8sarch.site.limits import (
     WEB_BODY_BYTES_MAX,
 )
 from k8sarch.site.open_files import allow_open_files
-from tests.support.patience import PATIENCE
 from tests.support.sampling import sampled
 from tests.support.servers import Server, answer_to
+from tests.support.timeouts import TIMEOUT
+from tests.system.visitors import Visitor
 
 LESSON = "a-worker-dies/the-long-wait"
 DEEP = 50_000
@@ -107,50 +104,6 @@ GARBAGE: list[str | bytes] = [
 ]
 
 
-class Visitor:
-    """An HTTP and WebSocket client with cookies and a CSRF token."""
-
-    def __init__(self, server: Server) -> None:
-        self.server = server
-        self.jar = CookieJar()
-        self.opener = build_opener(HTTPCookieProcessor(self.jar))
-        self.token = ""
-
-    def get(self, path: str) -> str:
-        """The page, whose token the next form carries."""
-        text = self.opener.open(self.server.address + path).read().decode()
-        found = re.search(r'name="csrfmiddlewaretoken" value="(\w+)"', text)
-        self.token = found[1] if found else self.token
-        return text
-
-    def post(self, path: str, body: bytes | dict[str, object], **headers: str) -> tuple[int, str, str]:
-        """Status, text, and where it led."""
-        content = urlencode(body).encode() if isinstance(body, dict) else body
-        request = Request(
-            self.server.address + path,
-            content,
-            {"X-CSRFToken": self.token, "Origin": self.server.address, **headers},
-        )
-        try:
-            response = self.opener.open(request)
-        except HTTPError as error:
-            return error.code, error.read().decode(errors="replace"), path
-        return response.status, response.read().decode(), response.url
-
-    @contextmanager
-    def connect(self, path: str, origin: str = "") -> Iterator[ClientConnection]:
-        cookies = "; ".join(f"{cookie.name}={cookie.value}" for cookie in self.jar)
-        with connect(
-            f"ws://127.0.0.1:{self.server.port}{path}",
-            origin=origin or self.server.address,
-            max_size=None,
-            open_timeout=PATIENCE,
-            close_timeout=2,
-            additional_headers={"Cookie": cookies} if cookies else None,
-        ) as opened:
-            yield opened
-
-
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     started = Server(tmp_path_factory.mktemp("attacked")).start()
@@ -191,7 +144,7 @@ def sockets(visitor: Visitor) -> dict[str, str]:
 def until(socket: ClientConnection, kind: str) -> dict:
     """The next message of that kind."""
     while True:
-        message = orjson.loads(socket.recv(timeout=PATIENCE))
+        message = orjson.loads(socket.recv(timeout=TIMEOUT))
         if message["kind"] == kind:
             return message
 
@@ -234,7 +187,7 @@ def test_console_sockets_ignore_incoming_messages(name, visitor, sockets):
     with visitor.connect(sockets[name]) as socket:
         for frame in GARBAGE:
             socket.send(frame)
-        assert "<" in socket.recv(timeout=PATIENCE), "and goes on showing the class"
+        assert "<" in socket.recv(timeout=TIMEOUT), "and goes on showing the class"
 
 
 def test_huge_message_affects_only_its_socket(visitor, sockets):
@@ -250,7 +203,7 @@ def test_oversized_fragmented_message_closes_its_socket(server, visitor, sockets
     with visitor.connect(sockets["home"]) as socket, pytest.raises(ConnectionClosed) as closed:
         socket.send("x" * (MESSAGE_BYTES_READ_MAX // 2) for _ in range(3))  # in fragments
         while True:
-            socket.recv(timeout=PATIENCE)
+            socket.recv(timeout=TIMEOUT)
     assert closed.value.rcvd is None or closed.value.rcvd.code == 1009
 
 
@@ -267,7 +220,7 @@ def test_only_cluster_sockets_are_compressed(visitor, sockets):
 def test_compression_bomb_closes_its_socket(visitor, sockets):
     with visitor.connect(sockets["home"]) as socket, pytest.raises(ConnectionClosed) as closed:
         socket.send("x" * (MESSAGE_BYTES_READ_MAX + 1))  # some hundred bytes when compressed
-        socket.recv(timeout=PATIENCE)
+        socket.recv(timeout=TIMEOUT)
     assert closed.value.rcvd is None or closed.value.rcvd.code == 1009
 
 
@@ -363,7 +316,7 @@ def test_invalid_frames_affect_only_their_socket(server, visitor, sockets):
         b"\x8f\x80\x00\x00\x00\x00",
         b"\x81\x82\x00\x00\x00\x00\xff\xff",
     ):
-        with plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE) as raw:
+        with plain.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT) as raw:
             raw.sendall(handshake.encode())
             assert b" 101 " in raw.recv(4096)
             raw.sendall(frame)
@@ -394,7 +347,7 @@ def test_invalid_frames_affect_only_their_socket(server, visitor, sockets):
 def test_unknown_socket_path_is_closed_with_4404(path, server):
     with Visitor(server).connect(path) as socket, pytest.raises(ConnectionClosed) as closed:
         while True:
-            socket.recv(timeout=PATIENCE)
+            socket.recv(timeout=TIMEOUT)
     assert closed.value.rcvd.code == 4404
 
 
@@ -412,7 +365,7 @@ def test_stranger_cannot_open_sandbox_or_class_sockets(server, sockets):
     for name in ("sandbox", "class", "projector"):
         with stranger.connect(sockets[name]) as socket, pytest.raises(ConnectionClosed) as closed:
             while True:
-                assert orjson.loads(socket.recv(timeout=PATIENCE))["kind"] == "error"
+                assert orjson.loads(socket.recv(timeout=TIMEOUT))["kind"] == "error"
         assert closed.value.rcvd.code == 4404
 
 
@@ -421,7 +374,7 @@ def test_stranger_cannot_open_sandbox_or_class_sockets(server, sockets):
 
 def status_of(server: Server, method: str, path: str, body: bytes = b"", **headers: str) -> int:
     """The status of a request that is sent as it is written."""
-    connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=PATIENCE)
+    connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=TIMEOUT)
     connection.putrequest(method, path, skip_accept_encoding=True)
     for name, value in {"Content-Length": str(len(body)), **headers}.items():
         connection.putheader(name.replace("_", "-"), value)
@@ -480,7 +433,7 @@ def test_odd_headers_of_a_socket_are_ignored(header, server):
         "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
         f"Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n{header}\r\n\r\n"
     )
-    with plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE) as connection:
+    with plain.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT) as connection:
         connection.sendall(handshake.encode())
 
         assert connection.recv(1024).startswith(b"HTTP/1.1 101 ")
@@ -569,7 +522,7 @@ def test_unfinished_requests_do_not_block_new_connections(most, sent, server):
     with ExitStack() as opened:
         connections = []
         for _ in range(most + 1):
-            connection = plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE)
+            connection = plain.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT)
             connections.append(opened.enter_context(connection))
             connection.sendall(sent.encode())
 

@@ -5,14 +5,16 @@ Source: etcd `pkg/flags/flag.go` and `etcdctl/ctlv3/command/printer*.go`.
 
 import re
 from collections.abc import Sequence
+from functools import cache
 
 import orjson
 
 from ..kernel.cost import charge
 from ..shell.call import Call
+from ..shell.dialects import COBRA
+from ..shell.options import Syntax
 
 VERSION = "3.6.5"
-SHORT = {"-w": "--write-out", "-h": "--help"}
 VALUE_MAX = 2_000  # characters of an argument
 
 
@@ -30,37 +32,24 @@ def not_simulated(what: str) -> ToolError:
     return ToolError(f"[simulated] {what} is not available in this cluster.")
 
 
-class CommandLine:
-    """Raises ToolError. `valued`, `switches`: the names of the flags with and without a value. `missing`:
-    those that only the real program has."""
+@cache
+def build_syntax(flags: str, lacks: str) -> Syntax:
+    """Return the syntax of a command that has these flags besides --help and --write-out."""
+    return Syntax(f"{flags} --help|-h --write-out|-w=", lacks=lacks, dialect=COBRA)
 
-    def __init__(self, call: Call, valued: str, switches: str, missing: str) -> None:
+
+class CommandLine:
+    """The `flags` of a command by their long names, and its other `words`.
+
+    Raises ToolError, and what `Syntax.parse` raises.
+    """
+
+    def __init__(self, call: Call, syntax: Syntax) -> None:
         charge(50 + 5 * len(call.arguments))
-        self.words: list[str] = []
-        self.flags: dict[str, str] = {}
         if any(len(argument) > VALUE_MAX for argument in call.arguments):
             raise ToolError(f"[simulated] An argument can have at most {VALUE_MAX} characters.")
-        given = map(valid_text, call.arguments)
-        for word in given:
-            if word[:2] in SHORT:
-                word = f"{SHORT[word[:2]]}={word[2:].removeprefix('=')}".removesuffix("=")
-            name, equals, value = word[2:].partition("=")
-            if word == "--":
-                self.words += given
-            elif word.lstrip("-").partition("=")[0] in missing.split() and word[0] == "-":
-                raise not_simulated(f"The flag {word.partition('=')[0]}")
-            elif len(word) < 2 or word[0] != "-":
-                self.words.append(word)
-            elif word[1] != "-":
-                raise ToolError(f"unknown shorthand flag: '{word[1]}' in {word}")
-            elif name in ("help", *switches.split()):
-                self.flags[name] = "" if value == "false" else "true"
-            elif name not in ("write-out", *valued.split()):
-                raise ToolError(f"unknown flag: --{name}")
-            elif (found := value if equals else next(given, None)) is None:
-                raise ToolError(f"flag needs an argument: --{name}")
-            else:
-                self.flags[name] = found
+        options, self.words = syntax.parse(call, list(map(valid_text, call.arguments)))
+        self.flags = {name: "" if value == "false" else value for name, value in options.items()}
         if self.get("write-out") == "protobuf":
             raise not_simulated("The output format protobuf")
         if self.get("write-out", "simple") not in ("simple", "table", "json", "fields"):

@@ -34,6 +34,7 @@ from .command_line import (
     CommandLine,
     ToolError,
     UsageError,
+    build_syntax,
     field_lines,
     not_simulated,
     to_number,
@@ -42,13 +43,12 @@ from .command_line import (
 )
 from .connection import Connection, Exchange, Waiting
 
-GLOBAL_FLAGS = "endpoints cacert cert key command-timeout dial-timeout write-out"
-FLAGS = f"{GLOBAL_FLAGS} rev limit consistency peer-urls"
-SWITCHES = "cluster prefix from-key keys-only print-value-only count-only learner physical prev-kv range"
-MISSING_FLAGS = """debug hex user password insecure-skip-tls-verify insecure-transport insecure-discovery d
-    discovery-srv discovery-srv-name keepalive-time keepalive-timeout max-request-bytes max-recv-bytes order
-    sort-by min-create-rev max-create-rev min-mod-rev max-mod-rev lease ignore-value ignore-lease i
-    interactive progress-notify"""
+CONNECTION_FLAGS = ("endpoints", "cacert", "cert", "key", "command-timeout", "dial-timeout")
+GLOBAL_FLAGS = " ".join(f"--{name}=" for name in CONNECTION_FLAGS)
+MISSING_FLAGS = (
+    "-di debug discovery-srv hex ignore-lease ignore-value insecure interactive keepalive lease max min "
+    "order password progress-notify sort-by user"
+)
 MISSING_COMMANDS = "auth check completion downgrade elect lease lock make-mirror role txn user"
 MISSING_SUBCOMMANDS = ("endpoint hashkv", "member update")
 PLAIN_COMMANDS = ("alarm", "member add", "member promote", "member remove")  # with only one output format
@@ -103,8 +103,9 @@ def read_line(call: Call) -> CommandLine:
         if ("snapshot", word) in pairwise(call.arguments):
             advice = f"[simulated] Since etcd 3.6, this is: etcdutl snapshot {word}"
             raise ToolError(f'unknown command "{word}" for "etcdctl snapshot"\n{advice}')
-    line, environment = CommandLine(call, FLAGS, SWITCHES, MISSING_FLAGS), call.task.environment()
-    for name in GLOBAL_FLAGS.split():
+    line = CommandLine(call, build_syntax(ALL_FLAGS, MISSING_FLAGS))  # flags can precede their command
+    environment = call.task.environment()
+    for name in (*CONNECTION_FLAGS, "write-out"):
         variable = f"ETCDCTL_{name.upper().replace('-', '_')}"
         if environment.get(variable):
             if name in line.flags:
@@ -125,10 +126,9 @@ def run(etcd: Connection) -> Outcome:
             raise not_simulated(f"etcdctl {name}")
         if name in COMMANDS:
             command, own_flags = COMMANDS[name]
-            known = f"{GLOBAL_FLAGS} {own_flags}".split()
-            for flag in line.flags:
-                if flag not in known and name != "help":
-                    raise ToolError(f"unknown flag: --{flag}")
+            if name != "help":  # refuse the flags of other commands
+                syntax = build_syntax(f"{GLOBAL_FLAGS} {own_flags}", MISSING_FLAGS)
+                syntax.parse(etcd.call, etcd.call.arguments)
             if name in PLAIN_COMMANDS and line.get("write-out", "simple") != "simple":
                 raise not_simulated(f"The flag --write-out of etcdctl {name}")
             if line.get("consistency", "l") not in ("l", "s"):
@@ -340,21 +340,25 @@ def save(etcd: Connection, words: list[str]) -> None:
 # Each command with its own flags.
 COMMANDS: dict[str, tuple[Callable[[Connection, list[str]], Outcome], str]] = {
     "alarm": (alarm, ""),
-    "compact": (compact, "physical"),
-    "compaction": (compact, "physical"),
-    "defrag": (defragment, "cluster"),
-    "del": (keys.delete, "prefix from-key prev-kv range"),
-    "endpoint health": (health, "cluster"),
-    "endpoint status": (status, "cluster"),
-    "get": (keys.get, "prefix from-key keys-only print-value-only count-only rev limit consistency"),
+    "compact": (compact, "--physical"),
+    "compaction": (compact, "--physical"),
+    "defrag": (defragment, "--cluster"),
+    "del": (keys.delete, "--prefix --from-key --prev-kv --range"),
+    "endpoint health": (health, "--cluster"),
+    "endpoint status": (status, "--cluster"),
+    "get": (
+        keys.get,
+        "--prefix --from-key --keys-only --print-value-only --count-only --rev= --limit= --consistency=",
+    ),
     "help": (lambda etcd, _: etcd.print(USAGE), ""),
-    "member add": (add_member, "peer-urls learner"),
-    "member list": (list_members, "consistency"),
+    "member add": (add_member, "--peer-urls= --learner"),
+    "member list": (list_members, "--consistency="),
     "member promote": (partial(change_member, "promote"), ""),
     "member remove": (partial(change_member, "remove"), ""),
     "move-leader": (move_leader, ""),
-    "put": (keys.put, "prev-kv"),
+    "put": (keys.put, "--prev-kv"),
     "snapshot save": (save, ""),
     "version": (lambda etcd, _: etcd.print(version_of("etcdctl")), ""),
-    "watch": (keys.watch, "prefix prev-kv rev"),
+    "watch": (keys.watch, "--prefix --prev-kv --rev="),
 }
+ALL_FLAGS = " ".join([GLOBAL_FLAGS, *(flags for _, flags in COMMANDS.values())])

@@ -14,10 +14,14 @@ from ..etcd.membership import TOKEN, MembershipError, id_of
 from ..etcd.mvcc import Store
 from ..kernel.files import FileFault
 from ..shell.call import Call
-from .command_line import CommandLine, ToolError, log, not_simulated, version_of
+from .command_line import CommandLine, ToolError, build_syntax, log, not_simulated, version_of
 from .connection import machine_running
 
-FLAGS = "data-dir name initial-cluster initial-cluster-token initial-advertise-peer-urls bump-revision"
+SYNTAX = build_syntax(
+    "--bump-revision= --data-dir= --initial-advertise-peer-urls= --initial-cluster= --initial-cluster-token= "
+    "--mark-compacted --name= --skip-hash-check",
+    lacks="initial-memory-map-size wal-dir",
+)
 USAGE = """Usage:
   etcdutl snapshot status FILE [-w table|json]
   etcdutl snapshot restore FILE --data-dir=DIRECTORY [--bump-revision=N --mark-compacted] [--skip-hash-check]
@@ -37,7 +41,7 @@ SINGLE_MEMBER_WARNING = (
 def etcdutl(call: Call) -> int:
     """etcdutl"""
     try:
-        line = CommandLine(call, FLAGS, "mark-compacted skip-hash-check", "wal-dir initial-memory-map-size")
+        line = CommandLine(call, SYNTAX)
         match [] if line.get("help") else line.words:
             case [] | ["help", *_] | ["snapshot"]:
                 call.print(f"{USAGE}\n")

@@ -5,14 +5,12 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Callable, Mapping
 from datetime import datetime
-from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from ..kernel.clock import Duration, Instant
 from ..kernel.cost import charge, charge_bytes, charge_copy
 from ..kernel.files import Files
 from ..kernel.machine import Machine
-from .known_options import KNOWN_OPTIONS
 from .log import Log
 from .task import Task
 from .user import User
@@ -25,7 +23,6 @@ if TYPE_CHECKING:
 MARK = "[simulated]"  # begins a line that the real program would not print
 DEVICE_SIZE = 512  # bytes that a read from a device returns
 INPUTS_MAX = 2_097_152  # characters of all files that one command reads
-NONE: Mapping[str, str] = MappingProxyType({})
 
 
 class Exit(Exception):
@@ -38,6 +35,15 @@ class Exit(Exception):
 
 class NotSimulated(Exception):
     """Ends a command that was asked for something that only the real one has. The text names it."""
+
+
+class OptionError(Exception):
+    """Ends a command that refuses its options. `text`: the lines that it prints."""
+
+    def __init__(self, text: str, status: int) -> None:
+        super().__init__(text, status)
+        self.text = text
+        self.status = status
 
 
 class NeedsInput(Exception):
@@ -122,17 +128,38 @@ class Later:
             task.wakes = 0
 
 
-class Call:
-    """One call of a command. `memory`: None in the first call, then that of its last `Pause`."""
+class Options(dict[str, str]):
+    """The options of a command line, each with its last value. See `Syntax` for their keys."""
 
-    __slots__ = ("tasks", "task", "word", "name", "arguments", "memory")
+    def __init__(self) -> None:
+        super().__init__()
+        self.lists: dict[str, list[str]] = {}
+
+    def add(self, key: str, value: str) -> None:
+        """Note one occurrence of an option."""
+        self[key] = value
+        self.lists.setdefault(key, []).append(value)
+
+    def getlist(self, key: str) -> list[str]:
+        """Return all values of an option, in their order."""
+        return self.lists.get(key, [])
+
+
+class Call:
+    """One call of a command. `memory`: None in the first call, then that of its last `Pause`.
+
+    `arguments` are split into `options` and `operands` if the program has declared its options.
+    """
+
+    __slots__ = ("tasks", "task", "word", "name", "arguments", "options", "operands", "memory")
 
     def __init__(self, tasks: Tasks, task: Task, words: list[str], memory: Any) -> None:
         self.tasks = tasks
         self.task = task
         self.word = words[0]  # as it was typed
         self.name = posixpath.basename(words[0])
-        self.arguments = words[1:]
+        self.arguments = self.operands = words[1:]
+        self.options = Options()
         self.memory = memory.value if isinstance(memory, Later) else memory
 
     @property
@@ -167,57 +194,6 @@ class Call:
             return False
         place, _ = self.files.find(self.path(name))
         return "/" not in name or not (place.path and place.is_read_only)
-
-    def options(
-        self,
-        with_value: str = "",
-        long: Mapping[str, str] = NONE,
-        until_operand: bool = False,
-        repeated: tuple[str, ...] = (),
-    ) -> tuple[dict[str, str], list[str]]:
-        """Split the arguments into options and operands, such as {"n": "5", "--quiet": ""} and ["file"].
-
-        `with_value`: the letters of options that have a value. `long`: long options that have one, with the
-        name under which it is returned. `until_operand`: the first operand and everything after it are
-        operands, as for a command that runs another one. `repeated`: options of which all values count; each
-        is a line of the result. Raises NotSimulated, see `known_options.py`.
-        """
-        options: dict[str, list[str]] = {}
-        operands: list[str] = []
-        arguments = self.arguments[::-1]
-        while arguments:
-            argument = arguments.pop()
-            if argument == "--":
-                operands += arguments[::-1]
-                break
-            if argument.startswith("--"):
-                name, separator, value = argument.partition("=")
-                letter = self.check_option(name)
-                if (name in long or (letter and letter in with_value)) and not separator and arguments:
-                    value = arguments.pop()
-                options.setdefault(letter or long.get(name, name), []).append(value)
-            elif argument.startswith("-") and len(argument) > 1:
-                charge(len(argument) // 5)
-                for place, letter in enumerate(argument[1:], 2):
-                    self.check_option(letter)
-                    options.setdefault(letter, []).append("")
-                    if letter in with_value:
-                        options[letter][-1] = argument[place:] or (arguments.pop() if arguments else "")
-                        break
-            else:
-                operands.append(argument)
-                if until_operand:
-                    operands += arguments[::-1]
-                    break
-        found = {name: "\n".join(each) if name in repeated else each[-1] for name, each in options.items()}
-        return found, operands
-
-    def check_option(self, name: str) -> str:
-        """Return the letter that a long option stands for, or "". Raises NotSimulated."""
-        known = KNOWN_OPTIONS.get(self.name)
-        if known is not None and name not in known:
-            raise NotSimulated(f"the option {name if len(name) > 1 else f'-{name}'}")
-        return known[name] if known else ""
 
     def read(self) -> str:
         """Return the whole standard input."""

@@ -17,7 +17,7 @@ from contextlib import suppress
 from ..kernel.clock import Instant
 from ..kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, charge_copy, meter
 from ..kernel.files import FileFault, Files
-from .call import MARK, Call, Exit, Host, Later, NeedsInput, NotSimulated, Pause, Unfinished
+from .call import MARK, Call, Exit, Host, Later, NeedsInput, NotSimulated, OptionError, Pause, Unfinished
 from .code import (
     Again,
     Case,
@@ -492,6 +492,9 @@ class Tasks:
             result = find_command(call)(call)
         except FileFault as fault:
             result = call.print_error(str(fault))
+        except OptionError as refusal:
+            self.write(task, 2, refusal.text[:MESSAGE_MAX])
+            result = refusal.status
         except NotSimulated as missing:
             result = call.print_error(f"{MARK} {str(missing)[:100]} is not simulated", 2)
         if task.command is not command:  # it was replaced by another program

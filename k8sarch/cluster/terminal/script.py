@@ -34,9 +34,11 @@ from ..runtime.programs import KILLED
 from ..runtime.surroundings import PUBLIC, ask_internet
 from ..shell.call import Call, Later, Program
 from ..shell.code import Compiled
+from ..shell.commands.control import CONTROL
 from ..shell.commands.network import HttpRequest, HttpResponse
-from ..shell.commands.system import kill
+from ..shell.commands.system import SYSTEM, kill, kill_named
 from ..shell.credit import STEP_COST_MAX, Credit, Processor
+from ..shell.options import Programs
 from ..shell.parser import parse
 from ..shell.task import Pipe, Task
 from ..shell.tasks import TOO_EXPENSIVE, Tasks
@@ -55,31 +57,33 @@ LASTS_MAX = minutes(60)
 BURST = 300_000  # the credit of a line; enough to search the longest list of kubectl without waiting
 MEMORY_MAX = 24 * 1_048_576  # bytes that all running lines hold in variables, pipes and code
 PROCESSES = 1_000  # the numbers that each line has for its processes
+OWN_PROGRAMS = Programs()
 
 
+@OWN_PROGRAMS.register_like(SYSTEM, "kill")
 def end_jobs(call: Call) -> int:
     """kill, also for the jobs and processes of earlier lines"""
     script = cast("Workstation", call.host).script
-    options = [word for word in call.arguments if word.startswith("-")]
-    words = call.arguments[len(options) :]
     jobs = {f"%{number}": str(process) for number, process in script.running_jobs().items()}
-    status = 0 if words else kill(call)
-    for word in words:
-        charge(20 + 3 * len(options))
+    status = 0 if call.operands else kill(call)
+    for word in call.operands:
+        charge(20 + 3 * len(call.options))
         word = jobs.get(word, word)
         owner = next((each for each in script.terminal.scripts if each.has_process(word)), script)
-        status = kill(Call(owner.tasks, call.task, ["kill", *options, word], None)) or status
+        status = kill_named(call, owner.tasks, word) or status
         script.terminal.drop(owner)
         script.terminal.after(0, owner.go_on)
     return status
 
 
+@OWN_PROGRAMS.register_unparsed("kubeadm")
 def run_elsewhere(call: Call) -> int:
     """kubeadm"""
     line = " ".join(("ssh cp-1", call.name, *call.arguments))
     return call.print_error(f"this program is on the machines of the control plane. Try: {line}", 127)
 
 
+@OWN_PROGRAMS.register_like(CONTROL, "jobs")
 def list_jobs(call: Call) -> int:
     """jobs"""
     script = cast("Workstation", call.host).script
@@ -96,12 +100,7 @@ class Workstation(Host):
     hostname = "workstation"
     ip = "198.51.100.10"
     installed = PROGRAMS
-    own_programs: Mapping[str, Program] = {
-        **EVERYWHERE,
-        "kill": end_jobs,
-        "jobs": list_jobs,
-        "kubeadm": run_elsewhere,
-    }
+    own_programs: Mapping[str, Program] = {**EVERYWHERE, **OWN_PROGRAMS}
 
     def job(self, process: int) -> int:
         """Return the number of a new job in the background."""

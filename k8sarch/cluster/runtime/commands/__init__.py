@@ -4,5 +4,9 @@ from ...shell.call import Program
 from ...shell.commands import COMMANDS
 from .network import NETWORK
 from .programs import PROGRAMS
+from .python import PYTHON
+from .redis import REDIS
+from .servers import SERVERS
+from .sql import SQL
 
-IN_CONTAINERS: dict[str, Program] = {**COMMANDS, **NETWORK, **PROGRAMS}
+IN_CONTAINERS: dict[str, Program] = {**COMMANDS, **NETWORK, **PROGRAMS, **PYTHON, **REDIS, **SERVERS, **SQL}

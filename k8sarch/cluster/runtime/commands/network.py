@@ -5,8 +5,25 @@ from itertools import pairwise
 from ...cni.address_plan import DNS_SERVER
 from ...cni.names import LOOKUP_TIMEOUT
 from ...kernel.clock import seconds
-from ...shell.call import Call, NotSimulated, Outcome, Pause, Program, count_of
+from ...shell.call import Call, NotSimulated, Outcome, Pause, count_of
+from ...shell.dialects import BUSYBOX, BUSYBOX_USAGE, GETOPT, LETTERS_ONLY, Dialect
+from ...shell.options import Programs
 from .container import get_container
+
+NSLOOKUP = Dialect(
+    "*** Invalid option: {rest}", has_clusters=False, in_busybox=BUSYBOX_USAGE._replace(has_clusters=False)
+)
+IP = Dialect(
+    'Option "-{name}" is unknown, try "ip -help".',
+    status=255,
+    has_clusters=False,
+    in_busybox=BUSYBOX_USAGE._replace(has_clusters=False),
+)
+IFCONFIG = Dialect(
+    "ifconfig: option `{word}' not recognised.",
+    in_busybox=Dialect("ifconfig: {word}: error fetching interface information: Device not found"),
+)
+NETWORK = Programs()
 
 
 def wait_for_dns(call: Call) -> Outcome:
@@ -17,13 +34,19 @@ def wait_for_dns(call: Call) -> Outcome:
     return 2 if call.name == "getent" else 1
 
 
+@NETWORK.register(
+    "nslookup",
+    "-t|-type|-q|-query|-querytype= -debug -nodebug -port= -retry= -search -timeout=",
+    lacks="all class d2 domain fail ndots nod2 nofail norecurse nosearch novc recurse vc",
+    dialect=NSLOOKUP,
+)
 def look_up(call: Call) -> Outcome:
     """nslookup"""
     if not get_container(call).has_dns:
         return wait_for_dns(call)
     if asks_for_services(call):
         return print_service_records(call)
-    _, words = call.options()
+    words = call.operands
     name = words[0] if words else "localhost"
     full, addresses = get_container(call).look_up(name)
     if get_container(call).has_old_nslookup:
@@ -47,16 +70,13 @@ def look_up(call: Call) -> Outcome:
 
 def asks_for_services(call: Call) -> bool:
     """Return whether the arguments name the record type SRV, as in `dig SRV` or `nslookup -type=srv`."""
-    return len(call.arguments) > 1 and any(
-        word.lower().endswith("=srv") or word.lower() == "srv" for word in call.arguments
-    )
+    types = [call.options.get("t", ""), *call.operands]
+    return len(call.arguments) > 1 and "srv" in map(str.lower, types)
 
 
 def print_service_records(call: Call) -> Outcome:
     """nslookup, dig and host, for the record type SRV"""
-    names = [
-        word for word in call.arguments if not word.startswith(("+", "-", "@")) and word.lower() != "srv"
-    ]
+    names = [word for word in call.operands if not word.startswith(("+", "@")) and word.lower() != "srv"]
     full, records = get_container(call).service_records(names[0] if names else "")
     if call.name == "dig":
         head = "" if "+short" in call.arguments else f"{full}.\t30\tIN\tSRV\t"
@@ -70,15 +90,21 @@ def print_service_records(call: Call) -> Outcome:
     return 0
 
 
+@NETWORK.register("dig", "-4 -c= -p= -t=", lacks="-6bfhkmqruvxy", dialect=Dialect("Invalid option: {word}"))
+@NETWORK.register(
+    "host",
+    "-4 -T -v -c= -R= -t= -W=",
+    lacks="-6AaCdilmNprsUVw",
+    dialect=Dialect("host: illegal option -- -", "host: illegal option -- {name}"),
+)
+@NETWORK.register("getent", lacks="-?AisV no-addrconfig no-idn service usage", dialect=GETOPT, status=64)
 def dig(call: Call) -> Outcome:
     """dig, host and getent hosts"""
     if not get_container(call).has_dns:
         return wait_for_dns(call)
     if asks_for_services(call):
         return print_service_records(call)
-    words = [
-        word for word in call.arguments if not word.startswith(("+", "-", "@")) and word not in ("hosts", "A")
-    ]
+    words = [word for word in call.operands if not word.startswith(("+", "@")) and word not in ("hosts", "A")]
     name = words[0] if words else ""
     full, addresses = get_container(call).look_up(name)
     if call.name == "getent":
@@ -100,9 +126,16 @@ def dig(call: Call) -> Outcome:
     return 0
 
 
+@NETWORK.register(
+    "ping",
+    "-4 -n -c= -w= -W=",
+    lacks="-6AaBbCDdeFfhIiLlMmNOpQqRSsTtUVv",
+    dialect=LETTERS_ONLY._replace(in_busybox=BUSYBOX),
+    status=2,
+)
 def ping(call: Call) -> Outcome:
     """ping"""
-    options, words = call.options("cwWi")
+    options, words = call.options, call.operands
     name = words[0] if words else ""
     _, addresses = get_container(call).look_up(name)
     if not addresses:
@@ -124,9 +157,17 @@ def ping(call: Call) -> Outcome:
     return int(received == 0)
 
 
+@NETWORK.register(
+    "ip",
+    "-4 -a|-all -b|-br|-brief -c|-color[=] -r|-resolve",
+    lacks="-06BdfhjlMNnopstV batch details family force human iec json loops netns numeric oneline pretty "
+    "rcvbuf statistics stats timestamp tshort",
+    dialect=IP,
+)
+@NETWORK.register("ifconfig", "-a", lacks="-sv", dialect=IFCONFIG)
 def interfaces(call: Call) -> int:
     """ip and ifconfig"""
-    subject = next((word for word in call.arguments if not word.startswith("-")), "")
+    subject = next(iter(call.operands), "")
     if call.name == "ip" and not "address".startswith(subject) and not "link".startswith(subject):
         raise NotSimulated(f"`ip {subject}` in a container")
     call.print(
@@ -134,11 +175,3 @@ def interfaces(call: Call) -> int:
         f"2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450\n    inet {call.host.ip}/24 scope global eth0\n"
     )
     return 0
-
-
-NETWORK: dict[str, Program] = {
-    "nslookup": look_up,
-    **dict.fromkeys(("dig", "host", "getent"), dig),
-    "ping": ping,
-    **dict.fromkeys(("ip", "ifconfig"), interfaces),
-}

@@ -6,19 +6,19 @@ from decimal import Decimal
 from ...etcdctl.command_line import version_of
 from ...kernel.clock import seconds
 from ...kernel.cost import charge
-from ...shell.call import MARK, Call, Outcome, Pause, Program, count_of
+from ...shell.call import MARK, Call, Outcome, Pause, count_of
 from ...shell.commands.control import succeed
 from ...shell.commands.network import serve_on
 from ...shell.commands.system import name_of
+from ...shell.dialects import BUSYBOX, Dialect
+from ...shell.options import Programs
 from ..image import MEBIBYTE
 from ..images.unknown import output_of
 from ..nginx import IMAGES, MAIN_FILE, ConfigError, load_config
 from ..versions import describe
 from .container import get_container
-from .python import python
-from .redis import redis_client
-from .servers import in_background, pretend, serve, web_server
-from .sql import PSQL_OPTIONS, mysql, psql, read_options, refused
+from .servers import in_background, serve
+from .sql import POSTGRESQL, refused
 
 ENTRYPOINT = "docker-entrypoint.sh"
 MISSING_SCRIPT = {  # interpreter → its error and exit code
@@ -31,6 +31,18 @@ PRINTED = re.compile(r"console\.log\(([\"'`])(.*?)\1\)")
 STAYS = re.compile(r"setInterval|listen\(")  # what keeps a script of Node.js running
 PI_DIGITS_MAX = 5_000
 CACHE_GROWTH = 10  # MiB in a second
+APT = Dialect(
+    unknown="E: Command line option {word} is not understood in combination with the other options",
+    unknown_letter="E: Command line option '{name}' [from {word}] is not understood in combination with the "
+    "other options.",
+    no_value="E: Option {option} requires an argument.",
+    status=100,
+    is_pflag=True,
+)
+NGINX = Dialect('nginx: invalid option: "-"', 'nginx: invalid option: "{name}"')
+PS = Dialect("error: unknown gnu long option", "error: unsupported SysV option", in_busybox=BUSYBOX)
+STRESS = Dialect("stress: FAIL: [1] (251) unrecognized option: {word}", has_clusters=False)
+PROGRAMS = Programs()
 
 
 def print_version(call: Call) -> int:
@@ -42,6 +54,7 @@ def print_version(call: Call) -> int:
     return status
 
 
+@PROGRAMS.register_unparsed(ENTRYPOINT)
 def entrypoint(call: Call) -> Outcome:
     """docker-entrypoint.sh: runs its arguments. Except for nginx, options are those of the server."""
     program, first = get_container(call).image.program, next(iter(call.arguments), "")
@@ -53,16 +66,18 @@ def entrypoint(call: Call) -> Outcome:
     return call.arguments or 0
 
 
+@PROGRAMS.register_unparsed("httpd-foreground")
 def apache(call: Call) -> Outcome:
     """httpd-foreground"""
     return ["httpd", *call.arguments]
 
 
+@PROGRAMS.register("nginx", "-q -t -T -v -V -c= -g= -s=", lacks="-?ehp", dialect=NGINX)
 def nginx(call: Call) -> Outcome:
     """nginx"""
     if call.memory is not None:
         return serve(call)
-    options, _ = call.options("gcs")
+    options = call.options
     path, process = options.get("c", MAIN_FILE), get_container(call).process
     if options.get("s") in ("quit", "stop"):
         call.tasks.signal(1, "QUIT")
@@ -86,6 +101,10 @@ def nginx(call: Call) -> Outcome:
     return 0
 
 
+@PROGRAMS.register_unparsed(
+    "cqlsh etcdctl etcdutl grpc_health_probe mongo mongosh mysqladmin nodetool rabbitmq-diagnostics "
+    "rabbitmqctl ready-probe.sh zookeeper-ready"
+)
 def ask_server(call: Call) -> Outcome:
     """The client or the health check of the server that runs in the container"""
     if not get_container(call).image.is_known:
@@ -102,11 +121,18 @@ def ask_server(call: Call) -> Outcome:
     return 0
 
 
+@PROGRAMS.register(
+    "pg_isready",
+    "--host|-h= --port|-p= -d|--dbname= -q|--quiet -t|--timeout= -U|--username=",
+    lacks="-?V",
+    dialect=POSTGRESQL,
+    status=3,
+)
 def ask_postgres(call: Call) -> Outcome:
     """pg_isready"""
     if not get_container(call).image.is_known:
         return serve(call)
-    options = read_options(call.arguments, PSQL_OPTIONS)
+    options = call.options
     host, port = options.get("host", ""), count_of(options.get("port", ""), 5432)
     is_up = not isinstance(get_container(call).server_at(host, port), str)
     call.print(
@@ -115,6 +141,7 @@ def ask_postgres(call: Call) -> Outcome:
     return 0 if is_up else 2
 
 
+@PROGRAMS.register_unparsed("perl")
 def perl(call: Call) -> Outcome:
     """perl: prints pi, as in the example of a Job, or a text"""
     script = " ".join(call.arguments)
@@ -150,6 +177,7 @@ def pi(digits: int) -> str:
     return f"{text[0]}.{text[1:digits]}"
 
 
+@PROGRAMS.register_unparsed("go irb java jshell node npm php ruby")
 def interpreter(call: Call) -> Outcome:
     """node, ruby, java, php and others. Without arguments they read an empty input, and end."""
     script, image = next(iter(call.arguments), "-"), get_container(call).image
@@ -169,9 +197,23 @@ def interpreter(call: Call) -> Outcome:
     return serve(call) if call.arguments else 0
 
 
+@PROGRAMS.register(
+    "apt apt-get",
+    "-y|--yes|--assume-yes -q|--quiet|--silent -a|--all-versions -f|--fix-broken "
+    "-m|--fix-missing|--ignore-missing -o|--option= -t|--target-release= -u|--show-upgraded "
+    "-V|--verbose-versions --allow-change-held-packages --allow-downgrades --allow-releaseinfo-change "
+    "--allow-remove-essential --allow-unauthenticated --auto-remove|--autoremove --force-yes --installed "
+    "--no-install-recommends --no-install-suggests --only-upgrade --purge --reinstall "
+    "--upgradable|--upgradeable",
+    lacks="-bcdhsv allow assume-no build compile config-file download dry-run ignore-hold install just-print "
+    "list-cleanup mark-auto no-act no-download no-remove no-upgrade print-uris recon show-progress simulate "
+    "trivial-only with",
+    dialect=APT,
+)
+@PROGRAMS.register_unparsed("apk dnf pip pip3 yum")
 def install(call: Call) -> Outcome:
     """apk, apt-get, yum, dnf and pip: the packages are there after some seconds"""
-    names = [word for word in call.arguments if not word.startswith("-")]
+    names = [word for word in call.operands if not word.startswith("-")]
     if names[:1] not in (["install"], ["add"]):
         return 0 if call.memory is not None or names[:1] != ["update"] else Pause(seconds(2))
     if call.memory is None:
@@ -183,6 +225,7 @@ def install(call: Call) -> Outcome:
     return 0
 
 
+@PROGRAMS.register_unparsed("hello")
 def hello(call: Call) -> int:
     """hello, the program of the image hello-world"""
     call.print(
@@ -191,6 +234,7 @@ def hello(call: Call) -> int:
     return 0
 
 
+@PROGRAMS.register_unparsed("cache")
 def cache(call: Call) -> Outcome:
     """cache, the program of the image of this name. `call.memory`: the MiB that it uses"""
     used = call.memory or 0
@@ -204,6 +248,20 @@ def cache(call: Call) -> Outcome:
     return Pause(seconds(1), used + CACHE_GROWTH)
 
 
+@PROGRAMS.register(
+    "ps",
+    "-A -a -e -f -u -w -x -C= -o|--format= -p|--pid=",
+    lacks="-cdFGgHjLlMmNOPqsTtUVy Group User cols columns context cumulative deselect forest group headers "
+    "info lines no-headers no-heading ppid rows sid sort width",
+    dialect=PS,
+)
+@PROGRAMS.register(
+    "top",
+    "-1|--single-cpu-toggle -b|--batch-mode -c|--cmdline-toggle -H|--threads-show -d|--delay= "
+    "-n|--iterations= -o|--sort-override=",
+    lacks="-EehiOpSsUuVw accum-time-toggle filter idle-toggle list-fields pid scale secure-mode width",
+    status=0,
+)
 def processes(call: Call) -> int:
     """ps and top"""
     if get_container(call).process.config.shares_processes:
@@ -224,48 +282,29 @@ def processes(call: Call) -> int:
     return 0
 
 
+@PROGRAMS.register(
+    "stress",
+    "-c|--cpu|-cpus= -m|--vm= --vm-bytes|-mem-total= -t|--timeout= -d|--hdd= -i|--io= -q|--quiet "
+    "-v|--verbose --backoff= --hdd-bytes= --vm-hang= --vm-keep --vm-stride= -logtostderr -mem-alloc-size= "
+    "-mem-alloc-sleep=",
+    lacks="-?n dry-run",
+    dialect=STRESS,
+)
 def allocate(call: Call) -> Outcome:
     """stress: use processors and memory"""
     if call.memory is not None:
         return 0
-    words = " ".join(call.arguments)
-    charge(len(words) // 10)
+    options = call.options
+    charge(len(" ".join(call.arguments)) // 10)
     units = {"": 1, "B": 1, "K": 2**10, "M": 2**20, "G": 2**30}
-    found = re.search(r"(?:vm-bytes|mem-total)[= ](\d{1,9})([KMGB]?)", words, re.IGNORECASE)
-    size = int(found[1]) * units[found[2].upper()] if found else 0
-    workers = re.search(r"--vm[= ](\d{1,3})(?!\d)|-m (\d{1,3})(?!\d)", words)
-    size *= int(workers[1] or workers[2]) if workers else 1
-    cpus = re.search(r"(?:--?cpus?|-c)[= ](\d{1,3})", words)
+    amount = re.match(r"(\d{1,9})([KMGB]?)", options.get("vm-bytes", "").upper())
+    size = int(amount[1]) * units[amount[2]] if amount else 0
+    workers, cpus = min(count_of(options.get("m", ""), 1), 999), min(count_of(options.get("c", ""), 0), 999)
     if get_container(call).image.name == "polinux/stress":
         call.print("stress: info: [1] dispatching hogs: 0 cpu, 0 io, 1 vm, 0 hdd\n")
-    call.host.allocate(size, 1_000 * int(cpus[1]) if cpus else 0)
-    limit = re.search(r"(?:--timeout|-t)[= ](\d{1,9})", words)
-    return Pause(seconds(int(limit[1])) if limit else None)
+    call.host.allocate(size * workers, 1_000 * cpus)
+    limit = re.match(r"\d{1,9}", options.get("t", ""))
+    return Pause(seconds(int(limit[0])) if limit else None)
 
 
-PROGRAMS: dict[str, Program] = {
-    ENTRYPOINT: entrypoint,
-    "httpd-foreground": apache,
-    "httpd": web_server,
-    "nginx": nginx,
-    "pg_isready": ask_postgres,
-    **dict.fromkeys(
-        ("mysqladmin", "mongosh", "mongo", "rabbitmqctl",
-         "etcdctl", "rabbitmq-diagnostics", "nodetool", "ready-probe.sh", "zookeeper-ready", "cqlsh",
-         "etcdutl", "grpc_health_probe"),
-        ask_server,
-    ),
-    "redis-cli": redis_client,
-    **dict.fromkeys(("mysql", "mariadb"), mysql),
-    "psql": psql,
-    "perl": perl,
-    **dict.fromkeys(("python", "python3"), python),
-    **dict.fromkeys(("node", "ruby", "java", "php", "go", "npm", "irb", "jshell"), interpreter),
-    **dict.fromkeys(("apk", "apt", "apt-get", "yum", "dnf", "pip", "pip3"), install),
-    **dict.fromkeys(("argocd", "xtrabackup", "xbstream", "kube-webhook-certgen"), pretend),
-    "migrate": succeed,
-    "hello": hello,
-    "cache": cache,
-    **dict.fromkeys(("ps", "top"), processes),
-    "stress": allocate,
-}  # fmt: skip
+PROGRAMS["migrate"] = succeed

@@ -17,6 +17,8 @@ from ...kernel.cost import charge, charge_bytes, meter
 from ...shell.call import MARK, Call, Outcome, Pause, Unfinished
 from ...shell.commands.network import serve_on
 from ...shell.credit import SPEED
+from ...shell.dialects import Dialect
+from ...shell.options import Programs
 from .container import get_container
 from .servers import serve
 
@@ -28,6 +30,10 @@ NODE_COST = 3  # of a statement or an expression
 ITEM_BYTES = 40
 NODE_BYTES = 400
 MODULES = ("os", "sys", "time", "random")
+CPYTHON = Dialect(
+    "unknown option {word}", "Unknown option: {option}", "Argument expected for the {option} option", status=2
+)
+PYTHON = Programs()
 
 
 class Unknown(Exception):
@@ -350,23 +356,30 @@ def compared(operator: ast.cmpop, left: Any, right: Any) -> bool:
     raise Unknown
 
 
+@PYTHON.register(
+    "python python3",
+    "-c -m[=] -u -b -B -d -E -i -I -O -P -q -s -S -v -x -W= -X=",
+    lacks="-?hV check-hash-based-pycs",
+    dialect=CPYTHON,
+    until_operand=True,
+)
 def python(call: Call) -> Outcome:
     """python: -c, -m http.server, or a file"""
     if call.task.progress is not None:
         return evaluate(call)
-    words = [word for word in call.arguments if word != "-u"]
-    if words[:2] in (["-m", "http.server"], ["-m", "SimpleHTTPServer"]):
-        port = next((word for word in words[2:] if word.isdecimal() and len(word) < 6), "8000")
+    options, words = call.options, call.operands
+    if "m" in options and (options["m"] or "".join(words[:1])) in ("http.server", "SimpleHTTPServer"):
+        port = next((word for word in words if word.isdecimal() and len(word) < 6), "8000")
         call.task.variables["WEB_ROOT"] = call.task.folder
         call.print(f"Serving HTTP on 0.0.0.0 port {port} (http://0.0.0.0:{port}/) ...\n")
         return serve_on(call, int(port))
+    if options.keys() - {"c", "u"} or words[:1] == ["-"]:
+        return serve(call)
     if not words:
         text = call.read()
-    elif words[0] == "-c" and len(words) > 1:
-        text = words[1]
-    elif words[0].startswith("-") or not call.files.is_file(call.path(words[0])):
-        if words[0].startswith("-"):
-            return serve(call)
+    elif "c" in options:
+        text, words = words[0], ["-c", *words]
+    elif not call.files.is_file(call.path(words[0])):
         path = call.path(words[0])
         return call.print_error(f"can't open file '{path}': [Errno 2] No such file or directory", 2)
     else:

@@ -18,6 +18,8 @@ from ...kernel.cost import charge, charge_bytes
 from ...kernel.files import FileFault, Files
 from ...shell.call import Call, count_of
 from ...shell.commands.lines import joined, lines_of
+from ...shell.dialects import Dialect
+from ...shell.options import Programs
 from ...shell.patterns import matches
 from ..container_config import ContainerConfig
 from .container import get_container
@@ -44,11 +46,27 @@ ARGUMENTS = {  # command → minimum number of arguments
     "GET": 1, "SET": 2, "DEL": 1, "EXISTS": 1, "INCR": 1, "DECR": 1, "INCRBY": 2, "APPEND": 2, "KEYS": 1,
     "LPUSH": 2, "RPUSH": 2, "LRANGE": 3, "LLEN": 1, "CONFIG": 2, "TYPE": 1,
 }  # fmt: skip
+REDIS_CLI = Dialect(
+    unknown="Unrecognized option or bad number of args for: '{word}'",
+    no_value="Unrecognized option or bad number of args for: '{word}'",
+    has_clusters=False,
+)
+REDIS = Programs()
 
 
+@REDIS.register(
+    "redis-cli",
+    "-h= -p= -a|--pass= -n= -u= -c -e --cacert= --cert= --key= --user= --insecure --no-auth-warning --raw "
+    "--tls",
+    lacks="-23DdirstvXx askpass bigkeys cacertdir cluster csv eval functions-rdb hotkeys intrinsic-latency "
+    "json latency ldb lru-test memkeys no-raw pattern pipe quoted rdb replica scan show-pushes sni stat tls "
+    "verbose",
+    dialect=REDIS_CLI,
+    until_operand=True,
+)
 def redis_client(call: Call) -> int:
     """redis-cli"""
-    options, words = call.options("hpanu", until_operand=True)
+    options, words = call.options, call.operands
     host, port = options.get("h") or "127.0.0.1", options.get("p") or str(PORT)
     server = get_container(call).server_at(host, count_of(port, 0))
     if isinstance(server, str):

@@ -3,11 +3,15 @@
 from ...kernel.binary import StartError
 from ...shell.call import MARK, Call, NotSimulated, Outcome, Pause, count_of
 from ...shell.commands.network import serve_on
+from ...shell.dialects import BUSYBOX
+from ...shell.options import Programs, Syntax
 from ..images.unknown import WORK_TIME, output_of
 from ..refusals import start_server
 from .container import get_container
 
 SERVER_STAGES = STARTING, SERVING = "starting", "serving"  # the memory of the command `serve`
+HTTPD = Syntax("-f -v -c= -h= -p= -r= -u=", lacks="-deim", dialect=BUSYBOX)
+SERVERS = Programs()
 
 
 def serve(call: Call) -> Outcome:
@@ -57,6 +61,7 @@ def is_main_server(call: Call) -> bool:
     return task.number == 1
 
 
+@SERVERS.register_unparsed("argocd kube-webhook-certgen xbstream xtrabackup")
 def pretend(call: Call) -> Outcome:
     """A program that is not simulated, and that does its work and ends"""
     image = get_container(call).image
@@ -67,11 +72,12 @@ def pretend(call: Call) -> Outcome:
     return 0
 
 
+@SERVERS.register_unparsed("httpd")
 def web_server(call: Call) -> Outcome:
     """httpd of busybox"""
     if get_container(call).image.program == "httpd":  # Apache
         return serve(call)
-    options, _ = call.options("phcu")
+    options, _ = HTTPD.parse(call, call.arguments)
     port = options.get("p", "80").rpartition(":")[2]
     call.task.variables["WEB_ROOT"] = call.path(options.get("h", "."))
     if "f" not in options:

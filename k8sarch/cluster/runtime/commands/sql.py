@@ -5,35 +5,36 @@ Source: the images mysql, mariadb and postgres (variables), and what their clien
 """
 
 import re
-from collections.abc import Mapping
-from itertools import pairwise
 
 from ...kernel.cost import charge
 from ...shell.call import MARK, Call
+from ...shell.dialects import GETOPT, Dialect
+from ...shell.options import Programs
 from .container import get_container
 
-MYSQL_OPTIONS = {"h": "host", "u": "user", "P": "port", "e": "execute"}
-PSQL_OPTIONS = {"h": "host", "U": "username", "p": "port", "c": "command"}
 CONSTANT = re.compile(r"select\s+('[^']*'|-?\d+)\s*$", re.IGNORECASE)
+MARIADB = Dialect("{program}: unknown option '{option}'", status=2)
+MYSQL = MARIADB._replace(unknown="mysql: [ERROR] unknown option '{option}'.")
+POSTGRESQL = GETOPT._replace(hint='{program}: hint: Try "{program} --help" for more information.')
+MYSQL_OPTIONS = (
+    "--host|-h= --user|-u= --port|-P= --execute|-e= --password[=]|-p[=] -A -B|--batch -D|--database= "
+    "-f|--force -N|--skip-column-names -r|--raw -s|--silent -S|--socket= -t|--table -v|--verbose -w|--wait "
+    "--connect-timeout= --default-character-set= --protocol= --skip-ssl --ssl-mode="
+)
+MYSQL_LACKS = (
+    "-#?bCcEGHIiLnoqTUVX abort auto binary bind character column comments compress connect debug default "
+    "defaults delimiter enable get histignore html i-am-a-dummy ignore init line local login max named net "
+    "no one pager plugin print progress prompt quick reconnect safe sandbox secure select server show sigint "
+    "skip ssl tee tls unbuffered vertical xml"
+)
+SQL = Programs()
 
 
-def read_options(words: list[str], short: Mapping[str, str]) -> dict[str, str]:
-    """The options by their long names. A value follows, or is attached."""
-    found: dict[str, str] = {}
-    for word, following in pairwise([*words, ""]):
-        if word.startswith("--"):
-            name, _, value = word[2:].partition("=")
-            found[name] = value or following
-        elif word[:1] == "-" and word[1:2] in short:
-            found[short[word[1]]] = word[2:] or following
-        elif word.startswith("-p"):  # of mysql: a password is always attached
-            found["password"] = word[2:]
-    return found
-
-
+@SQL.register("mysql", MYSQL_OPTIONS, lacks=MYSQL_LACKS, dialect=MYSQL)
+@SQL.register("mariadb", MYSQL_OPTIONS, lacks=MYSQL_LACKS, dialect=MARIADB)
 def mysql(call: Call) -> int:
     """mysql and mariadb"""
-    options = read_options(call.arguments, MYSQL_OPTIONS)
+    options = call.options
     host, user, port = options.get("host") or "localhost", options.get("user") or "root", options.get("port")
     server = get_container(call).server_at(
         host, int(port) if port and port.isdecimal() and len(port) < 6 else 3306
@@ -67,9 +68,18 @@ def mysql(call: Call) -> int:
     return 0
 
 
+@SQL.register(
+    "psql",
+    "--host|-h= --port|-p= --username|-U= --command|-c= -d|--dbname= -f|--file= -1 -A|--no-align "
+    "-X|--no-psqlrc -a|--echo-all -b|--echo-errors -e|--echo-queries -q|--quiet -t|--tuples-only "
+    "-w|--no-password -W|--password -x|--expanded -v|--set|--variable= -F|--field-separator= -P|--pset=",
+    lacks="-0?EHLlnoRSsTVz csv echo-hidden field-separator-zero html list log-file no-readline output record "
+    "single table-attr",
+    dialect=POSTGRESQL,
+)
 def psql(call: Call) -> int:
     """psql"""
-    options = read_options(call.arguments, PSQL_OPTIONS)
+    options = call.options
     host, port = options.get("host", ""), options.get("port")
     server = get_container(call).server_at(
         host or "localhost", int(port) if port and port.isdecimal() and len(port) < 6 else 5432

@@ -4,6 +4,8 @@
 - a `Pause`, after which it is called again;
 - a list of words: the command that takes its place;
 - None, when its status will be that of a task that it waits for.
+
+A decorator enters a command in the table of its module, and declares its options; see `options.py`.
 """
 
 from ..call import Call, Program

@@ -12,7 +12,9 @@ from dataclasses import dataclass, field
 
 from ...kernel.cost import charge, charge_bytes
 from ..call import Call
+from ..dialects import BUSYBOX, Dialect
 from ..escapes import unescape
+from ..options import Programs
 from ..patterns import Pattern, regular, search
 from ..task import TEXT_BYTES
 from .awk_parser import PLACES, AwkFault, Node, Parser, Rule
@@ -33,6 +35,10 @@ COMPARISONS = {
     "<": operator.lt, "<=": operator.le, "==": operator.eq, "!=": operator.ne, ">": operator.gt,
     ">=": operator.ge,
 }  # fmt: skip
+MAWK = Dialect(
+    "awk: not an option: {word}", no_value="awk: option {option} lacks argument", status=2, in_busybox=BUSYBOX
+)
+AWK = Programs()
 
 
 class Input(str):
@@ -67,18 +73,19 @@ class State:
     size: int = 0
 
 
+@AWK.register("awk", "-F= -f= -v=", lacks="-EeW", dialect=MAWK, until_operand=True)
 def awk(call: Call) -> int:
     """awk"""
-    words, settings = list(call.arguments), ["FS= ", "OFS= ", "ORS=\n", "NR=0", "SUBSEP=\x1c"]
-    program = None
-    while words and re.match("--?[a-zA-Z]", words[0]):
-        option = words.pop(0)
-        call.check_option(option if option[1] == "-" else option[1])
-        value = option[2:] or (words.pop(0) if words else "")
-        if option[1] == "f":
-            program = call.files.read(call.path(value))
-        else:
-            settings.append(f"FS={value}" if option[1] == "F" else value)
+    options, words = call.options, call.operands
+    settings = [
+        f"FS={options.get('F', ' ')}",
+        "OFS= ",
+        "ORS=\n",
+        "NR=0",
+        "SUBSEP=\x1c",
+        *options.getlist("v"),
+    ]
+    program = call.files.read(call.path(options["f"])) if "f" in options else None
     if program is None and not words:
         return call.print_error("usage: awk [-F fs] [-v name=value] 'program' [file...]", 2)
     try:

@@ -1,31 +1,68 @@
 """The commands that are part of the shell, because they change its state."""
 
+from collections.abc import Callable
+
 from ...kernel.clock import seconds
 from ...kernel.cost import charge, charge_bytes
 from ..arithmetic import ArithmeticFault, evaluate
-from ..call import Call, Exit, Outcome, Pause, Program
+from ..call import Call, Exit, Outcome, Pause
 from ..code import Compiled, ReadScript, Simple, Text
+from ..dialects import BUSYBOX, GNU_OR_NO_OPTIONS, Dialect
+from ..options import Programs, ProgramT
 from ..parser import parse
 from ..signals import signal_name
 from ..words import SyntaxFault
 from .conditions import double_test, test
 
-SHELLS = ("sh", "bash", "ash", "dash", "zsh")
 SHEBANG_MAX = 256  # characters of the first line that Linux reads
 LONG_OPTIONS = {"errexit": "e", "nounset": "u", "xtrace": "x"}  # of `set -o`
+FLAGS = " ".join(f"-{letter} +{letter}" for letter in "abefhkmnptuvxBCEHPT") + " -o= +o="  # of sh and set
+BUILTIN = Dialect(
+    unknown="{shell}: 1: {program}: Illegal option --",
+    unknown_letter="{shell}: 1: {program}: Illegal option {option}",
+    status=2,
+    in_busybox=Dialect(
+        unknown="{shell}: {program}: line 0: illegal option --",
+        unknown_letter="{shell}: {program}: line 0: illegal option {option}",
+        status=2,
+    ),
+    in_bash=Dialect(
+        unknown="{shell}: line 1: {program}: --: invalid option",
+        unknown_letter="{shell}: line 1: {program}: {option}: invalid option",
+        status=2,
+    ),
+)
+DASH = Dialect(
+    unknown="{program}: 0: Illegal option --",
+    unknown_letter="{program}: 0: Illegal option {option}",
+    status=2,
+    in_busybox=Dialect("{program}: bad option '{word}'", "{program}: illegal option {option}", status=2),
+)
+ZSH = Dialect("zsh: no such option: {name}", "zsh: bad option: {option}")
+BASH = Dialect("{program}: {option}: invalid option", status=2)
+EXTERNAL = Programs()  # the programs of this module that are files, and not part of the shell
+CONTROL = Programs()
 
 
+def register_builtin(names: str, options: str = "", lacks: str = "") -> Callable[[ProgramT], ProgramT]:
+    """Return a decorator that registers a command of the shell with its options."""
+    return CONTROL.register(names, options, lacks=lacks, dialect=BUILTIN, until_operand=True)
+
+
+@EXTERNAL.register("sh ash dash", f"{FLAGS} -c -i -l|--login -s", dialect=DASH, until_operand=True)
+@EXTERNAL.register(
+    "bash",
+    f"{FLAGS} -c -i -l|--login -s -r -O= +O= --noediting --noprofile --norc --posix --verbose",
+    lacks="-D debug debugger dump init-file pretty-print rcfile restricted",
+    dialect=BASH,
+    until_operand=True,
+)
+@EXTERNAL.register("zsh", f"{FLAGS} -c -i -l|--login -s", dialect=ZSH, until_operand=True)
 def shell(call: Call) -> Outcome:
     """sh: run a command line, a script, or the standard input."""
-    arguments = list(call.arguments)
-    options = ""
-    while arguments and arguments[0][:1] in "-+" and len(arguments[0]) > 1:
-        option = arguments.pop(0)
-        options += "" if option.startswith("--") else option[1:]
-        if option.endswith("o") and arguments:
-            options += LONG_OPTIONS.get(arguments.pop(0), "")
+    arguments, flags = call.operands, read_flags(call)
     name = call.name
-    if "c" in options:
+    if "c" in call.options:
         if not arguments:
             return call.print_error("-c requires an argument", 2)
         script = arguments.pop(0)
@@ -39,14 +76,20 @@ def shell(call: Call) -> Outcome:
             return call.print_error(f"can't open '{name}': No such file or directory", 2)
         script = call.files.read(call.path(name))
     else:
-        replace_by(call, Compiled((ReadScript(),)), call.name, [], options)
+        replace_by(call, Compiled((ReadScript(),)), call.name, [], flags)
         return None
     try:
         code = parse(script)
     except SyntaxFault as fault:
         return call.print_error(str(fault), 2)
-    replace_by(call, code, name, arguments, options)
+    replace_by(call, code, name, arguments, flags)
     return None
+
+
+def read_flags(call: Call, prefix: str = "") -> str:
+    """Return which of the flags e, u and x a command sets, or with the prefix "+", which it clears."""
+    named = [LONG_OPTIONS.get(name) for name in call.options.getlist(f"{prefix}o")]
+    return "".join(flag for flag in "eux" if f"{prefix}{flag}" in call.options or flag in named)
 
 
 def run_script(call: Call) -> Outcome:
@@ -60,7 +103,7 @@ def run_script(call: Call) -> Outcome:
     return [*(interpreter or ["sh"]), call.path(word), *call.arguments]
 
 
-def replace_by(call: Call, code: Compiled, name: str, arguments: list[str], options: str) -> None:
+def replace_by(call: Call, code: Compiled, name: str, arguments: list[str], flags: str) -> None:
     """Run `code` in a new shell: in this task if the command replaced its shell, otherwise in a child."""
     task = call.task
     environment = task.environment()
@@ -69,19 +112,29 @@ def replace_by(call: Call, code: Compiled, name: str, arguments: list[str], opti
         shell = call.tasks.fork(task, (), list(task.sinks))
         task.waits, task.awaited = [shell.number], shell.number
     call.tasks.become(shell, code)
-    shell.name, shell.arguments, shell.options = name, arguments, "".join(o for o in "eux" if o in options)
+    shell.name, shell.arguments, shell.options = name, arguments, flags
     shell.variables, shell.exported = environment, dict.fromkeys(environment)
     shell.functions, shell.traps, shell.is_bash = {}, {}, call.name == "bash"
 
 
+@CONTROL.register_unparsed(": true")
+@register_builtin("umask", "-p -S")
+@register_builtin("ulimit", "-H -S -a -b -c -d -e -f -i -k -l -m -n -p -q -r -s -t -u -v -x")
+@register_builtin("shopt", "-o -p -q -s -u")
+@register_builtin("disown", "-a -h -r")
+@register_builtin("jobs", "-l -n -p -r -s", lacks="-x")
+@register_builtin("hash", "-d -l -r -t -p=")
+@register_builtin("times")
 def succeed(call: Call) -> int:
-    """true, and `:`"""
+    """true, `:`, and the commands whose effect is not simulated"""
     return 0
 
 
+@register_builtin("alias", "-p")
+@register_builtin("unalias", "-a")
 def alias(call: Call) -> int:
     """alias and unalias. An alias is kept as a function that passes its arguments on."""
-    for name, is_set, text in (word.partition("=") for word in call.arguments):
+    for name, is_set, text in (word.partition("=") for word in call.operands):
         if call.name == "unalias":
             call.task.functions.pop(name, None)
         elif is_set:
@@ -90,6 +143,7 @@ def alias(call: Call) -> int:
     return 0
 
 
+@CONTROL.register_unparsed("false")
 def fail(call: Call) -> int:
     """false"""
     return 1
@@ -105,11 +159,13 @@ def number_in(call: Call, default: int) -> int:
     return int(text)
 
 
+@CONTROL.register_unparsed("exit")
 def leave_shell(call: Call) -> int:
     """exit"""
     raise Exit(number_in(call, call.task.status) & 255)
 
 
+@CONTROL.register_unparsed("return")
 def leave_function(call: Call) -> int:
     """return"""
     status = number_in(call, call.task.status)
@@ -120,6 +176,7 @@ def leave_function(call: Call) -> int:
     return status
 
 
+@CONTROL.register_unparsed("break continue")
 def leave_loop(call: Call) -> int:
     """break and continue"""
     frame, count = call.task.frames[-1], max(number_in(call, 1), 1)
@@ -135,9 +192,10 @@ def leave_loop(call: Call) -> int:
     return 0
 
 
+@register_builtin("cd", "-L -P -e")
 def change_folder(call: Call) -> int:
     """cd"""
-    target = call.arguments[0] if call.arguments else call.task.value("HOME") or "/"
+    target = call.operands[0] if call.operands else call.task.value("HOME") or "/"
     path = call.path(call.task.value("OLDPWD") or "/" if target == "-" else target)
     if not call.files.is_directory(path):
         return call.print_error(f"can't cd to {target}: No such file or directory", 2)
@@ -146,6 +204,8 @@ def change_folder(call: Call) -> int:
     return 0
 
 
+@register_builtin("export", "-f -n -p")
+@register_builtin("readonly local declare typeset", "-a -A -f -F -g -i -I -l -n -p -r -t -u -x")
 def export(call: Call) -> int:
     """export, readonly, local, declare and typeset"""
     if not call.arguments or call.arguments == ["-p"]:
@@ -153,10 +213,8 @@ def export(call: Call) -> int:
         call.print(
             "".join(f"export {name}='{value}'\n" for name, value in sorted(call.task.environment().items()))
         )
-    for argument in call.arguments:
+    for argument in call.operands:
         name, is_assigned, value = argument.partition("=")
-        if argument.startswith("-"):
-            continue
         if not name.isidentifier():
             return call.print_error(f"{name}: bad variable name", 2)
         if is_assigned:
@@ -168,40 +226,31 @@ def export(call: Call) -> int:
     return 0
 
 
+@register_builtin("unset", "-f -n -v")
 def unset(call: Call) -> int:
     """unset"""
-    for name in call.arguments:
+    for name in call.operands:
         call.task.variables.pop(name, None)
         call.task.exported.pop(name, None)
         call.task.functions.pop(name, None)
     return 0
 
 
+@register_builtin("set", FLAGS)
 def set_options(call: Call) -> int:
     """set"""
-    arguments = list(call.arguments)
-    if not arguments:
+    if not call.arguments:
         charge(len(call.task.variables) + sum(map(len, call.task.variables)) // 100)
         call.print("".join(f"{name}='{value}'\n" for name, value in sorted(call.task.variables.items())))
-    while arguments:
-        argument = arguments.pop(0)
-        if argument == "--":
-            call.task.arguments = arguments
-            break
-        if argument[:1] not in ("-", "+"):
-            call.task.arguments = [argument, *arguments]
-            break
-        letters = argument[1:]
-        if "o" in letters and arguments:
-            letters += LONG_OPTIONS.get(arguments.pop(0), "")
-        charge(len(letters) // 3)
-        for letter in letters:
-            call.task.options = call.task.options.replace(letter, "")
-            if letter in "eux" and argument[0] == "-":
-                call.task.options += letter
+    if call.operands or "--" in call.arguments:
+        call.task.arguments = call.operands
+    enabled, disabled = read_flags(call), read_flags(call, "+")
+    kept = "".join(flag for flag in call.task.options if flag not in enabled + disabled)
+    call.task.options = kept + enabled
     return 0
 
 
+@CONTROL.register_unparsed("shift")
 def shift(call: Call) -> int:
     """shift"""
     count = number_in(call, 1)
@@ -211,9 +260,10 @@ def shift(call: Call) -> int:
     return 0
 
 
+@register_builtin("read", "-a -e -r -s -d= -n= -p= -t= -u=", lacks="-iN")
 def read_variable(call: Call) -> int:
     """read"""
-    options, names = call.options("dntpu")
+    options, names = call.options, call.operands
     line = call.line()
     names = names or ["REPLY"]
     rest = (line or "").strip(" \t")
@@ -232,34 +282,38 @@ def read_variable(call: Call) -> int:
     return int(line is None)
 
 
+@register_builtin("eval")
 def run_text(call: Call) -> int:
     """eval"""
-    call.tasks.enter(call.task, parse(" ".join(call.arguments)))
+    call.tasks.enter(call.task, parse(" ".join(call.operands)))
     return 0
 
 
+@register_builtin(". source")
 def run_file(call: Call) -> int:
     """source, and `.`"""
-    if not call.arguments:
+    if not call.operands:
         return call.print_error("filename argument required", 2)
-    path = call.path(call.arguments[0])
+    path = call.path(call.operands[0])
     if call.files.exists(path) or not call.may_exist(path):
         call.tasks.enter(call.task, parse(call.files.read(path)))
     return 0
 
 
+@register_builtin("exec", lacks="-acl")
 def replace_shell(call: Call) -> Outcome:
     """exec"""
-    if not call.arguments:
+    if not call.operands:
         return 0
     call.task.is_replaced = True
     call.task.traps = {}
-    return list(call.arguments)
+    return call.operands
 
 
+@register_builtin("trap", "-l -p")
 def set_trap(call: Call) -> int:
     """trap"""
-    _, words = call.options()
+    words = call.operands
     if words and (words[0].isdecimal() or (len(words) == 1)):
         words = ["-", *words]
     for name in words[1:]:
@@ -270,12 +324,13 @@ def set_trap(call: Call) -> int:
     return 0
 
 
+@register_builtin("wait", "-f -n", lacks="-p")
 def wait(call: Call) -> Outcome:
     """wait"""
     tasks, task = call.tasks, call.task
     if task.signals and call.memory is not None:
         return 143
-    wanted = [int(word) for word in call.arguments if word.isdecimal() and len(word) < 10]
+    wanted = [int(word) for word in call.operands if word.isdecimal() and len(word) < 10]
     children = wanted or [other.number for other in tasks.tasks.values() if other.parent == task.number]
     task.waits = [number for number in dict.fromkeys(children) if number in tasks.tasks]
     if task.waits:
@@ -283,6 +338,7 @@ def wait(call: Call) -> Outcome:
     return tasks.statuses.pop(wanted[-1], 127) if wanted else 0
 
 
+@CONTROL.register_unparsed("let")
 def let(call: Call) -> int:
     """let, and `((…))`"""
     try:
@@ -291,13 +347,17 @@ def let(call: Call) -> int:
         return call.print_error(str(fault))
 
 
+@register_builtin("type", "-a -f -p -P -t")
+@EXTERNAL.register(
+    "which",
+    "-a",
+    dialect=Dialect("Illegal option --", "Illegal option {option}", status=2, in_busybox=BUSYBOX),
+)
 def locate(call: Call) -> int:
     """type, which, and command -v"""
     status = 0
-    for word in call.arguments:
+    for word in call.operands:
         charge(5)
-        if word.startswith("-"):
-            continue
         if word in CONTROL or word in call.task.functions:
             call.print(f"{word} is a shell builtin\n" if call.name == "type" else f"{word}\n")
         elif call.tasks.has_program(call, word):
@@ -310,16 +370,23 @@ def locate(call: Call) -> int:
     return status
 
 
+@register_builtin("command", "-p -v|-V")
 def run_command(call: Call) -> Outcome:
     """command"""
-    if call.arguments[:1] in (["-v"], ["-V"]):
+    if "v" in call.options:
         return locate(call)
-    return list(call.arguments) or 0
+    return call.operands or 0
 
 
+@EXTERNAL.register(
+    "timeout",
+    "-s|--signal= -k|--kill-after= -v|--verbose -t --foreground --preserve-status",
+    status=125,
+    until_operand=True,
+)
 def run_limited(call: Call) -> Outcome:
     """timeout"""
-    options, words = call.options("sk", until_operand=True)
+    options, words = call.options, call.operands
     if call.memory is not None:
         if call.memory in call.tasks.tasks:
             call.tasks.signal(call.memory, "KILL" if options.get("s") in ("KILL", "9") else "TERM")
@@ -345,43 +412,20 @@ def duration_of(text: str) -> int | None:
     return (int(whole or 0) * 1_000_000 + int(part[:6].ljust(6, "0"))) * (unit or 1)
 
 
+@EXTERNAL.register("sleep", dialect=GNU_OR_NO_OPTIONS)
 def sleep(call: Call) -> Outcome:
     """sleep"""
     if call.memory is not None:
         return 0
-    if call.arguments == ["infinity"] or call.arguments == ["inf"]:
+    if call.operands == ["infinity"] or call.operands == ["inf"]:
         return Pause(None)
-    durations = [duration_of(argument) for argument in call.arguments]
+    durations = [duration_of(argument) for argument in call.operands]
     if not durations:
         return call.print_error("missing operand")
     if None in durations:
-        return call.print_error(f"invalid number '{call.arguments[durations.index(None)]}'")
+        return call.print_error(f"invalid number '{call.operands[durations.index(None)]}'")
     total = sum(duration or 0 for duration in durations)
     return Pause(min(total, seconds(10**9))) if total else 0
 
 
-CONTROL: dict[str, Program] = {
-    **dict.fromkeys((":", "true"), succeed),
-    "false": fail,
-    "exit": leave_shell,
-    "return": leave_function,
-    **dict.fromkeys(("break", "continue"), leave_loop),
-    "cd": change_folder,
-    **dict.fromkeys(("export", "readonly", "local", "declare", "typeset"), export),
-    "unset": unset,
-    "set": set_options,
-    "shift": shift,
-    "read": read_variable,
-    "eval": run_text,
-    **dict.fromkeys((".", "source"), run_file),
-    "exec": replace_shell,
-    "trap": set_trap,
-    "wait": wait,
-    "let": let,
-    **dict.fromkeys(("alias", "unalias"), alias),
-    "type": locate,
-    "command": run_command,
-    **dict.fromkeys(("test", "["), test),
-    "[[": double_test,
-    **dict.fromkeys(("umask", "ulimit", "shopt", "disown", "jobs", "times", "hash"), succeed),
-}
+CONTROL |= {"test": test, "[": test, "[[": double_test}

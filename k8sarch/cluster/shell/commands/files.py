@@ -6,38 +6,60 @@ from tarfile import DIRTYPE, HeaderError, TarInfo
 
 from ...kernel.cost import charge
 from ...kernel.files import FULL_DISK, FileFault, Files
-from ..call import INPUTS_MAX, MARK, Call, NotSimulated, Outcome, Pause, Program, count_of
+from ..call import INPUTS_MAX, MARK, Call, NotSimulated, Outcome, Pause, count_of
+from ..dialects import GNU, GNU_OR_USAGE, Dialect
 from ..expansion import LETTERS_MAX
+from ..options import Programs, Syntax
 from ..patterns import matches
 from .text import all_of
 
 DEPTH_MAX = 99
-FIND_WORDS = (
-    "a",
-    "and",
-    "delete",
-    "iname",
-    "maxdepth",
-    "name",
-    "not",
-    "o",
-    "or",
-    "path",
-    "print",
-    "size",
-    "type",
-    "xdev",
-)
 UNITS = {"": 1, "K": 1_024, "M": 1_024**2, "G": 1_024**3, "T": 1_024**4}
 DISK_SPEED = 500_000_000  # bytes a second
 END_OF_ARCHIVE = "\0" * 1_024
 MEMBER_COST = 50  # of the header of a file in an archive
 BINARY = "\x7fELF\n"  # the content of a program that was copied from an unknown image
+FIND = Syntax(
+    "-a -and -delete -iname= -maxdepth= -name= -not -o -or -path= -print -size= -type= -xdev",
+    lacks="-DHLOP amin anewer atime cmin cnewer ctime daystart depth empty exec execdir executable false fls "
+    "follow fprint fprintf fstype gid group ilname inum ipath iregex iwholename links lname ls mindepth mmin "
+    "mount mtime newer newermt nogroup noleaf nouser ok okdir perm print0 printf prune quit readable regex "
+    "regextype samefile true uid used user wholename writable xtype",
+    dialect=Dialect(
+        "find: unknown predicate `{word}'",
+        no_value="find: missing argument to `{option}'",
+        has_clusters=False,
+        in_busybox=Dialect("find: unrecognized: {word}", has_clusters=False),
+    ),
+)
+TAR = Syntax(
+    "-C|--directory= -c|--create -f|--file= -m|--touch -o -p|--preserve-permissions|--same-permissions "
+    "-t|--list -v|--verbose -x|--extract|--get -z|--gzip|--gunzip|--ungzip --no-same-owner",
+    lacks="-?AaBbdFGgHhIiJjKkLlMNnOPRrSsTUuVWwXZ absolute acls add after anchored append atime auto "
+    "backup block blocking bzip catenate check checkpoint clamp compare compress concatenate confirmation "
+    "delay delete dereference diff exclude files force format full group hard hole ignore incremental "
+    "index info interactive keep label level listed lzip lzma lzop mode mtime multi new newer no null "
+    "numeric occurrence old one overwrite owner pax portability posix preserve quote quoting read record "
+    "recursion recursive remove restrict rmt rsh same seek selinux show skip sort sparse starting strip "
+    "suffix tape test to totals transform uncompress unlink unquote update usage use utc verbatim verify "
+    "volno warning wildcards xattrs xform xz zstd",
+    status=64,
+)
+FILES = Programs()
 
 
+@FILES.register(
+    "ls",
+    "-1 -A|--almost-all -a|--all -d|--directory -h|--human-readable -l -L|--dereference -p --color[=]",
+    lacks="-BbCcDFfGgHIikmNnoQqRrSsTtUuvwXxZ author block-size classify context dereference dired escape "
+    "file-type format full-time group-directories-first hide hyperlink ignore indicator-style inode "
+    "kibibytes literal no-group numeric-uid-gid quote-name quoting-style recursive reverse "
+    "show-control-chars si size sort tabsize time width zero",
+    status=2,
+)
 def list_files(call: Call) -> int:
     """ls"""
-    options, names = call.options()
+    options, names = call.options, call.operands
     names = names or ["."]
     status = 0
     folders = []
@@ -87,9 +109,10 @@ def row(call: Call, path: str, name: str, options: dict[str, str]) -> str:
     return f"{kind}    {links} {user:8} {group:8} {shown:>9} {date} {name}\n"
 
 
+@FILES.register("mkdir", "-m|--mode= -p|--parents", lacks="-vZ context verbose")
 def make_folders(call: Call) -> int:
     """mkdir"""
-    options, names = call.options("m")
+    options, names = call.options, call.operands
     for name in names:
         try:
             call.files.make_directory(call.path(name), "p" in options)
@@ -98,9 +121,10 @@ def make_folders(call: Call) -> int:
     return 0 if names else call.print_error("missing operand")
 
 
+@FILES.register("touch", "-a -m", lacks="-cdfhrt date no-create no-dereference reference time")
 def touch(call: Call) -> int:
     """touch"""
-    for name in call.options("dtr")[1]:
+    for name in call.operands:
         path = call.path(name)
         if not call.files.exists(path):
             try:
@@ -110,16 +134,23 @@ def touch(call: Call) -> int:
     return 0
 
 
+@FILES.register(
+    "rm",
+    "-r|-R|--recursive -f|--force",
+    lacks="-dIiv dir interactive no-preserve-root one-file-system preserve-root verbose",
+)
+@FILES.register("rmdir", lacks="-pv ignore-fail-on-non-empty parents verbose")
+@FILES.register("unlink")
 def remove(call: Call) -> int:
     """rm and rmdir"""
-    options, names = call.options()
+    options, names = call.options, call.operands
     status = 0
     for name in names:
         path = call.path(name)
         if not call.files.exists(path):
             if "f" not in options:
                 status = call.print_error(f"can't remove '{name}': No such file or directory")
-        elif call.files.is_directory(path) and not {"r", "R"} & options.keys() and call.name == "rm":
+        elif call.files.is_directory(path) and "r" not in options and call.name == "rm":
             status = call.print_error(f"'{name}' is a directory")
         elif call.name == "rmdir" and call.files.names(path):
             status = call.print_error(f"'{name}': Directory not empty")
@@ -131,10 +162,35 @@ def remove(call: Call) -> int:
     return status
 
 
+@FILES.register(
+    "cp",
+    "-r|-R|--recursive -L|--dereference -T|--no-target-directory -a|--archive -d -f|--force -i|--interactive "
+    "-p -s|--symbolic-link --preserve[=]",
+    lacks="-bHlnPStuvxZ attributes-only backup context copy-contents link no-clobber no-dereference "
+    "no-preserve one-file-system parents reflink remove-destination sparse strip-trailing-slashes suffix "
+    "target-directory update verbose",
+)
+@FILES.register(
+    "mv",
+    "-T|--no-target-directory -f|--force -i|--interactive",
+    lacks="-bnStuvZ backup context no-clobber strip-trailing-slashes suffix target-directory update verbose",
+)
+@FILES.register(
+    "ln",
+    "-L|--logical -T|--no-target-directory -d|-F|--directory -f|--force -i|--interactive -r|--relative "
+    "-s|--symbolic",
+    lacks="-bnPStv backup no-dereference physical suffix target-directory verbose",
+)
+@FILES.register(
+    "install",
+    "-T|--no-target-directory -d|--directory -g|--group= -m|--mode= -o|--owner= -p|--preserve-timestamps "
+    "-s|--strip",
+    lacks="-bCcDStvZ backup compare context preserve-context strip-program suffix target-directory verbose",
+)
 def copy(call: Call) -> Outcome:
     """cp, mv, ln and install. An unknown image has every file that is copied from it. Those in a folder `bin`
     are programs."""
-    options, names = call.options("mogt")
+    options, names = call.options, call.operands
     if call.name == "install" and "d" in options:
         return ["mkdir", "-p", *names]
     if len(names) < 2:
@@ -150,7 +206,7 @@ def copy(call: Call) -> Outcome:
             call.print_error(f"{MARK} The image is not known here. We pretend that it has {source}.")
             call.files.write(into, BINARY if posixpath.dirname(path).endswith("bin") else "")
             continue
-        if call.files.is_directory(path) and call.name == "cp" and not {"r", "R", "a"} & options.keys():
+        if call.files.is_directory(path) and call.name == "cp" and not {"r", "a"} & options.keys():
             return call.print_error(f"omitting directory '{source}'")
         if into == path or into.startswith(path.rstrip("/") + "/"):
             return call.print_error(f"'{source}' and '{target}' are the same file")
@@ -174,6 +230,7 @@ def copy_tree(source: Files, path: str, target: Files, into: str) -> None:
         copy_tree(source, posixpath.join(path, name), target, posixpath.join(into, name))
 
 
+@FILES.register_unparsed("find")
 def find(call: Call) -> Outcome:
     """find. Simplified: it ignores parentheses, and an action applies to all matches."""
     arguments = list(call.arguments)
@@ -187,11 +244,9 @@ def find(call: Call) -> Outcome:
         if not end:
             return call.print_error("-exec requires an argument")
         action, arguments[at : end + 1] = arguments[at + 1 : end], []
-    for word in arguments:
-        if word[:1] == "-" and word[1:].isalpha() and word[1:] not in FIND_WORDS:
-            raise NotSimulated(f"the option {word}")
-    options, deletes = dict(pairwise(arguments)), "-delete" in arguments
-    prints = "-print" in arguments or not (deletes or action)
+    options, _ = FIND.parse(call, arguments)
+    deletes = "delete" in options
+    prints = "print" in options or not (deletes or action)
     found = []
     status = 0
     for root in roots or ["."]:
@@ -211,7 +266,7 @@ def find(call: Call) -> Outcome:
                     call.print(name + "\n")
                 if deletes and not is_folder:
                     call.files.remove(path)
-            if is_folder and depth < count_of(options.get("-maxdepth", ""), DEPTH_MAX):
+            if is_folder and depth < count_of(options.get("maxdepth", ""), DEPTH_MAX):
                 names = call.files.names(path)[::-1]
                 charge(len(names) * len(name) // 100)
                 stack += [(f"{name.rstrip('/')}/{each}", depth + 1) for each in names]
@@ -250,37 +305,70 @@ def has_size(size: int, test: str) -> bool:
     return {"+": units > wanted, "-": units < wanted}.get(test[:1], units == wanted)
 
 
+@FILES.register(
+    "chmod",
+    "-R|--recursive -f|--silent|--quiet -r -w -x",
+    lacks="-cstvX changes no-preserve-root preserve-root reference verbose",
+)
+@FILES.register(
+    "chown chgrp",
+    "-R|--recursive -f|--silent|--quiet -h|--no-dereference",
+    lacks="-cHLPv changes dereference from no-preserve-root preserve-root reference verbose",
+)
+@FILES.register("sync", "-d|--data -f|--file-system")
+@FILES.register(
+    "setfacl",
+    "-m|--modify= -x|--remove= -b|--remove-all -k|--remove-default -d|--default -n|--no-mask -R|--recursive",
+    lacks="-hLMPvX logical mask modify-file physical remove-file restore set test",
+    dialect=Dialect("Usage: setfacl [-bkndRLP] {{ -m|-M|-x|-X ... }} file ...", status=2),
+)
 def change_nothing(call: Call) -> int:
     """chmod, chown and others, whose effect is not simulated"""
-    for name in call.options()[1][1:]:
+    for name in call.operands[1:]:
         if not call.files.exists(call.path(name)):
             return call.print_error(f"{name}: No such file or directory")
     return 0
 
 
+@FILES.register("stat", "-L|--dereference", lacks="-cft cached file-system format printf terse")
 def stat(call: Call) -> int:
     """stat"""
-    for name, _ in call.inputs(call.options("cf")[1]):
+    for name, _ in call.inputs(call.operands):
         call.print(f"  File: {name}\n  Size: {call.files.size(call.path(name))}\n")
     return 0
 
 
+@FILES.register(
+    "realpath",
+    "-e|--canonicalize-existing -m|--canonicalize-missing -L|--logical -P|--physical -q|--quiet "
+    "-s|--strip|--no-symlinks",
+    lacks="-z relative zero",
+    dialect=GNU._replace(in_busybox=Dialect("realpath: {word}: No such file or directory")),
+)
+@FILES.register(
+    "readlink",
+    "-f|--canonicalize -e|--canonicalize-existing -m|--canonicalize-missing -n|--no-newline -q|--quiet "
+    "-s|--silent",
+    lacks="-vz verbose zero",
+)
 def read_link(call: Call) -> int:
     """realpath and readlink"""
-    for name in call.options()[1]:
+    for name in call.operands:
         call.print(call.path(name) + "\n")
     return 0
 
 
+@FILES.register("pwd", "-L|--logical -P|--physical")
 def work_folder(call: Call) -> int:
     """pwd"""
     call.print(call.task.folder + "\n")
     return 0
 
 
+@FILES.register("mktemp", "-d|--directory -q|--quiet -t", lacks="-pu dry-run suffix tmpdir")
 def temporary(call: Call) -> int:
     """mktemp"""
-    options, _ = call.options("p")
+    options = call.options
     name = f"/tmp/tmp.{call.tasks.count:06d}"
     if "d" in options:
         call.files.make_directory(name, True)
@@ -297,9 +385,10 @@ def bytes_of(text: str) -> int | None:
     return int(digits) * unit if digits.isdecimal() and len(digits) < 13 and unit else None
 
 
+@FILES.register("dd", dialect=GNU_OR_USAGE)
 def write_zeros(call: Call) -> Outcome:
     """dd: writes zeros"""
-    values = dict(argument.partition("=")[::2] for argument in call.arguments)
+    values = dict(argument.partition("=")[::2] for argument in call.operands)
     size, count = bytes_of(values.get("bs", "512")), values.get("count", "1")
     if size is None or not count.isdecimal() or len(count) > 12:
         return call.print_error("invalid number")
@@ -324,9 +413,14 @@ def write_zeros(call: Call) -> Outcome:
     return 0
 
 
+@FILES.register(
+    "fallocate",
+    "-l|--length= -o|--offset= -x|--posix -z|--zero-range",
+    lacks="-cdhinpVv collapse-range dig-holes insert-range keep-size punch-hole verbose",
+)
 def allocate_file(call: Call) -> int:
     """fallocate"""
-    options, names = call.options("lo", {"--length": "l"})
+    options, names = call.options, call.operands
     size = bytes_of(options.get("l", ""))
     if size is None or not names:
         return call.print_error("no length argument specified" if size is None else "no filename specified")
@@ -336,9 +430,10 @@ def allocate_file(call: Call) -> int:
     return 0
 
 
+@FILES.register("truncate", "-s|--size= -c|--no-create", lacks="-or io-blocks reference")
 def truncate(call: Call) -> int:
     """truncate: only makes files shorter"""
-    options, names = call.options("s", {"--size": "s"})
+    options, names = call.options, call.operands
     size = bytes_of(options.get("s", ""))
     if size is None or not names:
         return call.print_error("you must specify '--size'" if size is None else "missing file operand")
@@ -349,11 +444,16 @@ def truncate(call: Call) -> int:
     return 0
 
 
+@FILES.register(
+    "df",
+    "-P|--portability -h|--human-readable -k",
+    lacks="-aBHilTtvx all block-size exclude-type inodes local no-sync output print-type si sync total type",
+)
 def free_space(call: Call) -> int:
     """df: the disk of the machine"""
     free = max(call.host.free_disk(), 0)
     sizes = [FULL_DISK, FULL_DISK - free, free]
-    is_short = "h" in call.options()[0]
+    is_short = "h" in call.options
     shown = [short_size(size) if is_short else str(size // 1_024) for size in sizes]
     share = -(-100 * sizes[1] // FULL_DISK)
     head = ("Filesystem", "Size" if is_short else "1K-blocks", "Used", "Available", "Use%", "Mounted on")
@@ -362,9 +462,15 @@ def free_space(call: Call) -> int:
     return 0
 
 
+@FILES.register(
+    "du",
+    "-a|--all -d|--max-depth= -h|--human-readable -k -s|--summarize -x|--one-file-system",
+    lacks="-0BbcDHLlmPStX apparent-size block-size bytes count-links dereference exclude files0-from inodes "
+    "no-dereference null separate-dirs si threshold time total",
+)
 def used_space(call: Call) -> int:
     """du"""
-    options, names = call.options("d", {"--max-depth": "d"})
+    options, names = call.options, call.operands
     status = 0
     for name in names or ["."]:
         if call.files.exists(call.path(name)):
@@ -400,13 +506,13 @@ def short_size(size: int) -> str:
     return str(size)
 
 
+@FILES.register_unparsed("tar")
 def archive(call: Call) -> int:
     """tar: c, x and t, without compression; `kubectl cp` needs it"""
     arguments = list(call.arguments)
     if arguments and not arguments[0].startswith("-"):
         arguments[0] = f"-{arguments[0]}"
-    call.arguments = arguments
-    options, names = call.options("fC")
+    options, names = TAR.parse(call, arguments)
     folder = call.path(options.get("C", "."))
     file = options.get("f", "-")
     is_short, missing = call.host.is_busybox, "No such file or directory"
@@ -479,24 +585,3 @@ def unpacked(archive: str) -> list[tuple[str, str | None]]:
             found.append((member.name, None if member.isdir() else text))
         at += (max(member.size, 0) + 511) // 512 * 512
     return found
-
-
-FILES: dict[str, Program] = {
-    "ls": list_files,
-    "mkdir": make_folders,
-    "touch": touch,
-    **dict.fromkeys(("rm", "rmdir", "unlink"), remove),
-    **dict.fromkeys(("cp", "mv", "ln", "install"), copy),
-    "find": find,
-    **dict.fromkeys(("chmod", "chown", "chgrp", "sync", "setfacl"), change_nothing),
-    "stat": stat,
-    **dict.fromkeys(("realpath", "readlink"), read_link),
-    "pwd": work_folder,
-    "mktemp": temporary,
-    "dd": write_zeros,
-    "fallocate": allocate_file,
-    "truncate": truncate,
-    "df": free_space,
-    "du": used_space,
-    "tar": archive,
-}

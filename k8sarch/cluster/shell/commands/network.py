@@ -10,16 +10,12 @@ from ...cni.connections import REFUSED, TIMED_OUT
 from ...cni.traces import Trace
 from ...kernel.clock import Duration, ms, seconds
 from ...kernel.cost import charge
-from ..call import Call, Later, Outcome, Pause, Program, count_of
+from ..call import Call, Later, Outcome, Pause, count_of
+from ..dialects import GETOPT, LETTERS_ONLY, Dialect
+from ..options import Programs
 from .control import duration_of
 
 URL = re.compile(r"(?:(https?)://)?(?:[^/@]*@)?(\[[^]]*\]|[^/:?#]*)(?::(\d{1,5}))?([/?#].*)?$", re.DOTALL)
-CURL_OPTIONS = {  # long options that have a value
-    "--max-time": "m", "--connect-timeout": "m", "--output": "o", "--write-out": "w", "--header": "H",
-    "--request": "X", "--data": "d", "--data-raw": "d", "--user": "u", "--retry": "--retry",
-    "--retry-delay": "--retry-delay",
-    "--resolve": "--resolve", "--cacert": "--cacert", "--cert": "--cert", "--key": "--key",
-}  # fmt: skip
 REASONS = {
     200: "OK",
     201: "Created",
@@ -35,6 +31,13 @@ REASONS = {
 }
 HEADERS_MAX = 100
 Headers = tuple[tuple[str, str], ...]  # the names are in lower case
+CURL = Dialect(
+    unknown="curl: option {word}: is unknown",
+    no_value="curl: option {word}: requires parameter",
+    hint="curl: try 'curl --help' or 'curl --manual' for more information",
+    status=2,
+)
+NETWORK = Programs()
 
 
 class HttpRequest(NamedTuple):
@@ -113,21 +116,31 @@ def send_request(
     return Pause(reply.took + ms(1), reply)
 
 
+@NETWORK.register(
+    "wget",
+    "-4|--inet4-only -O|--output-document= -S|--server-response -T|--timeout= -U|--user-agent= -c|--continue "
+    "-q|--quiet -t|--tries= --header= --no-check-certificate --no-verbose --post-data= --spider",
+    lacks="-6AaBbDdEeFHhIiKkLlmNnoPpQRrVvwXxY accept adjust append ask auth background backup backups base "
+    "bind body ca certificate ciphers compression config connect content convert crl cut debug default "
+    "delete directory dns domains exclude execute follow force ftp ftps hsts http https ignore include inet "
+    "input keep level limit load local max method mirror no output page password pinnedpubkey "
+    "post prefer preserve private progress protocol proxy quota random read recursive referer regex reject "
+    "rejected relative remote report restrict retr retry save secure show span start strict timestamping "
+    "trust unlink use user verbose wait waitretry warc xattr",
+    status=2,
+)
 def wget(call: Call) -> Outcome:
     """wget"""
-    options, urls = call.options(
-        "OTtPUo",
-        {"--header": "header", "--timeout": "T", "--output-document": "O", "--post-data": "--post-data"},
-        repeated=("header",),
-    )
+    options, urls = call.options, call.operands
     if not urls:
         return call.print_error("missing URL")
     host, port, path = parts_of(urls[0])
     reply = call.memory
     if reply is None:
         limit = duration_of(options.get("T", "")) or seconds(900)
-        content = options.get("--post-data", "")
-        return send_request(call, (host, port, path), options.get("header", ""), limit, content=content)
+        content = options.get("post-data", "")
+        header = "\n".join(options.getlist("header"))
+        return send_request(call, (host, port, path), header, limit, content=content)
     is_quiet = "q" in options
     target = options.get("O") or path.rpartition("/")[2].partition("?")[0] or "index.html"
     if reply.error == NO_FILE:
@@ -143,11 +156,11 @@ def wget(call: Call) -> Outcome:
     if reply.error:
         return call.print_error("download timed out")
     status = f"HTTP/1.1 {reply.status} {REASONS.get(reply.status, '')}".rstrip()
-    if "S" in options or "--server-response" in options:
+    if "S" in options:
         call.tasks.write(call.task, 2, f"  {status}\n  Content-Length: {len(reply.text)}\n")
     if reply.status >= 400:
         return call.print_error(f"server returned error: {status}")
-    if "--spider" in options:
+    if "spider" in options:
         call.tasks.write(call.task, 2, "" if is_quiet else "remote file exists\n")
     elif target == "-":
         call.tasks.write(call.task, 2, "" if is_quiet else "writing to stdout\n")
@@ -161,24 +174,41 @@ def wget(call: Call) -> Outcome:
     return 0
 
 
+@NETWORK.register(
+    "curl",
+    "-4|--ipv4 -A|--user-agent= -H|--header= -I|--head -L|--location -O|--remote-name -S|--show-error "
+    "-X|--request= -b|--cookie= -c|--cookie-jar= -e|--referer= -f|--fail -g|--globoff -i|--include "
+    "-k|--insecure -o|--output= -s|--silent -u|--user= -v|--verbose -w|--write-out= -#|--progress-bar "
+    "-d|--data|--data-binary|--data-raw= -m|--max-time|--connect-timeout= --cacert= --cert= --compressed "
+    "--key= --no-progress-meter --resolve= --retry= --retry-connrefused --retry-delay=",
+    lacks="-01236:aBCDEFGhJjKlMNnPpQqRrTtUVxYyZz abstract alt anyauth append aws basic capath cert ciphers "
+    "compressed config connect continue create crlf crlfile curves data delegation digest disable disallow "
+    "dns doh dump egd engine etag expect fail false form ftp get happy haproxy hostpubmd hostpubsha hsts "
+    "http ignore interface ipv json junk keepalive key krb libcurl limit list local location login mail "
+    "manual max metalink negotiate netrc next no noproxy ntlm oauth output parallel pass path pinnedpubkey "
+    "post preproxy proto proxy proxytunnel pubkey quote random range rate raw remote remove request retry "
+    "sasl service socks speed ssl sslv stderr styled suppress tcp telnet tftp time tls tlsauthtype "
+    "tlspassword tlsuser tlsv tr trace unix upload url use xattr",
+    dialect=CURL,
+)
 def curl(call: Call) -> Outcome:
     """curl"""
-    options, urls = call.options("oHXdmAuwTbecFx", CURL_OPTIONS, repeated=("H", "--resolve"))
+    options, urls = call.options, call.operands
     if not urls:
         return call.print_error("(2) no URL specified", 2)
     host, port, path = parts_of(urls[0])
     reply = call.memory
     if reply is None:
         limit = duration_of(options.get("m", "")) or seconds(135)
-        content, header = options.get("d", ""), options.get("H", "")
+        content, header = options.get("d", ""), "\n".join(options.getlist("H"))
         if content.startswith("@"):
             content = call.read() if content == "@-" else call.files.read(call.path(content[1:]))
-        for entry in options.get("--resolve", "").splitlines():
+        for entry in options.getlist("resolve"):
             if entry.startswith(f"{host}:{port}:"):
                 host, header = entry.rpartition(":")[2], f"Host: {host}\n{header}"
                 break
         return send_request(call, (host, port, path), header, limit, options.get("X", ""), content)
-    is_quiet = "s" in options or "--silent" in options
+    is_quiet = "s" in options
     if reply.error == NO_FILE:  # also with --silent
         return call.print_error(NO_FILE)
     if reply.error:
@@ -193,7 +223,7 @@ def curl(call: Call) -> Outcome:
         }.get(reply.error, (28, f"Connection timed out after {waited} milliseconds"))
         written_out(call, options, reply._replace(status=0))
         return status if is_quiet and "S" not in options else call.print_error(f"({status}) {text}", status)
-    if reply.status >= 400 and ("f" in options or "--fail" in options):
+    if reply.status >= 400 and "f" in options:
         written_out(call, options, reply)
         if is_quiet and "S" not in options:
             return 22
@@ -203,7 +233,7 @@ def curl(call: Call) -> Outcome:
     extra += f"Location: {reply.location}\r\n" if reply.location else ""
     head = f"HTTP/1.1 {reply.status} {reason}\r\n{extra}Content-Length: {len(reply.text)}\r\n\r\n"
     text = head + reply.text if "i" in options else reply.text
-    if "I" in options or "--head" in options:
+    if "I" in options:
         text = head
     if "v" in options:
         call.tasks.write(
@@ -230,10 +260,29 @@ def written_out(call: Call, options: dict[str, str], reply: HttpResponse) -> Non
     call.print(text.replace("\\n", "\n"))
 
 
+@NETWORK.register(
+    "nc netcat", "-4 -N -k -l -n -v -z -p= -w=", lacks="-6bCcDdeFfhIiMmOoPqrSsTtUuVWXxZ", dialect=LETTERS_ONLY
+)
+@NETWORK.register(
+    "ncat",
+    "-4 -k|--keep-open -l|--listen -n|--nodns -v|--verbose -z -p|--source-port= -w|--wait=",
+    lacks="-6CcdeGghimostUux allow append-output broker chat crlf delay deny exec hex-dump idle-timeout "
+    "lua-exec max-conns no-shutdown output proxy recv-only sctp send-only sh-exec source ssl telnet udp "
+    "unixsock vsock",
+    dialect=GETOPT,
+    status=2,
+)
+@NETWORK.register(
+    "telnet",
+    "-4|--ipv4",
+    lacks="-68?abcdEeKkLlnrVXx binary bind debug disable-auth encrypt escape ipv6 login no-escape no-login "
+    "no-rc realm rlogin trace usage user",
+    status=64,
+)
 def netcat(call: Call) -> Outcome:
     """nc and telnet: listen, or try a port"""
-    options, words = call.options("pwesc")
-    if "l" in options or "--listen" in options:
+    options, words = call.options, call.operands
+    if "l" in options:
         port = options.get("p") or next((word for word in words if word.isdecimal()), "")
         return serve_on(call, count_of(port, 0))
     if len(words) < 2 or not words[1].isdecimal() or len(words[1]) > 5:
@@ -261,10 +310,3 @@ def serve_on(call: Call, port: int) -> Pause:
     """Listen on a port until a signal ends the command."""
     call.task.ports = (port,)
     return Pause(None)
-
-
-NETWORK: dict[str, Program] = {
-    "wget": wget,
-    "curl": curl,
-    **dict.fromkeys(("nc", "netcat", "ncat", "telnet"), netcat),
-}

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from ...kernel.cost import charge, charge_bytes
 from ..call import Call
 from ..escapes import unescape
+from ..options import Programs
 from ..patterns import Pattern, regular, search
 from .lines import Last, mapped, state_of
 
@@ -24,6 +25,7 @@ CONTROLS = {"n": "\n", "t": "\t"}
 PLAIN = "=dDgGhHlnNpPqQx{}"  # the commands without an argument
 
 Address = str | Pattern  # "12", "+3" or "$"; or what the line must contain
+SED = Programs()
 
 
 class SedFault(ValueError):
@@ -64,24 +66,19 @@ class State:
         return len(self.space) + len(self.hold) + sum(map(len, self.written.values()))
 
 
+@SED.register(
+    "sed",
+    "-E|-r|--regexp-extended -e|--expression= -f|--file= -n|--quiet|--silent -s|--separate -u|--unbuffered "
+    "-i[=]|--in-place[=]",
+    lacks="-lz debug follow-symlinks line-length null-data posix sandbox",
+)
 def sed(call: Call) -> int:
     """sed"""
-    scripts, names, options = [], [], ""
-    words = call.arguments[::-1]
-    while words:
-        word = words.pop()
-        if word.startswith("--"):
-            options += call.check_option(word.partition("=")[0])
-        elif word.startswith("-") and word != "-":
-            options += word[1:].partition(".")[0]  # -i can have a suffix
-            call.check_option(options[-1:] or "n")
-            if word[-1] in "ef" and "." not in word and words:
-                scripts.append(words.pop() if word[-1] == "e" else call.files.read(call.path(words.pop())))
-        else:
-            names.append(word)
+    options, names = call.options, call.operands
+    scripts = options.getlist("e") + [call.files.read(call.path(name)) for name in options.getlist("f")]
     script = "\n".join(scripts) if scripts or not names else names.pop(0)
     try:
-        steps = Parser(script, "E" in options or "r" in options).steps()
+        steps = Parser(script, "E" in options).steps()
     except SedFault as fault:
         return call.print_error(str(fault))
     editor = Editor(call, steps, state_of(call) or State(), "n" in options, "i" in options or "s" in options)

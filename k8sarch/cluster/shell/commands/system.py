@@ -1,24 +1,51 @@
 """Commands about the machine, its processes and the time."""
 
+from __future__ import annotations
+
 import re
 import shlex
 from datetime import timedelta
+from typing import TYPE_CHECKING
 
 from ...kernel.cost import charge
-from ..call import MARK, Call, NotSimulated, Outcome, Program, count_of
+from ..call import MARK, Call, NotSimulated, Outcome, count_of
+from ..dialects import (
+    ALWAYS_STATUS_2,
+    BUSYBOX,
+    GETOPT,
+    GNU_OR_NO_OPTIONS,
+    GNU_OR_USAGE,
+    LETTERS_ONLY,
+    Dialect,
+)
+from ..options import Programs
 from ..signals import signal_name
 from ..task import Task
 from .conditions import test
-from .control import SHELLS, fail, locate, run_limited, shell, sleep, succeed
+from .control import EXTERNAL, fail, succeed
 from .lines import joined, lines_of
+
+if TYPE_CHECKING:
+    from ..tasks import Tasks
 
 CLEAR_SCREEN = "\x1b[H\x1b[2J"
 MEMORY = 8 * 1024 * 1024  # KiB that `free` shows
+KILL = Dialect(
+    "{shell}: line 1: kill: {rest}: invalid signal specification",
+    in_busybox=Dialect("{program}: bad signal name '{rest}'"),
+)
+USER_SWITCHER = Dialect("Usage: {program} user-spec command [args]")
+SYSTEM = Programs()
 
 
+@SYSTEM.register(
+    "date",
+    "-d|--date= -u|--utc|--universal -I[=]|--iso-8601[=]",
+    lacks="-fRrs debug file reference resolution rfc set",
+)
 def date(call: Call) -> int:
     """date"""
-    options, words = call.options("dr")
+    options, words = call.options, call.operands
     moment = call.host.date(call.tasks.now)
     if words and not words[0].startswith("+"):
         return call.print_error(f"invalid date '{words[0]}'")
@@ -27,6 +54,8 @@ def date(call: Call) -> int:
         moment += timedelta(seconds=min(int(options["d"][1:12]), 10**10))
     elif options.get("d", "now") != "now":
         raise NotSimulated("a date other than @SECONDS")
+    if options.get("I") not in (None, "", "date"):
+        raise NotSimulated(f"the format {options['I']} of -I")
     if "I" in options:
         call.print(moment.strftime("%Y-%m-%d") + "\n")
         return 0
@@ -44,40 +73,54 @@ def date(call: Call) -> int:
     return 0
 
 
+@SYSTEM.register(
+    "hostname",
+    "-I|--all-ip-addresses -f|--fqdn|--long -i|--ip-address -s|--short",
+    lacks="-AabdFy alias all-fqdns boot domain file nis yp",
+    status=255,
+)
 def hostname(call: Call) -> int:
     """hostname"""
-    options, _ = call.options()
+    options = call.options
     name = call.host.hostname
-    if "f" in options or "--fqdn" in options:
+    if "f" in options:
         hosts = (line.split() for line in lines_of(call.files.read("/etc/hosts")))
         name = next((names[0] for _, *names in filter(None, hosts) if name in names), name)
     call.print((call.host.ip if "i" in options or "I" in options else name) + "\n")
     return 0
 
 
+@SYSTEM.register(
+    "env",
+    lacks="-0CiSuv block-signal chdir debug default-signal ignore list-signal-handling null split-string "
+    "unset",
+    status=125,
+    until_operand=True,
+)
+@SYSTEM.register("printenv", lacks="-0 null", status=2)
 def environment(call: Call) -> Outcome:
     """env and printenv"""
-    words = list(call.arguments)
+    words = call.operands
     if call.name == "printenv" and words:
         values = list(map(call.task.environment().get, words))
         call.print(joined([value for value in values if value is not None]))
         return int(None in values)
-    while words and (words[0].startswith("-") or re.match(r"\w+=", words[0])):
+    if words[:1] == ["-"]:
+        raise NotSimulated("the option -")
+    while words and re.match(r"\w+=", words[0]):
         name, _, value = words.pop(0).partition("=")
-        if not name.startswith("-"):
-            call.task.remember(name, value)
-            call.task.exported[name] = None
-        elif name != "--":
-            raise NotSimulated(f"the option {name}")
+        call.task.remember(name, value)
+        call.task.exported[name] = None
     if words:
         return words
     call.print(joined([f"{name}={value}" for name, value in call.task.environment().items()]))
     return 0
 
 
+@SYSTEM.register("id", "-G|--groups -g|--group -n|--name -u|--user", lacks="-arZz context real zero")
 def identity(call: Call) -> int:
     """id"""
-    options, _ = call.options()
+    options = call.options
     user = call.host.user
     for letter, numbers in (("u", (user.id,)), ("g", (user.group,)), ("G", user.groups)):
         if letter in options:
@@ -98,6 +141,7 @@ def with_name(number: int) -> str:
     return str(number) if number else "0(root)"
 
 
+@SYSTEM.register("whoami", dialect=GNU_OR_USAGE)
 def who(call: Call) -> int:
     """whoami"""
     if user := call.host.user.id:
@@ -107,31 +151,42 @@ def who(call: Call) -> int:
     return 0
 
 
+@SYSTEM.register("kill", "--signal|-s|-n|-SIGNAL=", lacks="-Llq list queue table", dialect=KILL)
+@SYSTEM.register(
+    "killall",
+    "--signal|-s|-SIGNAL= -e|--exact -q|--quiet -w|--wait",
+    lacks="-gIilnoruVvyZ context ignore-case interactive list ns older-than process-group regexp user "
+    "verbose younger-than",
+    dialect=Dialect("Usage: killall [OPTION]... [--] NAME...", in_busybox=KILL.in_busybox),
+)
+@SYSTEM.register(
+    "pkill",
+    "--signal|-SIGNAL= -f|--full -n|--newest -o|--oldest -u|--euid= -x|--exact",
+    lacks="-AceFGghiLOPqrstUV cgroup count echo group ignore logpidfile ns nslist older parent pgroup "
+    "pidfile queue runstates session terminal uid",
+    status=2,
+)
 def kill(call: Call) -> int:
-    """kill and killall"""
-    name, words = "TERM", list(call.arguments)
-    while words and words[0].startswith("-"):
-        option = words.pop(0)[1:]
-        name = (words.pop(0) if words else "TERM") if option in ("s", "n") else option
-    name = signal_name(name)
-    status = 0
-    for word in words:
-        charge(len(call.tasks.tasks))
-        if call.name == "kill":
-            targets = [int(word)] if word.isdecimal() and len(word) < 10 else []
-        else:
-            targets = [task.number for task in call.tasks.tasks.values() if word in program_names(task)]
-        if not targets and call.name != "kill":
-            status = call.print_error(f"{word}: no process killed")
-        elif not targets or not send_all(call, targets, name):
-            status = call.print_error(f"can't kill pid {word}: No such process")
-    return status if words else call.print_error("you need to specify whom to kill")
+    """kill, killall and pkill"""
+    if not call.operands:
+        return call.print_error("you need to specify whom to kill")
+    return max(kill_named(call, call.tasks, word) for word in call.operands)
 
 
-def send_all(call: Call, targets: list[int], name: str) -> bool:
-    """Send a signal to tasks. Returns whether all were there."""
-    found = [call.tasks.signal(target, name) for target in targets]
-    return False not in found
+def kill_named(call: Call, tasks: Tasks, word: str) -> int:
+    """Send the signal of a command to those of `tasks` that one operand names. Return the exit status."""
+    charge(len(tasks.tasks))
+    if call.name == "kill":
+        targets = [int(word)] if word.isdecimal() and len(word) < 10 else []
+    else:
+        targets = [task.number for task in tasks.tasks.values() if word in program_names(task)]
+    if not targets and call.name != "kill":
+        return call.print_error(f"{word}: no process killed")
+    signal = signal_name(call.options.get("signal", "TERM"))
+    reached = [target for target in targets if tasks.signal(target, signal)]
+    if not targets or reached != targets:
+        return call.print_error(f"can't kill pid {word}: No such process")
+    return 0
 
 
 def program_names(task: Task) -> list[str]:
@@ -139,9 +194,17 @@ def program_names(task: Task) -> list[str]:
     return [task.name, task.command.arguments[0] if task.command is not None else ""]
 
 
+@SYSTEM.register(
+    "pgrep",
+    "-a|--list-full -f|--full -l|--list-name -u|--euid= -x|--exact",
+    lacks="-AcdFGghiLnOoPrstUVvw cgroup count delimiter group ignore inverse lightweight logpidfile newest "
+    "ns nslist older oldest parent pgroup pidfile runstates session terminal uid",
+    status=2,
+)
+@SYSTEM.register("pidof", "-x", lacks="-cdnoqsz", dialect=Dialect("", in_busybox=BUSYBOX))
 def find_processes(call: Call) -> int:
     """pidof and pgrep"""
-    _, words = call.options("u")
+    words = call.operands
     charge(len(call.tasks.tasks))
     wanted = frozenset(words)
     numbers = [task.number for task in call.tasks.tasks.values() if wanted & set(program_names(task))]
@@ -151,15 +214,38 @@ def find_processes(call: Call) -> int:
     return int(not numbers)
 
 
+@SYSTEM.register(
+    "uname",
+    "-a|--all -m|--machine -n|--nodename -o|--operating-system -r|--kernel-release -s|--kernel-name",
+    lacks="-ipv hardware-platform kernel-version processor",
+)
 def system_name(call: Call) -> int:
     """uname"""
-    options, _ = call.options()
+    options = call.options
     names = {"s": "Linux", "n": call.host.hostname, "r": "6.12.0", "m": "x86_64", "o": "GNU/Linux"}
     letters = "snrmo" if "a" in options else [letter for letter in names if letter in options] or "s"
     call.print(" ".join(names[letter] for letter in letters) + "\n")
     return 0
 
 
+@SYSTEM.register(
+    "free",
+    "-g|--gibi -h|--human -k|--kibi -m|--mebi",
+    lacks="-bclstVvw bytes committed count giga kilo lohi mega pebi peta seconds si tebi tera total wide",
+    dialect=GNU_OR_USAGE,
+)
+@SYSTEM.register(
+    "mount",
+    "-a|--all -B|--bind -l|--show-labels -n|--no-mtab -o|--options= -r|--read-only -R|--rbind -t|--types= "
+    "-v|--verbose -w|--rw|--read-write --make-shared --make-rshared --make-private",
+    lacks="-cFfhiLMmNOTUV fake fork fstab internal-only label make mkdir move namespace no-canonicalize "
+    "options source target test-opts uuid",
+    dialect=GNU_OR_NO_OPTIONS,
+)
+@SYSTEM.register("nproc", "--all", lacks="ignore")
+@SYSTEM.register("uptime", lacks="-hpsV pretty since")
+@SYSTEM.register("arch", dialect=GNU_OR_NO_OPTIONS)
+@SYSTEM.register("tty", "-s|--silent|--quiet", dialect=ALWAYS_STATUS_2)
 def print_fixed(call: Call) -> int:
     """free, uptime, nproc and others that show a machine of 4 processors and 8 GiB"""
     up, clock = call.tasks.now // 60_000_000, call.host.date(call.tasks.now)
@@ -178,40 +264,47 @@ def print_fixed(call: Call) -> int:
     return int(call.name == "tty")
 
 
+@SYSTEM.register("nohup", status=125, until_operand=True)
+@SYSTEM.register("nice", "-n|--adjustment|-NUMBER=", status=125, until_operand=True)
+@SYSTEM.register(
+    "time",
+    "-p|--portability -q|--quiet -v|--verbose",
+    lacks="-afhoV append format output",
+    status=125,
+    until_operand=True,
+)
+@SYSTEM.register("setsid", "-c|--ctty -f|--fork -w|--wait", lacks="-hV", until_operand=True)
+@SYSTEM.register("stdbuf", "-e|--error= -i|--input= -o|--output=", status=125, until_operand=True)
+@SYSTEM.register("tini", "-g -s -v -w -e= -p=", lacks="-hl", dialect=LETTERS_ONLY, until_operand=True)
+@SYSTEM.register(
+    "dumb-init",
+    "-c|--single-child -v|--verbose -r|--rewrite=",
+    lacks="-hV",
+    dialect=GETOPT,
+    until_operand=True,
+)
+@SYSTEM.register("gosu", dialect=USER_SWITCHER, until_operand=True)
+@SYSTEM.register("su-exec", dialect=USER_SWITCHER, status=0, until_operand=True)
 def run_rest(call: Call) -> Outcome:
     """nohup, nice, time and others: run their operands as a command"""
-    _, words = call.options("neio", until_operand=True)
+    words = call.operands
     return (words[1:] if call.name in ("su-exec", "gosu") else words) or 0
 
 
+@SYSTEM.register(
+    "watch",
+    "-b|--beep -c|--color -d|--differences[=] -n|--interval= -p|--precise -t|--no-title -w|--no-wrap "
+    "-x|--exec",
+    lacks="-eghqv chgexit equexit errexit",
+    until_operand=True,
+)
 def watch(call: Call) -> Outcome:
     """watch: every two seconds, or as -n says"""
-    options, words = call.options("n", until_operand=True)
+    options, words = call.options, call.operands
     period = max(count_of(options.get("n", ""), 2), 1)
     command = " ".join(words)
     heading = shlex.quote(f"{CLEAR_SCREEN}Every {period}.0s: {command}\n")
     return ["sh", "-c", f"while true; do echo {heading}; {command}; sleep {period}; done"] if words else 1
 
 
-SYSTEM: dict[str, Program] = {
-    **dict.fromkeys(SHELLS, shell),
-    "true": succeed,
-    "false": fail,
-    **dict.fromkeys(("test", "["), test),
-    "which": locate,
-    "sleep": sleep,
-    "timeout": run_limited,
-    "date": date,
-    "hostname": hostname,
-    **dict.fromkeys(("env", "printenv"), environment),
-    "id": identity,
-    "whoami": who,
-    **dict.fromkeys(("kill", "killall", "pkill"), kill),
-    **dict.fromkeys(("pidof", "pgrep"), find_processes),
-    "uname": system_name,
-    **dict.fromkeys(("free", "mount", "nproc", "uptime", "arch", "tty"), print_fixed),
-    **dict.fromkeys(
-        ("nohup", "nice", "time", "setsid", "stdbuf", "tini", "dumb-init", "su-exec", "gosu"), run_rest
-    ),
-    "watch": watch,
-}
+SYSTEM |= {**EXTERNAL, "true": succeed, "false": fail, "test": test, "[": test}

@@ -12,24 +12,30 @@ from typing import Any
 from ...kernel.clock import ms, seconds
 from ...kernel.cost import charge
 from ..arithmetic import combine
-from ..call import Call, NotSimulated, Outcome, Pause, Program, count_of
+from ..call import Call, NotSimulated, Outcome, Pause, count_of
 from ..code import Compiled, Simple, Text
+from ..dialects import ALWAYS_STATUS_2, GNU, GNU_OR_NO_OPTIONS, LETTERS_ONLY
 from ..escapes import unescape
 from ..expansion import LETTERS_MAX
+from ..options import Programs
 from ..patterns import Pattern, regular, search
 from ..task import size_of_texts
-from .awk import awk
-from .conditions import test
+from .awk import AWK
 from .control import replace_by
 from .lines import LINES_MAX, joined, lines_of, mapped, print_mapped
-from .sed import sed
+from .sed import SED
 
 FORMAT = re.compile(r"%([-+ 0#]*+)(\*|\d{0,9})(?:\.(\d{0,9}))?([a-zA-Z%])")
 WIDTH_MAX = 1_000
 ENDLESS_LINE_STEP = 32 * 2**20  # bytes that `tail /dev/zero` reads at a time
 SURROGATES = range(0xD800, 0xE000)  # no text may contain them
+GREP = ALWAYS_STATUS_2._replace(
+    unknown="grep: unrecognized option '{word}'", hint="Usage: grep [OPTION]... PATTERNS [FILE]..."
+)
+TEXT = Programs()
 
 
+@TEXT.register_unparsed("echo")
 def echo(call: Call) -> int:
     """echo"""
     words, feed, escapes = list(call.arguments), "\n", False
@@ -42,6 +48,7 @@ def echo(call: Call) -> int:
     return 0
 
 
+@TEXT.register_unparsed("printf")
 def printf(call: Call) -> int:
     """printf: the format is repeated until all arguments are used."""
     if not call.arguments:
@@ -90,9 +97,10 @@ def printf(call: Call) -> int:
     return status
 
 
+@TEXT.register("cat", "-u", lacks="-AbEensTtv number show squeeze-blank")
 def cat(call: Call) -> Outcome:
     """cat"""
-    _, names = call.options()
+    names = call.operands
     if names and names != ["-"]:
         call.print("".join(text for _, text in call.inputs(names)))
         return 0
@@ -101,9 +109,10 @@ def cat(call: Call) -> Outcome:
     return Pause(0) if has_more else 0
 
 
+@TEXT.register("tee", "-a|--append", lacks="-ip ignore-interrupts output-error")
 def tee(call: Call) -> Outcome:
     """tee"""
-    options, names = call.options()
+    options, names = call.options, call.operands
     text, has_more = call.some()
     if call.memory is None and "a" not in options:
         for name in names:
@@ -114,9 +123,15 @@ def tee(call: Call) -> Outcome:
     return Pause(0) if has_more else 0
 
 
+@TEXT.register(
+    "head",
+    "-c|--bytes= -n|--lines|-NUMBER=",
+    lacks="-qvz quiet silent verbose zero-terminated",
+    dialect=GNU._replace(in_busybox=LETTERS_ONLY),
+)
 def head(call: Call) -> Outcome:
     """head"""
-    options, names = with_count(call)
+    options, names = call.options, call.operands
     if not names and "c" not in options:
         wanted = count_of(options.get("n", ""), 10) if call.memory is None else call.memory
         text, has_more = call.some()
@@ -134,15 +149,14 @@ def head(call: Call) -> Outcome:
     return 0
 
 
-def with_count(call: Call) -> tuple[dict[str, str], list[str]]:
-    """Return options and operands; -5 means -n 5."""
-    call.arguments = [f"-n{word[1:]}" if re.fullmatch(r"-\d+", word) else word for word in call.arguments]
-    return call.options("nc")
-
-
+@TEXT.register(
+    "tail",
+    "-c|--bytes= -f|--follow[=] -F -n|--lines|-NUMBER=",
+    lacks="-0123456789qsvz max-unchanged-stats pid quiet retry silent sleep-interval verbose zero-terminated",
+)
 def tail(call: Call) -> Outcome:
     """tail; with -f, it looks once a second."""
-    options, names = with_count(call)
+    options, names = call.options, call.operands
     if names == ["/dev/zero"] and "c" not in options:  # it keeps a line that never ends
         call.host.allocate(ENDLESS_LINE_STEP, 0)
         return Pause(ms(50))
@@ -185,9 +199,10 @@ def follow(call: Call, names: list[str], sizes: dict[str, int]) -> Pause:
     return Pause(seconds(1), sizes)
 
 
+@TEXT.register("wc", "-c|--bytes -l|--lines -m|--chars -w|--words", lacks="-L files0-from max-line-length")
 def wc(call: Call) -> int:
     """wc"""
-    options, names = call.options()
+    options, names = call.options, call.operands
     kinds = [kind for kind in "lwc" if kind in options] or (["c"] if "m" in options else list("lwc"))
     totals = dict.fromkeys(kinds, 0)
     inputs = call.inputs(names)
@@ -204,10 +219,22 @@ def wc(call: Call) -> int:
     return 0
 
 
+@TEXT.register(
+    "grep egrep fgrep",
+    "-A|--after-context= -B|--before-context= -C|--context= -E|--extended-regexp -F|--fixed-strings "
+    "-H|--with-filename -I -P|--perl-regexp -R|--dereference-recursive -a|--text -c|--count -e|--regexp= "
+    "-h|--no-filename -i|--ignore-case -l|--files-with-matches -m|--max-count= -n|--line-number "
+    "-o|--only-matching -q|--quiet|--silent -r|--recursive -v|--invert-match -w|--word-regexp "
+    "-x|--line-regexp --color[=]|--colour[=] --line-buffered",
+    lacks="-0123456789bDdfGLsTUVZz basic-regexp binary byte-offset devices directories exclude file "
+    "files-without-match group-separator include initial-tab label no-group-separator no-ignore-case "
+    "no-messages null",
+    dialect=GREP,
+)
 def grep(call: Call) -> Outcome:
     """grep; without files and context it prints lines as they arrive"""
-    options, words = call.options("eABCm", repeated=("e",))
-    expression = options.get("e") or (words.pop(0) if words else None)
+    options, words = call.options, call.operands
+    expression = "\n".join(options.getlist("e")) or (words.pop(0) if words else None)
     if expression is None:
         return call.print_error("no pattern", 2)
     is_extended = "E" in options or "P" in options or call.name != "grep"
@@ -286,9 +313,17 @@ def files_below(call: Call, word: str) -> list[str]:
     return [file for name in names[:100] for file in files_below(call, f"{word.rstrip('/')}/{name}")][:1_000]
 
 
+@TEXT.register(
+    "sort",
+    "-h|--human-numeric-sort -k|--key= -n|--numeric-sort -r|--reverse -t|--field-separator= -u|--unique",
+    lacks="-bCcdfgiMmoRSsTVz batch-size buffer-size check compress-program debug dictionary-order "
+    "files0-from general-numeric-sort ignore merge month-sort output parallel random sort stable "
+    "temporary-directory version-sort zero-terminated",
+    dialect=ALWAYS_STATUS_2,
+)
 def sort(call: Call) -> int:
     """sort"""
-    options, names = call.options("kt")
+    options, names = call.options, call.operands
     lines = [line for _, text in call.inputs(names) for line in lines_of(text)]
     column = count_of(options.get("k", "").partition(",")[0].rstrip("nr"), 0)
     is_numeric = "n" in options or "h" in options or "n" in options.get("k", "")
@@ -306,9 +341,14 @@ def sort(call: Call) -> int:
     return 0
 
 
+@TEXT.register(
+    "uniq",
+    "-c|--count -d|--repeated",
+    lacks="-Dfisuwz all-repeated check-chars group ignore-case skip unique zero-terminated",
+)
 def uniq(call: Call) -> int:
     """uniq"""
-    options, names = call.options()
+    options, names = call.options, call.operands
     groups: list[tuple[str, int]] = []
     for _, text in call.inputs(names):
         charge(text.count("\n"))
@@ -322,9 +362,14 @@ def uniq(call: Call) -> int:
     return 0
 
 
+@TEXT.register(
+    "cut",
+    "-b|--bytes= -c|--characters= -d|--delimiter= -f|--fields= -s|--only-delimited",
+    lacks="-Mnz complement output-delimiter zero-terminated",
+)
 def cut(call: Call) -> int:
     """cut"""
-    options, names = call.options("dfcb")
+    options, names = call.options, call.operands
     by_field = "f" in options
     listed = (options.get("f") or options.get("c") or options.get("b") or "").split(",")
     charge(3 * len(listed))
@@ -372,16 +417,19 @@ def characters_of(text: str) -> str:
     return re.sub(r"(.)-(.)", span_of, unescape(text), flags=re.DOTALL)
 
 
+@TEXT.register(
+    "tr", "-c|-C|--complement -d|--delete -s|--squeeze-repeats", lacks="-t truncate-set1", until_operand=True
+)
 def translate(call: Call) -> int:
     """tr"""
-    options, sets = call.options()
+    options, sets = call.options, call.operands
     if not sets:
         return call.print_error("missing operand")
     first, second = characters_of(sets[0]), characters_of(sets[1]) if len(sets) > 1 else ""
     text = call.read()
     charge((len(first) + len(second)) // 2 + len(text) // (25 if text.isascii() else 4))
     if "d" in options:
-        is_kept, listed = "c" in options or "C" in options, frozenset(first)
+        is_kept, listed = "c" in options, frozenset(first)
         call.print(
             text.translate({ord(each): None for each in dict.fromkeys(text) if (each in listed) != is_kept})
         )
@@ -402,13 +450,11 @@ def translate(call: Call) -> int:
     return 0
 
 
+@TEXT.register("seq", "-s|--separator= -NUMBER=", lacks="-fw equal-width format", until_operand=True)
 def seq(call: Call) -> Outcome:
     """seq"""
-    options, words = (
-        call.options("sf", until_operand=True)
-        if call.arguments[:1] and re.match("--?[a-z]", call.arguments[0])
-        else ({}, call.arguments)
-    )
+    options = call.options
+    words = [f"-{digits}" for digits in options.getlist("NUMBER")] + call.operands
     if not words or not all(re.fullmatch(r"-?\d{1,12}", word) for word in words[:3]):
         return call.print_error("missing operand" if not words else f"invalid number '{words[0]}'")
     numbers = [int(word) for word in words[:3]]
@@ -432,6 +478,7 @@ def seq(call: Call) -> Outcome:
     return 0
 
 
+@TEXT.register_unparsed("expr")
 def expr(call: Call) -> int:
     """expr"""
     words = call.arguments
@@ -465,12 +512,13 @@ def expr(call: Call) -> int:
     return int(value in ("", "0"))
 
 
+@TEXT.register("base64", "-d|--decode -w|--wrap=", lacks="-i ignore-garbage")
 def base64_command(call: Call) -> int:
     """base64"""
-    options, names = call.options("w")
+    options, names = call.options, call.operands
     for _, text in call.inputs(names):
         data = text.encode("latin-1", errors="replace") if text.isascii() else text.encode()
-        if "d" in options or "--decode" in options:
+        if "d" in options:
             try:
                 call.print(base64.b64decode(text).decode(errors="replace"))
             except (binascii.Error, ValueError):
@@ -483,16 +531,28 @@ def base64_command(call: Call) -> int:
     return 0
 
 
+@TEXT.register(
+    "md5sum sha1sum sha256sum",
+    "-b|--binary -t|--text",
+    lacks="-cwz check ignore-missing quiet status strict tag warn zero",
+)
 def digest(call: Call) -> int:
     """md5sum, sha1sum and sha256sum"""
-    for name, text in call.inputs(call.options()[1]):
+    for name, text in call.inputs(call.operands):
         call.print(f"{hashlib.new(call.name.removesuffix('sum'), text.encode()).hexdigest()}  {name}\n")
     return 0
 
 
+@TEXT.register(
+    "xargs",
+    "-I= -L|--max-lines= -P|--max-procs= -n|--max-args= -r|--no-run-if-empty",
+    lacks="-0adEeilopstx arg-file delimiter eof exit interactive max-chars null open-tty process-slot-var "
+    "replace show-limits verbose",
+    until_operand=True,
+)
 def xargs(call: Call) -> Outcome:
     """xargs: one command with all arguments, or one for each line (-I) or for some arguments (-n, -L)"""
-    options, words = call.options("InLPd", until_operand=True)
+    options, words = call.options, call.operands
     text, command, mark = call.read(), words or ["echo"], options.get("I")
     charge(len(text) // 20)
     if mark:
@@ -521,55 +581,36 @@ def all_of(call: Call, commands: list[list[str]]) -> Outcome:
     return None
 
 
+@TEXT.register("yes", dialect=GNU_OR_NO_OPTIONS)
 def yes(call: Call) -> Pause:
     """yes"""
-    call.print(((" ".join(call.arguments) or "y")[:60] + "\n") * 1_000)
+    call.print(((" ".join(call.operands) or "y")[:60] + "\n") * 1_000)
     return Pause(ms(100))
 
 
+@TEXT.register("basename", lacks="-asz multiple suffix zero", until_operand=True)
+@TEXT.register("dirname", lacks="-z zero", dialect=GNU_OR_NO_OPTIONS)
 def path_part(call: Call) -> int:
     """basename and dirname"""
-    if not call.arguments:
+    if not call.operands:
         return call.print_error("missing operand")
-    folder, _, name = call.arguments[0].rstrip("/").rpartition("/")
+    folder, _, name = call.operands[0].rstrip("/").rpartition("/")
     if call.name == "basename":
-        suffix = call.arguments[1] if len(call.arguments) > 1 else ""
+        suffix = call.operands[1] if len(call.operands) > 1 else ""
         call.print((name.removesuffix(suffix) or name) + "\n")
     else:
-        call.print((folder or ("/" if call.arguments[0].startswith("/") else ".")) + "\n")
+        call.print((folder or ("/" if call.operands[0].startswith("/") else ".")) + "\n")
     return 0
 
 
+@TEXT.register("tac", lacks="-brs before regex separator")
+@TEXT.register("rev", lacks="-hV")
 def reverse(call: Call) -> int:
     """tac and rev"""
-    for _, text in call.inputs(call.options()[1]):
+    for _, text in call.inputs(call.operands):
         lines = lines_of(text)
         call.print(joined(lines[::-1] if call.name == "tac" else [line[::-1] for line in lines]))
     return 0
 
 
-TEXT: dict[str, Program] = {
-    "echo": echo,
-    "printf": printf,
-    "cat": cat,
-    "tee": tee,
-    "head": head,
-    "tail": tail,
-    "wc": wc,
-    **dict.fromkeys(("grep", "egrep", "fgrep"), grep),
-    "sed": sed,
-    "awk": awk,
-    "sort": sort,
-    "uniq": uniq,
-    "cut": cut,
-    "tr": translate,
-    "seq": seq,
-    "expr": expr,
-    "base64": base64_command,
-    **dict.fromkeys(("md5sum", "sha1sum", "sha256sum"), digest),
-    "xargs": xargs,
-    "yes": yes,
-    **dict.fromkeys(("basename", "dirname"), path_part),
-    **dict.fromkeys(("tac", "rev"), reverse),
-    "test": test,
-}
+TEXT |= AWK | SED

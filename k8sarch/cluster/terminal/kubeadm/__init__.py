@@ -5,13 +5,18 @@ If it asks for a confirmation and has no input from a pipe, the answer is yes.
 """
 
 import json
+from functools import cache
 
 from ...apiserver.discovery import version_info
 from ...installation.configuration import dump_yaml
 from ...shell.call import Call, Outcome
+from ...shell.dialects import COBRA
+from ...shell.options import Programs, Syntax
 from . import credentials, init, join, reset, settings, tokens, upgrade
 from .certs import certs, kubeconfig_user
-from .run import Command, KubeadmError, Run, Steps, fail
+from .run import STACK_TRACE_HINT, Command, KubeadmError, Run, Steps, fail
+
+PROGRAMS = Programs()
 
 
 def print_version(run: Run) -> Steps:
@@ -28,13 +33,13 @@ def print_version(run: Run) -> Steps:
     yield texts[output]
 
 
-PHASED = "ignore-preflight-errors= skip-phases= kubeconfig="
+PHASED = "--ignore-preflight-errors= --skip-phases= --kubeconfig="
 NODE = (
-    f"{PHASED} apiserver-advertise-address= apiserver-bind-port= certificate-key= config= "
-    "cri-socket= node-name= token="
+    f"{PHASED} --apiserver-advertise-address= --apiserver-bind-port= --certificate-key= --config= "
+    "--cri-socket= --node-name= --token="
 )
-IMAGES = "config= image-repository= kubernetes-version="
-UPGRADE = f"{PHASED} certificate-renewal etcd-upgrade"
+IMAGES = "--config= --image-repository= --kubernetes-version="
+UPGRADE = f"{PHASED} --certificate-renewal --etcd-upgrade"
 COMMANDS = {
     "certs certificate-key": Command("Print a new key for --upload-certs", credentials.print_key),
     "config images list": Command("List the images of a control plane", settings.list_images, IMAGES),
@@ -44,91 +49,105 @@ COMMANDS = {
     "init": Command(
         "Set up the first node of the control plane",
         init.start,
-        f"{NODE} {IMAGES} apiserver-cert-extra-sans= cert-dir= control-plane-endpoint= pod-network-cidr= "
-        "service-cidr= service-dns-domain= skip-certificate-key-print skip-token-print token-ttl= "
-        "upload-certs",
+        f"{NODE} {IMAGES} --apiserver-cert-extra-sans= --cert-dir= --control-plane-endpoint= "
+        "--pod-network-cidr= --service-cidr= --service-dns-domain= --skip-certificate-key-print "
+        "--skip-token-print --token-ttl= --upload-certs",
         init.PHASES,
     ),
     "join": Command(
         "Add this machine to a cluster",
         join.start,
-        f"{NODE} control-plane discovery-token= discovery-token-ca-cert-hash= "
-        "discovery-token-unsafe-skip-ca-verification tls-bootstrap-token=",
+        f"{NODE} --control-plane --discovery-token= --discovery-token-ca-cert-hash= "
+        "--discovery-token-unsafe-skip-ca-verification --tls-bootstrap-token=",
         join.PHASES,
     ),
     "reset": Command(
-        "Undo init or join", reset.start, f"{PHASED} cleanup-tmp-dir cri-socket= force", reset.PHASES
+        "Undo init or join", reset.start, f"{PHASED} --cleanup-tmp-dir --cri-socket= --force|-f", reset.PHASES
     ),
     "token create": Command(
         "Create a bootstrap token",
         tokens.create,
-        "certificate-key= description= groups= kubeconfig= print-join-command ttl= usages=",
+        "--certificate-key= --description= --groups= --kubeconfig= --print-join-command --ttl= --usages=",
     ),
-    "token delete": Command("Delete bootstrap tokens", tokens.delete, "kubeconfig="),
+    "token delete": Command("Delete bootstrap tokens", tokens.delete, "--kubeconfig="),
     "token generate": Command("Print a token without storing it", tokens.generate),
-    "token list": Command("List the bootstrap tokens", tokens.list_tokens, "kubeconfig="),
+    "token list": Command("List the bootstrap tokens", tokens.list_tokens, "--kubeconfig="),
     "upgrade apply": Command(
         "Upgrade the first node of the control plane",
         upgrade.start_apply,
-        f"{UPGRADE} force yes",
+        f"{UPGRADE} --force|-f --yes|-y",
         upgrade.APPLY_PHASES,
     ),
     "upgrade node": Command("Upgrade any other node", upgrade.start_node, UPGRADE, upgrade.NODE_PHASES),
     "upgrade plan": Command(
-        "Show the possible upgrades", upgrade.plan, "ignore-preflight-errors= kubeconfig="
+        "Show the possible upgrades", upgrade.plan, "--ignore-preflight-errors= --kubeconfig="
     ),
-    "version": Command("Print the version of kubeadm", print_version, "output="),
+    "version": Command("Print the version of kubeadm", print_version, "--output|-o="),
 }
 SUMMARIES = {
     "certs": "Check and renew certificates",
     "kubeconfig user": "Print a kubeconfig for another user",
     **{name: each.summary for name, each in COMMANDS.items()},
 }
-LEFT_OUT = ("config", "discovery-file", "dry-run", "feature-gates", "output", "patches")
+LACKING_FLAGS = (
+    "allow component-configs config discovery-file dry-run feature-gates output patches print-config rootfs "
+    "show-managed-fields vmodule"
+)
+CERTS_FLAGS = "--cert-dir= --config= --kubeconfig="
+USER_FLAGS = "--client-name= --config= --org= --token= --validity-period="
+ALL_FLAGS = " ".join([CERTS_FLAGS, USER_FLAGS, *(command.flags for command in COMMANDS.values())])
+KUBEADM = COBRA._replace(
+    unknown="error: unknown flag: {option}",
+    unknown_letter="error: unknown shorthand flag: '{name}' in {word}",
+    no_value="error: flag needs an argument: {option}",
+    no_value_letter="error: flag needs an argument: '{name}' in {word}",
+    hint=STACK_TRACE_HINT,
+)
 LISTS = (
     "apiserver-cert-extra-sans",
     "discovery-token-ca-cert-hash",
     "ignore-preflight-errors",
+    "org",
     "skip-phases",
 )
-SHORT = {"f": "force", "h": "help", "o": "output", "y": "yes"}
-WITH_VALUE = {
-    f"--{flag[:-1]}": flag[:-1]
-    for each in COMMANDS.values()
-    for flag in (*each.flags.split(), "v=")
-    if flag[-1] == "="
-}
 
 
+@cache
+def build_syntax(flags: str) -> Syntax:
+    """Return the syntax of a command that has these flags besides the global ones."""
+    return Syntax(f"{flags} --help|-h --v|-v=", lacks=f"-o {LACKING_FLAGS}", dialect=KUBEADM)
+
+
+def read_flags(call: Call, declared: str) -> dict[str, str]:
+    """Return the flags of a command by their long names. Raises OptionError and NotSimulated."""
+    options, _ = build_syntax(declared).parse(call, call.arguments)
+    flags = {}
+    for name, last_value in options.items():
+        value = ",".join(options.getlist(name)) if name in LISTS else last_value
+        flags[name] = value[: settings.VALUE_MAX].strip().replace("\n", ",")
+    return flags
+
+
+@PROGRAMS.register_unparsed("kubeadm")
 def kubeadm(call: Call) -> Outcome:
     """kubeadm"""
     if isinstance(call.memory, Run):
         return call.memory.go_on(call)
-    options, words = call.options("ov", WITH_VALUE, repeated=LISTS)
-    flags = {
-        SHORT.get(name, name.lstrip("-")): value[: settings.VALUE_MAX].strip().replace("\n", ",")
-        for name, value in options.items()
-    }
+    _, words = build_syntax(ALL_FLAGS).parse(call, call.arguments)  # flags can precede their command
     if words[:1] == ["certs"] and words[1:] != ["certificate-key"]:
-        return certs(call)
+        read_flags(call, CERTS_FLAGS)
+        return certs(call, words[1:])
     if words[:2] == ["kubeconfig", "user"]:
-        return kubeconfig_user(call)
+        return kubeconfig_user(call, read_flags(call, USER_FLAGS))
     name = next((name for name in COMMANDS if name.split() == words[: name.count(" ") + 1]), "")
     if not name:
         return list_commands(call, [word for word in words if word != "help"])
     command = COMMANDS[name]
-    known = sorted({flag.rstrip("=") for flag in (*command.flags.split(), "help", "v")})
-    for flag in flags:
-        if flag not in known:
-            return fail(
-                call,
-                f"[simulated] --{flag} is not available here."
-                if flag in LEFT_OUT
-                else f"unknown flag: --{flag}",
-            )
+    flags = read_flags(call, command.flags)
     if "help" in flags:
+        known = sorted(flag for flag in build_syntax(command.flags).spellings if flag.startswith("--"))
         call.print(f"{command.summary}\n\nUsage:\n  kubeadm {name} [flags]\n")
-        for title, lines in (("Phases", list(command.phases)), ("Flags", [f"--{each}" for each in known])):
+        for title, lines in (("Phases", list(command.phases)), ("Flags", known)):
             call.print("\n  ".join((f"\n{title}:", *lines)) + "\n" if lines else "")
         return 0
     try:

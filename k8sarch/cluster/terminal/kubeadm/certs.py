@@ -21,7 +21,6 @@ from ...shell.call import Call
 from ..host import host_of
 from .run import fail
 
-VALUE_FLAGS = ("config", "cert-dir", "kubeconfig", "client-name", "org", "token", "validity-period", "v")
 CERTIFICATES = {  # name → authority, what kubeadm calls it
     "admin.conf": (
         "ca",
@@ -49,19 +48,15 @@ DONE = (
 )
 
 
-def read_flags(call: Call) -> tuple[dict[str, str], list[str]]:
-    return call.options("v", {f"--{name}": name for name in VALUE_FLAGS}, repeated=("org",))
-
-
 def clock_of(machine: Machine) -> Instant:
     return machine.world.now + machine.clock_skew
 
 
-def certs(call: Call) -> int:
+def certs(call: Call, words: list[str]) -> int:
     """kubeadm certs"""
     machine = host_of(call).machine
     try:
-        match read_flags(call)[1][1:]:
+        match words:
             case ["check-expiration"]:
                 call.print(preface(machine, "check-expiration") + expirations(machine))
             case ["renew", name] if name in ("all", *CERTIFICATES):
@@ -82,9 +77,9 @@ def certs(call: Call) -> int:
     return 0
 
 
-def kubeconfig_user(call: Call) -> int:
+def kubeconfig_user(call: Call, flags: dict[str, str]) -> int:
     """kubeadm kubeconfig user"""
-    flags, files = read_flags(call)[0], call.files
+    files = call.files
     name, period = flags.get("client-name"), flags.get("validity-period", "8760h")
     if not name:
         return fail(call, 'required flag(s) "client-name" not set')
@@ -92,7 +87,7 @@ def kubeconfig_user(call: Call) -> int:
         life = parse_duration(period[:40])
     except ValueError:
         return fail(call, f'invalid argument "{period}" for "--validity-period" flag: time: invalid duration')
-    profile = Profile(name, tuple(filter(None, flags.get("org", "").replace("\n", ",").split(","))))
+    profile = Profile(name, tuple(filter(None, flags.get("org", "").split(","))))
     try:
         pair = sign(files.content, profile, "user", clock_of(host_of(call).machine), life)
         credentials = {"token": flags["token"]} if flags.get("token") else embed(*pair)

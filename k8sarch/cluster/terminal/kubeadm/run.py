@@ -34,6 +34,7 @@ Phases = Mapping[str, Step]  # by name, such as "certs/ca"
 
 REQUEST_COST = 300
 API_TIMEOUT = minutes(1)
+STACK_TRACE_HINT = "To see the stack trace of this error execute with --v=5 or higher"
 
 
 class KubeadmError(ValueError):
@@ -53,7 +54,7 @@ class Waiting(Exception):
 
 
 class Command(NamedTuple):
-    """`flags`: their names, separated by spaces. Those that take a value end with "="."""
+    """`flags`: in the notation of `Syntax`."""
 
     summary: str
     start: Step
@@ -194,6 +195,5 @@ class Run:
 
 
 def fail(call: Call, message: str) -> int:
-    advice = "To see the stack trace of this error execute with --v=5 or higher"
-    call.tasks.write(call.task, 2, f"error: {message}\n{advice}\n")
+    call.tasks.write(call.task, 2, f"error: {message}\n{STACK_TRACE_HINT}\n")
     return 1

@@ -6,70 +6,51 @@ waits for an event returns `Pause(None, memory)`, and is called again after `hos
 
 from ...etcdctl import ETCD_TOOLS
 from ...shell.call import Program
-from ...shell.commands.text import cat
-from ..kubeadm import kubeadm
-from .apt import apt, apt_mark, gpg, print_system
-from .calls import no_editor
-from .containerd import containerd
-from .crictl import crictl
-from .diff import diff
-from .ipmitool import ipmitool
-from .iptables import iptables, iptables_save
-from .journalctl import journalctl
-from .kernel_settings import change_mode, hostname, mkswap, modprobe, mount, swapoff, swapon, sysctl
-from .kubectl import run_kubectl
-from .kubelet import kubelet
-from .network import ip, sockets
-from .openssl import openssl
-from .processes import free, kill, pgrep, ps, reboot, uptime
-from .ssh import scp, ssh
-from .sudo import su, sudo
-from .systemctl import service, systemctl
+from .. import kubeadm
+from . import (
+    apt,
+    calls,
+    containerd,
+    crictl,
+    diff,
+    ipmitool,
+    iptables,
+    journalctl,
+    kernel_settings,
+    kubectl,
+    kubelet,
+    network,
+    openssl,
+    processes,
+    ssh,
+    sudo,
+    systemctl,
+)
 
 EVERYWHERE: dict[str, Program] = {
     **ETCD_TOOLS,
-    **dict.fromkeys(("kubectl", "k"), run_kubectl),
-    **dict.fromkeys(("less", "more", "pager"), cat),
-    **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
-    "diff": diff,
-    "ipmitool": ipmitool,
-    "openssl": openssl,
-    "scp": scp,
-    "ssh": ssh,
-    "sudo": sudo,
+    **calls.PROGRAMS,
+    **diff.PROGRAMS,
+    **ipmitool.PROGRAMS,
+    **kubectl.PROGRAMS,
+    **openssl.PROGRAMS,
+    **ssh.PROGRAMS,
+    **sudo.PROGRAMS,
 }
 ON_MACHINES: dict[str, Program] = {
     **EVERYWHERE,
-    **dict.fromkeys(("apt", "apt-get", "apt-cache"), apt),
-    **dict.fromkeys(("hostname", "hostnamectl"), hostname),
-    "chmod": change_mode,
-    "mkswap": mkswap,
-    "modprobe": modprobe,
-    "mount": mount,
-    "swapoff": swapoff,
-    "swapon": swapon,
-    "apt-mark": apt_mark,
-    **dict.fromkeys(("dpkg", "lsb_release"), print_system),
-    "gpg": gpg,
-    "sysctl": sysctl,
-    **dict.fromkeys(("kill", "killall", "pkill"), kill),
-    **dict.fromkeys(("pgrep", "pidof"), pgrep),
-    **dict.fromkeys(("reboot", "poweroff", "shutdown"), reboot),
-    **dict.fromkeys(("ss", "netstat"), sockets),
-    "containerd": containerd,
-    "crictl": crictl,
-    "free": free,
-    "ip": ip,
-    "iptables": iptables,
-    "iptables-save": iptables_save,
-    "journalctl": journalctl,
-    "ps": ps,
-    "service": service,
-    "su": su,
-    "uptime": uptime,
-    "kubeadm": kubeadm,
-    "kubelet": kubelet,
-    "systemctl": systemctl,
+    **apt.PROGRAMS,
+    **containerd.PROGRAMS,
+    **crictl.PROGRAMS,
+    **iptables.PROGRAMS,
+    **journalctl.PROGRAMS,
+    **kernel_settings.PROGRAMS,
+    **kubeadm.PROGRAMS,
+    **kubelet.PROGRAMS,
+    **network.PROGRAMS,
+    **processes.PROGRAMS,
+    **sudo.ON_MACHINES,
+    **systemctl.PROGRAMS,
 }
 # A machine has these only while their files are in /usr/bin.
 PACKAGED: tuple[str, ...] = ("containerd", "kubeadm", "kubectl", "kubelet")

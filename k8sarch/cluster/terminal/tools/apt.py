@@ -26,7 +26,10 @@ from ...installation.packages import (
 from ...installation.versions import SERIES, VERSIONS, Version
 from ...kernel.cost import charge
 from ...kernel.files import Files
+from ...runtime.commands import programs
 from ...shell.call import Call, Outcome
+from ...shell.dialects import GETOPT, Dialect
+from ...shell.options import Programs
 from ...systemd.systemd import Systemd
 from ...systemd.units import lines_of
 from ..host import host_of
@@ -50,17 +53,25 @@ RUNTIME, RUNTIME_FOLDER = "containerd.io", "/usr/share/doc/containerd.io"  # Doc
 SOURCE = re.compile(r"deb (?:\[(?P<options>[^]]*)\] )?(?P<url>\w+://\S+) \S.*")
 READING = "Reading package lists... Done\n"
 TREE = f"{READING}Building dependency tree... Done\nReading state information... Done\n"
+PROGRAMS = Programs()
 
 
 class AptError(Exception):
     """The text follows on "E: "."""
 
 
+@PROGRAMS.register_like(programs.PROGRAMS, "apt apt-get")
+@PROGRAMS.register(
+    "apt-cache",
+    "-a|--all-versions -o|--option= -q|--quiet",
+    lacks="-cfghinpsv full generate important installed names-only recurse",
+    dialect=programs.APT,
+)
 def apt(call: Call) -> Outcome:
     """apt, apt-get and apt-cache"""
     if call.memory is not None:
         return 0
-    options, words = call.options("ot")
+    options, words = call.options, call.operands
     files = call.files
     charge(100 * len(words))
     try:
@@ -75,9 +86,7 @@ def apt(call: Call) -> Outcome:
                 if adds_runtime:
                     names = [name for name in names if name != RUNTIME]
                 if names or not adds_runtime:
-                    change(
-                        call, choose(call, names, verb == "reinstall" or "--reinstall" in options), options
-                    )
+                    change(call, choose(call, names, verb == "reinstall" or "reinstall" in options), options)
                 return install_runtime(call) if adds_runtime else 0
             case ["upgrade" | "dist-upgrade" | "full-upgrade"]:
                 call.print(TREE)
@@ -202,11 +211,11 @@ def change(call: Call, wanted: dict[str, Version | None], options: dict[str, str
     """Install packages, and remove those without a version. A kubelet that runs is not restarted."""
     files, systemd = call.files, host_of(call).machine.component("systemd", Systemd)
     before = {name: installed(files, name) for name in wanted}
-    if "y" in options or "--yes" in options:
-        if "--allow-change-held-packages" not in options and any(name in held(files) for name in wanted):
+    if "y" in options:
+        if "allow-change-held-packages" not in options and any(name in held(files) for name in wanted):
             raise AptError("Held packages were changed and -y was used without --allow-change-held-packages.")
         is_down = any(new and new < (before[name] or new) for name, new in wanted.items())
-        if is_down and "--allow-downgrades" not in options:
+        if is_down and "allow-downgrades" not in options:
             raise AptError("Packages were downgraded and -y was used without --allow-downgrades.")
     new, gone = list(before.values()).count(None), list(wanted.values()).count(None)
     call.print(
@@ -239,18 +248,38 @@ def install_runtime(call: Call) -> Outcome:
     return act(call, [service.stop, service.start] if service else [])
 
 
+@PROGRAMS.register(
+    "dpkg",
+    "--print-architecture",
+    lacks="-ABCDEGiLlOPRrSsV add-architecture audit compare-versions configure contents force get-selections "
+    "info install list listfiles print purge remove search set-selections status unpack verify",
+    dialect=Dialect("dpkg: error: unknown option {option}", status=2),
+)
+@PROGRAMS.register(
+    "lsb_release",
+    "-c|--codename -s|--short",
+    lacks="-adhirv all description id release",
+    dialect=GETOPT,
+    status=2,
+)
 def print_system(call: Call) -> int:
     """dpkg --print-architecture, and lsb_release -cs"""
-    option, answer = ("--print-architecture", "amd64") if call.name == "dpkg" else ("-cs", CODENAME)
-    if call.arguments != [option]:
-        return call.print_error(f"[simulated] Only {option} is possible.")
+    if call.name == "dpkg":
+        usage, keys, answer = "--print-architecture", {"print-architecture"}, "amd64"
+    else:
+        usage, keys, answer = "-cs", {"c", "s"}, CODENAME
+    if call.options.keys() != keys:
+        return call.print_error(f"[simulated] Only {usage} is possible.")
     call.print(f"{answer}\n")
     return 0
 
 
+@PROGRAMS.register(
+    "apt-mark", "-o|--option= -q|--quiet", lacks="-cfhsv config-file file simulate", dialect=programs.APT
+)
 def apt_mark(call: Call) -> int:
     """apt-mark"""
-    verb, *names = call.options()[1] or [""]
+    verb, *names = call.operands or [""]
     marked = dict.fromkeys(held(call.files), True)
     if verb == "showhold":
         call.print("".join(f"{name}\n" for name in marked))
@@ -266,10 +295,19 @@ def apt_mark(call: Call) -> int:
     return 0
 
 
+@PROGRAMS.register(
+    "gpg",
+    "--dearmor -o|--output= -q|--quiet --batch --no-tty --yes",
+    lacks="-abcdeiKknrsuvz armor auto card change check clear decrypt default delete detach disable dry edit "
+    "enarmor encrypt export fingerprint full generate group homedir import include interactive keyring "
+    "keyserver list local log lsign no openpgp options print quick receive recipient recv refresh search "
+    "send server show sign symmetric textmode tofu update verbose verify with",
+    dialect=Dialect('invalid option "{option}"', no_value='missing argument for option "{option}"', status=2),
+)
 def gpg(call: Call) -> int:
     """gpg --dearmor"""
-    options, names = call.options("o", {"--output": "o"})
-    if "--dearmor" not in options:
+    options, names = call.options, call.operands
+    if "dearmor" not in options:
         return call.print_error("[simulated] Only --dearmor is possible.", 2)
     text = "".join(text for _, text in call.inputs(names))
     key = next((key for key in (KEY, DOCKER_KEY) if ARMORED_KEY.format(key) in text), "")

@@ -5,13 +5,17 @@ from functools import partial
 
 from ...kernel.clock import Duration, Instant, seconds
 from ...kernel.cost import charge, meter
-from ...shell.call import Call, Later, Pause
+from ...shell.call import Call, Later, Outcome, Pause
+from ...shell.commands.text import cat
+from ...shell.dialects import Dialect
+from ...shell.options import Programs
 from ...shell.patterns import regular, search
 from ..host import host_of
 
 ACTION_COST = 10_000  # for the work that a restart causes elsewhere
 FOLLOW_PERIOD = seconds(1)
 UNITS = (("day", 86_400), ("hour", 3_600), ("minute", 60), ("second", 1))
+PROGRAMS = Programs()
 
 
 def complain(call: Call, text: str, status: int = 1) -> int:
@@ -68,6 +72,24 @@ def largest_unit(duration: Duration) -> tuple[int, str]:
     return next(((whole // size, unit) for unit, size in UNITS if whole >= size), (0, "second"))
 
 
+@PROGRAMS.register(
+    "less pager",
+    "-F -i -n -r -R|--RAW-CONTROL-CHARS -S|--chop-long-lines -X",
+    lacks="-?AaBbCcDdEefGghIJjKkLMmNOoPpQqsTtUuVWwxyz LINE-NUMBERS follow-name ignore-case no-init pattern "
+    "quit",
+    dialect=Dialect('There is no {name} option ("less --help" for help)', status=0),
+)
+@PROGRAMS.register(
+    "more",
+    "-d|--silent -f|--logical",
+    lacks="-cehlnpsuV clean-print exit-on-eof lines no-pause plain print-over squeeze",
+)
+def page(call: Call) -> Outcome:
+    """less and more: the terminal can scroll, so they print everything"""
+    return cat(call)
+
+
+@PROGRAMS.register_unparsed("vi vim nano code")
 def no_editor(call: Call) -> int:
     """vi, nano and others"""
     return call.print_error("the editor needs a line of its own, with one file: vi FILE")

@@ -3,8 +3,19 @@
 from ...installation.node_files import CONTAINERD_FULL_CONFIG
 from ...installation.packages import installed
 from ...shell.call import Call
+from ...shell.dialects import URFAVE_CLI
+from ...shell.options import Programs
+
+PROGRAMS = Programs()
 
 
+@PROGRAMS.register(
+    "containerd",
+    "-v|--version",
+    lacks="-achl address config log-level root state",
+    dialect=URFAVE_CLI,
+    until_operand=True,
+)
 def containerd(call: Call) -> int:
     """containerd --version, and containerd config default"""
     if not (version := installed(call.files, "containerd")):

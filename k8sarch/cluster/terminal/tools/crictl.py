@@ -20,8 +20,10 @@ from ...runtime.containers import Containers, containers_of
 from ...runtime.images.names import pull_error
 from ...runtime.messages import PullImage
 from ...runtime.runtime import Runtime, cri_error
-from ...shell.call import Call, NotSimulated, Outcome, Pause, count_of
+from ...shell.call import Call, Outcome, Pause, count_of
+from ...shell.dialects import URFAVE_CLI
 from ...shell.log import Output
+from ...shell.options import Programs, Syntax
 from ..host import host_of
 from . import crictl_views as views
 from .calls import ACTION_COST, act, complain, follow, print_lines
@@ -30,26 +32,25 @@ from .crictl_views import Fatal, Request, by_id, config_digest
 from .journalctl import parse_time
 
 ENDPOINT = "unix:///run/containerd/containerd.sock"
-GLOBAL = {"--runtime-endpoint": "r", "--image-endpoint": "i", "--config": "c", "--timeout": "t"}
-LONG = {"--output": "o", "--pod": "p", "--state": "s", "--last": "n", "--timeout": "t"} | {
-    f"--{name}": name for name in ("name", "namespace", "label", "id", "image", "tail", "since", "template")
-}
-SWITCHES = {
-    "--all": "a", "--quiet": "q", "--latest": "l", "--follow": "f", "--force": "f", "--previous": "p",
-    "--timestamps": "t", "--interactive": "i", "--tty": "t", "--no-trunc": "no-trunc",
-}  # fmt: skip
 REFERENCE = re.compile(r"[a-z0-9][a-z0-9._/-]{0,150}(:[\w./-]{1,100}){0,2}(@sha256:[0-9a-f]{64})?", re.ASCII)
 POLL_PERIOD = ms(200)
 IMAGES_MAX = 100
 WHY = "it was stopped with crictl"
+PROGRAMS = Programs()
 
 
+@PROGRAMS.register(
+    "crictl",
+    "-r|--runtime-endpoint= -i|--image-endpoint= -c|--config= -t|--timeout= -D|--debug -h|--help",
+    lacks="-v enable-tracing profile tracing",
+    dialect=URFAVE_CLI,
+    until_operand=True,
+)
 def crictl(call: Call) -> Outcome:
     """crictl"""
-    settings, words = call.options("rict", GLOBAL, until_operand=True)
-    verb, *call.arguments = words or ["help"]
-    if verb == "help" or call.arguments in (["help"], ["-h"], ["--help"]):
-        commands = [f"   {name:10}{each.__doc__}" for name, (each, _) in COMMANDS.items()]
+    verb, *arguments = call.operands or ["help"]
+    if verb == "help" or arguments in (["help"], ["-h"], ["--help"]):
+        commands = [f"   {name:10}{function.__doc__}" for name, (function, _) in COMMANDS.items()]
         return print_lines(call, ["NAME:", "   crictl - client for CRI", "", "COMMANDS:", *commands])
     verb = ALIASES.get(verb, verb)
     if verb in NOT_SIMULATED:
@@ -58,13 +59,10 @@ def crictl(call: Call) -> Outcome:
         )
     if verb not in COMMANDS:
         return complain(call, f"No help topic for '{verb}'\n[simulated] `crictl help` lists the commands.", 3)
-    function, with_value = COMMANDS[verb]
-    options, words = call.options(with_value, LONG, until_operand=verb == "exec")
-    options = {SWITCHES.get(name, name): value for name, value in options.items()}
+    function, syntax = COMMANDS[verb]
+    options, words = syntax.parse(call, arguments)
     try:
-        if unknown := [name for name in options if name.startswith("--")]:
-            raise NotSimulated(f"the option {unknown[0]}")
-        endpoint = settings.get("r") or call.task.value("CONTAINER_RUNTIME_ENDPOINT") or ENDPOINT
+        endpoint = call.options.get("r") or call.task.value("CONTAINER_RUNTIME_ENDPOINT") or ENDPOINT
         return function(Request(call, connect(call, endpoint), options, words))
     except Fatal as error:
         return complain(call, f"FATA[0000] {error}")
@@ -226,19 +224,51 @@ NOT_SIMULATED = {  # with what to do instead
     ),
 }
 ALIASES = {"image": "images", "img": "images"}
-COMMANDS: dict[str, tuple[Callable[[Request], Outcome], str]] = {  # with the options that have a value
-    "exec": (execute, ""),
-    "images": (views.list_images, "o"),
-    "info": (views.info, "o"),
-    "inspect": (views.inspect, "o"),
-    "inspectp": (views.inspect_pods, "o"),
-    "logs": (logs, ""),
-    "pods": (views.list_pods, "osn"),
-    "ps": (views.list_containers, "opsn"),
-    "pull": (pull, ""),
-    "rm": (remove, ""),
-    "rmp": (remove_pods, ""),
-    "stop": (stop, "t"),
-    "stopp": (stop_pods, ""),
-    "version": (views.version, ""),
+build_syntax = partial(Syntax, dialect=URFAVE_CLI)
+OUTPUT = "-o|--output= -q|--quiet"
+FILTERS = "-l|--latest -n|--last= -s|--state= --id= --label= --name= --namespace= --no-trunc"
+INSPECT = build_syntax(
+    f"{OUTPUT} --template=", lacks="-alnps all image label last latest name namespace pod state"
+)
+REMOVE = build_syntax("-a|--all -f|--force", lacks="-k keep-logs")
+COMMANDS: dict[str, tuple[Callable[[Request], Outcome], Syntax]] = {
+    "exec": (
+        execute,
+        build_syntax(
+            "-i|--interactive -t|--tty -s|--sync",
+            lacks="-elnpqrx ignore-errors image label last latest name parallel pod quiet state timeout "
+            "tls transport",
+            until_operand=True,
+        ),
+    ),
+    "images": (
+        views.list_images,
+        build_syntax(f"{OUTPUT} --no-trunc", lacks="-fv digests filter pinned verbose"),
+    ),
+    "info": (views.info, build_syntax(f"{OUTPUT} --template=")),
+    "inspect": (views.inspect, INSPECT),
+    "inspectp": (views.inspect_pods, INSPECT),
+    "logs": (
+        logs,
+        build_syntax(
+            "-f|--follow -p|--previous -t|--timestamps --since= --tail=",
+            lacks="-rs limit-bytes reopen stream",
+        ),
+    ),
+    "pods": (views.list_pods, build_syntax(f"{OUTPUT} {FILTERS}", lacks="-v verbose")),
+    "ps": (
+        views.list_containers,
+        build_syntax(
+            f"{OUTPUT} {FILTERS} -a|--all -p|--pod= --image=", lacks="-rv resolve-image-path verbose"
+        ),
+    ),
+    "pull": (
+        pull,
+        build_syntax(lacks="-aclu annotation auth cancel-timeout creds pod-config pull-timeout username"),
+    ),
+    "rm": (remove, REMOVE),
+    "rmp": (remove_pods, REMOVE),
+    "stop": (stop, build_syntax("-t|--timeout=", lacks="-a all")),
+    "stopp": (stop_pods, build_syntax()),
+    "version": (views.version, build_syntax()),
 }

@@ -8,9 +8,11 @@ from difflib import SequenceMatcher, unified_diff
 
 from ...kernel.cost import charge
 from ...shell.call import Call
+from ...shell.options import Programs
 from .calls import print_lines
 
 LETTERS = {"replace": "c", "delete": "d", "insert": "a"}
+PROGRAMS = Programs()
 
 
 class Line(str):
@@ -23,9 +25,19 @@ class Line(str):
         return super().__hash__()
 
 
+@PROGRAMS.register(
+    "diff",
+    "-u|--unified[=] --color[=]",
+    lacks="-aBbCcDdEeFIilNnpqrSsTtUvWwXxyZ brief context ed exclude expand-tabs from-file horizon-lines "
+    "ifdef ignore initial-tab label left-column line-format minimal new-file no-dereference "
+    "no-ignore-file-name-case normal paginate palette rcs recursive report-identical-files show side-by-side "
+    "speed-large-files starting-file strip-trailing-cr suppress tabsize text to-file unidirectional-new-file "
+    "width",
+    status=2,
+)
 def diff(call: Call) -> int:
     """diff"""
-    options, names = call.options()
+    options, names = call.options, call.operands
     if len(names) != 2:
         return call.print_error("missing operand" if len(names) < 2 else f"extra operand '{names[2]}'", 2)
     texts = [text for _, text in call.inputs(names)]

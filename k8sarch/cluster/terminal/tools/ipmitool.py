@@ -4,14 +4,23 @@ Simplified: it can only tell whether the machine has power. The controller of wo
 """
 
 from ...shell.call import Call
+from ...shell.dialects import LETTERS_ONLY
+from ...shell.options import Programs
 from ..host import host_of
 
 CONTROLS = {"on": "Up/On", "off": "Down/Off", "cycle": "Cycle", "reset": "Reset", "soft": "Soft"}
+PROGRAMS = Programs()
 
 
+@PROGRAMS.register(
+    "ipmitool",
+    "-E -v -C= -f= -H= -I= -L= -p= -P= -U= -y=",
+    lacks="-46AaBbcDdeghKklmNOoRSTtVYz",
+    dialect=LETTERS_ONLY,
+)
 def ipmitool(call: Call) -> int:
     """ipmitool"""
-    options, words = call.options("IHUPpLfCy")
+    options, words = call.options, call.operands
     name, is_controller, _ = options.get("H", "").partition("-bmc")
     machine = host_of(call).terminal.world.machines.get(name)
     if not is_controller or machine is None or machine.role == "outside":

@@ -19,6 +19,8 @@ from ...cni.services import KnownService
 from ...kernel.clock import seconds
 from ...kernel.cost import charge
 from ...shell.call import Call
+from ...shell.dialects import GETOPT, Dialect
+from ...shell.options import Programs
 from ..host import host_of
 from .calls import print_lines
 from .iptables_list import list_chains
@@ -26,11 +28,13 @@ from .iptables_list import list_chains
 Table = dict[str, list[str]]  # chain → its rules
 BUILT_IN = {"filter": ("INPUT", "FORWARD", "OUTPUT"), "nat": ("PREROUTING", "INPUT", "OUTPUT", "POSTROUTING")}
 MASQUERADE, REJECT = "-j KUBE-MARK-MASQ", "-j REJECT --reject-with icmp-port-unreachable"
+PROGRAMS = Programs()
 
 
+@PROGRAMS.register("iptables-save", "-t|--table=", lacks="-cfMV counters file modprobe", dialect=GETOPT)
 def iptables_save(call: Call) -> int:
     """iptables-save"""
-    options, _ = call.options("t", {"--table": "t"})
+    options = call.options
     date = call.host.date(call.tasks.now).ctime()
     for name, table in tables_of(call).items():
         if options.get("t", name) == name:
@@ -43,17 +47,24 @@ def iptables_save(call: Call) -> int:
     return 0
 
 
+@PROGRAMS.register(
+    "iptables",
+    "-L|--list -S|--list-rules -n|--numeric -t|--table= -v|--verbose -w|--wait --line-numbers",
+    lacks="-46ACcDdEFfghIijmNoPpRsVWXxZ append check delete destination dport exact flush fragment goto "
+    "in-interface insert ipv jump match modprobe new out-interface policy protocol rename-chain replace "
+    "set-counters source sport zero",
+    dialect=Dialect('iptables v1.8.10 (nf_tables): unknown option "{option}"', status=2),
+)
 def iptables(call: Call) -> int:
     """iptables -S and -L"""
-    options, chains = call.options("t", {"--table": "t"})
-    lists = "L" in options or "--list" in options
-    if "S" not in options and not lists:
+    options, chains = call.options, call.operands
+    if "S" not in options and "L" not in options:
         return call.print_error("[simulated] these work: iptables-save, iptables -t TABLE -S|-L [CHAIN]", 2)
     table = tables_of(call).get(options.get("t", "filter"), {})
     if chains and chains[0] not in table:
         return call.print_error("No chain/target/match by that name.")
-    if lists:
-        return print_lines(call, list_chains(table, chains[:1] or list(table), "--line-numbers" in options))
+    if "L" in options:
+        return print_lines(call, list_chains(table, chains[:1] or list(table), "line-numbers" in options))
     return print_lines(call, [f"-A {chain} {rule}" for chain in chains[:1] or table for rule in table[chain]])
 
 

@@ -8,19 +8,18 @@ for `journalctl -x`.
 
 import re
 from datetime import datetime, timedelta
-from itertools import pairwise
 
 from ...kernel.clock import FOREVER, Instant, seconds
 from ...kernel.cost import charge
 from ...shell.call import Call, Outcome, count_of
+from ...shell.dialects import GETOPT
+from ...shell.options import Programs
 from ...systemd.systemd import Systemd
 from ..host import host_of
 from .calls import UNITS, complain, follow, print_lines
 
-LONG = {"--unit": "u", "--lines": "n", "--since": "S", "--until": "U", "--output": "o"}
-FLAGS = """u n S U o a b e f l q r x --all --boot --catalog --follow --full --no-pager --pager-end --quiet
---reverse --utc"""
 RELATIVE = re.compile(r"-?([0-9]{1,6}) ?([dhms])[a-z]*( ago)?")
+PROGRAMS = Programs()
 
 
 def systemd_of(call: Call) -> Systemd:
@@ -33,17 +32,24 @@ def unit_name(word: str) -> str:
     return f"{word[:200].removesuffix('.service').replace('/', '-')}.service"
 
 
+@PROGRAMS.register(
+    "journalctl",
+    "-u|--unit= -S|--since= -U|--until= -o|--output= -a|--all -b|--boot[=] -e|--pager-end -f|--follow "
+    "-q|--quiet -r|--reverse -x|--catalog -l|--full -n|--lines= --no-pager --utc",
+    lacks="-0123456789cDFghkMmNpt after-cursor case-sensitive cursor directory disk-usage dmesg dump-catalog "
+    "facility field fields file flush force grep header identifier image interval list machine merge "
+    "namespace no-full no-hostname no-tail output-fields priority relinquish-var root rotate setup-keys "
+    "show-cursor smart-relinquish-var sync system update-catalog user vacuum verify",
+    dialect=GETOPT,
+)
 def journalctl(call: Call) -> Outcome:
     """journalctl"""
-    options, words = call.options("unSUo", LONG)
-    if unknown := [name for name in options if name not in FLAGS.split()]:
-        return call.print_error(f"[simulated] the option '{unknown[0]}' is not available")
+    options, words = call.options, call.operands
     if words:
         return complain(call, f"Failed to add match '{words[0]}': Invalid argument")
-    systemd, names = systemd_of(call), list(systemd_of(call).services)
-    if "u" in options:
-        names = [options["u"], *(name for flag, name in pairwise(call.arguments) if flag in ("-u", "--unit"))]
-    limits = {"S": systemd.booted if "b" in options or "--boot" in options else 0, "U": FOREVER}
+    systemd = systemd_of(call)
+    names = options.getlist("u") or list(systemd.services)
+    limits = {"S": systemd.booted if "b" in options else 0, "U": FOREVER}
     for letter in [each for each in limits if each in options]:
         if (instant := parse_time(call, options[letter])) is None:
             return complain(call, f"Failed to parse timestamp: {options[letter]}")
@@ -54,12 +60,10 @@ def journalctl(call: Call) -> Outcome:
         for line in journal_lines(call, names, since, options.get("o") == "cat")
         if line[0] <= limits["U"]
     ]
-    if "f" in options or "--follow" in options:
+    if "f" in options:
         return follow(call, lines, count_of(options.get("n", ""), 10))
     texts = [text for _, text in lines[::-1][: count_of(options.get("n", ""), len(lines))]]
-    return print_lines(
-        call, (texts if "r" in options or "--reverse" in options else texts[::-1]) or ["-- No entries --"]
-    )
+    return print_lines(call, (texts if "r" in options else texts[::-1]) or ["-- No entries --"])
 
 
 def journal_lines(

@@ -7,22 +7,32 @@ from ...kernel import proc
 from ...kernel.files import FileFault
 from ...shell.call import Call
 from ...shell.commands import system
-from ...shell.commands.files import change_nothing, short_size
+from ...shell.commands.files import FILES, change_nothing, short_size
+from ...shell.dialects import GETOPT
+from ...shell.options import Programs
 from ...systemd import boot
 from ...systemd.units import lines_of
 from .calls import print_lines
 
 SWAP_MIN = 40 * 1_024
+PROGRAMS = Programs()
 
 
+@PROGRAMS.register(
+    "sysctl",
+    "-a|--all -e|--ignore -n|--values -q|--quiet -w|--write -p|--load[=] --system",
+    lacks="-AbdfhNorVXx binary deprecated dry-run names pattern",
+    dialect=GETOPT,
+    status=0,
+)
 def sysctl(call: Call) -> int:
     """sysctl"""
-    options, words = call.options()
-    if "--system" in options:
+    options, words = call.options, call.operands
+    if "system" in options:
         words = boot.list_sysctl_files(call.files)
         print_lines(call, [f"* Applying {path} ..." for path in words])
-    if "--system" in options or "p" in options:
-        paths = map(call.path, words or [boot.SYSCTL_FILE])
+    if "system" in options or "p" in options:
+        paths = map(call.path, words or [options.get("p") or boot.SYSCTL_FILE])
         words = [line for path in paths for line in lines_of(call.files.read(path))]
     elif not words:
         return call.print_error("[simulated] Name a parameter. The kernel has only those in /proc/sys.")
@@ -39,9 +49,16 @@ def sysctl(call: Call) -> int:
     return status
 
 
+@PROGRAMS.register(
+    "modprobe",
+    "-a|--all -q|--quiet -r|--remove -v|--verbose",
+    lacks="-bCcDdfhinRSsVw config dirname dry-run dump-modversions first-time force ignore remove "
+    "resolve-alias set-version show showconfig syslog use-blacklist wait",
+    dialect=GETOPT,
+)
 def modprobe(call: Call) -> int:
     """modprobe. containerd has already loaded overlay."""
-    options, names = call.options()
+    options, names = call.options, call.operands
     for name in names if "a" in options or "r" in options else names[:1]:
         if name != "br_netfilter":
             if name != "overlay" or "r" in options:
@@ -53,9 +70,12 @@ def modprobe(call: Call) -> int:
     return 0 if names else call.print_error("ERROR: missing parameters. See -h.")
 
 
+@PROGRAMS.register(
+    "mkswap", "-f|--force -L|--label=", lacks="-chpqUVv check lock pagesize quiet swapversion uuid verbose"
+)
 def mkswap(call: Call) -> int:
     """mkswap"""
-    name = "".join(call.options("L")[1][:1])
+    name = "".join(call.operands[:1])
     if not call.files.is_file(path := call.path(name)):
         return call.print_error(f"cannot open {name}: No such file or directory")
     if (size := call.files.size(path)) < SWAP_MIN:
@@ -67,13 +87,18 @@ def mkswap(call: Call) -> int:
     return 0
 
 
+@PROGRAMS.register(
+    "swapon",
+    "-a|--all -p|--priority= -s|--summary -v|--verbose --show[=]",
+    lacks="-defhLoUV bytes discard fixpgsz ifexists noheadings options raw",
+)
 def swapon(call: Call) -> int:
     """swapon"""
-    options, names = call.options("p")
+    options, names = call.options, call.operands
     swaps, status = proc.read_swaps(call.files), 0
-    if "a" in options or "--all" in options:
+    if "a" in options:
         names = [path for path in boot.list_swap_files(call.files) if path not in swaps]
-    elif swaps and ("s" in options or "--summary" in options):
+    elif swaps and "s" in options:
         call.print(call.files.read(proc.SWAPS))
     elif swaps and not names:
         width = max(map(len, swaps))
@@ -89,11 +114,12 @@ def swapon(call: Call) -> int:
     return status
 
 
+@PROGRAMS.register("swapoff", "-a|--all -v|--verbose", lacks="-hLUV", status=16)
 def swapoff(call: Call) -> int:
     """swapoff"""
-    options, names = call.options()
+    options, names = call.options, call.operands
     swaps, status = proc.read_swaps(call.files), 0
-    if "a" in options or "--all" in options:
+    if "a" in options:
         swaps.clear()
     elif not names:
         return call.print_error("bad usage", 16)
@@ -104,9 +130,16 @@ def swapoff(call: Call) -> int:
     return status
 
 
+@PROGRAMS.register_like(system.SYSTEM, "hostname")
+@PROGRAMS.register(
+    "hostnamectl",
+    "--no-ask-password --static --transient",
+    lacks="-HhM host json machine pretty",
+    dialect=GETOPT,
+)
 def hostname(call: Call) -> int:
     """hostname and hostnamectl. Only the name that hostnamectl sets outlasts a reboot."""
-    match call.name, call.options()[1]:
+    match call.name, call.operands:
         case "hostname", []:
             return system.hostname(call)
         case "hostname", [name]:
@@ -119,11 +152,13 @@ def hostname(call: Call) -> int:
     return 0
 
 
+@PROGRAMS.register_like(FILES, "chmod")
 def change_mode(call: Call) -> int:
     """chmod"""
     return change_nothing(call) or call.print_error("[simulated] File modes have no effect here.", 0)
 
 
+@PROGRAMS.register_like(system.SYSTEM, "mount")
 def mount(call: Call) -> int:
     """mount"""
     if call.arguments:

@@ -15,12 +15,14 @@ from ...kubectl.parser import UsageError, arguments_of
 from ...kubectl.verb import Verb
 from ...kubectl.verbs import VERBS
 from ...shell.call import Call, Outcome, Pause
+from ...shell.options import Programs
 from ..host import PIPE_MAX, Host, host_of
 
 if TYPE_CHECKING:
     from ..terminal import Terminal
 
 KUBECTL_COST = 200  # of starting a command
+PROGRAMS = Programs()
 
 
 class Run:
@@ -57,6 +59,7 @@ class Run:
             self.script.refusals = merge(verb.refusal_causes, self.script.refusals)
 
 
+@PROGRAMS.register_unparsed("kubectl k")
 def run_kubectl(call: Call) -> Outcome:
     """kubectl"""
     run: Run = call.memory or start_command(call, Run(call), host_of(call).terminal)

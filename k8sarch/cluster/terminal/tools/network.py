@@ -14,7 +14,10 @@ from ...cni.dataplane import Dataplane
 from ...etcd.urls import ANY, LOOPBACK
 from ...kernel.binary import Invocation
 from ...kubectl.printers import aligned
+from ...runtime.commands.network import NETWORK
 from ...shell.call import Call, Pause
+from ...shell.dialects import GETOPT
+from ...shell.options import Programs
 from ..host import host_of
 from .calls import act, complain, print_lines
 from .containers import sandboxes_on
@@ -23,6 +26,7 @@ from .processes import processes_of
 LOOPBACK_PORTS = (10248, 10249)
 PORT_FILTER = re.compile(r"(?:\( )?(?:sport(?: ==?| eq)? :?|src :)(\d{1,5})(?: \))?", re.ASCII)
 SSH_PORT = 22
+PROGRAMS = Programs()
 
 
 def sockets_of(invocation: Invocation) -> list[tuple[str, int]]:
@@ -32,9 +36,26 @@ def sockets_of(invocation: Invocation) -> list[tuple[str, int]]:
     ]
 
 
+@PROGRAMS.register(
+    "ss",
+    "-4|--ipv4 -a|--all -l|--listening -n|--numeric -p|--processes -t|--tcp -u|--udp",
+    lacks="-06AbDdEeFfHhiKMmNOorSsTVwxZz bpf cgroup context contexts dccp diag events extended family filter "
+    "inet-sockopt info ipv6 kill memory mptcp net no-header oneline options packet query raw resolve sctp "
+    "socket summary threads tipc tipcinfo tos unix vsock xdp",
+    dialect=GETOPT,
+    status=255,
+)
+@PROGRAMS.register(
+    "netstat",
+    "-4 -a|--all -l|--listening -n|--numeric -p|--programs -t|--tcp -u|--udp",
+    lacks="-6CceFgiMNorSsUVvWwxZ cache context continuous extend fib groups interfaces masquerade numeric "
+    "raw route sctp statistics symbolic timers udplite unix verbose wide",
+    dialect=GETOPT,
+    status=3,
+)
 def sockets(call: Call) -> int:
     """ss and netstat"""
-    options, words = call.options()
+    options, words = call.options, call.operands
     wanted = PORT_FILTER.fullmatch(" ".join(words))
     if words and not wanted:
         return call.print_error("[simulated] the only filter is: sport = :PORT")
@@ -44,9 +65,7 @@ def sockets(call: Call) -> int:
         if is_ss
         else ["Proto", "Recv-Q", "Send-Q", "Local Address", "Foreign Address", "State", "PID/Program name"]
     ]
-    shows = any(name in options for name in ("l", "a", "--listening")) and (
-        "t" in options or "u" not in options
-    )
+    shows = ("l" in options or "a" in options) and ("t" in options or "u" not in options)
     for each in processes_of(call) if shows else ():
         bound = [(ANY, SSH_PORT)] if each.pid == 1 else []
         if each.component:
@@ -87,9 +106,10 @@ def change_route(call: Call, adds: bool, words: list[str]) -> int | Pause:
     return act(call, [partial(kernel.add_route if adds else kernel.delete_route, target)])
 
 
+@PROGRAMS.register_like(NETWORK, "ip")
 def ip(call: Call) -> int | Pause:
     """ip address, ip link and ip route"""
-    options, words = call.options()
+    options, words = call.options, call.operands
     subject, verb, *rest = words if len(words) > 1 else (*(words or ["help"]), "show")
     if "route".startswith(subject) and verb in ("add", "del", "delete"):
         return change_route(call, verb == "add", rest)

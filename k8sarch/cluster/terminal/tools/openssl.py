@@ -8,6 +8,7 @@ no file.
 """
 
 from collections.abc import Callable
+from functools import partial
 from hashlib import sha256
 from ipaddress import ip_address
 from typing import Any
@@ -22,39 +23,42 @@ from ...kernel.clock import days, seconds
 from ...kernel.cost import charge
 from ...kernel.files import FileFault
 from ...kernel.tls import MALFORMED, PEM_MAX, UNKNOWN_AUTHORITY, parse_certificates, parse_key, verify
-from ...shell.call import Call
+from ...shell.call import Call, Options
+from ...shell.dialects import Dialect
+from ...shell.options import Programs, Syntax
 from ..host import host_of
 from .openssl_text import Signed, date_text, extensions_text, full_text, name_text
 
-OPTIONS = {  # those with "=" have a value
-    "genrsa": "out=",
-    "genpkey": "out= algorithm= pkeyopt=",
-    "req": "in= out= key= keyout= newkey= subj= days= addext= new x509 nodes noenc sha256 noout text subject "
-    "pubkey",
-    "x509": "in= out= CA= CAkey= signkey= days= ext= checkend= copy_extensions= req CAcreateserial sha256 "
-    "noout text subject issuer dates startdate enddate serial fingerprint pubkey",
-    "verify": "CAfile=",
-    "rsa": "in= out= outform= pubin",
-    "dgst": "sha256 hex",
-    "version": "",
-}
 NO_EXTENSION = "req: [simulated] The only extension here is one subjectAltName with DNS and IP names."
 ATTRIBUTES = {"CN": "3", "C": "6", "L": "7", "ST": "8", "O": "10", "OU": "11"}  # below 2.5.4
+SUBCOMMAND = Dialect(
+    unknown="{program}: Unknown option: -{name}",
+    no_value="{program}: Option -{name} needs a value",
+    hint="{program}: Use -help for summary.",
+    has_clusters=False,
+)
+PROGRAMS = Programs()
 
 
 class Failure(Exception):
     """The text is what openssl prints."""
 
 
+@PROGRAMS.register(
+    "openssl",
+    dialect=Dialect("Invalid command '{word}'; type \"help\" for a list.", has_clusters=False),
+    until_operand=True,
+)
 def openssl(call: Call) -> int:
     """openssl"""
-    name = call.arguments[0] if call.arguments else ""
+    name, *arguments = call.operands or [""]
     try:
-        if name not in OPTIONS:
-            raise Failure(f"[simulated] openssl has only these commands here: {', '.join(OPTIONS)}")
+        if name not in COMMANDS:
+            raise Failure(f"[simulated] openssl has only these commands here: {', '.join(COMMANDS)}")
         charge(SIGNATURE_COST + sum(map(len, call.arguments)))
-        command = Command(call, name)
-        return COMMANDS[name](command) or 0
+        call.name = name  # the messages begin with the name of the subcommand
+        method, syntax = COMMANDS[name]
+        return method(Command(call, *syntax.parse(call, arguments))) or 0
     except Failure as error:
         message = str(error)
     except (*MALFORMED, OverflowError):
@@ -66,23 +70,13 @@ def openssl(call: Call) -> int:
 class Command:
     """One run. Its methods raise Failure."""
 
-    def __init__(self, call: Call, name: str) -> None:
+    def __init__(self, call: Call, options: Options, operands: list[str]) -> None:
         self.call, self.host = call, host_of(call)
         self.now = self.host.machine.world.now + self.host.machine.clock_skew
-        self.options: dict[str, str] = {}
-        self.operands: list[str] = []
-        known, words = OPTIONS[name].split(), iter(call.arguments[1:])
-        for word in words:
-            option = word.lstrip("-")
-            if option == word:
-                self.operands.append(word)
-            elif option in known or f"{option}=" in known:
-                if option == "addext" and option in self.options:
-                    raise Failure(NO_EXTENSION)
-                self.options[option] = "" if option in known else next(words, "")
-            else:
-                names = " ".join(f"-{known_option.rstrip('=')}" for known_option in known)
-                raise Failure(f"{name}: [simulated] {word} is not available here. These are: {names}")
+        self.options = options
+        self.operands = operands
+        if len(options.getlist("addext")) > 1:
+            raise Failure(NO_EXTENSION)
 
     def warn(self, text: str) -> None:
         self.call.tasks.write(self.call.task, 2, f"{text}\n")
@@ -243,15 +237,72 @@ class Command:
         self.call.print("OpenSSL 3.0.13 30 Jan 2024 (Library: OpenSSL 3.0.13 30 Jan 2024)\n")
 
 
-COMMANDS: dict[str, Callable[[Command], int | None]] = {
-    "genrsa": Command.generate_key,
-    "genpkey": Command.generate_key,
-    "req": Command.request,
-    "x509": Command.certificate,
-    "verify": Command.verify_files,
-    "rsa": Command.convert_key,
-    "dgst": Command.digest,
-    "version": Command.version,
+build_syntax = partial(Syntax, dialect=SUBCOMMAND)
+COMMANDS: dict[str, tuple[Callable[[Command], int | None], Syntax]] = {
+    "genrsa": (
+        Command.generate_key,
+        build_syntax(
+            "-out=",
+            lacks="-3 F4 aes des engine f4 passout primes propquery provider rand traditional verbose "
+            "writerand",
+        ),
+    ),
+    "genpkey": (
+        Command.generate_key,
+        build_syntax(
+            "-out= -algorithm= -pkeyopt=",
+            lacks="aes config des engine genparam outform paramfile pass propquery provider quiet text",
+        ),
+    ),
+    "req": (
+        Command.request,
+        build_syntax(
+            "-in= -out= -key= -keyout= -newkey= -subj= -days= -addext= -new -x509 -nodes -noenc -sha256 "
+            "-noout -text -subject -pubkey",
+            lacks="CA CAkey batch config copy engine extensions inform keyform keygen md modulus multivalue "
+            "nameopt newhdr outform passin passout pkeyopt precert propquery provider rand reqexts reqopt "
+            "section set sha sigopt utf verbose verify vfyopt writerand",
+        ),
+    ),
+    "x509": (
+        Command.certificate,
+        build_syntax(
+            "-in= -out= -CA= -CAkey= -signkey= -days= -ext= -checkend= -copy_extensions= -req "
+            "-CAcreateserial -sha256 -noout -text -subject -issuer -dates -startdate -enddate -serial "
+            "-fingerprint -pubkey",
+            lacks="CAform CAkeyform CAserial addreject addtrust alias badsig certopt checkemail checkhost "
+            "checkip clrext clrreject clrtrust dateopt email engine extensions extfile force hash inform "
+            "issuer key keyform md modulus nameopt new next nocert ocsp ocspid outform passin preserve "
+            "propquery provider purpose rand set setalias sha sigopt subj subject trustout vfyopt writerand "
+            "x509toreq",
+        ),
+    ),
+    "verify": (
+        Command.verify_files,
+        build_syntax(
+            "-CAfile=",
+            lacks="CApath CAstore CRLfile allow attime auth check crl engine explicit extended ignore "
+            "inhibit issuer nameopt no partial policy propquery provider purpose show suiteB trusted "
+            "untrusted use verbose verify vfyopt x509_strict",
+        ),
+    ),
+    "rsa": (
+        Command.convert_key,
+        build_syntax(
+            "-in= -out= -outform= -pubin",
+            lacks="RSAPublicKey aes check des engine inform modulus noout passin passout propquery provider "
+            "pubout pvk text traditional",
+        ),
+    ),
+    "dgst": (
+        Command.digest,
+        build_syntax(
+            "-sha256 -hex",
+            lacks="-cdr binary debug engine fips hmac keyform list mac macopt md out passin propquery "
+            "provider prverify rand sha sign signature sigopt verify writerand xoflen",
+        ),
+    ),
+    "version": (Command.version, build_syntax(lacks="-abcdefmoprv")),
 }
 
 

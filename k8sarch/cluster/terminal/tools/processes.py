@@ -15,11 +15,15 @@ from ...kernel.component import FROZEN
 from ...kernel.cost import charge
 from ...kernel.machine import Machine
 from ...kernel.proc import read_swaps
+from ...runtime.commands import programs
 from ...runtime.container_states import RUNNING
 from ...runtime.containers import MACHINE_MEMORY, Containers
 from ...runtime.image import MEBIBYTE
 from ...shell.call import Call, Outcome, count_of
 from ...shell.commands.files import short_size
+from ...shell.commands.system import SYSTEM
+from ...shell.dialects import GETOPT
+from ...shell.options import Programs
 from ...shell.signals import SIGNALS, signal_name
 from ...systemd.systemd import Service
 from ..host import host_of
@@ -31,6 +35,7 @@ NAME_MAX = 15  # of a process in the kernel
 SERVICE_MEMORY = 80 * MEBIBYTE
 REBOOT_TIME = seconds(20)
 ENDING = ("HUP", "INT", "QUIT", "TERM")
+PROGRAMS = Programs()
 
 
 class Running(NamedTuple):
@@ -69,12 +74,13 @@ def processes_of(call: Call) -> list[Running]:
     return sorted(found, key=lambda each: each.pid)
 
 
+@PROGRAMS.register_like(programs.PROGRAMS, "ps")
 def ps(call: Call) -> int:
     """ps, in the formats of `ps aux`, `ps -ef` and `ps -e`"""
-    options, words = call.options("Cpo")
+    options, words = call.options, call.operands
     if "o" in options:
         return call.print_error("[simulated] -o is not available. Try: ps aux")
-    letters = "".join((*(name for name in options if len(name) == 1), *words[:1]))
+    letters = "".join((*options, *words[:1]))
     layout = "{1:>7} {6:8} {9:>8} {11}"
     if "u" in letters:
         layout = "{0:8} {1:>7} {2:>4} {3:>4} {4:>7} {5:>6} {6:8} {7:4} {8:5} {9:>8} {10}"
@@ -116,9 +122,10 @@ def select(call: Call, word: str, options: dict[str, str]) -> list[Running]:
     return [each for each in found if contains(word, " ".join(each.command) if "f" in options else each.name)]
 
 
+@PROGRAMS.register_like(SYSTEM, "pgrep pidof")
 def pgrep(call: Call) -> int:
     """pgrep and pidof"""
-    options, words = call.options("u")
+    options, words = call.options, call.operands
     lines = [
         " ".join((str(each.pid), *(each.command if "a" in options else [each.name] * ("l" in options))))
         for word in words
@@ -127,16 +134,13 @@ def pgrep(call: Call) -> int:
     return print_lines(call, [" ".join(lines)] if call.name == "pidof" else lines) if lines else 1
 
 
+@PROGRAMS.register_like(SYSTEM, "kill killall pkill")
 def kill(call: Call) -> Outcome:
     """kill, pkill and killall"""
     if call.memory is not None:
         return 0
-    named = [
-        word for word in call.arguments if word[:1] == "-" and (word[1:].isupper() or word[1:].isdecimal())
-    ]
-    call.arguments = [word for word in call.arguments if word not in named[:1]]
-    options, words = call.options("su", {"--signal": "s"})
-    signal = signal_name(named[0][1:] if named else options.get("s", "TERM"))
+    options, words = call.options, call.operands
+    signal = signal_name(options.get("signal", "TERM"))
     if signal not in (*SIGNALS, "0") or not words:
         return call.print_error(
             f"{signal}: invalid signal specification" if words else "no process specified", 2
@@ -181,9 +185,10 @@ def send_signal(machine: Machine, target: Running, signal: str) -> None:
             containers.stop(sandbox.uid, process.container, process.image.stops + 1, why)
 
 
+@PROGRAMS.register_like(SYSTEM, "free")
 def free(call: Call) -> int:
     """free"""
-    options, _ = call.options()
+    options = call.options
     containers = host_of(call).machine.component("containers", Containers)
     charge(10 + 2 * len(containers.sandboxes))
     left = max(containers.available_memory(), 0)
@@ -201,16 +206,24 @@ def free(call: Call) -> int:
     )
 
 
+@PROGRAMS.register_like(SYSTEM, "uptime")
 def uptime(call: Call) -> int:
     """uptime"""
     date, up = call.host.date(call.tasks.now), (call.tasks.now - systemd_of(call).booted) // minutes(1)
     return print_lines(call, [f" {date:%H:%M:%S} up {up} min,  1 user,  load average: 0.10, 0.08, 0.05"])
 
 
+@PROGRAMS.register(
+    "reboot poweroff",
+    "-f|--force",
+    lacks="-dnpw halt no-sync no-wall no-wtmp poweroff reboot wtmp-only",
+    dialect=GETOPT,
+)
+@PROGRAMS.register("shutdown", "-h -P|--poweroff -r|--reboot", lacks="-cHk halt no-wall show", dialect=GETOPT)
 def reboot(call: Call) -> Outcome:
     """reboot, poweroff and shutdown"""
-    options, words = call.options()
-    if options.keys() - {"r", "h", "f", "P"} or (call.name == "shutdown" and words != ["now"]):
+    options, words = call.options, call.operands
+    if call.name == "shutdown" and words != ["now"]:
         return call.print_error("[simulated] these work: reboot, poweroff, shutdown [-r] now")
     return act(call, [partial(shut_down, host_of(call).machine, call.name == "reboot" or "r" in options)])
 

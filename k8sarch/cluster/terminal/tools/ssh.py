@@ -18,6 +18,8 @@ from ...kernel.machine import Machine
 from ...kernel.world import World
 from ...shell.call import Call, Outcome
 from ...shell.commands.files import copy_tree
+from ...shell.dialects import Dialect
+from ...shell.options import Programs, Syntax
 from ...shell.parser import parse
 from ...shell.patterns import matches
 from ...shell.words import SyntaxFault
@@ -26,22 +28,34 @@ from .calls import complain
 from .log_files import FilesWithLogs
 
 FAILED = 255
-WITH_VALUE = "ilopFJS"
 SESSIONS_MAX = 16  # of one line
 CONNECTION_COST = 200
+SSH = Syntax(
+    "-4 -A -a -C -K -k -M -n -q -T -t -v -X -x -Y -c= -F= -i= -J= -l= -o= -p= -S=",
+    lacks="-6BbDEefGgILmNOPQRsVWwy",
+    dialect=Dialect(
+        "unknown option -- -",
+        "unknown option -- {name}",
+        "option requires an argument -- {name}",
+        status=FAILED,
+    ),
+    until_operand=True,
+)
+PROGRAMS = Programs()
 
 
+@PROGRAMS.register_unparsed("ssh")
 def ssh(call: Call) -> Outcome:
     """ssh"""
     if call.memory is not None:
         return call.memory.go_on(call)
     script = host_of(call).script
-    options, words = call.options(WITH_VALUE, until_operand=True)
+    options, words = SSH.parse(call, call.arguments)
     if not words:
         return complain(call, "usage: ssh [options] destination [command [argument ...]]", FAILED)
-    destination, *call.arguments = words
-    more, words = call.options(WITH_VALUE, until_operand=True)
-    options |= more
+    destination = words[0]
+    later_options, words = SSH.parse(call, words[1:])
+    options.update(later_options)
     name = f"{destination[:40]} {options['S'][:40]}" if "S" in options else ""
     if "M" in options:
         script.shell.logins.pop(name, None)
@@ -62,9 +76,15 @@ def ssh(call: Call) -> Outcome:
     return script.connect(call, machine, code, name).go_on(call)
 
 
+@PROGRAMS.register(
+    "scp",
+    "-C -p -q -r -F= -i= -J= -l= -o= -P=",
+    lacks="-346ABcDORSsTvX",
+    dialect=Dialect("scp: unknown option -- -", "scp: unknown option -- {name}"),
+)
 def scp(call: Call) -> int:
     """scp"""
-    options, words = call.options("iloPFJ")
+    options, words = call.options, call.operands
     if len(words) < 2:
         return complain(call, "usage: scp [-pqr] source ... target")
     ends = []

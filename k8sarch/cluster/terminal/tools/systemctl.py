@@ -12,6 +12,8 @@ from ...kernel.binary import KILLED
 from ...kernel.cost import charge
 from ...kubectl.printers import aligned
 from ...shell.call import Call, Outcome, count_of
+from ...shell.dialects import GETOPT, Dialect
+from ...shell.options import Programs
 from ...systemd.systemd import ACTIVE, FAILED, INACTIVE, RESTARTING, Service, Systemd
 from ...systemd.units import FOLDERS, WANTS
 from ..host import host_of
@@ -34,13 +36,23 @@ CHANGED = (
     "Warning: The unit file, source configuration file or drop-ins of {} changed on disk. "
     "Run 'systemctl daemon-reload' to reload units."
 )
+PROGRAMS = Programs()
 
 
+@PROGRAMS.register(
+    "systemctl",
+    "-a|--all -l|--full -n|--lines= -q|--quiet -t|--type= --failed --no-block --no-pager --now --state=",
+    lacks="-fHhiMoPprsT boot check-inhibitors dry-run firmware-setup force global host image job-mode "
+    "kill-whom legend machine marked mkdir no-ask-password no-legend no-reload no-wall output plain "
+    "preset-mode property read-only recursive reverse root runtime show signal system timestamp user value "
+    "wait what with-dependencies",
+    dialect=GETOPT,
+)
 def systemctl(call: Call) -> Outcome:
     """systemctl"""
     if call.memory is not None:
         return 0
-    options, words = call.options("nopt", {"--lines": "n", "--type": "t", "--state": "--state"})
+    options, words = call.options, call.operands
     verb, *names = words or ["list-units"]
     systemd = systemd_of(call)
     if verb in ("daemon-reload", "daemon-reexec"):
@@ -72,11 +84,17 @@ def systemctl(call: Call) -> Outcome:
             status = answer(call, verb, service, options) or status
         elif verb in NOW:
             set_enabled(call, service, verb == "enable")
-        job = NOW.get(verb, verb) if "--now" in options else verb
+        job = NOW.get(verb, verb) if "now" in options else verb
         actions += [partial(each, service) for each in JOBS.get(job, ())]
     return act(call, actions) if actions and not status else status
 
 
+@PROGRAMS.register(
+    "service",
+    lacks="-hV full-restart status-all",
+    dialect=Dialect("{word}: unrecognized service"),
+    until_operand=True,
+)
 def service(call: Call) -> Outcome:
     """service NAME VERB"""
     return ["systemctl", *call.arguments[1:2], *call.arguments[:1]]
@@ -123,7 +141,7 @@ def answer(call: Call, verb: str, service: Service, options: dict[str, str]) -> 
             print_lines(call, ["", *(text for _, text in journal[-count:])])
         return 0 if service.state == ACTIVE else NOT_RUNNING
     state = enablement(call, service.name) if verb == "is-enabled" else service.state
-    if "q" not in options and "--quiet" not in options:
+    if "q" not in options:
         call.print(f"{state}\n")
     return 0 if verb == f"is-{state}" else NOT_RUNNING if verb == "is-active" else 1
 
@@ -171,8 +189,8 @@ def list_units(call: Call, systemd: Systemd, verb: str, options: dict[str, str])
         rows = [[name, enablement(call, name), "enabled"] for name in sorted(names)]
         head, what = ["UNIT FILE", "STATE", "PRESET"], "unit files"
     else:
-        wanted = FAILED if "--failed" in options else options.get("--state")
-        shows_all = "a" in options or "--all" in options
+        wanted = FAILED if "failed" in options else options.get("state")
+        shows_all = "a" in options
         rows = [
             [f"  {name}", "loaded", each.state, SUB_STATES[each.state], each.file.setting("Description")]
             for name, each in sorted(systemd.services.items())

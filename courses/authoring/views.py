@@ -19,9 +19,9 @@ from courses.authoring import drafts, library
 from courses.authoring.forms import ImportForm, SharingForm, TextForm
 from courses.catalogue import exercises
 from courses.catalogue.lesson import LessonError
-from courses.classroom.access import not_for_assistants, own_class_or_404
+from courses.classroom.access import Role, class_view
 from courses.errors import Refused
-from courses.models import Assignment, AuthoredExercise
+from courses.models import Assignment, AuthoredExercise, Classroom
 from courses.models.authoring import Sharing
 from courses.practice import attempts
 from courses.term import assignments
@@ -67,7 +67,7 @@ def page(request: HtmxRequest, authored: str) -> HttpResponse:
         "latest": latest,
         "variant": shown and shown.variant(0),
         "versions": row.versions.defer("text").reverse(),
-        "classrooms": [(each, assigned.get(each.pk)) for each in classrooms],
+        "classrooms": [(classroom, assigned.get(classroom.pk)) for classroom in classrooms],
         "sharing": SharingForm(initial={"sharing": row.sharing, "is_public": row.is_public}),
         "link": request.build_absolute_uri(row.url),
         "learners_link": request.build_absolute_uri(reverse("courses:exercise", args=[row.slug])),
@@ -157,12 +157,11 @@ def share(request: HtmxRequest, authored: str) -> HttpResponse:
     return redirect(f"{row.url}#share")
 
 
-@login_required
 @require_POST
-@not_for_assistants
-def assign(request: HtmxRequest, class_id: int, authored: str) -> HttpResponse:
-    classroom, row = own_class_or_404(request, class_id), library.own_or_404(request, authored)
-    week = next((each for each in classroom.weeks.all() if str(each.pk) == request.POST.get("week")), None)
+@class_view(role=Role.INSTRUCTOR)
+def assign(request: HtmxRequest, classroom: Classroom, authored: str) -> HttpResponse:
+    row = library.own_or_404(request, authored)
+    week = next((week for week in classroom.weeks.all() if str(week.pk) == request.POST.get("week")), None)
     try:
         assignments.assign(classroom=classroom, by=row.author, exercise=row.slug, week=week)
         messages.success(request, _("Assigned to %(name)s.") % {"name": classroom.name})

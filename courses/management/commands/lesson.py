@@ -24,8 +24,10 @@ from courses.learning.challenges import challenge_of
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import Cluster
 from k8sarch.cluster import CommandError as ClusterError
+from k8sarch.explain.events import EVENTS_BY_NAME
 from k8sarch.sandbox.api import Trial, tours
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, EVENTS, LINKS, MEASURES
+from k8sarch.sandbox.protocol.messages import PartState
 
 
 class Command(BaseCommand):
@@ -136,6 +138,8 @@ class Command(BaseCommand):
                 self.stdout.write(f"  {name}({', '.join(arguments)}): {getdoc(function)}")
         self.stdout.write(self.style.MIGRATE_HEADING("Turning points (on:)"))
         self.stdout.write(f"  {', '.join(sorted(EVENTS))}")
+        self.stdout.write(self.style.MIGRATE_HEADING("Events (fact:, until)"))
+        self.stdout.write(f"  {', '.join(sorted(EVENTS_BY_NAME))}")
 
     def check_lesson(self, lesson: Lesson, clusters: dict[str, dict[str, Any]], path: Path) -> int:
         """Print what happens in the lesson. Returns the number of problems."""
@@ -224,7 +228,7 @@ def place_of(text: str, path: Path) -> str:
     return f"{path}:{lines + 1}"
 
 
-def format_part_state(state: dict[str, Any]) -> str:
+def format_part_state(state: PartState) -> str:
     """A part's state as one line."""
     at = "" if state["at"] is None else f" at {state['at'] / 1e6:.3f} s"
     return f"[{state['state']}{at}] {state['message']}"

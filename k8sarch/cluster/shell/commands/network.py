@@ -1,31 +1,21 @@
-"""Commands that look up names and send requests.
+"""Commands that send requests.
 
 The result of a request is determined when it is sent, and returned after the server's processing time.
 """
 
 import re
-from itertools import pairwise
 from typing import NamedTuple
 
-from ...cni.address_plan import DNS_SERVER
 from ...cni.connections import REFUSED, TIMED_OUT
-from ...cni.names import LOOKUP_TIMEOUT
 from ...cni.traces import Trace
-from ...kernel.binary import StartError
 from ...kernel.clock import Duration, ms, seconds
 from ...kernel.cost import charge
-from ...runtime.images.unknown import MARK, WORK_TIME, output_of
-from ...runtime.refusals import start_server
-from ..call import Call, Later, NotSimulated, Outcome, Pause, Program, count_of
+from ..call import Call, Later, Outcome, Pause, count_of
+from ..dialects import GETOPT, LETTERS_ONLY, Dialect
+from ..options import Programs
 from .control import duration_of
 
 URL = re.compile(r"(?:(https?)://)?(?:[^/@]*@)?(\[[^]]*\]|[^/:?#]*)(?::(\d{1,5}))?([/?#].*)?$", re.DOTALL)
-CURL_OPTIONS = {  # long options that have a value
-    "--max-time": "m", "--connect-timeout": "m", "--output": "o", "--write-out": "w", "--header": "H",
-    "--request": "X", "--data": "d", "--data-raw": "d", "--user": "u", "--retry": "--retry",
-    "--retry-delay": "--retry-delay",
-    "--resolve": "--resolve", "--cacert": "--cacert", "--cert": "--cert", "--key": "--key",
-}  # fmt: skip
 REASONS = {
     200: "OK",
     201: "Created",
@@ -41,6 +31,13 @@ REASONS = {
 }
 HEADERS_MAX = 100
 Headers = tuple[tuple[str, str], ...]  # the names are in lower case
+CURL = Dialect(
+    unknown="curl: option {word}: is unknown",
+    no_value="curl: option {word}: requires parameter",
+    hint="curl: try 'curl --help' or 'curl --manual' for more information",
+    status=2,
+)
+NETWORK = Programs()
 
 
 class HttpRequest(NamedTuple):
@@ -76,7 +73,6 @@ class HttpResponse(NamedTuple):
 UNKNOWN_HOST = "Unknown host"
 EMPTY = "Empty reply from server"
 NO_FILE = "[simulated] The internet is not simulated, so this file cannot be downloaded."
-SERVER_STAGES = STARTING, SERVING = "starting", "serving"  # the memory of the command `serve`
 
 
 def parts_of(url: str) -> tuple[str, int, str]:
@@ -109,9 +105,7 @@ def send_request(
     named, media = values.get("host", ""), values.get("content-type", "application/json")
     token = values.get("authorization", "").removeprefix("Bearer ")
     method = method or ("POST" if content else "GET")
-    reply: HttpResponse | Later = call.container.fetch(
-        HttpRequest(*url, named, token, method, content, media, limit, headers)
-    )
+    reply = call.host.fetch(HttpRequest(*url, named, token, method, content, media, limit, headers))
     if isinstance(reply, HttpResponse) and reply.later:
         reply = reply.later
     if isinstance(reply, Later):
@@ -122,21 +116,31 @@ def send_request(
     return Pause(reply.took + ms(1), reply)
 
 
+@NETWORK.register(
+    "wget",
+    "-4|--inet4-only -O|--output-document= -S|--server-response -T|--timeout= -U|--user-agent= -c|--continue "
+    "-q|--quiet -t|--tries= --header= --no-check-certificate --no-verbose --post-data= --spider",
+    lacks="-6AaBbDdEeFHhIiKkLlmNnoPpQRrVvwXxY accept adjust append ask auth background backup backups base "
+    "bind body ca certificate ciphers compression config connect content convert crl cut debug default "
+    "delete directory dns domains exclude execute follow force ftp ftps hsts http https ignore include inet "
+    "input keep level limit load local max method mirror no output page password pinnedpubkey "
+    "post prefer preserve private progress protocol proxy quota random read recursive referer regex reject "
+    "rejected relative remote report restrict retr retry save secure show span start strict timestamping "
+    "trust unlink use user verbose wait waitretry warc xattr",
+    status=2,
+)
 def wget(call: Call) -> Outcome:
     """wget"""
-    options, urls = call.options(
-        "OTtPUo",
-        {"--header": "header", "--timeout": "T", "--output-document": "O", "--post-data": "--post-data"},
-        repeated=("header",),
-    )
+    options, urls = call.options, call.operands
     if not urls:
         return call.print_error("missing URL")
     host, port, path = parts_of(urls[0])
     reply = call.memory
     if reply is None:
         limit = duration_of(options.get("T", "")) or seconds(900)
-        content = options.get("--post-data", "")
-        return send_request(call, (host, port, path), options.get("header", ""), limit, content=content)
+        content = options.get("post-data", "")
+        header = "\n".join(options.getlist("header"))
+        return send_request(call, (host, port, path), header, limit, content=content)
     is_quiet = "q" in options
     target = options.get("O") or path.rpartition("/")[2].partition("?")[0] or "index.html"
     if reply.error == NO_FILE:
@@ -152,11 +156,11 @@ def wget(call: Call) -> Outcome:
     if reply.error:
         return call.print_error("download timed out")
     status = f"HTTP/1.1 {reply.status} {REASONS.get(reply.status, '')}".rstrip()
-    if "S" in options or "--server-response" in options:
+    if "S" in options:
         call.tasks.write(call.task, 2, f"  {status}\n  Content-Length: {len(reply.text)}\n")
     if reply.status >= 400:
         return call.print_error(f"server returned error: {status}")
-    if "--spider" in options:
+    if "spider" in options:
         call.tasks.write(call.task, 2, "" if is_quiet else "remote file exists\n")
     elif target == "-":
         call.tasks.write(call.task, 2, "" if is_quiet else "writing to stdout\n")
@@ -170,24 +174,41 @@ def wget(call: Call) -> Outcome:
     return 0
 
 
+@NETWORK.register(
+    "curl",
+    "-4|--ipv4 -A|--user-agent= -H|--header= -I|--head -L|--location -O|--remote-name -S|--show-error "
+    "-X|--request= -b|--cookie= -c|--cookie-jar= -e|--referer= -f|--fail -g|--globoff -i|--include "
+    "-k|--insecure -o|--output= -s|--silent -u|--user= -v|--verbose -w|--write-out= -#|--progress-bar "
+    "-d|--data|--data-binary|--data-raw= -m|--max-time|--connect-timeout= --cacert= --cert= --compressed "
+    "--key= --no-progress-meter --resolve= --retry= --retry-connrefused --retry-delay=",
+    lacks="-01236:aBCDEFGhJjKlMNnPpQqRrTtUVxYyZz abstract alt anyauth append aws basic capath cert ciphers "
+    "compressed config connect continue create crlf crlfile curves data delegation digest disable disallow "
+    "dns doh dump egd engine etag expect fail false form ftp get happy haproxy hostpubmd hostpubsha hsts "
+    "http ignore interface ipv json junk keepalive key krb libcurl limit list local location login mail "
+    "manual max metalink negotiate netrc next no noproxy ntlm oauth output parallel pass path pinnedpubkey "
+    "post preproxy proto proxy proxytunnel pubkey quote random range rate raw remote remove request retry "
+    "sasl service socks speed ssl sslv stderr styled suppress tcp telnet tftp time tls tlsauthtype "
+    "tlspassword tlsuser tlsv tr trace unix upload url use xattr",
+    dialect=CURL,
+)
 def curl(call: Call) -> Outcome:
     """curl"""
-    options, urls = call.options("oHXdmAuwTbecFx", CURL_OPTIONS, repeated=("H", "--resolve"))
+    options, urls = call.options, call.operands
     if not urls:
         return call.print_error("(2) no URL specified", 2)
     host, port, path = parts_of(urls[0])
     reply = call.memory
     if reply is None:
         limit = duration_of(options.get("m", "")) or seconds(135)
-        content, header = options.get("d", ""), options.get("H", "")
+        content, header = options.get("d", ""), "\n".join(options.getlist("H"))
         if content.startswith("@"):
             content = call.read() if content == "@-" else call.files.read(call.path(content[1:]))
-        for entry in options.get("--resolve", "").splitlines():
+        for entry in options.getlist("resolve"):
             if entry.startswith(f"{host}:{port}:"):
                 host, header = entry.rpartition(":")[2], f"Host: {host}\n{header}"
                 break
         return send_request(call, (host, port, path), header, limit, options.get("X", ""), content)
-    is_quiet = "s" in options or "--silent" in options
+    is_quiet = "s" in options
     if reply.error == NO_FILE:  # also with --silent
         return call.print_error(NO_FILE)
     if reply.error:
@@ -202,7 +223,7 @@ def curl(call: Call) -> Outcome:
         }.get(reply.error, (28, f"Connection timed out after {waited} milliseconds"))
         written_out(call, options, reply._replace(status=0))
         return status if is_quiet and "S" not in options else call.print_error(f"({status}) {text}", status)
-    if reply.status >= 400 and ("f" in options or "--fail" in options):
+    if reply.status >= 400 and "f" in options:
         written_out(call, options, reply)
         if is_quiet and "S" not in options:
             return 22
@@ -212,7 +233,7 @@ def curl(call: Call) -> Outcome:
     extra += f"Location: {reply.location}\r\n" if reply.location else ""
     head = f"HTTP/1.1 {reply.status} {reason}\r\n{extra}Content-Length: {len(reply.text)}\r\n\r\n"
     text = head + reply.text if "i" in options else reply.text
-    if "I" in options or "--head" in options:
+    if "I" in options:
         text = head
     if "v" in options:
         call.tasks.write(
@@ -239,125 +260,29 @@ def written_out(call: Call, options: dict[str, str], reply: HttpResponse) -> Non
     call.print(text.replace("\\n", "\n"))
 
 
-def wait_for_dns(call: Call) -> Outcome:
-    """Wait in vain for the answer of a DNS server."""
-    if call.memory is None:
-        return Pause(LOOKUP_TIMEOUT)
-    call.print("" if call.name == "getent" else ";; connection timed out; no servers could be reached\n")
-    return 2 if call.name == "getent" else 1
-
-
-def look_up(call: Call) -> Outcome:
-    """nslookup"""
-    if not call.container.has_dns:
-        return wait_for_dns(call)
-    if asks_for_services(call):
-        return print_service_records(call)
-    _, words = call.options()
-    name = words[0] if words else "localhost"
-    full, addresses = call.container.look_up(name)
-    if call.container.has_old_nslookup:
-        call.print(
-            f"Server:    {DNS_SERVER}\nAddress 1: {DNS_SERVER} kube-dns.kube-system.svc.cluster.local\n\n"
-        )
-        if not addresses:
-            return call.print_error(f"can't resolve '{name}'")
-        rows = [f"Address {place}: {address} {full}\n" for place, address in enumerate(addresses, 1)]
-        call.print(f"Name:      {name}\n" + "".join(rows))
-        return 0
-    call.print(f"Server:\t\t{DNS_SERVER}\nAddress:\t{DNS_SERVER}:53\n\n")
-    aliases = call.container.aliases(name)
-    call.print("".join(f"{one}\tcanonical name = {other}\n" for one, other in pairwise(aliases)))
-    if not addresses and not aliases:
-        call.print(f"** server can't find {name}: NXDOMAIN\n\n")
-        return 1
-    call.print("".join(f"Name:\t{full}\nAddress: {address}\n" for address in addresses) + "\n")
-    return 0
-
-
-def asks_for_services(call: Call) -> bool:
-    """Return whether the arguments name the record type SRV, as in `dig SRV` or `nslookup -type=srv`."""
-    return len(call.arguments) > 1 and any(
-        word.lower().endswith("=srv") or word.lower() == "srv" for word in call.arguments
-    )
-
-
-def print_service_records(call: Call) -> Outcome:
-    """nslookup, dig and host, for the record type SRV"""
-    names = [
-        word for word in call.arguments if not word.startswith(("+", "-", "@")) and word.lower() != "srv"
-    ]
-    full, records = call.container.service_records(names[0] if names else "")
-    if call.name == "dig":
-        head = "" if "+short" in call.arguments else f"{full}.\t30\tIN\tSRV\t"
-        call.print("".join(f"{head}{record}\n" for record in records))
-        return 0
-    if not records:
-        call.print(f"** server can't find {full}: NXDOMAIN\n")
-        return 1
-    words = " has SRV record " if call.name == "host" else "\tservice = "
-    call.print("".join(f"{full}{words}{record}\n" for record in records))
-    return 0
-
-
-def dig(call: Call) -> Outcome:
-    """dig, host and getent hosts"""
-    if not call.container.has_dns:
-        return wait_for_dns(call)
-    if asks_for_services(call):
-        return print_service_records(call)
-    words = [
-        word for word in call.arguments if not word.startswith(("+", "-", "@")) and word not in ("hosts", "A")
-    ]
-    name = words[0] if words else ""
-    full, addresses = call.container.look_up(name)
-    if call.name == "getent":
-        call.print("".join(f"{address:15} {full}\n" for address in addresses[:1]))
-        return 0 if addresses else 2
-    if call.name == "host":
-        missing = f"Host {name} not found: 3(NXDOMAIN)\n"
-        call.print("".join(f"{full} has address {address}\n" for address in addresses) or missing)
-        return int(not addresses)
-    if "+short" in call.arguments:
-        call.print("".join(f"{address}\n" for address in addresses))
-        return 0
-    rows = "".join(f"{full}.\t30\tIN\tA\t{address}\n" for address in addresses)
-    status = "NOERROR" if addresses else "NXDOMAIN"
-    call.print(
-        f";; ->>HEADER<<- opcode: QUERY, status: {status}\n\n;; ANSWER SECTION:\n{rows}\n"
-        f";; SERVER: {DNS_SERVER}#53\n"
-    )
-    return 0
-
-
-def ping(call: Call) -> Outcome:
-    """ping"""
-    options, words = call.options("cwWi")
-    name = words[0] if words else ""
-    _, addresses = call.container.look_up(name)
-    if not addresses:
-        return call.print_error(f"bad address '{name}'")
-    most = count_of(options.get("c", ""), 0)
-    sent, received = call.memory or (0, 0)
-    if sent == 0:
-        call.print(f"PING {name} ({addresses[0]}): 56 data bytes\n")
-    if not most or sent < most:
-        is_there = call.container.reaches(addresses[0])
-        if is_there:
-            call.print(f"64 bytes from {addresses[0]}: seq={sent} ttl=62 time=0.312 ms\n")
-        return Pause(seconds(1), (sent + 1, received + is_there))
-    loss = 100 * (sent - received) // sent
-    call.print(
-        f"\n--- {name} ping statistics ---\n"
-        f"{sent} packets transmitted, {received} packets received, {loss}% packet loss\n"
-    )
-    return int(received == 0)
-
-
+@NETWORK.register(
+    "nc netcat", "-4 -N -k -l -n -v -z -p= -w=", lacks="-6bCcDdeFfhIiMmOoPqrSsTtUuVWXxZ", dialect=LETTERS_ONLY
+)
+@NETWORK.register(
+    "ncat",
+    "-4 -k|--keep-open -l|--listen -n|--nodns -v|--verbose -z -p|--source-port= -w|--wait=",
+    lacks="-6CcdeGghimostUux allow append-output broker chat crlf delay deny exec hex-dump idle-timeout "
+    "lua-exec max-conns no-shutdown output proxy recv-only sctp send-only sh-exec source ssl telnet udp "
+    "unixsock vsock",
+    dialect=GETOPT,
+    status=2,
+)
+@NETWORK.register(
+    "telnet",
+    "-4|--ipv4",
+    lacks="-68?abcdEeKkLlnrVXx binary bind debug disable-auth encrypt escape ipv6 login no-escape no-login "
+    "no-rc realm rlogin trace usage user",
+    status=64,
+)
 def netcat(call: Call) -> Outcome:
     """nc and telnet: listen, or try a port"""
-    options, words = call.options("pwesc")
-    if "l" in options or "--listen" in options:
+    options, words = call.options, call.operands
+    if "l" in options:
         port = options.get("p") or next((word for word in words if word.isdecimal()), "")
         return serve_on(call, count_of(port, 0))
     if len(words) < 2 or not words[1].isdecimal() or len(words[1]) > 5:
@@ -365,7 +290,9 @@ def netcat(call: Call) -> Outcome:
     host, number = words[0], int(words[1])
     reply = call.memory
     if reply is None:
-        reply = call.container.fetch(HttpRequest(host, number, "/"))
+        reply = call.host.fetch(HttpRequest(host, number, "/"))
+        if isinstance(reply, Later):  # kubectl listens on the port
+            reply = HttpResponse(address="127.0.0.1")
         limit = duration_of(options.get("w", "")) or seconds(130)
         return Pause(limit if reply.error == TIMED_OUT else ms(2), reply)
     if reply.error == UNKNOWN_HOST:
@@ -383,101 +310,3 @@ def serve_on(call: Call, port: int) -> Pause:
     """Listen on a port until a signal ends the command."""
     call.task.ports = (port,)
     return Pause(None)
-
-
-def serve(call: Call) -> Outcome:
-    """The server of the image, or any program that is not simulated"""
-    image = call.host.image
-    is_own = image.is_known and image.starts is not None and call.name == image.program
-    if call.memory not in SERVER_STAGES and not is_own and not is_main_server(call):
-        return pretend(call)
-    if call.memory is None:
-        if is_own and (status := configure_server(call)):
-            return status
-        return Pause(call.container.work(image.starts or 0), STARTING)
-    if call.memory == STARTING and image.is_known and not is_own:
-        call.print(f"{MARK} {call.name[:100]} does not run here. We pretend that it answers requests.\n")
-    elif call.memory == STARTING:
-        call.print("".join(f"{line}\n" for line in image.prints))
-    call.task.ports = image.ports or (0,)
-    return Pause(None, SERVING)
-
-
-def configure_server(call: Call) -> int:
-    """Let the server of an image read its configuration. Returns its exit code, or 0 if it starts."""
-    container = call.container
-    try:
-        call.print(start_server(container, call.arguments))
-    except StartError as error:
-        call.tasks.write(call.task, 2, f"{error}\n")
-        return error.exit_code
-    if call.task.root != 1 and container.is_serving:
-        raise NotSimulated("a second server in one container")
-    return 0
-
-
-def is_main_server(call: Call) -> bool:
-    """Return whether a program that is not simulated is the one for which its container keeps running:
-    the last command of the container's script, or one that it starts in the background."""
-    task = call.task
-    if task.root != 1 or call.container.process.config.runs_to_completion:
-        return False
-    parent = call.tasks.tasks.get(task.parent)
-    if parent is not None and parent.background == task.number:
-        return True
-    if not (task.is_replaced or task.is_at_end) or task.is_forked:
-        return False
-    while parent is not None and parent.is_at_end and not parent.is_forked:  # a script that calls a script
-        task, parent = parent, call.tasks.tasks.get(parent.parent)
-    return task.number == 1
-
-
-def pretend(call: Call) -> Outcome:
-    """A program that is not simulated, and that does its work and ends"""
-    image = call.host.image
-    if call.memory is None and call.task.root == 1:
-        return Pause(WORK_TIME)
-    call.container.process.guesses += 1
-    call.tasks.write(call.task, 2 if image.is_known else 1, output_of(call.name, image))
-    return 0
-
-
-def web_server(call: Call) -> Outcome:
-    """httpd of busybox"""
-    if call.host.image.program == "httpd":  # Apache
-        return serve(call)
-    options, _ = call.options("phcu")
-    port = options.get("p", "80").rpartition(":")[2]
-    call.task.variables["WEB_ROOT"] = call.path(options.get("h", "."))
-    if "f" not in options:
-        return in_background(call, "-f")
-    return serve_on(call, count_of(port, 80))
-
-
-def in_background(call: Call, *arguments: str) -> list[str]:
-    """Return the command that starts a daemon with these further arguments, and ends."""
-    return ["sh", "-c", '"$@" &', "sh", call.word, *arguments, *call.arguments]
-
-
-def interfaces(call: Call) -> int:
-    """ip and ifconfig"""
-    subject = next((word for word in call.arguments if not word.startswith("-")), "")
-    if call.name == "ip" and not "address".startswith(subject) and not "link".startswith(subject):
-        raise NotSimulated(f"`ip {subject}` in a container")
-    call.print(
-        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536\n    inet 127.0.0.1/8 scope host lo\n"
-        f"2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450\n    inet {call.host.ip}/24 scope global eth0\n"
-    )
-    return 0
-
-
-NETWORK: dict[str, Program] = {
-    "wget": wget,
-    "curl": curl,
-    "nslookup": look_up,
-    **dict.fromkeys(("dig", "host", "getent"), dig),
-    "ping": ping,
-    **dict.fromkeys(("ip", "ifconfig"), interfaces),
-    **dict.fromkeys(("nc", "netcat", "ncat", "telnet"), netcat),
-    "httpd": web_server,
-}

@@ -96,7 +96,7 @@ class Trial:
         command, each link of the chain since the one before, and each measured result."""
         points, verdict = self.turning_points(), self.verdict
         commands = [point["at"] for point in points if point["event"] == COMMAND]
-        done = [part["at"] for part in verdict["parts"] if part["state"] == DONE]
+        done = [part["at"] for part in verdict["parts"] if part["state"] == DONE and part["at"] is not None]
         links = sorted(card["moment"]["at"] for card in self.cards("") or () if "moment" in card)
         return {
             *(point["after"] for point in points),

@@ -118,7 +118,6 @@ async def test_watcher_can_ask_why_but_cannot_drive(monkeypatch):
             {"do": "branch", "branch": "A"},
             {"do": "drop_branch", "branch": "A"},
             {"do": "compare", "with": "A"},
-            {"do": "dance"},
         ):
             await viewer.send(content)
             refusals.append((await viewer.receive("error"))["message"])

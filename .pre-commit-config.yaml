@@ -4,7 +4,7 @@ repos:
     hooks:
       - id: python
         name: Python
-        entry: python3 manage.py lint ruff format import-linter mypy
+        entry: python3 manage.py lint ruff format import-linter mypy protocol
         files: \.py$|^pyproject\.toml$
         language: system
         pass_filenames: false

@@ -1,8 +1,8 @@
 """One message as bytes: its text, and the bytes of each field.
 
-The text is canonical JSON in UTF-8 (keys in the order of the message, no spaces), cut at BYTES_MAX.
-A watch response has one JSON object per line, as in the API. A request
-or response has method, path, code and body. Messages of etcd have the field names of our code.
+The text is canonical JSON in UTF-8 (keys in the order of the message, no spaces), cut at BYTES_MAX. A watch
+response has one JSON object per line, as in the API. A request or response has method, path, code and body.
+Messages of etcd have the field names of our code.
 
 Simplified: upstream's programs use HTTP/2 and, for known types, protobuf with the API server. etcd's members
 use protobuf (raftpb) over HTTP, its clients protobuf over gRPC. kubectl and other clients see JSON.

@@ -26,6 +26,7 @@ from courses.limits import ATTENTION_SAVE_SECONDS, SEEK_DEBOUNCE_SECONDS
 from k8sarch.cluster import AddMachine, Command, SpecError, typed_in
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Asked
+from k8sarch.sandbox.protocol.messages import Verdict
 from k8sarch.sandbox.protocol.requests import (
     Approach,
     ComponentView,
@@ -46,6 +47,7 @@ from k8sarch.sandbox.protocol.requests import (
 from k8sarch.sandbox.web.consumers import SandboxConsumer
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import DRIVE
+from k8sarch.site.background import spawn
 
 
 class LessonConsumer(SandboxConsumer):
@@ -111,7 +113,7 @@ class LessonConsumer(SandboxConsumer):
         self.attention.handle(request, time.monotonic())
         is_due = self.attention.seconds >= ATTENTION_SAVE_SECONDS
         if is_due and (self.writing is None or self.writing.done()):
-            self.writing = asyncio.get_running_loop().create_task(self.write_attention(self.attention))
+            self.writing = spawn(self.write_attention(self.attention))
 
     async def write_attention(self, attention: Attention) -> None:
         """Add the counted time to the learner's time in this lesson."""
@@ -132,7 +134,7 @@ class LessonConsumer(SandboxConsumer):
             self.skip_saved(verdict)
             await self.on_verdict(verdict)
 
-    def skip_saved(self, verdict: dict[str, Any]) -> None:
+    def skip_saved(self, verdict: Verdict) -> None:
         """Mark the results that an earlier socket has saved, so that a reconnect does not write them."""
         saved, self.saved = self.saved, None
         if saved is not None and verdict["measured"].keys() <= saved.scored:
@@ -146,9 +148,9 @@ class LessonConsumer(SandboxConsumer):
         """What to watch in this sandbox, or None."""
         return questions_of(self.lesson)
 
-    async def on_verdict(self, verdict: dict[str, Any]) -> None:
+    async def on_verdict(self, verdict: Verdict) -> None:
         """Save the measured results of the prediction, and that the task is passed."""
-        position = sandboxes.position_of(self.sandbox_id)
+        position = sandboxes.load_position(self.sandbox_id)
         if verdict["measured"] != self.scored and position is not None:
             location = {
                 "sandbox": str(self.sandbox_id),
@@ -180,7 +182,7 @@ class LessonConsumer(SandboxConsumer):
                 sandbox=str(self.sandbox_id),
                 position=position,
                 with_class=sandboxes.has_scheduled_fault_on_tape(self.sandbox_id),
-                cards=sandboxes.cards_of_chain(self.sandbox_id, seed=f"{self.owner}/{self.lesson.number}"),
+                cards=sandboxes.make_chain_cards(self.sandbox_id, seed=f"{self.owner}/{self.lesson.number}"),
             )
             self.is_passed, self.has_chain = True, verdict["explained"]
 
@@ -304,12 +306,12 @@ class MasteryConsumer(LessonConsumer):
             return None
         return Asked(task.judged, turning_points=task.turning_points, scenes=task.scenes)
 
-    async def on_verdict(self, verdict: dict[str, Any]) -> None:
+    async def on_verdict(self, verdict: Verdict) -> None:
         if verdict["passed"] and not self.is_passed:
             await sync_to_async(mastery.record_pass)(
                 owner=self.owner,
                 lesson=self.lesson,
                 sandbox=self.sandbox_id,
-                position=sandboxes.position_of(self.sandbox_id),
+                position=sandboxes.load_position(self.sandbox_id),
             )
             self.is_passed = True

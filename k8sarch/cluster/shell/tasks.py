@@ -17,9 +17,7 @@ from contextlib import suppress
 from ..kernel.clock import Instant
 from ..kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, charge_copy, meter
 from ..kernel.files import FileFault, Files
-from ..runtime.images.unknown import MARK
-from ..runtime.log import LOG_LINES_MAX, Log
-from .call import Call, Exit, Host, Later, NeedsInput, NotSimulated, Pause, Unfinished
+from .call import MARK, Call, Exit, Host, Later, NeedsInput, NotSimulated, OptionError, Pause, Unfinished
 from .code import (
     Again,
     Case,
@@ -48,6 +46,7 @@ from .code import (
 from .commands import find_command, find_program
 from .credit import STEP_COST_MAX, Credit
 from .expansion import ITEMS_MAX, Expansion, ExpansionFault
+from .log import LOG_LINES_MAX, Log
 from .parser import parse
 from .patterns import BadPattern, matches
 from .signals import SIGNALS
@@ -67,8 +66,7 @@ CHANGES_STREAMS = ("exec", "break", "continue")
 
 
 class Tasks:
-    """The processes of a container. `host`: what the commands see of the container, see
-    `Surroundings`."""
+    """The processes of a container. `host`: what the commands see of the container."""
 
     __slots__ = (
         "host",
@@ -195,7 +193,7 @@ class Tasks:
             if task.traps[name]:
                 task.signals.append(name)
         elif task.ports and name in ("TERM", "INT", "QUIT") and task.is_at_end:
-            self.end(task, self.host.image.stop_code)
+            self.end(task, self.host.stop_code)
         elif name not in ("0", "CHLD", "STOP", "CONT") and (number != 1 or name == "KILL"):
             self.end(task, 128 + SIGNALS.get(name, 15))
         return True
@@ -494,6 +492,9 @@ class Tasks:
             result = find_command(call)(call)
         except FileFault as fault:
             result = call.print_error(str(fault))
+        except OptionError as refusal:
+            self.write(task, 2, refusal.text[:MESSAGE_MAX])
+            result = refusal.status
         except NotSimulated as missing:
             result = call.print_error(f"{MARK} {str(missing)[:100]} is not simulated", 2)
         if task.command is not command:  # it was replaced by another program

@@ -34,9 +34,11 @@ from ..runtime.programs import KILLED
 from ..runtime.surroundings import PUBLIC, ask_internet
 from ..shell.call import Call, Later, Program
 from ..shell.code import Compiled
+from ..shell.commands.control import CONTROL
 from ..shell.commands.network import HttpRequest, HttpResponse
-from ..shell.commands.system import kill
+from ..shell.commands.system import SYSTEM, kill, kill_named
 from ..shell.credit import STEP_COST_MAX, Credit, Processor
+from ..shell.options import Programs
 from ..shell.parser import parse
 from ..shell.task import Pipe, Task
 from ..shell.tasks import TOO_EXPENSIVE, Tasks
@@ -47,7 +49,7 @@ from .tools import EVERYWHERE
 from .typed import PROGRAMS
 
 if TYPE_CHECKING:
-    from .terminal import Kubectl
+    from .terminal import Terminal
 
 
 SCRIPTS_MAX = 8  # that run at the same time
@@ -55,36 +57,38 @@ LASTS_MAX = minutes(60)
 BURST = 300_000  # the credit of a line; enough to search the longest list of kubectl without waiting
 MEMORY_MAX = 24 * 1_048_576  # bytes that all running lines hold in variables, pipes and code
 PROCESSES = 1_000  # the numbers that each line has for its processes
+OWN_PROGRAMS = Programs()
 
 
+@OWN_PROGRAMS.register_like(SYSTEM, "kill")
 def end_jobs(call: Call) -> int:
     """kill, also for the jobs and processes of earlier lines"""
     script = cast("Workstation", call.host).script
-    options = [word for word in call.arguments if word.startswith("-")]
-    words = call.arguments[len(options) :]
     jobs = {f"%{number}": str(process) for number, process in script.running_jobs().items()}
-    status = 0 if words else kill(call)
-    for word in words:
-        charge(20 + 3 * len(options))
+    status = 0 if call.operands else kill(call)
+    for word in call.operands:
+        charge(20 + 3 * len(call.options))
         word = jobs.get(word, word)
-        owner = next((each for each in script.kubectl.scripts if each.has_process(word)), script)
-        status = kill(Call(owner.tasks, call.task, ["kill", *options, word], None)) or status
-        script.kubectl.drop(owner)
-        script.kubectl.after(0, owner.go_on)
+        owner = next((each for each in script.terminal.scripts if each.has_process(word)), script)
+        status = kill_named(call, owner.tasks, word) or status
+        script.terminal.drop(owner)
+        script.terminal.after(0, owner.go_on)
     return status
 
 
+@OWN_PROGRAMS.register_unparsed("kubeadm")
 def run_elsewhere(call: Call) -> int:
     """kubeadm"""
     line = " ".join(("ssh cp-1", call.name, *call.arguments))
     return call.print_error(f"this program is on the machines of the control plane. Try: {line}", 127)
 
 
+@OWN_PROGRAMS.register_like(CONTROL, "jobs")
 def list_jobs(call: Call) -> int:
     """jobs"""
     script = cast("Workstation", call.host).script
     for number, process in script.running_jobs().items():
-        owner = next(each for each in script.kubectl.scripts if each.has_process(str(process)))
+        owner = next(each for each in script.terminal.scripts if each.has_process(str(process)))
         charge(10)
         call.print(f"[{number}]   Running                 {owner.line}\n")
     return 0
@@ -95,16 +99,8 @@ class Workstation(Host):
 
     hostname = "workstation"
     ip = "198.51.100.10"
-    own_programs: Mapping[str, Program] = {
-        **EVERYWHERE,
-        "kill": end_jobs,
-        "jobs": list_jobs,
-        "kubeadm": run_elsewhere,
-    }
-
-    def has(self, name: str) -> bool:
-        """Return whether there is such a program."""
-        return name in PROGRAMS
+    installed = PROGRAMS
+    own_programs: Mapping[str, Program] = {**EVERYWHERE, **OWN_PROGRAMS}
 
     def job(self, process: int) -> int:
         """Return the number of a new job in the background."""
@@ -121,7 +117,7 @@ class Workstation(Host):
             return self.ask_local_port(request) or HttpResponse(error=REFUSED, address=LOCALHOST)
         if request.path != "/" and PUBLIC.search(request.host[:253]):
             return ask_internet(request)
-        return self.ask_pod(self.kubectl, request)
+        return self.ask_pod(self.terminal, request)
 
 
 class Shell:
@@ -148,19 +144,19 @@ class Shell:
 class Script:
     """A running script: one line, or several such as a loop."""
 
-    def __init__(self, kubectl: Kubectl, shell: Shell, line: str) -> None:
-        self.kubectl = kubectl
+    def __init__(self, terminal: Terminal, shell: Shell, line: str) -> None:
+        self.terminal = terminal
         self.shell = shell
         self.line = line
-        self.because: Causes = kubectl.world.because
+        self.because: Causes = terminal.world.because
         self.refusals: Causes = ()
         self.exit_code = 0  # of the first kubectl that failed
         self.text = ""
         self.shown = 0  # the characters of `text` that are shown already
-        self.ends = kubectl.world.now + LASTS_MAX
+        self.ends = terminal.world.now + LASTS_MAX
         self.wakes: Instant | None = None
         self.output = Pipe()
-        credit = Credit(shell.processor, kubectl.world.now, BURST)
+        credit = Credit(shell.processor, terminal.world.now, BURST)
         self.tasks = Tasks(Workstation(self), shell.files, credit, PIPE_MAX)
         self.tasks.count = shell.processes
         shell.processes += PROCESSES
@@ -186,9 +182,9 @@ class Script:
 
     def go_on(self, _: object = None) -> None:
         """Run the programs until all of them wait."""
-        if self not in self.kubectl.scripts:
+        if self not in self.terminal.scripts:
             return
-        world = self.kubectl.world
+        world = self.terminal.world
         world.because = self.because
         while True:
             wake = self.run(world.now)
@@ -196,11 +192,11 @@ class Script:
             self.text += text
             if not text or len(self.text) > PRINTED_MAX:
                 break
-        if sum(each.memory for each in self.kubectl.scripts) > MEMORY_MAX:
-            max(self.kubectl.scripts, key=lambda each: each.memory).kill()
-            if self not in self.kubectl.scripts:
+        if sum(each.memory for each in self.terminal.scripts) > MEMORY_MAX:
+            max(self.terminal.scripts, key=lambda each: each.memory).kill()
+            if self not in self.terminal.scripts:
                 return
-        self.kubectl.drop(self)
+        self.terminal.drop(self)
         is_over = not self.tasks.tasks or len(self.text) > PRINTED_MAX or world.now >= self.ends
         if self.root is not None and (is_over or not self.has_process(str(self.root.number))):
             keep_shell(self.shell.task, self.root)
@@ -208,10 +204,10 @@ class Script:
         if is_over:
             self.end()
         elif len(self.text) > self.shown:
-            self.kubectl.record(TerminalWrote(self.line, self.text[self.shown :]), self.because)
+            self.terminal.record(TerminalWrote(self.line, self.text[self.shown :]), self.because)
             self.shown = len(self.text)
         if wake is not None and wake != self.wakes:
-            self.kubectl.after(min(wake, self.ends) - world.now, self.wake, wake, self.because)
+            self.terminal.after(min(wake, self.ends) - world.now, self.wake, wake, self.because)
         self.wakes = wake
 
     def run(self, now: Instant) -> Instant | None:
@@ -260,7 +256,7 @@ class Script:
 
     def running_jobs(self) -> dict[int, int]:
         """Return the jobs in the background of all lines: number → process."""
-        jobs, scripts = self.shell.jobs, self.kubectl.scripts
+        jobs, scripts = self.shell.jobs, self.terminal.scripts
         for number, process in list(jobs.items()):
             if not any(each.has_process(str(process)) for each in scripts):
                 del jobs[number]
@@ -278,9 +274,9 @@ class Script:
 
     def end(self) -> None:
         """Record the output of the script."""
-        self.kubectl.scripts.remove(self)
-        self.kubectl.drop(self)
-        self.kubectl.show(
+        self.terminal.scripts.remove(self)
+        self.terminal.drop(self)
+        self.terminal.show(
             self.line,
             self.text.removesuffix("\n"),
             self.exit_code,

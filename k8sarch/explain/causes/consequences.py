@@ -1,20 +1,31 @@
 """The tree of everything that a change has caused.
 
 Each change appears once, below its main cause. The whole tree is counted, but only part of it is shown:
-depth, number of nodes and children of a node are limited. A group of similar leaves is [kind, count, first
-instant, last instant].
+depth, number of nodes and children of a node are limited.
 """
 
 from collections import Counter
-from typing import Any
 
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused, RoutineRefused
+from k8sarch.cluster.apiserver.transitions import (
+    MarkedForDeletion,
+)
+from k8sarch.cluster.client.facts import LeadershipAcquired
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.controllers.facts import PlanMade
+from k8sarch.cluster.etcd.facts import LeaderElected
+from k8sarch.cluster.kernel.facts import TerminalPrinted
+from k8sarch.cluster.kernel.journal import Change, Fact, has_fact
+from k8sarch.cluster.outside.facts import RequestAnswered, RequestFailed
+from k8sarch.cluster.proxy.facts import RulesRemoved, RulesSynced
+from k8sarch.cluster.runtime.facts import ContainerStarted, ContainerStopped
+from k8sarch.cluster.scheduler.facts import PodScheduledTo, PodUnschedulable
 
+from ..replies import ConsequenceNode, Consequences
 from ..scope import Scope
 from .chain import DECISIONS, brief, plan_of
 from .context import records_of
-from .records import Records, is_stored, name_of
+from .records import Records
 from .sentences import siblings
 from .words import counted
 
@@ -24,13 +35,8 @@ CHILDREN_MAX = 12
 LEAVES_MAX = 3  # of one kind, before they become a group
 
 
-def caused(cluster: Cluster, of: str, records: Records | None = None) -> dict[str, Any]:
-    """Return what the change `of` ("change/N") has caused: {kind, of, title, message, total, counts, tree,
-    missing}.
-
-    `counts` are [kind, count] of all consequences. A node of `tree` is a short link with `children`, `more`
-    (how many consequences are not shown) and `groups` of leaves.
-    """
+def caused(cluster: Cluster, of: str, records: Records | None = None) -> Consequences:
+    """Return what the change `of` ("change/N") has caused."""
     records = records or records_of(cluster.world.journal)
     text = of.removeprefix("change/")
     number = (
@@ -88,47 +94,47 @@ def sizes_of(records: Records, below: list[Change], root: Change) -> dict[int, i
 def kind_of(change: Change) -> str:
     """Return the kind of change, for the counts."""
     fact = change.fact
-    if is_stored(change):
+    if isinstance(fact, ObjectStored):
         if fact.routine:
             return "routine writes"
         verb = (
             "deleted"
-            if fact.what.startswith("marked for deletion")
+            if fact.find(MarkedForDeletion)
             else {"updated": "changed", "deleted": "removed"}.get(fact.verb, fact.verb)
         )
         return f"{fact.resource} {verb}"
-    return KINDS.get(name_of(change), "other changes" if not fact.routine else "routine changes")
+    return KINDS.get(type(fact), "other changes" if not fact.routine else "routine changes")
 
 
-KINDS = {
-    "PlanMade": "decisions of controllers",
-    "PodScheduledTo": "decisions of the scheduler",
-    "PodUnschedulable": "decisions of the scheduler",
-    "RequestFailed": "requests failed",
-    "RequestAnswered": "requests answered",
-    "RequestRefused": "writes refused",
-    "RoutineRefused": "writes refused",
-    "RulesSynced": "rules written",
-    "RulesRemoved": "rules written",
-    "LeaderElected": "elections",
-    "LeadershipAcquired": "leases taken",
-    "ContainerStarted": "containers started",
-    "ContainerStopped": "containers ended",
-    "TerminalPrinted": "answers of kubectl",
+KINDS: dict[type[Fact], str] = {
+    PlanMade: "decisions of controllers",
+    PodScheduledTo: "decisions of the scheduler",
+    PodUnschedulable: "decisions of the scheduler",
+    RequestFailed: "requests failed",
+    RequestAnswered: "requests answered",
+    RequestRefused: "writes refused",
+    RoutineRefused: "writes refused",
+    RulesSynced: "rules written",
+    RulesRemoved: "rules written",
+    LeaderElected: "elections",
+    LeadershipAcquired: "leases taken",
+    ContainerStarted: "containers started",
+    ContainerStopped: "containers ended",
+    TerminalPrinted: "answers of kubectl",
 }
 
 
-def counts_of(below: list[Change]) -> list[list[Any]]:
-    """Return [kind, count], the most frequent first."""
-    return [[kind, count] for kind, count in Counter(map(kind_of, below)).most_common()]
+def counts_of(below: list[Change]) -> list[tuple[str, int]]:
+    """Return how many changes there are of each kind, the most frequent first."""
+    return Counter(map(kind_of, below)).most_common()
 
 
 def tree_of(
     records: Records, scope: Scope, change: Change, sizes: dict[int, int], room: list[int], depth: int
-) -> dict[str, Any]:
+) -> ConsequenceNode:
     """Return a node with its consequences, as far as there is room. Many leaves of one kind become a group;
     routine ones always do."""
-    node = {**brief(records, change), "children": [], "groups": [], "more": 0}
+    node: ConsequenceNode = {**brief(records, change), "children": [], "groups": [], "more": 0}
     children = shown_children(records, change)
     if depth and not scope.omits(change.fact):  # side effects on system pods are only counted
         shown = [each for each in children if sizes[each.number] or not scope.omits(each.fact)]
@@ -141,7 +147,7 @@ def tree_of(
     folded = {
         kind: found for kind, found in leaves.items() if len(found) > LEAVES_MAX or found[0].fact.routine
     }
-    node["groups"] = [[kind, len(found), found[0].at, found[-1].at] for kind, found in folded.items()]
+    node["groups"] = [(kind, len(found), found[0].at, found[-1].at) for kind, found in folded.items()]
     for child in children:
         if not sizes[child.number] and kind_of(child) in folded:
             continue
@@ -162,10 +168,14 @@ def shown_children(records: Records, change: Change) -> list[Change]:
     for number in below.get(change.number, ()):
         child = records.changes[number]
         done = [records.changes[each] for each in below.get(number, ())]
-        if name_of(child) in DECISIONS and done and all(plan_of(records, each) is child for each in done):
+        if (
+            isinstance(child.fact, DECISIONS)
+            and done
+            and all(plan_of(records, each) is child for each in done)
+        ):
             found += done
         elif number not in ruled:
             found.append(child)
-            if name_of(child) == "RulesSynced":
+            if has_fact(child, RulesSynced):
                 ruled.update(other.number for other in siblings(records, child))
     return found

@@ -14,29 +14,31 @@ its own kubelet has reported it ready, its containers run, its machine has power
 marked for deletion. The track `up` of the timeline shows the same.
 """
 
-from typing import Any
-
 from k8sarch.cluster import (
+    CableCut,
+    CableJoined,
     Change,
+    ContainerStarted,
     ContainerStopped,
     Fact,
+    MachineCameUp,
     MachineRemoved,
     MachineWentDown,
     ObjectStored,
+    RequestRefused,
     condition_status,
 )
-from k8sarch.sandbox.projection.rows import Tables
+from k8sarch.sandbox.protocol.rows import PodRow, Tables, TallyRow
 
 SHOP = "shop/"
-OBJECTS = ("ObjectStored", "RoutineStored")
 STOPS = (
-    "MachineWentDown",
-    "MachineCameUp",
-    "MachineRemoved",
-    "CableCut",
-    "CableJoined",
-    "ContainerStarted",
-    "ContainerStopped",
+    MachineWentDown,
+    MachineCameUp,
+    MachineRemoved,
+    CableCut,
+    CableJoined,
+    ContainerStarted,
+    ContainerStopped,
 )
 
 
@@ -51,18 +53,17 @@ class Tally:
         self.anew = 0
         self.refused = 0
 
-    def take(self, change: Change, tables: Tables) -> dict[str, Any] | None:
+    def take(self, change: Change, tables: Tables) -> TallyRow | None:
         """Return the row after `change`, or None if the change does not matter."""
         fact = change.fact
-        name = type(fact).__name__
-        if name in OBJECTS:
+        if isinstance(fact, ObjectStored):
             if fact.resource == "pods":
                 self._pod(fact)
             elif fact.resource != "deployments":
                 return None
-        elif name == "RequestRefused":
+        elif isinstance(fact, RequestRefused) and not fact.routine:
             self.refused += self.stood is not None
-        elif name in STOPS:
+        elif isinstance(fact, STOPS):
             self._containers_stopped(fact, tables)
         else:
             return None
@@ -86,7 +87,7 @@ class Tally:
         elif isinstance(fact, MachineWentDown | MachineRemoved):
             self.reported_ready -= {key for key, pod in tables["pods"].items() if pod["node"] == fact.machine}
 
-    def _row(self, at: int, tables: Tables) -> dict[str, Any]:
+    def _row(self, at: int, tables: Tables) -> TallyRow:
         up = sum(
             1 for key, pod in tables["pods"].items() if key.startswith(SHOP) and self._is_up(key, pod, tables)
         )
@@ -107,7 +108,7 @@ class Tally:
             "refused": self.refused,
         }
 
-    def _is_up(self, key: str, pod: dict[str, Any], tables: Tables) -> bool:
+    def _is_up(self, key: str, pod: PodRow, tables: Tables) -> bool:
         """Whether the pod belongs to a Deployment and really works."""
         machine = tables["machines"].get(pod["node"])
         return (

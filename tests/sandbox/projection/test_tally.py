@@ -60,7 +60,7 @@ def test_startup_counts_no_downtime():
     assert history.run_row == {
         "up": 7, "desired": 7, "stood": stood, "below": 0, "below_since": None, "anew": 0, "refused": 0,
     }  # fmt: skip
-    assert history.up == [[stood, None, "ok", "7 of 7"]]
+    assert history.up == [(stood, None, "ok", "7 of 7")]
 
 
 @pytest.fixture(scope="module")
@@ -77,9 +77,9 @@ def test_power_cut_counts_until_the_last_replacement_is_ready(power_cut):
     assert (created, api_ready, web_ready) == about((410_339_000, 415_352_000, 415_353_000))
     assert history.run_row["below"] == web_ready - seconds(60) and history.run_row["anew"] == 2
     assert history.up[1:] == [
-        [seconds(60), api_ready, "waiting", "5 of 7"],
-        [api_ready, web_ready, "waiting", "6 of 7"],
-        [web_ready, None, "ok", "7 of 7"],
+        (seconds(60), api_ready, "waiting", "5 of 7"),
+        (api_ready, web_ready, "waiting", "6 of 7"),
+        (web_ready, None, "ok", "7 of 7"),
     ]
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.core.frames import projection_of, turning_points_patch, verdict_of
+from k8sarch.sandbox.engine.core.frames import projection_of, take_turning_points_patch, verdict_of
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
@@ -66,6 +66,15 @@ def test_power_cut_has_the_expected_turning_points():
     assert after["pod_evicted"] - after["node_tainted"] == pytest.approx(300, abs=1)
     assert all(len(row["message"].split()) <= 12 for row in rows)
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
+
+
+@pytest.mark.parametrize("status", ["Unknown", "True"])
+def test_other_condition_of_a_node_says_nothing_about_its_readiness(status):
+    patch = json.dumps({"status": {"conditions": [{"type": "StorageReady", "status": status}]}})
+
+    rows = rows_after((f"kubectl patch node worker-1 --subresource=status -p '{patch}'", 1))
+
+    assert [row["event"] for row in rows] == ["command"]
 
 
 def test_captions_of_the_home_page_follow_the_flags():
@@ -226,7 +235,7 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(shor
 def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(monkeypatch, hidden, runs_on):
     monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(400))
     clock = Clock(spec=replace(SMALL, hidden=hidden))
-    part = Part("recorded", {"fact": "ObjectStored", "where": {"what": "*marked for deletion*"}})
+    part = Part("recorded", {"fact": "pod_marked"})
     clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("alarm_raised"),)))
     begun = clock.act(CUT)
 
@@ -266,7 +275,7 @@ def test_patches_deliver_the_same_turning_points_as_the_projection():
     sandbox.viewers = 1
     for _ in range(8):
         clock.worker.run_folding(sandbox, sandbox.cluster.now + seconds(1))
-        for table, key, row in turning_points_patch(sandbox):
+        for table, key, row in take_turning_points_patch(sandbox):
             assert table == "turning_points"
             shown[key] = row
         assert shown == projection_of(sandbox)["tables"]["turning_points"]

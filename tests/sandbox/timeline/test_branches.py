@@ -10,7 +10,7 @@ import pytest
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, WorldSnapshot, command_from, seconds
 from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.sandbox.engine.core import worker as worker_module
-from k8sarch.sandbox.engine.core.frames import branches_of
+from k8sarch.sandbox.engine.core.frames import describe_branches
 from k8sarch.sandbox.engine.host import memory, travel_requests
 from k8sarch.sandbox.limits import BRANCH_LETTERS, WARM_UP
 from k8sarch.sandbox.projection.projection import SEGMENTS_SHOWN, Projection
@@ -27,6 +27,7 @@ from k8sarch.sandbox.protocol.requests import (
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline import branches
 from k8sarch.sandbox.timeline.branches import Snapshots
+from k8sarch.sandbox.timeline.checkpoint import take_checkpoint
 from k8sarch.sandbox.timeline.playing import play_through
 from tests.support.protocol import parse_content
 from tests.support.workers import SMALL, TINY, clone_warm_cluster, new_worker, replay
@@ -189,7 +190,7 @@ def test_checkpoint_of_another_branch_is_not_loaded(fresh, settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     sandbox = fresh.sandbox
     end, tape = fresh.now, sandbox.tape
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, tape).pack())
     fresh.move(Go(tape.lines[0][0] + seconds(10)))
     fresh.act("heal power_off machine=worker-2")
 
@@ -232,7 +233,7 @@ def test_branches_message_covers_the_whole_history_while_in_the_past(fresh):
     shown = sandbox.projection.tables["bands"]["acts"]["segments"]
     cut_at = sandbox.tape.lines[0][0]
     fresh.move(Go(cut_at + seconds(1)))
-    message = branches_of(sandbox)
+    message = describe_branches(sandbox)
     branch = message["branches"][0]
 
     assert len(shown) == SEGMENTS_SHOWN < len(commands)

@@ -3,8 +3,12 @@
 from typing import TypedDict
 
 from k8sarch.cluster.api.document import get
+from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.kernel.clock import seconds
+from k8sarch.cluster.kubelet.facts import PodKilled
 from k8sarch.cluster.kubelet.pod_actions import ContainerWorker
+from k8sarch.cluster.outside.facts import RequestFailed
+from k8sarch.cluster.proxy.facts import RulesSynced
 from k8sarch.explain.scenes.node.containers import ContainerRow
 from k8sarch.explain.scenes.node.subject import Subject
 from k8sarch.explain.view import ClusterView
@@ -36,8 +40,8 @@ def build_shutdown_rows(
     subject: Subject, container: ContainerWorker, container_row: ContainerRow
 ) -> dict[str, ShutdownRow]:
     """Return the row of a pod that is being deleted or was evicted."""
-    metadata, killed = subject.pod["metadata"], subject.changes("PodKilled")
-    stored = subject.changes("ObjectStored")
+    metadata, killed = subject.pod["metadata"], subject.changes(PodKilled)
+    stored = subject.changes(ObjectStored)
     marks = [change.at for change in stored if "deletionTimestamp" in change.fact.document["metadata"]]
     if not marks and not killed:
         return {}
@@ -53,7 +57,7 @@ def build_shutdown_rows(
         signalled = min(begun + min(seconds(get(hook, "sleep.seconds") or 0), grace), exited)
     failed = [
         change
-        for change in subject.history["RequestFailed"]
+        for change in subject.history[RequestFailed]
         if change.fact.at_pod == subject.key and change.at >= marked
     ]
     addresses = [
@@ -94,7 +98,7 @@ def describe_routing(subject: Subject, ip: str, since: int) -> PodRouting:
         for dataplane in view.processes("dataplane")
     )
     dropped: dict[str, int] = {}
-    for change in subject.history["RulesSynced"]:
+    for change in subject.history[RulesSynced]:
         fact = change.fact
         if change.at >= since and fact.service in services and ip not in fact.endpoints:
             dropped.setdefault(fact.node, change.at)

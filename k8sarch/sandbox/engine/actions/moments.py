@@ -21,9 +21,10 @@ from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.limits import LONG_SLICE, MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
-from k8sarch.sandbox.protocol.messages import encode
+from k8sarch.sandbox.protocol.messages import BecauseMessage, encode
 from k8sarch.sandbox.protocol.requests import RequestError, ShowScene
 from k8sarch.sandbox.storage import moments, store
+from k8sarch.sandbox.timeline.digests import hash_change
 
 DEFAULT_SCENE = ShowScene("cluster")
 
@@ -147,7 +148,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     selected = await questions.explain(host, sandbox, of) if of else None
     answered, spent = {}, 0.0
 
-    def ask(reference: str) -> dict[str, Any]:
+    def ask(reference: str) -> BecauseMessage:
         nonlocal spent
         if selected is not None and reference == of:
             return selected
@@ -165,7 +166,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         await pauses.pause_if_over()
     prints = {}
     for change in cluster.world.journal.recent():
-        prints[change.number] = moments.print_of(change)
+        prints[change.number] = hash_change(change)
         await pauses.pause_if_over()
     acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
     caused = {}

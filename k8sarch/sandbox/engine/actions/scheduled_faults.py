@@ -38,8 +38,9 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.prepared import prepared_of
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import Named, Row, stops_after, told
+from k8sarch.sandbox.projection.turning_points import Named, stops_after, told
 from k8sarch.sandbox.protocol.requests import RequestError
+from k8sarch.sandbox.protocol.rows import TurningPointRow
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault, instructor_line
 from k8sarch.sandbox.storage.writer import writing
@@ -125,7 +126,7 @@ async def schedule(host: Host, sandbox_ids: list[UUID], fault: ScheduledFault) -
     for sandbox_id in sandbox_ids:
         if sandbox_id in host.worker.sandboxes:
             host.worker.sandboxes[sandbox_id].schedule(fault)
-    host.run_in_background(_open_all(host, sandbox_ids, fault.name))
+    host.spawn_with_clocks(_open_all(host, sandbox_ids, fault.name))
 
 
 async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
@@ -133,7 +134,7 @@ async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
     unaware = [sandbox_id for sandbox_id in sandbox_ids if not _knows(host, sandbox_id)]
     waiting = await sync_to_async(fault_rows.pending)(unaware) if unaware else {}
     for name in set(waiting.values()):
-        host.run_in_background(_open_all(host, [each for each in waiting if waiting[each] == name], name))
+        host.spawn_with_clocks(_open_all(host, [each for each in waiting if waiting[each] == name], name))
 
 
 def _knows(host: Host, sandbox_id: UUID) -> bool:
@@ -178,7 +179,7 @@ def on_tick(sender: Host, **kwargs: object) -> None:
         else:
             _move_on(host, sandbox, sandbox.fault)
     if due:
-        host.run_in_background(_carry_out_all(host, due))
+        host.spawn_with_clocks(_carry_out_all(host, due))
 
 
 def _is_due(sandbox: Sandbox, fault: ScheduledFault) -> bool:
@@ -318,7 +319,9 @@ def lead(sandbox: Sandbox, events: int, named: tuple[Named, ...]) -> None:
     sandbox.playback.run_to_next(sandbox.now, seconds, passes=events - 1, is_for_class=True)
 
 
-def events_since(sandbox: Sandbox, branch: Branch, at: int, named: tuple[Named, ...]) -> list[Row]:
+def events_since(
+    sandbox: Sandbox, branch: Branch, at: int, named: tuple[Named, ...]
+) -> list[TurningPointRow]:
     """Return the turning points of a branch after the instant `at`, up to its end."""
     end = end_of_branch(sandbox, branch)
     if end is None:

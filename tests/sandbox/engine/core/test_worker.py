@@ -10,13 +10,14 @@ import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds, spec_from
 from k8sarch.sandbox.engine.core import worker as worker_module
-from k8sarch.sandbox.engine.core.frames import fault_menu, frame_of, projection_of
+from k8sarch.sandbox.engine.core.frames import list_faults, projection_of, take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import LONG_SLICE, REASONS_BURST, WARM_UP, reasons_budget
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.storage import checkpoints
+from k8sarch.sandbox.timeline.checkpoint import select_changes, take_checkpoint
 from tests.support.faults import compute_for
 from tests.support.workers import ID, SPEC, TINY, act, new_worker, opened
 
@@ -127,7 +128,7 @@ def test_frame_contains_only_changes():
     worker.tick(0.05)
     before = pickle.loads(pickle.dumps(projection_of(sandbox)["tables"]))
     act(worker, sandbox, "fault power_off machine=worker-2")
-    frame = frame_of(sandbox, 1e9)
+    frame = take_frame(sandbox, 1e9)
     for table, key, fields in frame["rows"]:
         if fields is None:
             del before[table][key]
@@ -245,7 +246,7 @@ def test_checkpoint_drops_old_routine_changes_except_causes(lost_worker):
     _, sandbox = lost_worker
     recent = sandbox.cluster.world.journal.recent()
 
-    kept = checkpoints.worth_keeping(recent)
+    kept = select_changes(recent)
 
     numbers = {change.number for change in kept}
     assert len(kept) < 0.8 * len(recent) and kept[-100:] == list(recent[-100:])
@@ -258,7 +259,7 @@ def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(30))
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape).pack())
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(60))
     now = sandbox.cluster.now
     again = new_worker().open(ID, sandbox.tape, now, checkpoints.load(ID, sandbox.tape, now))
@@ -330,7 +331,8 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     _, sandbox = opened()
     tape, now = sandbox.tape, sandbox.cluster.now
-    content = checkpoints.take(sandbox.cluster, sandbox.projection, tape).packed()
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, tape).pack())
+    content = checkpoints.get_backend().read(ID)
     for damaged in (
         b"",
         content[:40],
@@ -338,9 +340,9 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
         bytes(32) + content[32:],
         content[:100] + b"x" + content[101:],
     ):
-        checkpoints.shelf().save(ID, damaged)
+        checkpoints.get_backend().save(ID, damaged)
         assert checkpoints.load(ID, tape, now) is None
-    checkpoints.shelf().save(ID, content)
+    checkpoints.get_backend().save(ID, content)
     assert checkpoints.load(ID, tape, now) is not None
     settings.SECRET_KEY = "another server's key"
     assert checkpoints.load(ID, tape, now) is None
@@ -349,10 +351,10 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
 def test_checkpoint_with_a_missing_table_is_refused(settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     _, sandbox = opened()
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape).pack())
     assert checkpoints.load(ID, sandbox.tape, sandbox.cluster.now) is not None
     del sandbox.projection.tables["visitors"]
-    checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
+    checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape).pack())
 
     assert checkpoints.load(ID, sandbox.tape, sandbox.cluster.now) is None
 
@@ -369,7 +371,7 @@ def test_reopening_catches_up_to_the_last_change_seen():
 
 
 def test_every_fault_in_the_menu_has_a_label_and_preview():
-    assert [fault["name"] for fault in fault_menu()] == [
+    assert [fault["name"] for fault in list_faults()] == [
         "power_off",
         "crash_process",
         "kill_process",
@@ -384,7 +386,7 @@ def test_every_fault_in_the_menu_has_a_label_and_preview():
         "switch_off",
         "switch_off_controller",
     ]
-    assert all(fault["label"] and fault["preview"].endswith(".") for fault in fault_menu())
+    assert all(fault["label"] and fault["preview"].endswith(".") for fault in list_faults())
 
 
 def test_failing_frame_stops_only_its_sandbox_and_is_reported_once():
@@ -506,11 +508,11 @@ def test_routine_messages_are_recorded_only_when_wanted():
     for has_chatter in (True, False):
         worker, sandbox = opened()
         sandbox.viewers, sandbox.output.has_chatter = 1, has_chatter
-        frame_of(sandbox, 0.0)
+        take_frame(sandbox, 0.0)
         act(worker, sandbox, "kubectl scale deployment web --replicas=4 -n shop")
         worker.run_folding(sandbox, sandbox.cluster.now + seconds(2))
         recorded[has_chatter] = len(sandbox.cluster.world.wire)
-        frames[has_chatter] = frame_of(sandbox, 1.0)
+        frames[has_chatter] = take_frame(sandbox, 1.0)
         digests.add(sandbox.cluster.digest)
 
     assert frames[False]["messages"] == frames[True]["messages"] != []

@@ -8,19 +8,19 @@ from k8sarch.sandbox.engine.host.host import host
 from tests.support.sandboxes import Viewer, cookie_of, sandbox_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
-CLOCK = {"do": "scene", "name": "clock", "focus": "pods/shop/*"}
+CLOCK = {"do": "scene", "name": "etcd", "focus": "pods/shop/*"}
 
 
 @pytest.fixture(autouse=True)
 def clock_scene(monkeypatch):
-    """A scene with one row that stays, and one for the present instant."""
+    """Replace a scene by one with a row that stays, and one for the present instant."""
 
     def tables(cluster, focus, *, hides):
         if focus == "broken":
             raise KeyError(focus)
         return {"focus": {focus: {"hides": hides}}, "instants": {str(cluster.now): {}}, "empty": {}}
 
-    monkeypatch.setitem(SCENES, "clock", tables)
+    monkeypatch.setitem(SCENES, "etcd", tables)
 
 
 async def paused(viewer: Viewer) -> None:

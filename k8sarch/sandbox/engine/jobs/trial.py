@@ -1,0 +1,122 @@
+"""Plays a script in a new sandbox and judges a lesson's task, without a browser and a database.
+
+Authors check their lessons with it, and tests all lessons.
+"""
+
+from collections.abc import Iterable, Mapping
+from itertools import pairwise
+from typing import Any
+from uuid import UUID
+
+from k8sarch.cluster import Solved, Tape, spec_from
+from k8sarch.explain.script import Execute, Runner, Wait, parse_script
+from k8sarch.sandbox.checks import Evidence, Incident, IncidentMark
+from k8sarch.sandbox.checks.accidents import right_cause
+from k8sarch.sandbox.checks.evidence import DONE
+from k8sarch.sandbox.checks.exercises import Assessment
+from k8sarch.sandbox.checks.headless import HeadlessCluster
+from k8sarch.sandbox.checks.incidents import Baseline, judge
+from k8sarch.sandbox.engine.core.frames import verdict_of
+from k8sarch.sandbox.engine.core.tasks import Asked
+from k8sarch.sandbox.engine.core.worker import Worker
+from k8sarch.sandbox.projection.turning_points import COMMAND, told
+from k8sarch.sandbox.protocol.messages import Verdict
+from k8sarch.sandbox.protocol.rows import TurningPointRow
+
+templates = Worker().templates  # warm clusters, for all trials of this process
+
+
+class Trial:
+    """A sandbox after the script `lines`, whose commands can name `files`. Raises SpecError and
+    CommandError."""
+
+    def __init__(
+        self, spec: Mapping[str, Any], asked: Asked | None, lines: Iterable[str], files: Mapping[str, str]
+    ) -> None:
+        worker = Worker()
+        worker.templates = templates
+        sandbox = self.sandbox = worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
+        if asked is not None:
+            worker.watch_task(sandbox, asked)
+        self.runner = Runner(
+            sandbox.cluster,
+            sandbox.projection.fold,
+            sandbox.note,
+            files=files,
+            placeholders={"cause": self._right_cause},
+        )
+        self.play(lines)
+
+    def play(self, lines: Iterable[str]) -> None:
+        """Continue with more lines. The line "solved" counts only if the checks of the exercise pass."""
+        for step in parse_script(lines):
+            if step != Execute(Solved.verb) or self.assess().is_passed:
+                self.runner.play(step)
+        branch = self.sandbox.branch
+        branch.tape = Tape(
+            branch.tape.spec, tuple((at, command.line()) for at, command in self.runner.executed)
+        )
+
+    def assess(self) -> Assessment:
+        """Run the checks of the exercise in a copy of the cluster."""
+        sandbox = self.sandbox
+        assert sandbox.task is not None, "the checks are those of the task"
+        copy = HeadlessCluster(
+            sandbox.cluster, sandbox.projection, sandbox.cluster.world.journal.recent()
+        ).copy()
+        return copy.assess(sandbox.task.asked.parts[0].arguments["criteria"])
+
+    def _right_cause(self) -> str:
+        """The value of the placeholder {cause}: what a part of the task wants to hear now."""
+        task = self.sandbox.task
+        parts = task.asked.parts if task is not None else ()
+        choices = next(part.arguments["choices"] for part in parts if "choices" in part.arguments)
+        return right_cause(self.evidence, self.sandbox.now, choices)
+
+    @property
+    def verdict(self) -> Verdict:
+        """What the sandbox reports about the task; see OpenTask.look."""
+        verdict = verdict_of(self.sandbox, always=True)
+        assert verdict is not None, "a trial is no instructor's branch"
+        return verdict
+
+    def cards(self, seed: str) -> list[dict[str, Any]] | None:
+        """The cards of the question about causes; see checks.question."""
+        task = self.sandbox.task
+        return task.cards(self.sandbox.cluster, self.sandbox.projection, seed) if task else None
+
+    def turning_points(self) -> list[TurningPointRow]:
+        """The commands and the instants at which the clock stops, oldest first."""
+        rows = self.sandbox.projection.turning_points.rows
+        found = told(rows, self.sandbox.turning_points, self.sandbox.now)
+        return sorted(found.values(), key=lambda row: row["at"])
+
+    def durations(self) -> set[int]:
+        """How long things took, in microseconds: each turning point and each part of the task since the last
+        command, each link of the chain since the one before, and each measured result."""
+        points, verdict = self.turning_points(), self.verdict
+        commands = [point["at"] for point in points if point["event"] == COMMAND]
+        done = [part["at"] for part in verdict["parts"] if part["state"] == DONE and part["at"] is not None]
+        links = sorted(card["moment"]["at"] for card in self.cards("") or () if "moment" in card)
+        return {
+            *(point["after"] for point in points),
+            *(at - max((begun for begun in commands if begun <= at), default=at) for at in done),
+            *(later - earlier for earlier, later in pairwise(links)),
+            *(found["at"] - found["begun"] for found in verdict["measured"].values()),
+        }
+
+    @property
+    def evidence(self) -> Evidence:
+        """The recorded history, as checks get it."""
+        task = self.sandbox.task
+        assert task is not None, "only a trial with a task collects evidence"
+        task.evidence.look(self.sandbox.cluster, self.sandbox.projection)
+        return task.evidence
+
+    def marks(self, incident: Incident) -> list[IncidentMark]:
+        """The marks for an incident, compared with the same cluster without these commands."""
+        sandbox = self.sandbox
+        assert sandbox.task is not None, "only a trial with a task collects evidence"
+        idle = [str(Wait(sandbox.now - sandbox.cluster.spec.arrival))]
+        without = Trial(sandbox.tape.spec.plain(), sandbox.task.asked, idle, {})
+        return judge(incident, self.evidence, Baseline.of(without.evidence))

@@ -24,8 +24,8 @@ def test_role_and_binding_appear_one_after_the_other():
 
     assert refused["request"]["shown"]["stage"] == "authorization"
     assert refused["request"]["shown"]["impersonates"]
-    assert (unbound["role"], unbound["binding"]) == (["Role", "reader"], None)
-    assert allowed["access"]["shown"]["binding"] == ["RoleBinding", "bots"]
+    assert (unbound["role"], unbound["binding"]) == (("Role", "reader"), None)
+    assert allowed["access"]["shown"]["binding"] == ("RoleBinding", "bots")
     assert [row["code"] for row in allowed["requests"].values()][-4:] == [403, 201, 201, 200]
     assert tables_after(trial, "run 30s") == allowed == tables_after(trial, focus="api-server/nothing")
 
@@ -33,7 +33,7 @@ def test_role_and_binding_appear_one_after_the_other():
 def test_admission_names_what_it_changed():
     request = tables_after(new_trial(), "kubectl run one --image=nginx")["request"]["shown"]
 
-    assert ["DefaultTolerationSeconds", "spec.tolerations"] in request["changes"]
+    assert ("DefaultTolerationSeconds", "spec.tolerations") in request["changes"]
 
 
 def test_refused_controller_is_shown_unless_it_is_hidden():

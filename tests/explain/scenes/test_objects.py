@@ -28,7 +28,7 @@ def test_a_scaled_workload_has_its_previous_count_and_the_plan_of_its_controller
     assert (web["wants"], web["was"][0]) == (4, 3)
     assert tables["objects"]["services/shop/web"]["targets"] == ["object/deployments/shop/web"]
     plans = [plan for plan in tables["controllers"].values() if plan["controller"] == "replicaset"]
-    assert plans[0]["steps"][0] == [1, "create", "pods"]
+    assert plans[0]["steps"][0] == (1, "create", "pods")
 
 
 def test_rows_do_not_change_at_rest():

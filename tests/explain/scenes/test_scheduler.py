@@ -35,7 +35,7 @@ def test_a_pod_that_does_not_fit_has_a_refusal_for_each_node(trial):
 
     decision = rows["decisions"]["default/large"]
     assert rows["requests"]["default/large"]["cpu"] == 5000
-    assert decision["refusals"] == {name: ["NodeResourcesFit", "Insufficient cpu"] for name in rows["nodes"]}
+    assert decision["refusals"] == {name: ("NodeResourcesFit", "Insufficient cpu") for name in rows["nodes"]}
     assert decision["tolerates"] == rows["nodes"]["worker-2"]["taints"] == ["disk=fast:NoSchedule"]
 
 

@@ -7,7 +7,7 @@ import { Canvas } from '../kit/canvas.js';
 import { drawComponent, drawMachine, MACHINE_HEADER } from '../kit/machines.js';
 import { drawArrow, drawCard, drawChip } from '../kit/shapes.js';
 
-/** @import { CacheRow, CacheTables, StoredPodsRow } from '../../connection/protocol.js' */
+/** @import { CacheTables } from '../../connection/protocol.js' */
 /** @import { Input } from '../index.js' */
 /** @import { OpenBox } from '../kit/boxes.js' */
 
@@ -27,7 +27,11 @@ const ONE_COLUMN_BELOW = 700; // px of width
 
 const STATES = { outdated: t('outdated'), deleted: t('no longer exists'), missing: t('not yet known') };
 
-/** @type {(address: string, detail: string, row: CacheRow | StoredPodsRow) => PodList} */
+/**
+ * @param {string} address
+ * @param {string} detail
+ * @param {{pods: [key: string, version: string, state?: keyof typeof STATES | ''][], count: number}} row
+ */
 function buildList(address, detail, { pods, count }) {
   const lines = pods.map(([key, version, state]) => ({
     key,

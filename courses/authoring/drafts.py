@@ -13,22 +13,23 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from courses.authoring import texts
-from courses.authoring.proofs import Proof, prove
+from courses.authoring.proofs import Proof, run_proof
 from courses.catalogue import exercises
 from courses.catalogue.variant import Variant
 from courses.errors import Refused
-from courses.limits import EXERCISE_VERSIONS_MAX, EXERCISES_AN_AUTHOR
+from courses.limits import EXERCISE_VERSIONS_MAX, EXERCISES_PER_AUTHOR
 from courses.models import Assignment, AuthoredExercise, ExerciseVersion
 from k8sarch.sandbox import api as sandboxes
+from k8sarch.site.background import spawn
 
 running: dict[int, asyncio.Task[None]] = {}  # by author
 
 
 def create(author: User, text: str = "") -> AuthoredExercise:
     """Raises Refused and LessonError."""
-    if author.exercises.count() >= EXERCISES_AN_AUTHOR:
+    if author.exercises.count() >= EXERCISES_PER_AUTHOR:
         raise Refused(
-            _("You can have %(count)d exercises. Delete one first.") % {"count": EXERCISES_AN_AUTHOR}
+            _("You can have %(count)d exercises. Delete one first.") % {"count": EXERCISES_PER_AUTHOR}
         )
     row = AuthoredExercise(author=author)
     if text:
@@ -61,15 +62,15 @@ def resume(author_id: int) -> asyncio.Task[None]:
     """Prove the drafts of an author one after the other, unless this process does so already."""
     task = running.get(author_id)
     if task is None or task.done() or task.get_loop() is not asyncio.get_running_loop():
-        task = running[author_id] = sandboxes.run_in_background(_prove_all(author_id))
+        task = running[author_id] = spawn(_prove_all(author_id))
     return task
 
 
 async def _prove_all(author_id: int) -> None:
-    with suppress(sandboxes.CannotPlay):  # the server is busy, and the page asks again
+    with suppress(sandboxes.ServerBusy):  # the server is busy, and the page asks again
         while found := await database_sync_to_async(_next_variant)(author_id):
             row, variant, title = found
-            proof = await prove(variant, f"author/{author_id}", all_ways=True)
+            proof = await run_proof(variant, f"author/{author_id}", is_thorough=True)
             await database_sync_to_async(_save_proof)(row, variant, title, proof)
 
 

@@ -21,18 +21,18 @@ from courses.learning.chain_cards import first_mistake, solution, told
 from courses.learning.consumers import questions_of
 from courses.learning.points import question_of
 from courses.learning.progress import grade
-from k8sarch.cluster import seconds
+from k8sarch.cluster import CommandGiven, ObjectStored, ProcessStopped, seconds
 from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, locate
 from k8sarch.sandbox.checks.chains import chains
 from k8sarch.sandbox.checks.general import recorded
+from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.history import is_inspection
 from k8sarch.sandbox.checks.incidents import baseline_length
 from k8sarch.sandbox.engine.core.frames import verdict_of
 from k8sarch.sandbox.engine.core.tasks import OpenTask
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection.pod_names import short_name
-from k8sarch.sandbox.web import exercise_trial
-from k8sarch.sandbox.web.trial import Trial
 from tests.support.sampling import sampled
 
 LESSONS = catalogue.current().lessons
@@ -130,7 +130,7 @@ def test_two_leaders_create_pods_only_within_10_seconds_of_the_resumption(pause,
     lesson = catalogue.current().numbered("7.3")
     freeze, wait, resume, _, scale, *rest = lesson.task.answer
     trial = trial_after(lesson, (freeze, wait, resume, f"run {pause}s", scale, *rest))
-    stored = [change for change in trial.evidence.of("ObjectStored") if change.at > trial.evidence.arrival]
+    stored = [change for change in trial.evidence.of(ObjectStored) if change.at > trial.evidence.arrival]
     verbs = [change.fact.verb for change in stored if change.fact.resource == "pods"]
 
     assert (verbs.count("created"), verbs.count("deleted")) == (created, deleted)
@@ -157,11 +157,12 @@ def test_overload_locks_out_the_administrator_but_not_the_super_admin(number):
     variant = catalogue.current().numbered("8.9").task.exercise.variant(number)
     download = "scp cp-1:/etc/kubernetes/super-admin.conf ."
     lines = ("kubectl get nodes", download, "kubectl get nodes --kubeconfig super-admin.conf")
-    evidence = exercise_trial.played(exercise_trial.prepared(variant.spec), lines).evidence
-    usual, _, rescued = (change.fact for change in evidence.of("TerminalPrinted")[-3:])
+    headless = HeadlessCluster.prepare(variant.spec)
+    headless.play(lines)
+    usual, _, rescued = headless.printed[-3:]
 
     assert "TooManyRequests" in usual.text and "worker-1" in rescued.text
-    assert is_inspection(evidence.of("CommandGiven")[-2].fact.line)
+    assert is_inspection(headless.evidence.of(CommandGiven)[-2].fact.line)
 
 
 def test_deleting_the_network_policy_is_named_as_harm():
@@ -326,7 +327,7 @@ def test_predicted_number_counts_from_the_event_of_its_question():
 
     assert played(lesson, lesson.task.answer[:crash])["begun"] is None
     sandbox = sandbox_after(lesson, (*lesson.task.answer[: crash + 1], "run 2s"))
-    stopped = sandbox.task.evidence.of("ProcessStopped")[-1]
+    stopped = sandbox.task.evidence.of(ProcessStopped)[-1]
     assert verdict_of(sandbox, always=True)["begun"] == stopped.at
 
 
@@ -511,7 +512,7 @@ def test_refused_delete_counts_for_neither_task_nor_prediction():
 def test_card_quotes_the_typed_command():
     lesson = catalogue.current().numbered("0.1")
     sandbox = sandbox_after(lesson, lesson.task.answer)
-    typed = sandbox.task.evidence.of("CommandGiven")[-1].fact.line
+    typed = sandbox.task.evidence.of(CommandGiven)[-1].fact.line
 
     first = solution(cards_of(lesson, lesson.task.answer))[0]["message"]
 

@@ -70,9 +70,7 @@ class PathRow(TypedDict):
     port: int
     node_port: int
     # Its rule on the node:
-    rule: list[
-        tuple[str, str, str, bool]
-    ]  # of a few endpoints: address, pod, node, whether the slice lists it
+    rule: list[tuple[str, str, str, bool]]  # a few endpoints: address, pod, node, whether the slice lists it
     rule_size: int
     is_stale: bool  # it differs from the slice
     is_assumed: bool  # the cluster hides it, so it is taken from the slice
@@ -167,9 +165,8 @@ class Network:
         if not services and not node and (call := self.trace_call_by_name()):
             return "example", call
         candidates = [key for key in self.services if not key.startswith("kube-system/")]
-        candidates.sort(
-            key=lambda key: (not self.node_port(key), -len(self.listed_endpoints(key)))
-        )  # the entrance of an app
+        # Prefer the entrance of an app.
+        candidates.sort(key=lambda key: (not self.node_port(key), -len(self.listed_endpoints(key))))
         visited = [self.visited] if self.visited in self.services else []
         service = next(iter(services or visited or candidates), "")
         return "example", self.trace_example(service, node) if service and self.nodes else Trace()

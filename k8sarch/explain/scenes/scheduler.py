@@ -133,7 +133,7 @@ def find_last_decisions(journal: Journal, pods: dict[str, Document]) -> dict[str
     for number in islice(reversed(journal.decisions), CHANGES_SOUGHT):
         change = journal.kept[number]
         fact = change.fact
-        if type(fact) in (PodScheduledTo, PodUnschedulable) and fact.pod in sought:
+        if isinstance(fact, PodScheduledTo | PodUnschedulable) and fact.pod in sought:
             decisions[fact.pod] = change
             sought.remove(fact.pod)
         elif type(fact) is ObjectStored and fact.verb == "created" and fact.resource == "pods":

@@ -1,5 +1,6 @@
 """Checks about Deployments and their pods: how many are ready, which were deleted, and which wait."""
 
+from k8sarch.cluster import ContainerStarted
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
@@ -9,7 +10,6 @@ from k8sarch.sandbox.checks.history import (
     counts,
     first_instant,
     is_learners,
-    key_of,
     plural,
     pods_deleted_by_hand,
     program,
@@ -90,9 +90,9 @@ def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> 
 
 def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, seconds: str) -> PartState:
     """Without a scheduler, `count` new pods waited that long for a node."""
-    bound = {key_of(change): change.at for change in bindings(evidence, workload)}
+    bound = {change.fact.key: change.at for change in bindings(evidence, workload)}
     made = {
-        key_of(change): change.at
+        change.fact.key: change.at
         for change in stored(evidence, "pods", "created")
         if belongs(change, workload) and change.at >= since
     }
@@ -102,10 +102,10 @@ def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, 
 def pods_unstarted(evidence: Evidence, since: int, workload: str, machine: str, seconds: str) -> PartState:
     """Without a runtime, a pod that was bound to the machine waited that long for a container."""
     started: dict[str, int] = {}
-    for change in evidence.of("ContainerStarted"):
+    for change in evidence.of(ContainerStarted):
         started.setdefault(change.fact.pod, change.at)
     bound = {
-        key_of(change): change.at
+        change.fact.key: change.at
         for change in bindings(evidence, workload)
         if change.fact.document["spec"]["nodeName"] == machine and change.at >= since
     }

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8sarch.cluster.shell.commands import COMMANDS
+from k8sarch.cluster.runtime.commands import IN_CONTAINERS
 from k8sarch.cluster.shell.commands.control import CONTROL
 from tests.cluster.runtime.worlds import printed, run_command
 
@@ -115,7 +115,7 @@ LONG = "x=$(yes a | tr -d '\\n' | head -c 30000); "
     ],
     ids=lambda script: script[:20],
 )
-def test_no_command_multiplies_a_text_without_limit(script):
+def test_no_command_multiplies_a_format_storyout_limit(script):
     """A short line could fill the memory of the server otherwise."""
     run_command("bash", "-c", LONG + script, image="bash:5")
     tracemalloc.start()
@@ -133,7 +133,7 @@ def test_an_expensive_pattern_is_stopped():
     assert "CPU time limit exceeded" in printed(containers)
 
 
-WORDS = sorted({*COMMANDS, *CONTROL})
+WORDS = sorted({*IN_CONTAINERS, *CONTROL})
 PIECES = [
     "$x", '"', "'", "$(", "`", ")", "((", "{", "}", "|", "||", "&&", "&", ";", ";;", "\n", "if ", "then ",
     "fi", "while ", "do ", "done", "for i in ", "case ", "esac", "in ", "<<EOF\n", "EOF\n", "< ", "> ",

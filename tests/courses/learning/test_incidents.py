@@ -1,5 +1,7 @@
 """An incident is judged once it is solved: the server compares clusters, and the learner keeps the result."""
 
+from dataclasses import replace
+
 import pytest
 from asgiref.sync import sync_to_async
 from django.test import AsyncClient
@@ -10,11 +12,10 @@ from courses.gradebook import evidence
 from courses.gradebook.records import records_of
 from courses.learning import incidents, mastery, progress
 from courses.models import QuizAnswer, TaskPass
-from k8sarch.cluster import spec_from
-from k8sarch.sandbox.api import Position, record_of
-from k8sarch.sandbox.engine.jobs.replays import plays
+from k8sarch.sandbox.api import Position, load_record
+from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.web.trial import answer_tape
+from tests.support.sandboxes import wait_for_jobs
 
 pytestmark = pytest.mark.django_db(transaction=True)
 OWNER = "a" * 32
@@ -29,7 +30,9 @@ def names_are_gone(settings):
 
 def solve(owner, lesson, lines) -> None:
     """The learner has solved the incident with these commands."""
-    tape = answer_tape(spec_from(dict(catalogue.current().clusters[lesson.cluster])), lines, lesson.files)
+    commands = [line for line in lines if line != "solved"]
+    sandbox = Trial(catalogue.current().clusters[lesson.cluster], None, commands, lesson.files).sandbox
+    tape = replace(sandbox.tape.with_line(sandbox.now, "solved"), end=sandbox.now)
     record = store.create_played(owner=owner, name=lesson.title, tape=tape, position=tape.end)
     position = Position(1, "A", tape.end)
     progress.pass_task(
@@ -60,9 +63,7 @@ async def test_the_page_shows_marks_and_both_timelines_once_the_clusters_are_com
 
     assert (await client.get(f"{page}post-mortem/")).status_code == 404
     waiting = (await client.get(f"{page}incident/")).content.decode()
-    [play] = [each for each in plays.known.values() if each.owner == owner]
-    while not play.ended:
-        await plays.wait(play)
+    await wait_for_jobs()
     judged = (await client.get(f"{page}incident/")).content.decode()
 
     assert "hx-trigger" in waiting and "hx-trigger" not in judged
@@ -103,4 +104,4 @@ def test_incident_is_repeated_with_another_cause(names_are_gone):
     begun = mastery.begin(owner=OWNER, lesson=names_are_gone)
 
     variant = names_are_gone.task.exercise.variant(begun.seed)
-    assert variant.cause != names_are_gone.variant.cause and record_of(begun.sandbox).spec == variant.spec
+    assert variant.cause != names_are_gone.variant.cause and load_record(begun.sandbox).spec == variant.spec

@@ -12,6 +12,7 @@ from k8sarch.cluster.kubelet.pod_status import statuses_in
 from k8sarch.cluster.kubelet.pod_workers import containers_of
 from k8sarch.cluster.kubelet.probes import probes_of
 from k8sarch.cluster.runtime.containers import OOM_KILLED
+from k8sarch.cluster.runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed
 from k8sarch.cluster.runtime.image import MEBIBYTE
 from k8sarch.explain.scenes.node.subject import Subject
 
@@ -158,11 +159,13 @@ def list_runs(subject: Subject, container: ContainerWorker) -> list[ContainerRun
     nothing recorded its end."""
     runs: dict[int, ContainerRun] = {}
     attempt = None
-    for change in sorted([*subject.changes("ContainerStarted"), *subject.changes("ContainerStopped")]):
+    changes: list[Change[ContainerStarted | ContainerStopped]]
+    changes = [*subject.changes(ContainerStarted), *subject.changes(ContainerStopped)]
+    for change in sorted(changes):
         fact = change.fact
         if fact.container != container.name:
             continue
-        if hasattr(fact, "attempt"):
+        if isinstance(fact, ContainerStarted):
             attempt = fact.attempt
             runs[attempt] = build_run(attempt, change.at)
             continue
@@ -188,13 +191,9 @@ def build_run(
     return {"attempt": attempt, "start": start, "end": end, "code": code, "cause": cause}
 
 
-def find_failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change]:
+def find_failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change[ImagePullFailed]]:
     """Return the failed pulls of the image of a container on its machine, since its pod was created."""
     created = instant_of(subject.pod["metadata"].get("creationTimestamp")) or 0
     wanted = subject.machine, container.spec.get("image")
-    changes = subject.history["ImagePullFailed"]
-    return [
-        change
-        for change in changes
-        if (change.fact.node, change.fact.image) == wanted and change.at >= created
-    ]
+    pulls = subject.history[ImagePullFailed]
+    return [pull for pull in pulls if (pull.fact.node, pull.fact.image) == wanted and pull.at >= created]

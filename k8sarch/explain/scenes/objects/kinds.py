@@ -25,11 +25,10 @@ def read_workload(spec: Document, status: Document, document: Document) -> KindF
 
 
 def read_deployment(spec: Document, status: Document, document: Document) -> KindFields:
-    limits = (spec.get("strategy") or {}).get("rollingUpdate")
+    rolling = (spec.get("strategy") or {}).get("rollingUpdate")
+    limits = (short(rolling.get("maxSurge"), 8), short(rolling.get("maxUnavailable"), 8)) if rolling else None
     return read_workload(spec, status, document) | {
-        "limits": (short(limits.get("maxSurge"), 8), short(limits.get("maxUnavailable"), 8))
-        if limits
-        else None,
+        "limits": limits,
         "paused": bool(spec.get("paused")),
         "stuck": condition_status(document, "Progressing") == "False",
     }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8sarch.cluster import Change, CommandGiven
+from k8sarch.cluster import Change, CommandGiven, Fact
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.rows import Fold
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 def _command_given(projection: Projection, change: Change, fact: CommandGiven) -> None:
-    if fact.describes.startswith("A colleague"):  # how the cluster came to be; see ClusterSpec.past
+    if fact.sender == "colleague":  # how the cluster came to be; see ClusterSpec.past
         projection.add_event(change, "event", f"change/{change.number}")
         return
     projection.add_event(change, "act", f"change/{change.number}")
@@ -30,6 +30,6 @@ def _command_given(projection: Projection, change: Change, fact: CommandGiven) -
         )
 
 
-FOLDS: dict[str, Fold] = {
-    "CommandGiven": _command_given,
+FOLDS: dict[type[Fact], Fold] = {
+    CommandGiven: _command_given,
 }

@@ -23,7 +23,7 @@ TAINTS_MAX = 20
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
 VERSIONED = ("api-server", "controller-manager", "scheduler", "kubelet", "kube-proxy")
 WORKLOADS = ("deployments", "replicasets", "statefulsets", "daemonsets", "jobs", "pods")
-PAST = {"create": "created", "delete": "deleted", "scale": "scaled", "taint": "tainted"}
+PAST_TENSES = {"create": "created", "delete": "deleted", "scale": "scaled", "taint": "tainted"}
 ELECTIONS = {
     LeadershipAcquired: ("take the Lease", "took the Lease"),
     LeadershipLost: ("renew the Lease", "lost the Lease"),
@@ -70,21 +70,21 @@ def build_tables(
     if focus == caches.FOCUS:
         return caches.build_tables(cluster, hides=hides)
     view = ClusterView(cluster)
-    effects = _effects_of_last_command(cluster, hides)
+    effects = _find_effects_of_last_command(cluster, hides=hides)
     return ClusterTables(
-        steps=_steps([change for change in effects if not view.scope.omits(change.fact)]),
-        tolerations=_tolerations(view),
-        leases=_leases(view),
-        versions={} if hides or cluster.spec.version == RELEASE else _versions(cluster),
+        steps=_build_step_rows([change for change in effects if not view.scope.omits(change.fact)]),
+        tolerations=_build_toleration_rows(view),
+        leases=_build_lease_rows(view),
+        versions={} if hides or cluster.spec.version == RELEASE else _build_version_rows(cluster),
     )
 
 
-def _leases(view: ClusterView) -> dict[str, LeaseRow]:
+def _build_lease_rows(view: ClusterView) -> dict[str, LeaseRow]:
     holders = {program: view.holder(lease) for program, lease in LEASES.items()}
     return {program: {"holder": holder.partition("/")[0]} for program, holder in holders.items() if holder}
 
 
-def _versions(cluster: Cluster) -> dict[str, VersionRow]:
+def _build_version_rows(cluster: Cluster) -> dict[str, VersionRow]:
     return {
         f"{name}/{program}": {"version": invocation.version[:NAME_MAX]}
         for name, machine in cluster.world.machines.items()
@@ -93,8 +93,8 @@ def _versions(cluster: Cluster) -> dict[str, VersionRow]:
     }
 
 
-def _tolerations(view: ClusterView) -> dict[str, TolerationRow]:
-    """These are known as soon as the taint is stored, before the controller starts its timers."""
+def _build_toleration_rows(view: ClusterView) -> dict[str, TolerationRow]:
+    """Read the tolerations from the pods, because the controller starts its timers only later."""
     taints = {
         node["metadata"]["name"]: taint
         for node in view.objects("nodes")
@@ -113,13 +113,13 @@ def _tolerations(view: ClusterView) -> dict[str, TolerationRow]:
     return {node: {"seconds": seconds} for node, seconds in shortest.items()}
 
 
-def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
+def _find_effects_of_last_command(cluster: Cluster, *, hides: bool) -> list[Change]:
     """Return the changes caused by the last command that changed an object or a machine."""
     spec = cluster.spec
     if not (cluster.given or spec.past or spec.rounds or spec.accidents):  # nobody has given a command
         return []
-    later: list[Change] = []
-    writers: set[int] = set()
+    later_changes: list[Change] = []
+    write_causes: set[int] = set()
     arrival = spec.arrival
     for change in islice(cluster.world.journal.backwards(), CHANGES_MAX):
         if change.at < arrival:
@@ -127,18 +127,18 @@ def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
         fact = change.fact
         is_write = type(fact) is ObjectStored and _client_of(fact).startswith("workstation/")
         if is_write or (isinstance(fact, FileChanged | ProcessStopped) and not hides):
-            writers.update(change.because)
+            write_causes.update(change.because)
         if (
             isinstance(fact, CommandGiven)
             and is_known(change)
-            and (change.number in writers or fact.line.startswith(FAULTS))
+            and (change.number in write_causes or fact.line.startswith(FAULTS))
         ):
             effects = {change.number: change}
-            for each in reversed(later):
-                if not effects.keys().isdisjoint(each.because) and (not hides or is_known(each)):
-                    effects[each.number] = each
+            for effect in reversed(later_changes):
+                if not effects.keys().isdisjoint(effect.because) and (not hides or is_known(effect)):
+                    effects[effect.number] = effect
             return list(effects.values())
-        later.append(change)
+        later_changes.append(change)
     return []
 
 
@@ -146,15 +146,15 @@ def _client_of(fact: ObjectStored) -> str:
     return fact.request[0] if fact.request else ""
 
 
-def _steps(effects: list[Change]) -> dict[str, StepRow]:
+def _build_step_rows(effects: list[Change]) -> dict[str, StepRow]:
     """Return the latest step of each part. Scheduler and kubelet are followed for the first pod only."""
     steps: dict[str, StepRow] = {}
-    followed = ""
+    followed_pod = ""
     for change in effects:
         fact = change.fact
         if isinstance(fact, ObjectStored) and fact.request and fact.request[3] == "pods/binding":
-            followed = followed or f"{fact.namespace}/{fact.name}"
-        for key, address, request, result in _steps_of(fact, followed):
+            followed_pod = followed_pod or f"{fact.namespace}/{fact.name}"
+        for key, address, request, result in _describe_steps(fact, followed_pod):
             number = steps[key]["number"] if key in steps else len(steps) + 1
             steps[key] = {
                 "number": number,
@@ -166,23 +166,23 @@ def _steps(effects: list[Change]) -> dict[str, StepRow]:
     return steps
 
 
-def _steps_of(fact: Fact, followed: str) -> Iterator[Step]:
+def _describe_steps(fact: Fact, followed_pod: str) -> Iterator[Step]:
     if type(fact) is ObjectStored:  # not a routine one
-        step = _write_of(fact, followed)
+        step = _describe_write(fact, followed_pod)
         if step is not None:
             yield step
             yield "etcd", "", "store", f"stored revision {fact.revision}"
-    elif isinstance(fact, PodAccepted) and fact.pod == followed:
+    elif isinstance(fact, PodAccepted) and fact.pod == followed_pod:
         yield "kubelet", f"{fact.node}/kubelet", "a pod for this node", "sets up the new pod"
-    elif isinstance(fact, ContainerStarted) and fact.pod == followed:
+    elif isinstance(fact, ContainerStarted) and fact.pod == followed_pod:
         yield "kubelet", f"{fact.node}/kubelet", "a pod for this node", f"started {fact.container[:NAME_MAX]}"
     elif isinstance(fact, LeadershipAcquired | LeadershipLost) and fact.lease in LEASES.values():
         yield fact.leader.partition("/")[2], fact.leader, *ELECTIONS[type(fact)]
-    elif isinstance(fact, PodKilled) and not followed:
+    elif isinstance(fact, PodKilled) and not followed_pod:
         yield "kubelet", f"{fact.node}/kubelet", "a pod to stop", "stops the pod"
 
 
-def _write_of(fact: ObjectStored, followed: str) -> Step | None:
+def _describe_write(fact: ObjectStored, followed_pod: str) -> Step | None:
     """Return the step for a stored object, or None if it is only bookkeeping."""
     address = _client_of(fact)
     if not fact.request or not address:
@@ -191,7 +191,7 @@ def _write_of(fact: ObjectStored, followed: str) -> Step | None:
     kind = fact.document["kind"][:NAME_MAX]
     if address.startswith("workstation/"):
         return "kubectl", address, f"{verb} {kind}", ""
-    if resource == "pods/binding" and f"{fact.namespace}/{fact.name}" == followed:
+    if resource == "pods/binding" and f"{fact.namespace}/{fact.name}" == followed_pod:
         node = fact.document["spec"]["nodeName"][:NAME_MAX]
         return "scheduler", address, f"bind to {node}", f"chose {node}"
     if program != "controller-manager":
@@ -205,4 +205,4 @@ def _write_of(fact: ObjectStored, followed: str) -> Step | None:
         verb = "scale"
     elif resource not in WORKLOADS or verb not in ("create", "delete"):
         return None
-    return program, address, f"{verb} {kind}", f"{PAST[verb]} {kind}"
+    return program, address, f"{verb} {kind}", f"{PAST_TENSES[verb]} {kind}"

@@ -24,7 +24,7 @@ from k8sarch.explain.scenes.node.containers import (
 )
 from k8sarch.explain.scenes.node.settings import SettingRow, build_setting_rows
 from k8sarch.explain.scenes.node.shutdown import ShutdownRow, build_shutdown_rows
-from k8sarch.explain.scenes.node.subject import Subject, subject_of
+from k8sarch.explain.scenes.node.subject import Subject, choose_subject
 from k8sarch.explain.view import ClusterView
 
 VOLUMES_SHOWN = 6
@@ -106,7 +106,7 @@ def node_grace_period(cluster: Cluster) -> int:
 
 
 def build_tables(cluster: Cluster, focus: str, *, hides: bool) -> NodeTables:
-    subject = subject_of(cluster, focus, hides=hides)
+    subject = choose_subject(cluster, focus, hides=hides)
     subject_row: NodeSubjectRow = {
         "machine": subject.machine,
         "pod": subject.key,

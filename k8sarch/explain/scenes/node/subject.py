@@ -26,7 +26,7 @@ from k8sarch.explain.view import ClusterView
 
 CHANGES_READ = 3_000  # more than the routine changes that the journal keeps
 JUST_NOW = seconds(2)
-READ = (
+FACTS_READ = (
     ContainerStarted,
     ContainerStopped,
     ImagePullFailed,
@@ -83,12 +83,12 @@ def uid_of(pod: Document) -> str:
     return mirrored_uid(pod) or pod["metadata"]["uid"]
 
 
-def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
+def choose_subject(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
     """Return the highest-ranked pod that matches the focus. If none matches, all pods are considered."""
-    world, view, history = cluster.world, ClusterView(cluster), history_of(cluster, hides)
-    workers = [name for name, machine in world.machines.items() if "kubelet" in machine.programs]
-    workers.sort(key=lambda name: world.machines[name].role != "worker")
-    kubelets = {} if hides else {name: world.process_as(f"{name}/kubelet", Kubelet) for name in workers}
+    world, view, history = cluster.world, ClusterView(cluster), read_history(cluster, hides=hides)
+    nodes = [name for name, machine in world.machines.items() if "kubelet" in machine.programs]
+    nodes.sort(key=lambda name: world.machines[name].role != "worker")
+    kubelets = {} if hides else {name: world.process_as(f"{name}/kubelet", Kubelet) for name in nodes}
     stored = {uid_of(pod): pod for pod in view.objects("pods")}
     table, _, pattern = focus.partition("/")
     deleted = {
@@ -98,32 +98,35 @@ def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
         and (change.at > cluster.now - JUST_NOW or key_of(change.fact.document) == pattern)
     }
     # A kubelet that is cut off still runs pods that the API server no longer has.
-    running = {uid: each.pod for one in kubelets.values() if one for uid, each in one.pods.workers.items()}
-    pods = [
-        pod for pod in {**running, **deleted, **stored}.values() if pod["spec"].get("nodeName") in workers
-    ]
+    running = {
+        uid: worker.pod
+        for kubelet in kubelets.values()
+        if kubelet
+        for uid, worker in kubelet.pods.workers.items()
+    }
+    pods = [pod for pod in {**running, **deleted, **stored}.values() if pod["spec"].get("nodeName") in nodes]
 
     def is_shown(pod: Document) -> bool:
         return not view.scope.omits_object(key_of(pod))
 
     if table in ("machines", "nodes", "components"):
-        workers = [name for name in workers if matches(pattern.partition("/")[0], name)] or workers
-        pods = [pod for pod in pods if pod["spec"]["nodeName"] in workers]
-        if len(workers) == 1 and world.machines[workers[0]].role != "worker":
-            asked = [pod for pod in pods if component_of(key_of(pod)) == pattern]
-            pods = asked or [pod for pod in pods if is_shown(pod) or component_of(key_of(pod))]
+        nodes = [name for name in nodes if matches(pattern.partition("/")[0], name)] or nodes
+        pods = [pod for pod in pods if pod["spec"]["nodeName"] in nodes]
+        if len(nodes) == 1 and world.machines[nodes[0]].role != "worker":
+            in_focus = [pod for pod in pods if component_of(key_of(pod)) == pattern]
+            pods = in_focus or [pod for pod in pods if is_shown(pod) or component_of(key_of(pod))]
         else:
             pods = list(filter(is_shown, pods))
     else:
         if table in ("workloads", "services"):
             pattern = "/".join(pattern.split("/")[-2:]) + "-*"
-        asked = [pod for pod in pods if matches(pattern, key_of(pod))]
+        in_focus = [pod for pod in pods if matches(pattern, key_of(pod))]
         if not pattern.startswith("kube-system/"):
-            asked = list(filter(is_shown, asked))
-        pods = asked or list(filter(is_shown, pods))
+            in_focus = list(filter(is_shown, in_focus))
+        pods = in_focus or list(filter(is_shown, pods))
     urgency = Urgency(cluster.now, history, stored)
-    pod: Document = max(pods, key=urgency.of, default={})
-    machine = pod["spec"]["nodeName"] if pod else next(iter(workers), "")
+    pod: Document = max(pods, key=urgency.rank, default={})
+    machine = pod["spec"]["nodeName"] if pod else next(iter(nodes), "")
     subject = Subject(cluster, hides, history, machine, pod)
     subject.is_gone = bool(pod) and subject.uid not in stored and view.store() is not None
     if machine and not hides:
@@ -132,15 +135,15 @@ def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
     return subject
 
 
-def history_of(cluster: Cluster, hides: bool) -> History:
+def read_history(cluster: Cluster, *, hides: bool) -> History:
     """Return the recent changes that the scene reads. Of the stored objects, these are only the pods."""
-    found: History = {kind: [] for kind in READ}
+    history: History = {kind: [] for kind in FACTS_READ}
     for change in islice(cluster.world.journal.backwards(), CHANGES_READ):
-        changes = found.get(type(change.fact))
+        changes = history.get(type(change.fact))
         if changes is not None:
             changes.append(change)
-    found[ObjectStored] = [change for change in found[ObjectStored] if change.fact.resource == "pods"]
-    return {kind: [] if hides and kind not in KNOWN else changes[::-1] for kind, changes in found.items()}
+    history[ObjectStored] = [change for change in history[ObjectStored] if change.fact.resource == "pods"]
+    return {kind: [] if hides and kind not in KNOWN else changes[::-1] for kind, changes in history.items()}
 
 
 def matches(pattern: str, name: str) -> bool:
@@ -158,7 +161,9 @@ class Urgency:
     def __init__(self, now: Instant, history: History, stored: dict[str, Document]) -> None:
         self.stored = stored
         self.failed = {
-            each.fact.at_pod: each.number for each in history[RequestFailed] if each.at > now - JUST_NOW
+            change.fact.at_pod: change.number
+            for change in history[RequestFailed]
+            if change.at > now - JUST_NOW
         }
         self.marked: dict[str, int] = defaultdict(int)  # uid → the change that began its deletion
         self.created: dict[str, int] = defaultdict(int)
@@ -175,7 +180,7 @@ class Urgency:
                 self.turned[uid] = change.number
             was_ready[uid] = ready
 
-    def of(self, pod: Document) -> tuple[object, ...]:
+    def rank(self, pod: Document) -> tuple[object, ...]:
         metadata = pod["metadata"]
         uid = uid_of(pod)
         is_ending = "deletionTimestamp" in metadata or uid not in self.stored

@@ -13,7 +13,7 @@ from k8sarch.cluster.etcd.messages import KeyValue
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.explain.scope import Scope
 
-from .documents import ITEMS_MAX, Stored, reference_of, short
+from .documents import ITEMS_MAX, Stored, reference_of, shorten
 from .rows import ObjectRow, PlanRow
 
 DECISIONS_READ = 400  # newest first
@@ -49,16 +49,16 @@ def add_recent(
             # The controller does not know yet, so the condition of its ReplicaSet is still to be written.
             named = POD_NAME.match(fact.message)
             if named and (row := objects.get(reference_of("replicasets", f"{fact.namespace}/{named[1]}"))):
-                row["refusal"] = reason_in(fact.message)
+                row["refusal"] = strip_preamble(fact.message)
         elif isinstance(fact, RequestRefused) and fact.resource == "pods/eviction" and fact.code == 429:
-            row = objects.get(budget_of(objects, fact))
+            row = objects.get(find_budget(objects, fact))
             if row is not None:
                 refused = row.setdefault("evictions", {"pod": fact.name, "at": change.at, "count": 0})
                 refused["count"] += refused["pod"] == fact.name
     return plans
 
 
-def budget_of(objects: dict[str, ObjectRow], refusal: RequestRefused) -> str:
+def find_budget(objects: dict[str, ObjectRow], refusal: RequestRefused) -> str:
     """Return the reference of the budget for the workload of a pod. The refusal does not name it."""
     for reference, row in objects.items():
         if row["kind"] == "PodDisruptionBudget" and row["namespace"] == refusal.namespace:
@@ -73,7 +73,7 @@ def add_refusals(objects: dict[str, ObjectRow], stored: Stored, store: Store) ->
     for resource in ("replicasets", "replicationcontrollers"):
         for key, document in stored[resource].items():
             if failure := find_condition(document, "ReplicaFailure"):
-                objects[reference_of(resource, key)]["refusal"] = reason_in(failure.get("message", ""))
+                objects[reference_of(resource, key)]["refusal"] = strip_preamble(failure.get("message", ""))
     lacking = {}  # uid → row
     for resource, field in COUNTED_IN.items():
         for key, document in stored[resource].items():
@@ -82,22 +82,24 @@ def add_refusals(objects: dict[str, ObjectRow], stored: Stored, store: Store) ->
                 lacking[document["metadata"]["uid"]] = row
     if not lacking:
         return
-    last: dict[str, KeyValue] = {}  # uid → its newest event about a creation
+    newest_events: dict[str, KeyValue] = {}  # uid → its newest event about a creation
     for key, entry in store.live.items():
         if key.startswith(FOLDERS["events"]) and entry.value.get("reason") in (
             "FailedCreate",
             "SuccessfulCreate",
         ):
             uid = (entry.value.get("involvedObject") or {}).get("uid", "")
-            if uid in lacking and (uid not in last or last[uid].mod_revision < entry.mod_revision):
-                last[uid] = entry
-    for uid, entry in last.items():
+            if uid in lacking and (
+                uid not in newest_events or newest_events[uid].mod_revision < entry.mod_revision
+            ):
+                newest_events[uid] = entry
+    for uid, entry in newest_events.items():
         if entry.value["reason"] == "FailedCreate":
-            lacking[uid]["refusal"] = reason_in(entry.value.get("message", ""))
+            lacking[uid]["refusal"] = strip_preamble(entry.value.get("message", ""))
 
 
-def reason_in(message: str) -> str:
+def strip_preamble(message: str) -> str:
     """Return a refusal without its preamble, which contains the name of a pod that never existed."""
     for preamble in ("Error creating: ", "is forbidden: ", "Internal error occurred: "):
         message = message.split(preamble, 1)[-1]
-    return short(message, MESSAGE_MAX)
+    return shorten(message, MESSAGE_MAX)

@@ -13,11 +13,11 @@ def reference_of(resource: str, key: str) -> str:
     return f"services/{key}" if resource == "services" else f"object/{resource}/{key}"
 
 
-def short(value: object, most: int = 60) -> str:
-    """Return a user's value as one line of at most `most` characters."""
+def shorten(value: object, length: int = 60) -> str:
+    """Return a user's value as one line of at most `length` characters."""
     text = str(value)
-    line = " ".join(text[:most].split())
-    return line if len(text) <= most else f"{line[: most - 1]}…"
+    line = " ".join(text[:length].split())
+    return line if len(text) <= length else f"{line[: length - 1]}…"
 
 
 def owner_of(document: Document) -> str:
@@ -26,10 +26,10 @@ def owner_of(document: Document) -> str:
     for owner in metadata.get("ownerReferences") or ():
         if owner.get("controller") and owner["kind"] in PLURALS:
             return reference_of(
-                PLURALS[owner["kind"]], f"{metadata.get('namespace')}/{short(owner['name'], 253)}"
+                PLURALS[owner["kind"]], f"{metadata.get('namespace')}/{shorten(owner['name'], 253)}"
             )
     return ""
 
 
 def finalizers_of(document: Document) -> list[str]:
-    return [short(each) for each in (document["metadata"].get("finalizers") or ())[:ITEMS_MAX]]
+    return [shorten(finalizer) for finalizer in (document["metadata"].get("finalizers") or ())[:ITEMS_MAX]]

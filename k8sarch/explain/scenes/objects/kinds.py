@@ -10,7 +10,7 @@ from k8sarch.cluster.api.selectors import format_selector, from_label_selector, 
 from k8sarch.cluster.api.times import instant_of
 from k8sarch.cluster.controllers.annotations import annotated_number
 
-from .documents import ITEMS_MAX, short
+from .documents import ITEMS_MAX, shorten
 from .rows import AutoscalerUsage, KindFields
 
 WEBHOOKS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
@@ -20,13 +20,15 @@ def read_workload(spec: Document, status: Document, document: Document) -> KindF
     containers = ((spec.get("template") or {}).get("spec") or {}).get("containers") or [{}]
     return {
         "wants": spec.get("replicas", 1),
-        "image": short(containers[0].get("image", "").rpartition("/")[2]),
+        "image": shorten(containers[0].get("image", "").rpartition("/")[2]),
     }
 
 
 def read_deployment(spec: Document, status: Document, document: Document) -> KindFields:
     rolling = (spec.get("strategy") or {}).get("rollingUpdate")
-    limits = (short(rolling.get("maxSurge"), 8), short(rolling.get("maxUnavailable"), 8)) if rolling else None
+    limits = (
+        (shorten(rolling.get("maxSurge"), 8), shorten(rolling.get("maxUnavailable"), 8)) if rolling else None
+    )
     return read_workload(spec, status, document) | {
         "limits": limits,
         "paused": bool(spec.get("paused")),
@@ -43,7 +45,7 @@ def read_stateful_set(spec: Document, status: Document, document: Document) -> K
     templates = (spec.get("volumeClaimTemplates") or ())[:ITEMS_MAX]
     return read_workload(spec, status, document) | {
         "first": (spec.get("ordinals") or {}).get("start", 0),
-        "claims": [short((template.get("metadata") or {}).get("name", "")) for template in templates],
+        "claims": [shorten((template.get("metadata") or {}).get("name", "")) for template in templates],
     }
 
 
@@ -67,13 +69,13 @@ def read_job(spec: Document, status: Document, document: Document) -> KindFields
         "limit": spec.get("backoffLimit"),
         "paused": bool(spec.get("suspend")),
         "outcome": end.get("type", ""),
-        "reason": short(end.get("reason", "")),
+        "reason": shorten(end.get("reason", "")),
     }
 
 
 def read_cron_job(spec: Document, status: Document, document: Document) -> KindFields:
     return {
-        "schedule": short(spec.get("schedule", "")),
+        "schedule": shorten(spec.get("schedule", "")),
         "paused": bool(spec.get("suspend")),
         "last": instant_of(status.get("lastScheduleTime")),
     }
@@ -81,14 +83,14 @@ def read_cron_job(spec: Document, status: Document, document: Document) -> KindF
 
 def read_service(spec: Document, status: Document, document: Document) -> KindFields:
     return {
-        "selector": short(format_selector(from_map(spec["selector"]))) if spec.get("selector") else "",
+        "selector": shorten(format_selector(from_map(spec["selector"]))) if spec.get("selector") else "",
         "headless": spec.get("clusterIP") == "None",
     }
 
 
 def read_claim(spec: Document, status: Document, document: Document) -> KindFields:
     size = ((spec.get("resources") or {}).get("requests") or {}).get("storage", "")
-    return {"phase": short(status.get("phase", "Pending")), "size": short(size)}
+    return {"phase": shorten(status.get("phase", "Pending")), "size": shorten(size)}
 
 
 def read_namespace(spec: Document, status: Document, document: Document) -> KindFields:
@@ -98,14 +100,14 @@ def read_namespace(spec: Document, status: Document, document: Document) -> Kind
 def read_quota(spec: Document, status: Document, document: Document) -> KindFields:
     used = status.get("used") or {}
     limits = islice((spec.get("hard") or {}).items(), ITEMS_MAX)
-    return {"amounts": [(short(name), short(used.get(name, "")), short(hard)) for name, hard in limits]}
+    return {"amounts": [(shorten(name), shorten(used.get(name, "")), shorten(hard)) for name, hard in limits]}
 
 
 def read_budget(spec: Document, status: Document, document: Document) -> KindFields:
     name = "minAvailable" if "minAvailable" in spec else "maxUnavailable"
     return {
-        "rule": f"{name}: {short(spec[name])}" if name in spec else "",
-        "selector": short(format_selector(from_label_selector(spec.get("selector") or {}))),
+        "rule": f"{name}: {shorten(spec[name])}" if name in spec else "",
+        "selector": shorten(format_selector(from_label_selector(spec.get("selector") or {}))),
         "healthy": status.get("currentHealthy", 0),
         "allowed": status.get("disruptionsAllowed", 0),
     }
@@ -130,17 +132,17 @@ def read_usage(spec: Document, status: Document) -> AutoscalerUsage | None:
     )
     if None in values:
         return None
-    name, target, percent, amount = (short(value, 16) for value in values)
+    name, target, percent, amount = (shorten(value, 16) for value in values)
     return {"name": name, "target": target, "percent": percent, "amount": amount}
 
 
 def read_config_map(spec: Document, status: Document, document: Document) -> KindFields:
     entries = islice((document.get("data") or {}).items(), ITEMS_MAX)
-    return {"entries": [(short(name), short(value, 24)) for name, value in entries]}
+    return {"entries": [(shorten(name), shorten(value, 24)) for name, value in entries]}
 
 
 def read_secret(spec: Document, status: Document, document: Document) -> KindFields:
-    return {"entries": [(short(name), "•••") for name in islice(document.get("data") or {}, ITEMS_MAX)]}
+    return {"entries": [(shorten(name), "•••") for name in islice(document.get("data") or {}, ITEMS_MAX)]}
 
 
 def read_webhook(spec: Document, status: Document, document: Document) -> KindFields:
@@ -149,13 +151,13 @@ def read_webhook(spec: Document, status: Document, document: Document) -> KindFi
     target = (first.get("clientConfig") or {}).get("service")
     selector = format_selector(from_label_selector(first.get("namespaceSelector") or {}))
     return {
-        "webhook": short(first.get("name", "")),
-        "checks": short(
+        "webhook": shorten(first.get("name", "")),
+        "checks": shorten(
             f"{', '.join(rule.get('operations') or ())} {', '.join(rule.get('resources') or ())}"
         ),
-        "service": short(f"{target.get('namespace')}/{target.get('name')}", 130) if target else "",
-        "policy": short(first.get("failurePolicy", "Fail")),
-        "selector": short(selector.replace("kubernetes.io/metadata.name", "name")),
+        "service": shorten(f"{target.get('namespace')}/{target.get('name')}", 130) if target else "",
+        "policy": shorten(first.get("failurePolicy", "Fail")),
+        "selector": shorten(selector.replace("kubernetes.io/metadata.name", "name")),
     }
 
 
@@ -164,7 +166,7 @@ def read_custom_object(document: Document) -> KindFields:
     spec = document.get("spec")
     fields = islice(spec.items(), ITEMS_MAX) if isinstance(spec, dict) else ()
     return {
-        "entries": [(short(name), short(value)) for name, value in fields if isinstance(value, str | int)]
+        "entries": [(shorten(name), shorten(value)) for name, value in fields if isinstance(value, str | int)]
     }
 
 

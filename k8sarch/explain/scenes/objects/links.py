@@ -7,7 +7,7 @@ from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.api.selectors import document_selects, has_labels
 from k8sarch.cluster.kubelet.sources import CONFIG_MAPS, SECRETS, sources_in
 
-from .documents import ITEMS_MAX, PLURALS, Stored, owner_of, reference_of, short
+from .documents import ITEMS_MAX, PLURALS, Stored, owner_of, reference_of, shorten
 from .rows import DiskState, ObjectRow
 
 CLAIMS = "persistentvolumeclaims"
@@ -27,7 +27,7 @@ def list_uses(pod: Document) -> list[str]:
         if source.resource in (CONFIG_MAPS, SECRETS)
     ]
     return [
-        reference_of(resource, f"{pod['metadata']['namespace']}/{short(name, 253)}")
+        reference_of(resource, f"{pod['metadata']['namespace']}/{shorten(name, 253)}")
         for resource, name in (claims + sources)[:ITEMS_MAX]
     ]
 
@@ -39,7 +39,7 @@ def find_target_node(pod: Document) -> str:
     for term in (required.get("nodeSelectorTerms") or ())[:1]:
         for requirement in term.get("matchFields") or ():
             if requirement.get("operator") == "In" and requirement.get("values"):
-                return short(requirement["values"][0])
+                return shorten(requirement["values"][0])
     return ""
 
 
@@ -68,7 +68,7 @@ def add_targets(objects: dict[str, ObjectRow], stored: Stored) -> None:
             objects[reference_of(resource, key)]["targets"] = sorted(islice(targets, ITEMS_MAX))
     for key, document in stored["horizontalpodautoscalers"].items():
         target = document["spec"].get("scaleTargetRef") or {}
-        name = f"{key.partition('/')[0]}/{short(target.get('name'), 253)}"
+        name = f"{key.partition('/')[0]}/{shorten(target.get('name'), 253)}"
         objects[reference_of("horizontalpodautoscalers", key)]["targets"] = [
             reference_of(PLURALS.get(target.get("kind", ""), ""), name)
         ]
@@ -109,7 +109,7 @@ def add_disks(objects: dict[str, ObjectRow], stored: Stored) -> None:
             state = "attached" if (attachment.get("status") or {}).get("attached") else "attaching"
             if "deletionTimestamp" in attachment["metadata"]:
                 state = "detaching"
-        objects[reference_of(CLAIMS, key)]["disk"] = {"volume": name, "node": short(node), "state": state}
+        objects[reference_of(CLAIMS, key)]["disk"] = {"volume": name, "node": shorten(node), "state": state}
 
 
 def find_volume_node(volume: Document) -> str:

@@ -8,7 +8,7 @@ from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.runtime.containers import Containers, Process, Sandbox
 
-from .documents import ITEMS_MAX, Stored, short
+from .documents import ITEMS_MAX, Stored, shorten
 from .rows import PodSetting
 
 READS_SHOWN = 2
@@ -36,8 +36,8 @@ def compare_settings(cluster: Cluster, pod: Document, stored: Stored) -> list[Po
             seen.add((resource, source, key))
             is_secret = resource == "secrets"
             is_old = wanted != (b64encode(value.encode(errors="replace")).decode() if is_secret else value)
-            shown = "•••" if is_secret else short(value, 24)
-            rows.append({"how": how, "name": short(name), "value": shown, "old": is_old})
+            shown = "•••" if is_secret else shorten(value, 24)
+            rows.append({"how": how, "name": shorten(name), "value": shown, "old": is_old})
     return rows if len(rows) <= READS_SHOWN else sorted(rows, key=lambda row: not row["old"])[:READS_SHOWN]
 
 

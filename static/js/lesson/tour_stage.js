@@ -1,4 +1,4 @@
-/** Draws the recorded frames of a tour (k8sarch/sandbox/web/tour_recording.py). */
+/** Draws the recorded frames of a tour (k8sarch/sandbox/engine/jobs/tours.py). */
 import { requireElement } from '../sandbox/dom.js';
 import { t } from '../sandbox/i18n.js';
 import { drawOverview } from '../sandbox/scenes/cluster/overview.js';

@@ -1,4 +1,4 @@
-/** Plays the turning points around an embedded moment (k8sarch/sandbox/engine/jobs/moment_recordings.py). */
+/** Plays the turning points around an embedded moment (k8sarch/sandbox/engine/jobs/moments.py). */
 import { t } from '../i18n.js';
 
 /** @import { Request, ServerMessage } from './protocol.js' */

@@ -86,9 +86,11 @@ class Cluster:
         self.quota = Quota.for_workers(workers_max)._replace(
             written=WRITTEN_MAX if keeps_history else maxsize
         )
-        self.given = 0  # number of executed commands
+        self.command_count = 0  # number of executed commands
         # The commands to come, with their times. None stands for a call of `plan_accident`.
-        self.past: tuple[tuple[Instant, Command | None], ...] = tuple(map(past_command, spec.past))
+        self.planned_commands: tuple[tuple[Instant, Command | None], ...] = tuple(
+            map(past_command, spec.past)
+        )
         self.accidents = accidents_of(spec)  # still to come
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
@@ -100,9 +102,9 @@ class Cluster:
             self.configuration = self.configuration._replace(endpoint="")
             # Stored tapes were made with a load balancer. Its latency decides how the scheduler breaks ties.
             self.world.links.slow_server = default_server(self.world)
-        self.installed = seconds(spec.certificates) - VALID_FOR  # when the certificates were made
+        self.installed_at = seconds(spec.certificates) - VALID_FOR  # when the certificates were made
         names = (*spec.control_plane_names(), *spec.worker_names())
-        self.world.because = (self.world.journal.enter(0, (), ClusterRacked(spec.seed, names)),)
+        self.world.because = (self.world.journal.append(0, (), ClusterRacked(spec.seed, names)),)
         self.add_machines()
 
     # Machines
@@ -150,7 +152,7 @@ class Cluster:
             self.world.because = beginning
             machines.append(self.add_worker(name, spec.zone_of_worker(number)))
         workstation = self.world.add_machine("workstation", OUTSIDE, "a")
-        admin = admin_kubeconfig(self.configuration, spec.control_plane_names(), self.installed)
+        admin = admin_kubeconfig(self.configuration, spec.control_plane_names(), self.installed_at)
         workstation.programs = {
             "kubectl": (Kubectl, {"kubeconfig": "" if spec.is_bare else admin}),
             "api-client": (ApiClient, {}),
@@ -171,7 +173,7 @@ class Cluster:
         with a running control plane."""
         world, ends = self.world, (f"{machine.name}/kubelet", f"{machine.name}/runtime")
         for sender, to in (ends, ends[::-1]):
-            world.route(sender, to, None).latency = 0
+            world.build_route(sender, to, None).latency = 0
         machine.power_on()
         world.run(0)
         world.routes.clear()
@@ -215,7 +217,7 @@ class Cluster:
             prepare_bare_machine(machine)
             return
         configuration = self.configuration._replace(version=self.version_for_new_node())
-        prepare_machine(machine, configuration, self.spec.control_plane_names(), self.installed)
+        prepare_machine(machine, configuration, self.spec.control_plane_names(), self.installed_at)
 
     def version_for_new_node(self) -> str:
         """Return the version of the oldest API server that runs, or else that of the spec."""
@@ -233,8 +235,8 @@ class Cluster:
         """
         command.check(self)
         self.world.run(self.world.now)
-        self.given += 1
-        number = self.take(command)
+        self.command_count += 1
+        number = self.record_and_execute(command)
         self.plan_accident(command)
         return number
 
@@ -243,14 +245,20 @@ class Cluster:
         A stopped process can also be started in a terminal, so it is polled every second."""
         if not self.accidents:
             return
-        last, self.past = self.accident, tuple(each for each in self.past if each[1] is not None)
-        is_over = isinstance(command, EndFault) and command.fault == last and not self.past
-        if isinstance(last, StopProcess) and not is_over and not self.past:
+        last, self.planned_commands = (
+            self.accident,
+            tuple(each for each in self.planned_commands if each[1] is not None),
+        )
+        is_over = isinstance(command, EndFault) and command.fault == last and not self.planned_commands
+        if isinstance(last, StopProcess) and not is_over and not self.planned_commands:
             is_over = self.world.process(f"{last.machine}/{last.process}") is not None
-            self.past = () if is_over else ((self.now + seconds(1), None),)
+            self.planned_commands = () if is_over else ((self.now + seconds(1), None),)
         if last is None or is_over:
             self.accident, self.accidents = self.accidents[0], self.accidents[1:]
-            self.past = (*self.past, (self.now + ACCIDENT_AFTER, ByColleague(StartFault(self.accident))))
+            self.planned_commands = (
+                *self.planned_commands,
+                (self.now + ACCIDENT_AFTER, ByColleague(StartFault(self.accident))),
+            )
 
     def start_round(self, rounds: Rounds) -> None:
         """Begin the next round of the spec. A colleague gives its commands."""
@@ -259,13 +267,13 @@ class Cluster:
         for name, value in names.items():
             lines = tuple(line.replace(f"{{{name}}}", value) for line in lines)
         coming = [(self.now + 1 + delay, command) for delay, command in map(past_command, lines)]
-        self.past = tuple(sorted([*self.past, *coming], key=lambda each: each[0]))
+        self.planned_commands = tuple(sorted([*self.planned_commands, *coming], key=lambda each: each[0]))
 
-    def take(self, command: Command) -> int:
+    def record_and_execute(self, command: Command) -> int:
         """Enter a command into the journal and execute it."""
         world = self.world
         done = command.line().removeprefix(f"{ByInstructor.verb} ")
-        number = world.journal.enter(world.now, (), CommandGiven(done, command.describe()))
+        number = world.journal.append(world.now, (), CommandGiven(done, command.describe()))
         world.because = (number,)
         world.traces.command = 0 if isinstance(command, ByColleague) else number
         command.execute(self)
@@ -275,17 +283,17 @@ class Cluster:
     def run(self, until: Instant, events_max: int = sys.maxsize) -> int:
         """Advance the time; see World.run."""
         left = events_max
-        while left and self.past and self.past[0][0] <= until:
-            at, command = self.past[0]
+        while left and self.planned_commands and self.planned_commands[0][0] <= until:
+            at, command = self.planned_commands[0]
             left -= self.world.run(at, left)
             if left:
-                self.past = self.past[1:]
+                self.planned_commands = self.planned_commands[1:]
                 if command is None:
                     self.plan_accident(None)
                     continue
                 with suppress(CommandError):  # there is no such machine
                     command.check(self)
-                    self.take(command)
+                    self.record_and_execute(command)
         return events_max - left + self.world.run(until, left)
 
     def take_changes(self) -> list[Change]:
@@ -315,7 +323,7 @@ class Cluster:
     def adopt(self, spec: ClusterSpec) -> None:
         """Continue as the cluster of a spec that differs only in a `past` that is still to come, and in its
         `warm_up`."""
-        self.spec, self.past = spec, tuple(map(past_command, spec.past))
+        self.spec, self.planned_commands = spec, tuple(map(past_command, spec.past))
 
     def served_version(self) -> Document:
         """The document at /version."""
@@ -345,7 +353,7 @@ class Cluster:
                 component.die()
             machine.components.clear()
             machine.disk.files.clear()
-            machine.invocations, machine.waiting, machine.root.watcher = {}, {}, None
+            machine.invocations, machine.release_callbacks, machine.root.watcher = {}, {}, None
         world.machines.clear()
         world.routes.clear()
         world.held.clear()

@@ -129,7 +129,7 @@ class Writer(pickle.Pickler):
 
     def __init__(self, file: io.BytesIO) -> None:
         super().__init__(file, protocol=pickle.HIGHEST_PROTOCOL)
-        self.kept: list[Any] = []
+        self.shared_objects: list[Any] = []
         self.dispatch_table = (
             copyreg.dispatch_table
             | dict.fromkeys(UNCHANGING, self.share)
@@ -139,7 +139,7 @@ class Writer(pickle.Pickler):
 
     def share(self, thing: Any) -> tuple[Any, ...]:
         """Share the object: write only its index in the list."""
-        kept = self.kept
+        kept = self.shared_objects
         kept.append(thing)
         return shared, (len(kept) - 1,)
 
@@ -167,11 +167,11 @@ class Reader(pickle.Unpickler):
 
     def __init__(self, content: bytes, kept: list[Any]) -> None:
         super().__init__(io.BytesIO(content))
-        self.kept = kept
+        self.shared_objects = kept
 
     def find_class(self, module: str, name: str) -> Any:
         if (module, name) == (__name__, "shared"):
-            return self.kept.__getitem__
+            return self.shared_objects.__getitem__
         if (module, name) not in NAMED:
             NAMED[module, name] = super().find_class(module, name)
         return NAMED[module, name]
@@ -195,7 +195,7 @@ class Compressing:
 class WorldSnapshot:
     """A snapshot of some objects at one instant."""
 
-    __slots__ = ("content", "kept")
+    __slots__ = ("content", "shared_objects")
 
     def __init__(self, things: Iterable[Any]) -> None:
         file = io.BytesIO()
@@ -203,7 +203,7 @@ class WorldSnapshot:
         writer.dump(tuple(things))
         del writer.dispatch_table  # breaks a reference cycle, which would cost the garbage collector time
         self.content: bytes = file.getvalue()
-        self.kept: list[Any] = writer.kept
+        self.shared_objects: list[Any] = writer.shared_objects
 
     @property
     def size(self) -> int:
@@ -212,7 +212,7 @@ class WorldSnapshot:
 
     def restore(self) -> tuple[Any, ...]:
         """Restore the objects. Nothing that can be modified is shared."""
-        return Reader(self.content, self.kept).load()
+        return Reader(self.content, self.shared_objects).load()
 
     def packed(self) -> "PackedSnapshot":
         """A compressed copy that shares nothing. It takes about 50 ms of computing and can run in any

@@ -54,7 +54,7 @@ class Tape:
         """Replay the tape up to the instant `until`. `cluster` is an earlier state of the same tape to
         continue from."""
         playing = cluster or Cluster(self.spec)
-        for at, line in self.lines[playing.given :]:
+        for at, line in self.lines[playing.command_count :]:
             if at > until:
                 break
             playing.run(at)

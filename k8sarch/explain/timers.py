@@ -247,7 +247,7 @@ def of_a_pod(component: Component, name: str, argument: Any) -> tuple[str, str, 
 def server_of(component: Component) -> str:
     """Return the address of the API server that a client uses, or used last."""
     client = getattr(component, "client", None)
-    return "" if client is None else client.server or client.given_up
+    return "" if client is None else client.server or client.previous_server
 
 
 def anything_down(world: World) -> bool:

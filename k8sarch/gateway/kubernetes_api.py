@@ -432,7 +432,8 @@ class Gateway:
                     self._wake.clear()
                     await self._wake.wait()
                 cluster.run(
-                    cluster.world.event_queue.due(cluster.now) or cluster.now, events_max=EVENTS_A_TURN
+                    cluster.world.event_queue.next_instant(cluster.now) or cluster.now,
+                    events_max=EVENTS_A_TURN,
                 )
                 cluster.run(cluster.now + 1_000_000, events_max=EVENTS_A_TURN)
                 await asyncio.sleep(0)

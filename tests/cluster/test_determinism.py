@@ -56,7 +56,7 @@ def digest_of(changes: list[Change]) -> str:
     """The digest of a journal with these changes."""
     journal = Journal()
     for change in changes:
-        journal.enter(change.at, change.because, change.fact)
+        journal.append(change.at, change.because, change.fact)
     return journal.digest.hex()
 
 

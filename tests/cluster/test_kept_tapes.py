@@ -29,7 +29,7 @@ def test_kept_tape_replays_and_finds_its_objects(path: Path):
 
     cluster = tape.play(tape.end)
 
-    assert cluster.given == len(tape.lines)
+    assert cluster.command_count == len(tape.lines)
     assert cluster.digest == tape.digest or tape.release != release()
     if path.parent.name in WITH_OTHER_NAMES:
         assert failures(cluster), "it finds its pods: remove the release from WITH_OTHER_NAMES"

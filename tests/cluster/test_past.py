@@ -21,7 +21,7 @@ def test_commands_of_the_past_are_a_colleagues_and_on_no_tape():
     assert (seconds(12), "A colleague typed: kubectl cordon worker-2") in [
         (change.at, change.fact.describes) for change in given
     ]
-    assert cluster.given == 0
+    assert cluster.command_count == 0
     assert Tape(spec).play(seconds(30)).digest == cluster.digest
 
 

@@ -202,7 +202,7 @@ def test_missed_events_are_handled_in_several_events(target):
     for number in range(200):
         target.cluster.execute(pod_command(number))
         target.cluster.run(target.cluster.now + seconds(1) // 100)
-    informer.connected()
+    informer.on_connected()
     target.run(1)
     assert 40_000 < target.costliest.cost < 60_000
     assert sum(key.startswith("default/") for key in informer.cache) == 200

@@ -42,7 +42,7 @@ async def test_cluster_error_fails_pending_and_later_requests():
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, app="none"))
     gateway = Gateway(cluster, "max")
     client = cluster.workstation_process("api-client")
-    cluster.world.enter(1, client, lambda _argument: 1 / 0, None, ())
+    cluster.world.schedule(1, client, lambda _argument: 1 / 0, None, ())
 
     for _ in range(2):
         task, sent = await start_get(gateway, PODS)

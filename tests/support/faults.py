@@ -39,11 +39,11 @@ class Defective(faults.Fault):
             case "raises":
                 raise ValueError
             case "raises-later":
-                world.enter(seconds(1) // 10, world, int, "x", ())
+                world.schedule(seconds(1) // 10, world, int, "x", ())
             case "raises-in-projection":
-                world.journal.enter(world.now, (), Undrawable())
+                world.journal.append(world.now, (), Undrawable())
             case "never-ends":
-                world.enter(seconds(1) // 10, world, compute_for, float("inf"), ())
+                world.schedule(seconds(1) // 10, world, compute_for, float("inf"), ())
 
 
 def register(monkeypatch: pytest.MonkeyPatch) -> None:

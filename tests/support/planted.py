@@ -120,7 +120,7 @@ def watch_event_lost(monkeypatch):
 
 def cache_not_relisted(monkeypatch):
     """A client whose version is too old goes on from the newest, without listing what it missed."""
-    refused = informer.Informer.refused
+    refused = informer.Informer.on_refused
 
     def careless(self, status):
         version = self.version
@@ -128,7 +128,7 @@ def cache_not_relisted(monkeypatch):
         if self.must_list and version:
             self.must_list, self.version = False, str(self.client.component.world.milestones["revision"])
 
-    monkeypatch.setattr(informer.Informer, "refused", careless)
+    monkeypatch.setattr(informer.Informer, "on_refused", careless)
     monkeypatch.setattr(watch_cache, "HISTORY_MAX", 8)  # so that versions become too old soon
 
 

@@ -100,7 +100,9 @@ class Definitions:
         definition = self.server.cache.find(DEFINITIONS, name)
         if definition is None or not CustomResourceDefinition(definition).is_being_deleted:
             return
-        if any(each.parent and each.kind.plural == name for each in self.server.writes.under_way()):
+        if any(
+            each.parent and each.kind.plural == name for each in self.server.writes.operations_in_flight()
+        ):
             return  # or each deleted object would start another deletion of all the others
         left = [each for each in self.server.cache.all(name) if "deletionTimestamp" not in each["metadata"]]
         if left and is_established(definition):

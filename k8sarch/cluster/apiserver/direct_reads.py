@@ -50,7 +50,7 @@ class DirectRead:
         server = self.server
         number = server.world.milestones.get(COUNT, 0)
         try:
-            user = server.bearer(token) if token else server.identify(ANONYMOUS)
+            user = server.identify_bearer(token) if token else server.identify(ANONYMOUS)
             try:
                 request = routes.parse(number, method, self.target, None, user=user.name)
             except NoSuchPath:  # not the path of a kind

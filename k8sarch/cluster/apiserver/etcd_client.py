@@ -143,6 +143,6 @@ class EtcdClient(Part):
         ):
             self.keep_alive()
         elif server.etcd in server.connections:
-            world.because = server.silence(0, of=server.etcd.partition("/")[0])
+            world.because = server.silence_causes(0, of=server.etcd.partition("/")[0])
             server.close_connection(server.etcd)
-            server.closed(server.etcd)
+            server.on_connection_closed(server.etcd)

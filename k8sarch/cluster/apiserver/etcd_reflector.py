@@ -83,18 +83,20 @@ class EtcdReflector(Part):
             self.follow_from(self.server.cache.revision + 1)
             return
         reading = Operation(Request(0, "list", ""), "", Resource, NOBODY, (), self.server.world.now)
-        self.server.ask(reading, Range(self.server.next_id(), storage.ROOT, storage.END), self.objects_read)
+        self.server.ask_etcd(
+            reading, Range(self.server.next_id(), storage.ROOT, storage.END), self.on_range_reply
+        )
 
-    def objects_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_range_reply(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned all objects: fill the cache and start to watch."""
         world, self.era = self.server.world, answer.era
         objects: Objects = []
         for key_value in answer.key_values:
             place = storage.place_of(key_value.key)
             if place is not None:
-                number = self.change_of(key_value.mod_revision)
+                number = self.find_change_number(key_value.mod_revision)
                 objects.append(
-                    (*place, self.guarded(storage.decoded(key_value)), (number,) if number else ())
+                    (*place, self.freeze_if_guarded(storage.decoded(key_value)), (number,) if number else ())
                 )
         if self.era != world.recorded_era and world.recorded_cache is not None:
             self.record_replacement(answer.revision, objects)
@@ -113,7 +115,7 @@ class EtcdReflector(Part):
         """Fill the cache. What a replacement of etcd's data has changed gets that as its cause."""
         world, cache = self.server.world, self.server.cache
         cache.fill(revision, objects)
-        for plural, key, document, causes in world.replaced:
+        for plural, key, document, causes in world.replaced_objects:
             found = cache.objects.get(plural, {}).get(key)
             if found is None:
                 cache.removed(plural, key, revision, document, causes, world.now)
@@ -123,7 +125,7 @@ class EtcdReflector(Part):
     def record_replacement(self, revision: int, objects: Objects) -> None:
         """etcd has other data than before: record the differences."""
         world = self.server.world
-        world.replaced, world.revisions, world.rounds = [], {}, {}
+        world.replaced_objects, world.revisions, world.commit_details = [], {}, {}
         because = (self.era or world.milestones["data replaced"],)
         before = {
             (plural, key): cached.document
@@ -136,7 +138,7 @@ class EtcdReflector(Part):
             names = metadata.get("namespace"), metadata["name"], metadata.get("uid", "")
             fact = RoutineStored if plural in ("events", "leases") else ObjectStored
             stored = fact(verb, plural, *names, revision, document, "etcd", what, (), ())
-            world.replaced.append((plural, key, document, (self.server.record(stored, because),)))
+            world.replaced_objects.append((plural, key, document, (self.server.record(stored, because),)))
 
         uids = {(plural, key): document["metadata"].get("uid") for plural, key, document, _ in objects}
         for place, document in list(before.items()):
@@ -154,10 +156,10 @@ class EtcdReflector(Part):
         watch = Watch(WATCH_ID, storage.ROOT, storage.END, revision, wants_progress=True)
         self.server.send(self.server.etcd, watch, ())
 
-    def watch_started(self, message: WatchCreated) -> None:
+    def on_watch_created(self, message: WatchCreated) -> None:
         """The watch has started. The next read shows whether etcd answers."""
         self.is_following = True
-        self.server.etcd_connected()
+        self.server.on_etcd_connected()
         self.do_housekeeping(None)
         self.server.restoration.start()
 
@@ -192,7 +194,7 @@ class EtcdReflector(Part):
         world, cache, revision = server.world, server.cache, message.revision
         is_new = self.is_recording and world.is_new_milestone("revision", revision)
         because = world.because
-        number = self.change_of(revision)
+        number = self.find_change_number(revision)
         # it is already in the cache and only needs to be recorded
         is_known = revision <= cache.revision
         if not is_new and is_deletion_of_several(message.events):
@@ -202,7 +204,7 @@ class EtcdReflector(Part):
             if place is None:
                 continue
             plural, key = place
-            document = self.document_of(event)
+            document = self.decode_event(event)
             if is_new:
                 number = self.record_revision(plural, revision, event, document, because)
             if is_known:
@@ -219,22 +221,22 @@ class EtcdReflector(Part):
             elif plural in ("clusterroles", "clusterrolebindings"):  # its probes need a right
                 server.machine.health_changed(server.name)
         if is_new:
-            world.rounds.pop(revision, None)
+            world.commit_details.pop(revision, None)
         if not is_known:
             cache.revision = revision
-        for operation in server.writes.done.pop(revision, ()):
+        for operation in server.writes.committed.pop(revision, ()):
             server.writes.finish(operation, (number,) if number else because)
         if server.reads.waiting:
             server.reads.resume_waiting()
 
-    def document_of(self, event: Event) -> Document:
+    def decode_event(self, event: Event) -> Document:
         """The object of an event. For a deletion: its last state, with the revision of the deletion."""
         if event.kind == DELETE:
             assert event.previous is not None, "only what was there can be deleted"
-            return self.guarded(storage.decoded(event.previous, event.key_value.mod_revision))
-        return self.guarded(storage.decoded(event.key_value))
+            return self.freeze_if_guarded(storage.decoded(event.previous, event.key_value.mod_revision))
+        return self.freeze_if_guarded(storage.decoded(event.key_value))
 
-    def guarded(self, document: Document) -> Document:
+    def freeze_if_guarded(self, document: Document) -> Document:
         """The document, frozen if this world guards its documents."""
         return frozen(document) if self.is_guarded else document
 
@@ -260,7 +262,7 @@ class EtcdReflector(Part):
             # A routine status report has no causes. If it changes the node, a fault has delayed it.
             because = (self.server.world.newest_state_change,)
         metadata = document["metadata"]
-        asked, round_ = self.server.world.rounds.get(revision, ((), ()))
+        asked, round_ = self.server.world.commit_details.get(revision, ((), ()))
         *request, user = asked or ("",)
         handler = self.server.world.process_as(request[1], type(self.server)) if request else None
         writer = storage.writer_of(event.key_value.value) if event is not None else ""
@@ -287,11 +289,11 @@ class EtcdReflector(Part):
         revisions.pop(revision - CHANGES_REMEMBERED, None)
         return number
 
-    def change_of(self, revision: int) -> int:
+    def find_change_number(self, revision: int) -> int:
         """The number of the change that recorded a revision, or 0 when it is no longer kept."""
         return self.server.world.revisions.get(revision, 0) if self.is_recording else 0
 
-    def watch_ended(self, message: WatchCancelled) -> None:
+    def on_watch_cancelled(self, message: WatchCancelled) -> None:
         """The watch ended. If revisions that we have not seen are compacted, read everything again and end
         all watches of our clients."""
         self.lose_etcd()
@@ -308,7 +310,7 @@ class EtcdReflector(Part):
         stored."""
         self.is_following = False
         self.server.machine.health_changed(self.server.name)
-        done, self.server.writes.done = self.server.writes.done, {}
+        done, self.server.writes.committed = self.server.writes.committed, {}
         for operations in done.values():
             for operation in operations:
                 self.server.writes.finish(operation, operation.because)

@@ -67,7 +67,7 @@ class Kubelets:
         if request.subresource == "log":
             log_options(request.name or "", request.options, self.server.now)
         self.server.writes.locate(operation)
-        self.server.ask(operation, Range(self.server.next_id(), operation.key), self.pod_read)
+        self.server.ask_etcd(operation, Range(self.server.next_id(), operation.key), self.pod_read)
 
     def pod_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned the pod: ask the kubelet of its node. Raises StatusError."""
@@ -177,7 +177,7 @@ class Kubelets:
             error = BackendError(f'Get "https://{where}/{forwarded.path}": dial tcp {where}: {why}')
         elif forwarded.operation.request.subresource == "proxy":
             error = ServiceUnavailable(f"{NOT_REACHED} {forwarded.path}: {why}")
-        trouble = self.server.silence(0, of=forwarded.kubelet.partition("/")[0])
+        trouble = self.server.silence_causes(0, of=forwarded.kubelet.partition("/")[0])
         self.server.fail(forwarded.operation, error, trouble)
 
     # Followed logs

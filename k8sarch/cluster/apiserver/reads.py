@@ -49,7 +49,7 @@ class Reads(Part):
         if request.options.get("resourceVersion") == "0" and self.server.cache.is_filled:
             self.send_object(operation)
         else:
-            self.server.ask(operation, Range(self.server.next_id(), operation.key), self.object_read)
+            self.server.ask_etcd(operation, Range(self.server.next_id(), operation.key), self.object_read)
 
     def object_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned the object."""
@@ -77,7 +77,7 @@ class Reads(Part):
         check_form(request.options)
         page = pages.page_of(request, kind)
         if page is not None:
-            self.server.ask(operation, page.etcd_request(self.server.next_id()), self.page_read)
+            self.server.ask_etcd(operation, page.etcd_request(self.server.next_id()), self.page_read)
         else:
             self.when_fresh(operation, self.send_list)
 
@@ -103,7 +103,9 @@ class Reads(Part):
         if version is None:
             operation.current = None
             operation.when_fresh = step
-            self.server.ask(operation, Range(self.server.next_id(), storage.HEALTH_KEY), self.freshness_known)
+            self.server.ask_etcd(
+                operation, Range(self.server.next_id(), storage.HEALTH_KEY), self.freshness_known
+            )
         else:
             self.when_reached(operation, version, step)
 

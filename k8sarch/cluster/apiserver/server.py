@@ -209,12 +209,12 @@ class APIServer(Component):
                 self.handle(message, sender)
             case TxnReply() | RangeReply():
                 self.etcd_trouble = ()
-                self.answered(message)
+                self.on_etcd_reply(message)
             case Request() | Ping() if sender not in self.connections:
                 # The request belongs to a connection of an earlier process. TCP answers with a reset.
                 self.answer(sender, ConnectionClosed(self.address), ())
             case Refused():
-                self.request_refused(message)
+                self.on_etcd_refusal(message)
             case StopWatch():
                 if not self.cache.end_watch(sender, message.watch_id):
                     self.kubelets.stop(sender, message.watch_id)
@@ -232,19 +232,19 @@ class APIServer(Component):
             case ReadyCheck():
                 self.check_ready(message, sender)
             case WatchCreated():
-                self.reflector.watch_started(message)
+                self.reflector.on_watch_created(message)
             case WatchCancelled():
-                self.reflector.watch_ended(message)
+                self.reflector.on_watch_cancelled(message)
             case Measured():
                 self.metrics.measured(message, sender)
             case ConnectionClosed():
-                self.closed(message.by)
+                self.on_connection_closed(message.by)
             case ConnectionRefused(message=ReadLog() | RunCommand() | ForwardPort()):
                 self.kubelets.refused(message.message.id)
             case ConnectionRefused(message=Measure()):
                 pass  # the metrics of that node are missing
             case ConnectionRefused():
-                self.refused_by_etcd(message)
+                self.on_connection_refused(message)
             case _:
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
@@ -263,7 +263,7 @@ class APIServer(Component):
                 if user is None:
                     token = options.get("token")
                     user = (
-                        self.bearer(token)
+                        self.identify_bearer(token)
                         if token
                         else self.identify(request.user, request.certificate, client)
                     )
@@ -320,7 +320,7 @@ class APIServer(Component):
             raise Unauthorized()
         return user
 
-    def bearer(self, token: str) -> User:
+    def identify_bearer(self, token: str) -> User:
         """The user of a token. Raises Unauthorized."""
         if TOKEN.fullmatch(token):
             return bootstrap_user(token, self.writes.objects, self.clock)
@@ -397,7 +397,7 @@ class APIServer(Component):
         """Send the response of a successful operation."""
         parent = operation.parent
         if parent is not None:
-            self.writes.object_deleted(parent, body, because)
+            self.writes.on_object_deleted(parent, body, because)
             return
         warnings = (*operation.kind.deprecations, *getattr(operation.outcome, "warnings", ()))
         warnings = warnings and limited_warnings(warnings)
@@ -410,14 +410,14 @@ class APIServer(Component):
         if parent is None:
             self.refuse(operation.request, operation.client, error, because, operation.asked)
         elif error.reason == "NotFound":
-            self.writes.object_deleted(parent, None, operation.because)
+            self.writes.on_object_deleted(parent, None, operation.because)
         elif parent.left > 0:
             parent.left = 0  # only the first error is reported
             self.refuse(parent.request, parent.client, error, because, parent.asked)
 
     # Asking etcd
 
-    def ask(self, operation: Operation, message: Range | Txn, step: Callable[..., None]) -> None:
+    def ask_etcd(self, operation: Operation, message: Range | Txn, step: Callable[..., None]) -> None:
         """Send a request to etcd, as soon as there is a connection. `step(operation, answer)` handles the
         answer."""
         operation.question, operation.step = message, step
@@ -431,7 +431,7 @@ class APIServer(Component):
     def watch_deadline(self, deadline: Instant) -> None:
         timer = self.armed.get("requests")
         if timer is None or deadline < timer.due:
-            self.arm("requests", max(deadline - self.now, 0), self.requests_overdue, then=THEN_OVERDUE)
+            self.arm("requests", max(deadline - self.now, 0), self.expire_requests, then=THEN_OVERDUE)
 
     def drop_unsent(self, client: str, request_id: int | None = None) -> None:
         """Drop the unsent requests of a client, or only the one with `request_id`."""
@@ -441,7 +441,7 @@ class APIServer(Component):
                 self.flow_control.release((client, operation.request.id))
                 del self.pending[number]
 
-    def etcd_connected(self) -> None:
+    def on_etcd_connected(self) -> None:
         """Send the waiting requests to etcd, and accept the waiting clients."""
         unsent, self.unsent = self.unsent, []
         for operation in filter(None, map(self.pending.get, unsent)):
@@ -456,22 +456,22 @@ class APIServer(Component):
         self.last_id += 1
         return self.last_id
 
-    def answered(self, message: TxnReply | RangeReply) -> None:
+    def on_etcd_reply(self, message: TxnReply | RangeReply) -> None:
         """etcd answered: continue the operation that waits for it."""
         operation = self.pending.pop(message.id, None)
         if operation is not None:
             self.proceed(operation, operation.step, message)
 
-    def request_refused(self, refusal: Refused) -> None:
+    def on_etcd_refusal(self, refusal: Refused) -> None:
         """etcd's client repeats a read that has timed out, but no write. Source: `client/v3/retry.go`."""
         self.etcd_trouble = self.world.because
         operation = self.pending.get(refusal.id)
         if operation is not None and refusal.reason == TIMED_OUT and is_repeatable(operation):
             self.send(self.etcd, operation.question, operation.because)
         else:
-            self.failed(refusal.id, error_of(refusal), self.etcd_trouble)
+            self.fail_pending(refusal.id, error_of(refusal), self.etcd_trouble)
 
-    def failed(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
+    def fail_pending(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
         """etcd refused a request or cannot be reached."""
         operation = self.pending.pop(number, None)
         if operation is None:
@@ -482,14 +482,16 @@ class APIServer(Component):
         else:
             self.fail(operation, error, trouble)
 
-    def requests_overdue(self, _: None) -> None:
+    def expire_requests(self, _: None) -> None:
         """Fail the operations that have waited too long for etcd."""
         for number, operation in list(self.pending.items()):
             if deadline_of(operation) <= self.now:
                 error = (
                     Timeout(WRITE_TOO_LATE) if operation.request.verb in WRITES else read_timeout(operation)
                 )
-                self.failed(number, error, self.health_causes() or self.silence(0, of=self.machine.name))
+                self.fail_pending(
+                    number, error, self.health_causes() or self.silence_causes(0, of=self.machine.name)
+                )
         self.unsent = [number for number in self.unsent if number in self.pending]
         if self.pending:
             self.watch_deadline(min(map(deadline_of, self.pending.values())))
@@ -507,9 +509,9 @@ class APIServer(Component):
         for peer in list(self.connections):
             process = self.world.process(peer)
             if peer != self.etcd and (process is None or self.address not in process.connections):
-                self.closed(peer)
+                self.on_connection_closed(peer)
 
-    def closed(self, peer: str) -> None:
+    def on_connection_closed(self, peer: str) -> None:
         """A connection was closed. Reconnect to etcd; for a client, drop its watches and pending
         responses."""
         if peer == self.etcd:
@@ -534,12 +536,12 @@ class APIServer(Component):
         if is_repeatable(operation):
             self.unsent.append(number)
         else:
-            self.failed(number, StoreError("etcdserver: server stopped"), self.etcd_trouble)
+            self.fail_pending(number, StoreError("etcdserver: server stopped"), self.etcd_trouble)
 
-    def refused_by_etcd(self, refusal: ConnectionRefused) -> None:
+    def on_connection_refused(self, refusal: ConnectionRefused) -> None:
         """Nothing listens at the address of etcd or of a client."""
         if refusal.to != self.etcd:
-            self.closed(refusal.to)
+            self.on_connection_closed(refusal.to)
             return
         if isinstance(refusal.message, Range | Txn) and self.cache.is_filled:
             self.unsent.append(refusal.message.id)

@@ -58,19 +58,19 @@ EXPIRY_COST = 50  # of deleting one event
 class Writes(Part):
     """The write requests of one API server."""
 
-    __slots__ = ("server", "done", "objects")
+    __slots__ = ("server", "committed", "objects")
 
     def __init__(self, server: APIServer) -> None:
         self.server = server
         # revision → operations that are answered when the cache has reached it
-        self.done: dict[int, list[Operation]] = {}
+        self.committed: dict[int, list[Operation]] = {}
         self.objects = Lookup(self)
 
     def write(self, operation: Operation) -> None:
         """Start a write, based on the cached object."""
         request, kind = operation.request, operation.kind
         if kind.plural in ANSWERS:
-            self.answer(operation)
+            self.answer_review(operation)
             return
         if kind is Binding:  # the older path of pods/NAME/binding
             name = get(request.body, "metadata.name") if isinstance(request.body, dict) else None
@@ -89,7 +89,7 @@ class Writes(Part):
         operation.is_fresh = True
         self.attempt(operation)
 
-    def answer(self, operation: Operation) -> None:
+    def answer_review(self, operation: Operation) -> None:
         """Answer a review, which is not stored."""
         request, kind = operation.request, operation.kind
         review, warnings = decode_body(request, kind, request.body)
@@ -129,7 +129,7 @@ class Writes(Part):
             if isinstance(error, NotYet) and world.now - operation.asked < PATIENCE:
                 self.server.after(RETRY_PAUSE, self.decide_again, (operation, objects.answers))
             elif objects.waited:
-                self.server.after(objects.waited, self.refused_by_webhook, (operation, error))
+                self.server.after(objects.waited, self.fail_after_webhooks, (operation, error))
             elif operation.is_fresh or not self.read_newest(operation):
                 raise
             return
@@ -166,11 +166,11 @@ class Writes(Part):
             return
         key = storage.etcd_key(reservation.kind, metadata["namespace"], metadata["name"])
         compare = Compare(key, "mod", int(metadata["resourceVersion"]))
-        put = self.put(key, storage.encoded(reservation.document, request.user))
-        message = Txn(self.server.next_id(), (compare,), (put,), (), self.note_of(operation))
-        self.server.ask(operation, message, self.reserved)
+        put = self.make_put(key, storage.encoded(reservation.document, request.user))
+        message = Txn(self.server.next_id(), (compare,), (put,), (), self.make_journal_note(operation))
+        self.server.ask_etcd(operation, message, self.on_reserve_reply)
 
-    def reserved(self, operation: Operation, answer: TxnReply) -> None:
+    def on_reserve_reply(self, operation: Operation, answer: TxnReply) -> None:
         """Carry out the write, or decide again when the cache has the newer status."""
         assert operation.outcome is not None, "it was decided before the reservation"
         if answer.succeeded:
@@ -180,10 +180,10 @@ class Writes(Part):
         else:
             raise Timeout("couldn't update PodDisruptionBudget due to conflicts", 10)
 
-    def put(self, key: str, value: Document) -> Put:
+    def make_put(self, key: str, value: Document) -> Put:
         return Put(key, frozen(value) if self.server.reflector.is_guarded else value)
 
-    def note_of(self, operation: Operation) -> tuple[Any, ...]:
+    def make_journal_note(self, operation: Operation) -> tuple[Any, ...]:
         """Who asked for a transaction, for the journal."""
         request = operation.request
         what = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
@@ -202,7 +202,7 @@ class Writes(Part):
         operation, answers = entry
         self.server.proceed(operation, self.attempt, answers)
 
-    def refused_by_webhook(self, entry: tuple[Operation, StatusError]) -> None:
+    def fail_after_webhooks(self, entry: tuple[Operation, StatusError]) -> None:
         """Respond with an error that had to wait for webhooks."""
         self.server.fail(*entry)
 
@@ -212,7 +212,7 @@ class Writes(Part):
             return
         coming = [
             other.outcome.document
-            for other in self.under_way()
+            for other in self.operations_in_flight()
             if other.request.verb == "create" and isinstance(other.outcome, Write)
         ]
         self.server.quota.check(operation.kind, new, self.server.cache, coming)
@@ -238,30 +238,30 @@ class Writes(Part):
         if not request.options.get("dryRun") and not is_duplicate:
             server.quota.count_written(operation.kind, new, written, server.world)
 
-    def under_way(self) -> Iterable[Operation]:
+    def operations_in_flight(self) -> Iterable[Operation]:
         """The operations whose result is not in the cache yet."""
-        return chain(self.server.pending.values(), *self.done.values())
+        return chain(self.server.pending.values(), *self.committed.values())
 
     def read_newest(self, operation: Operation) -> bool:
         """Read the object again, or for a creation its namespace. Returns False when that would not help."""
         request, kind = operation.request, operation.kind
         if operation.key:
-            self.server.ask(operation, Range(self.server.next_id(), operation.key), self.newest_read)
+            self.server.ask_etcd(operation, Range(self.server.next_id(), operation.key), self.on_newest_read)
             return True
         if kind.namespaced and self.server.cache.find("namespaces", request.namespace or "") is None:
             key = storage.FOLDERS["namespaces"] + (request.namespace or "")
-            self.server.ask(operation, Range(self.server.next_id(), key), self.namespace_read)
+            self.server.ask_etcd(operation, Range(self.server.next_id(), key), self.on_namespace_read)
             return True
         return False
 
-    def newest_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_newest_read(self, operation: Operation, answer: RangeReply) -> None:
         """The newest version of the object has arrived."""
         found = storage.decoded(answer.key_values[0]) if answer.key_values else None
         operation.current = served(operation.kind, found)
         operation.is_fresh = True
         self.attempt(operation)
 
-    def namespace_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_namespace_read(self, operation: Operation, answer: RangeReply) -> None:
         """The cache has caught up, so it is certain now whether the namespace exists."""
         operation.is_fresh = True
         self.attempt(operation)
@@ -275,7 +275,7 @@ class Writes(Part):
                 operation.current is None
                 and self.server.cache.find(kind.plural, key_of(document)) is not None
             ):
-                raise self.already_exists(kind, document)
+                raise self.already_exists_error(kind, document)
             self.server.reply(operation, *response_of(request, kind, outcome, document), operation.because)
             return
         key = operation.key or storage.etcd_key(
@@ -284,12 +284,12 @@ class Writes(Part):
         version = (
             int(operation.current["metadata"]["resourceVersion"]) if operation.current is not None else 0
         )
-        compare, note = Compare(key, "mod", version), self.note_of(operation)
+        compare, note = Compare(key, "mod", version), self.make_journal_note(operation)
         if isinstance(outcome, Remove):
             removals = tuple(Delete(each) for each in (key, *outcome.claims))
             message = Txn(self.server.next_id(), (compare,), removals, (Get(key),), note)
         else:
-            put = self.put(key, storage.encoded(kind.stored(document), request.user, operation.cached))
+            put = self.make_put(key, storage.encoded(kind.stored(document), request.user, operation.cached))
             if outcome.claims or outcome.freed:
                 compares = (compare, *(Compare(claim, "mod", 0) for claim in outcome.claims))
                 puts: tuple[Put | Delete | Get, ...] = (
@@ -301,9 +301,9 @@ class Writes(Part):
                 message = Txn(self.server.next_id(), compares, puts, reads, note)
             else:
                 message = Txn(self.server.next_id(), (compare,), (put,), (Get(key),), note)
-        self.server.ask(operation, message, self.written)
+        self.server.ask_etcd(operation, message, self.on_txn_reply)
 
-    def written(self, operation: Operation, answer: TxnReply) -> None:
+    def on_txn_reply(self, operation: Operation, answer: TxnReply) -> None:
         """The transaction was committed, or another write came first."""
         if answer.succeeded:
             if isinstance(operation.outcome, Write):
@@ -311,7 +311,7 @@ class Writes(Part):
             if self.server.cache.revision >= answer.revision or not self.server.reflector.is_following:
                 self.finish(operation, operation.because)
             else:
-                self.done.setdefault(answer.revision, []).append(operation)
+                self.committed.setdefault(answer.revision, []).append(operation)
             return
         operation.attempts += 1
         operation.is_fresh = True
@@ -331,10 +331,10 @@ class Writes(Part):
         assert operation.outcome is not None, "a creation was decided before it was sent"
         asked = operation.request.body.get("metadata", {}).get("name") or operation.request.name
         if is_taken and (asked or operation.attempts >= NAME_ATTEMPTS_MAX):
-            raise self.already_exists(operation.kind, operation.outcome.document)
+            raise self.already_exists_error(operation.kind, operation.outcome.document)
         self.attempt(operation)
 
-    def already_exists(self, kind: type[Resource], new: Document) -> AlreadyExists:
+    def already_exists_error(self, kind: type[Resource], new: Document) -> AlreadyExists:
         """The error for a new object whose name is taken."""
         error = AlreadyExists(kind.qualified(), new["metadata"]["name"])
         if get(self.server.cache.find(kind.plural, key_of(new)) or {}, "metadata.deletionTimestamp"):
@@ -398,7 +398,7 @@ class Writes(Part):
         self.locate(operation)
         self.attempt(operation)
 
-    def object_deleted(self, parent: Operation, body: Document | None, because: Causes) -> None:
+    def on_object_deleted(self, parent: Operation, body: Document | None, because: Causes) -> None:
         """One object of a deletecollection was deleted, or did not exist any more."""
         if parent.left <= 0:
             return
@@ -464,7 +464,7 @@ class Lookup:
     def newest(self, plural: str) -> list[Document]:
         """All objects of a kind, including the writes of this server that are not committed yet."""
         found = {key_of(document): document for document in self.all(plural)}
-        for operation in self.writes.under_way():
+        for operation in self.writes.operations_in_flight():
             if operation.kind.plural == plural and isinstance(operation.outcome, Write):
                 found[key_of(operation.outcome.document)] = operation.outcome.document
         return list(found.values())

@@ -136,7 +136,7 @@ def listen(machine: Machine, invocation: Invocation, urls: tuple[Url, ...]) -> N
             raise StartError(f"listen tcp {host}:{port}: bind: cannot assign requested address")
         if port in taken or addresses.count((host, port)) > 1:
             raise StartError(f"listen tcp {host}:{port}: bind: address already in use")
-    invocation.bound = tuple(addresses)
+    invocation.sockets = tuple(addresses)
     invocation.ports = tuple(dict.fromkeys(url.port for url in urls))
 
 

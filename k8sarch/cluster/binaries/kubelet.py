@@ -251,7 +251,7 @@ def load_kubeconfig(start: Startup) -> str:
     absolute = posixpath.normpath(posixpath.join("/", path))
     if not bootstrap or invocation.files.is_file(absolute):
         use_kubeconfig(invocation, path, f"{FAILED}invalid kubeconfig: ")
-        end = min(invocation.expiries(), default=FOREVER)
+        end = min(invocation.certificate_expiries(), default=FOREVER)
         if not bootstrap or end > start.machine.world.now + start.machine.clock_skew:
             return ""
         error = f"part of the existing bootstrap client certificate in {path} is expired: "

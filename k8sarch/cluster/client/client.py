@@ -1,7 +1,7 @@
 """A client of the API server. All requests and watches of a component share one connection: to the server
 that its kubeconfig names, which is an API server or the load balancer in front of several.
 
-The component passes every message to `takes` first. For each call, `then(reply, argument)` is called exactly
+The component passes every message to `handle` first. For each call, `then(reply, argument)` is called exactly
 once, even if the connection is lost. A call without a connection waits for one until it times out. Health
 checks are those of client-go (golang.org/x/net/http2, ReadIdleTimeout 30 s and PingTimeout 15 s): after 30 s
 without data the connection is pinged, and 15 s later it is closed. Calls that time out do not close it: the
@@ -87,11 +87,11 @@ class Watcher(Protocol):
     resource: str
     namespace: str | None
 
-    def connected(self) -> None: ...
-    def disconnected(self) -> None: ...
-    def take(self, events: tuple[WatchEvent, ...]) -> None: ...
-    def refused(self, status: Document) -> None: ...
-    def ended(self, why: str, /) -> None: ...
+    def on_connected(self) -> None: ...
+    def on_disconnected(self) -> None: ...
+    def on_events(self, events: tuple[WatchEvent, ...]) -> None: ...
+    def on_refused(self, status: Document) -> None: ...
+    def on_ended(self, why: str, /) -> None: ...
 
 
 @struct
@@ -129,20 +129,20 @@ class Client(Part):
         "origin",
         "certificate",
         "via",
-        "failed",
+        "failure_causes",
         "agent",
         "users",
         "target",
         "server",
-        "given_up",
+        "previous_server",
         "is_stopped",
         "calls",
         "watches",
         "informers",
         "last_id",
-        "heard",
-        "pinged",
-        "dial_patience",
+        "heard_at",
+        "pinged_at",
+        "dial_timeout",
         "redial_delay",
         "has_deadline_timer",
     )
@@ -156,13 +156,13 @@ class Client(Part):
         self.certificate: Certificate | None = None
         if self.endpoint is not None:
             self.sign_in(self.endpoint)
-        self.failed: Causes = ()  # the ConnectionFailed since the last connection
+        self.failure_causes: Causes = ()  # the ConnectionFailed since the last connection
         self.agent = ""  # the part of the program that sends requests now
         self.users: dict[str, str] = {}  # agent → its user, for parts that have an identity of their own
         self.target = ""  # the load balancer, or the API server that it dials directly
         self.via: str | None = None  # the load balancer, if there is one
         self.server: str | None = None  # the address of the connected API server
-        self.given_up = ""  # the address of the previous one
+        self.previous_server = ""  # the address of the previous one
         self.is_stopped = True
         self.calls: dict[int, Call] = {}
         self.watches: dict[int, Watcher] = {}  # watch id → informer
@@ -170,9 +170,9 @@ class Client(Part):
         # Request numbers differ from those of an earlier process at this address, whose watches a server may
         # still serve.
         self.last_id = component.machine.starts << 24
-        self.heard: Instant = 0
-        self.pinged: Instant | None = None
-        self.dial_patience = DIAL_PATIENCE_FIRST
+        self.heard_at: Instant = 0
+        self.pinged_at: Instant | None = None
+        self.dial_timeout = DIAL_PATIENCE_FIRST
         self.redial_delay = REDIAL_FIRST
         self.has_deadline_timer = False
 
@@ -198,7 +198,7 @@ class Client(Part):
         if self.server is not None:
             server, self.server = self.server, None
             component.close_connection(server)
-        self.given_up, self.dial_patience, self.redial_delay = "", DIAL_PATIENCE_FIRST, REDIAL_FIRST
+        self.previous_server, self.dial_timeout, self.redial_delay = "", DIAL_PATIENCE_FIRST, REDIAL_FIRST
 
     def dial(self, _: None) -> None:
         """Ask for a connection, and repeat the request if nobody answers."""
@@ -209,13 +209,15 @@ class Client(Part):
         if self.endpoint is not None:
             address, error = resolve(self.origin, self.endpoint)
         if error:
-            component.arm("client: dial", ms(1), self.dial_failed, error, then="Then its connection fails.")
+            component.arm(
+                "client: dial", ms(1), self.on_dial_failed, error, then="Then its connection fails."
+            )
             return
         self.target, self.via = address, address if address == BALANCER else None
         if not self.waits_for_handshake(address):
             then = "Then it asks for a connection again."
-            component.arm("client: dial", self.dial_patience, self.dial_again, then=then)
-            component.send(address, OpenConnection(self.given_up))
+            component.arm("client: dial", self.dial_timeout, self.dial_again, then=then)
+            component.send(address, OpenConnection(self.previous_server))
 
     def waits_for_handshake(self, address: str) -> bool:
         """If the process at `address` is frozen or still starting, wait for it, and return True."""
@@ -225,27 +227,27 @@ class Client(Part):
         if process is None or process.is_serving or not world.reaches(component.address, address, via):
             return False
         then = "Then its TLS handshake times out."
-        component.arm("client: dial", HANDSHAKE_TIMEOUT, self.dial_failed, NO_HANDSHAKE, then=then)
-        component.send(address, OpenConnection(self.given_up), via=via)
+        component.arm("client: dial", HANDSHAKE_TIMEOUT, self.on_dial_failed, NO_HANDSHAKE, then=then)
+        component.send(address, OpenConnection(self.previous_server), via=via)
         return True
 
     def dial_again(self, _: None) -> None:
         """Nobody answered."""
         self.log_failure(None, "it does not answer")
-        self.dial_patience = min(self.dial_patience * 2, DIAL_PATIENCE_MAX)
+        self.dial_timeout = min(self.dial_timeout * 2, DIAL_PATIENCE_MAX)
         self.dial(None)
 
-    def dial_failed(self, error: str) -> None:
+    def on_dial_failed(self, error: str) -> None:
         """Report the error of a component's connection, and try again later."""
         component, machine = self.component, self.component.machine
-        if self.endpoint is not None and component.name in machine.invocations and not self.failed:
+        if self.endpoint is not None and component.name in machine.invocations and not self.failure_causes:
             edited = machine.last_file_change(self.endpoint.path)
             is_down = bool(self.target) and component.world.is_down(self.target)
             edited = 0 if is_down else edited
             because = machine.impaired_by(*SKEWS) or ((edited,) if edited else self.path_failure())
-            self.failed = (component.record(ConnectionFailed(component.address, error), because),)
+            self.failure_causes = (component.record(ConnectionFailed(component.address, error), because),)
             if edited:  # whoever misses the component finds the file among the causes
-                component.world.state_changes[component.address] = self.failed[0]
+                component.world.state_changes[component.address] = self.failure_causes[0]
         self.redial(error)
 
     def redial(self, why: str) -> None:
@@ -261,39 +263,39 @@ class Client(Part):
         self.log_failure(None, why)
         self.fail_calls(why)
 
-    def connected(self, server: str) -> None:
+    def on_connected(self, server: str) -> None:
         """The connection to a server is open: send the waiting calls, and resume the informers."""
         component = self.component
         component.disarm("client: dial")
         if self.server is not None or self.is_stopped or self.waits_for_handshake(server):
             return
         if error := distrust(self.origin, self.endpoint, server):
-            self.given_up = server
-            self.dial_failed(error)
+            self.previous_server = server
+            self.on_dial_failed(error)
             return
-        self.server, self.redial_delay, self.failed = server, REDIAL_FIRST, ()
-        self.dial_patience = DIAL_PATIENCE_FIRST
-        self.pinged, self.heard = None, component.world.now
+        self.server, self.redial_delay, self.failure_causes = server, REDIAL_FIRST, ()
+        self.dial_timeout = DIAL_PATIENCE_FIRST
+        self.pinged_at, self.heard_at = None, component.world.now
         component.open_connection(server, via=self.via)
         component.arm("client: health", READ_IDLE_TIMEOUT, self.check_health, then=THEN_PING)
         for call in list(self.calls.values()):
             component.send(server, call.request, call.because, self.via)
         for informer in list(self.informers):
-            informer.connected()
+            informer.on_connected()
 
-    def disconnected(self, why: str, redial_at_once: bool = True) -> None:
+    def on_disconnected(self, why: str, redial_at_once: bool = True) -> None:
         """The connection is lost: fail the calls in progress, pause the informers, and open a new
         connection."""
         component, server = self.component, self.server
         if server is None:
             return
         component.record(ConnectionLost(component.address, server, why))
-        self.server, self.given_up = None, server
+        self.server, self.previous_server = None, server
         component.disarm("client: health")
         component.close_connection(server)
         self.watches.clear()
         for informer in self.informers:
-            informer.disconnected()
+            informer.on_disconnected()
         if redial_at_once:
             self.dial(None)
             self.fail_calls(why)
@@ -327,10 +329,10 @@ class Client(Part):
         now = component.world.now
         if self.server is None:
             return
-        if self.pinged is not None and self.heard < self.pinged:
-            self.disconnected("it did not answer a ping for 15 s")
-        elif now - self.heard >= READ_IDLE_TIMEOUT:
-            self.pinged = now
+        if self.pinged_at is not None and self.heard_at < self.pinged_at:
+            self.on_disconnected("it did not answer a ping for 15 s")
+        elif now - self.heard_at >= READ_IDLE_TIMEOUT:
+            self.pinged_at = now
             self.last_id += 1
             component.send(self.server, Ping(self.last_id), (), self.via)
             component.arm(
@@ -340,42 +342,42 @@ class Client(Part):
                 then="Then it gives up the connection to its API server.",
             )
         else:
-            self.pinged = None
+            self.pinged_at = None
             component.arm(
-                "client: health", self.heard + READ_IDLE_TIMEOUT - now, self.check_health, then=THEN_PING
+                "client: health", self.heard_at + READ_IDLE_TIMEOUT - now, self.check_health, then=THEN_PING
             )
 
     # Messages
 
-    def takes(self, message: object, sender: str) -> bool:
+    def handle(self, message: object, sender: str) -> bool:
         """Handle `message` if it belongs to this client. Returns whether it did."""
         match message:
             case WatchEvents():
-                self.heard = self.component.world.now
+                self.heard_at = self.component.world.now
                 informer = self.watches.get(message.watch_id)
                 if informer is not None:
-                    informer.take(message.events)
+                    informer.on_events(message.events)
                 elif sender == self.server:
                     self.component.send(sender, StopWatch(message.watch_id), (), self.via)
             case Response():
-                self.heard = self.component.world.now
-                self.answered(message)
+                self.heard_at = self.component.world.now
+                self.on_response(message)
             case Pong():
-                self.heard = self.component.world.now
+                self.heard_at = self.component.world.now
             case WatchEnded():
                 informer = self.watches.pop(message.watch_id, None)
                 if informer is not None:
-                    informer.ended("the server ended the watch")
+                    informer.on_ended("the server ended the watch")
             case ConnectionOpened():
-                self.connected(message.backend)
+                self.on_connected(message.backend)
             case NoBackend():
                 if self.server is None:
                     self.redial("no API server is reachable")
             case ConnectionRefused():
-                return self.refused(message)
+                return self.on_connection_refused(message)
             case ConnectionClosed():
                 if message.by == self.server:
-                    self.disconnected("it was closed")
+                    self.on_disconnected("it was closed")
                 return (
                     sender == self.target
                     or isinstance(message.by, str)
@@ -385,20 +387,20 @@ class Client(Part):
                 return False
         return True
 
-    def refused(self, message: ConnectionRefused) -> bool:
+    def on_connection_refused(self, message: ConnectionRefused) -> bool:
         """The load balancer or the server refused a connection."""
         if message.to == self.target != self.server:
             if self.server is None and self.endpoint is not None:
-                self.dial_failed(connection_refused(self.endpoint))
+                self.on_dial_failed(connection_refused(self.endpoint))
             elif self.server is None:
                 self.redial("it refuses connections")
             return True
         if message.to == self.server:
-            self.disconnected("it refuses connections", redial_at_once=False)
+            self.on_disconnected("it refuses connections", redial_at_once=False)
             return True
         return isinstance(message.message, (Request, Ping, StopWatch, OpenConnection))
 
-    def answered(self, response: Response) -> None:
+    def on_response(self, response: Response) -> None:
         """Handle the response to a call or to the start of a watch."""
         code, body = response.code, response.body
         informer = self.watches.get(response.id)
@@ -409,7 +411,7 @@ class Client(Part):
                     self.component.note(
                         RequestFailed(body.get("message", ""), True, "watch", informer.resource)
                     )
-                informer.refused(body)
+                informer.on_refused(body)
             return
         call = self.calls.pop(response.id, None)
         if call is None:
@@ -610,7 +612,7 @@ class Client(Part):
         self.calls[number] = Call(request, deadline, then or self.ignore_reply, argument, because)
         if not self.has_deadline_timer or deadline < component.armed["client: calls"].due:
             self.has_deadline_timer = True
-            component.arm("client: calls", timeout, self.expire, then=THEN_EXPIRE)
+            component.arm("client: calls", timeout, self.expire_calls, then=THEN_EXPIRE)
         if self.server is not None:
             component.send(self.server, request, because, self.via)
 
@@ -650,17 +652,17 @@ class Client(Part):
         """Why our requests get no answer: the last change of state of anything on their way that does not
         work now, or has an expired certificate. Only the simulation knows it."""
         world = self.component.world
-        expired = [name for name, machine in world.machines.items() if machine.has_expired]
+        expired = [name for name, machine in world.machines.items() if machine.has_expired_certificate]
         down = [name for name in self.path_names() if world.is_down(name)]
         machines = [world.machines[name] for name in self.path_names() if name in world.machines]
         impaired = [change for machine in machines for change in machine.impaired_by(*SILENCING)]
-        return self.failed or self.component.changed_since(0, *down, *expired) or tuple(impaired[:1])
+        return self.failure_causes or self.component.changed_since(0, *down, *expired) or tuple(impaired[:1])
 
     def path_change(self, since: int) -> Causes:
         """The last change of state, after the change `since`, of anything that our requests can pass."""
         return self.component.changed_since(since, *self.path_names())
 
-    def expire(self, _: None) -> None:
+    def expire_calls(self, _: None) -> None:
         """Fail the calls that timed out, and set the timer for the next one."""
         component = self.component
         now = component.world.now
@@ -672,7 +674,7 @@ class Client(Part):
             component.arm(
                 "client: calls",
                 min(call.deadline for call in self.calls.values()) - now,
-                self.expire,
+                self.expire_calls,
                 then=THEN_EXPIRE,
             )
         trouble = self.path_failure() if late else ()
@@ -695,7 +697,7 @@ class Client(Part):
         name: str | None = None,
         subresource: str | None = None,
     ) -> None:
-        """Start a watch for `informer`, which is notified through `take`, `refused` and `ended`.
+        """Start a watch for `informer`, which is notified through the methods of `Watcher`.
 
         Another `verb` with a streamed reply, such as following a log, works in the same way.
         """

@@ -82,7 +82,7 @@ class Informer(Part):
         "synced",
         "version",
         "must_list",
-        "why",
+        "relist_reason",
         "back_off",
         "attempt",
         "rng",
@@ -129,7 +129,7 @@ class Informer(Part):
         # version of the last list or event; None before the first list
         self.version: str | None = None
         self.must_list = True
-        self.why = "it had never seen any"
+        self.relist_reason = "it had never seen any"
         self.back_off = BACK_OFF_FIRST
         # responses to earlier attempts are ignored
         self.attempt = 0
@@ -157,7 +157,7 @@ class Informer(Part):
             companion.wake()
         self.client.informers.append(self)
         if self.client.server is not None:
-            self.connected()
+            self.on_connected()
 
     def wake(self) -> None:
         """Start the informer if it is not running."""
@@ -194,31 +194,31 @@ class Informer(Part):
 
     # Called by the client when its connection changes
 
-    def connected(self) -> None:
+    def on_connected(self) -> None:
         """A connection is open: resume where the informer stopped."""
         self.attempt += 1
         self.client.component.disarm(self.timer)
-        self.go_on(self.attempt)
+        self.resume(self.attempt)
 
-    def disconnected(self) -> None:
+    def on_disconnected(self) -> None:
         """The connection is lost, and with it the watch."""
         self.attempt += 1
         self.client.component.disarm(self.timer)
 
-    def go_on(self, attempt: int) -> None:
+    def resume(self, attempt: int) -> None:
         """Send the next list or watch request."""
         if attempt != self.attempt or self.client.server is None:
             return
         with self.client.acting_for(self.agent):
-            self.request(attempt)
+            self.list_or_watch(attempt)
 
-    def request(self, attempt: int) -> None:
+    def list_or_watch(self, attempt: int) -> None:
         if self.must_list:
             options = {**self.selection, "resourceVersion": "0" if self.version is None else self.version}
             if self.version == "":
                 del options["resourceVersion"]
             self.client.list(
-                self.resource, self.namespace, options, then=self.listed, argument=attempt, because=()
+                self.resource, self.namespace, options, then=self.on_list_reply, argument=attempt, because=()
             )
         else:
             watched: dict[str, Any] = {
@@ -233,7 +233,7 @@ class Informer(Part):
                 watched["firstLinkedOf"] = self.linked
             self.client.open_watch(self, watched)
 
-    def pause(self) -> None:
+    def retry_later(self) -> None:
         """Retry after the back-off."""
         component = self.client.component
         delay = self.back_off + component.rng.below(self.back_off)
@@ -241,10 +241,10 @@ class Informer(Part):
         self.attempt += 1
         what = "lists" if self.must_list else "watches"
         component.arm(
-            self.timer, delay, self.go_on, self.attempt, then=f"Then it {what} {self.resource} again."
+            self.timer, delay, self.resume, self.attempt, then=f"Then it {what} {self.resource} again."
         )
 
-    def listed(self, reply: Reply, attempt: int) -> None:
+    def on_list_reply(self, reply: Reply, attempt: int) -> None:
         """Handle the result of a list request."""
         if attempt != self.attempt:
             return
@@ -252,10 +252,10 @@ class Informer(Part):
             if self.version is not None:
                 # the last known version is no longer available: request the newest
                 self.version = ""
-            self.pause()
+            self.retry_later()
             return
         component = self.client.component
-        component.record(Relisted(component.address, self.resource, self.why), because=())
+        component.record(Relisted(component.address, self.resource, self.relist_reason), because=())
         self.back_off = BACK_OFF_FIRST
         self.apply_list((reply, attempt))
 
@@ -276,7 +276,7 @@ class Informer(Part):
                 component.world.because = ()
                 self.then_synced(self)
         if attempt == self.attempt:
-            self.go_on(attempt)
+            self.resume(attempt)
 
     def replace(self, reply: Reply) -> bool:
         """Update the cache to match the list, and call the handlers for every difference. Returns False if it
@@ -303,14 +303,14 @@ class Informer(Part):
 
     # Called by the client for events of the watch
 
-    def take(self, events: tuple[WatchEvent, ...]) -> None:
+    def on_events(self, events: tuple[WatchEvent, ...]) -> None:
         """Handle the events of the watch."""
         self.back_off = BACK_OFF_FIRST
         attempt, limit = self.attempt, meter.spent + HANDLERS_COST_MAX
         for type_, document, because in events:
             if meter.spent > limit:  # a new watch delivers the rest
                 self.client.close_watch(self)
-                self.ended("its handlers fell behind")
+                self.on_ended("its handlers fell behind")
                 return
             if self.sleepers and document["kind"] in self.sleepers:
                 self.sleepers.pop(document["kind"]).begin()
@@ -324,17 +324,17 @@ class Informer(Part):
                 if attempt != self.attempt:
                     return  # a handler stopped this informer
 
-    def refused(self, status: Document) -> None:
+    def on_refused(self, status: Document) -> None:
         """The server refused the watch. `status`: the Status document."""
         if status["code"] == GONE:
-            self.must_list, self.why = True, "the revision that it had reached is no longer kept"
+            self.must_list, self.relist_reason = True, "the revision that it had reached is no longer kept"
             self.version = ""
-        self.pause()
+        self.retry_later()
 
-    def ended(self, why: str) -> None:
+    def on_ended(self, why: str) -> None:
         """The watch ended normally. Start the next one at the last version."""
         self.attempt += 1
-        self.go_on(self.attempt)
+        self.resume(self.attempt)
 
     def put(self, type_: str, key: str, document: Document, because: Causes) -> None:
         """Update one object in the cache and call the handlers."""

@@ -338,9 +338,9 @@ class LeaderElection(Part):
         component, seen = self.client.component, self.record_change
         if self.refused:
             return merge((seen,), self.refused)
-        server = self.client.server or self.client.given_up
-        causes = [component.silence(seen, of=component.machine.name)]
+        server = self.client.server or self.client.previous_server
+        causes = [component.silence_causes(seen, of=component.machine.name)]
         if server:
-            causes.append(component.silence(seen, of=server.partition("/")[0]))
+            causes.append(component.silence_causes(seen, of=server.partition("/")[0]))
         found = tuple(number for number in merge(*causes) if number >= seen)
         return found if len(found) > 1 else merge(found, self.client.path_change(seen))

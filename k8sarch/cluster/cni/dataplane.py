@@ -182,7 +182,7 @@ class Dataplane(Component):
         rule = self.rules.get(question.service)
         service = question.service
         if rule is None:
-            because = self.silence(0, of=self.machine.name)
+            because = self.silence_causes(0, of=self.machine.name)
             refuse(component, question, f"{self.machine.name} has no rule for {service}", because, "no_rule")
         elif not rule.endpoints:
             refuse(

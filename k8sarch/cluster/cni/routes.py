@@ -36,7 +36,7 @@ def cause_of_silence(component: Component, machine: str) -> tuple[int, ...]:
     are."""
     own = component.machine.name
     is_own = own in component.world.links.cuts and machine not in component.world.links.cuts
-    return component.silence(0, of=own if is_own else machine)
+    return component.silence_causes(0, of=own if is_own else machine)
 
 
 def cause_of_no_forwarding(component: Component, *nodes: str) -> Causes:

@@ -52,7 +52,7 @@ class Manager(Protocol):
     def now(self) -> Instant: ...
     @property
     def clock(self) -> Instant: ...
-    def silence(self, seen: int, of: str) -> Causes: ...
+    def silence_causes(self, seen: int, of: str) -> Causes: ...
     def watch_kind(self, resource: str, /) -> None: ...
 
 
@@ -85,7 +85,7 @@ class Cache:
         )
         if is_well and (trouble := client.path_failure() or client.path_change(seen)):
             return merge((seen,), trouble)
-        return self.component.silence(seen, of)
+        return self.component.silence_causes(seen, of)
 
     def find(self, resource: str, key: str) -> Document | None:
         """Return the object, or None if the object or its kind does not exist."""

@@ -88,24 +88,24 @@ def size_of(replica_set: Document) -> Size:
 class Rollout:
     """A Deployment with its ReplicaSets and the resolved limits of its strategy, during one `reconcile`."""
 
-    __slots__ = ("deployment", "view", "all", "newest", "old", "surge", "unavailable")
+    __slots__ = ("deployment", "view", "replica_sets", "newest", "old", "surge", "unavailable")
 
     def __init__(self, deployment: Document, replica_sets: list[Document]) -> None:
         self.deployment = deployment
         self.view = Deployment(deployment)
-        self.all = sorted(replica_sets, key=order_of)
-        matching = [each for each in self.all if is_of_template(each, self.view.template)]
+        self.replica_sets = sorted(replica_sets, key=order_of)
+        matching = [each for each in self.replica_sets if is_of_template(each, self.view.template)]
         self.newest: Document | None = matching[0] if matching else None
-        self.old = [each for each in self.all if each is not self.newest]
+        self.old = [each for each in self.replica_sets if each is not self.newest]
         self.surge, self.unavailable = 0, 0
         if self.view.strategy != RECREATE:
             self.surge, self.unavailable = resolved_limits(
                 self.view.replicas, self.view.max_surge, self.view.max_unavailable
             )
 
-    def total(self) -> int:
+    def total_replicas(self) -> int:
         """Return the sum of the replicas in the specs of all ReplicaSets."""
-        return sum(ReplicaSet(each).replicas for each in self.all)
+        return sum(ReplicaSet(each).replicas for each in self.replica_sets)
 
 
 def order_of(replica_set: Document) -> tuple[str, str]:
@@ -140,7 +140,9 @@ class DeploymentController(Controller):
         if revised := list(self.update_revision(rollout)):
             yield from (*revised, AGAIN)
             return
-        is_rolling = not view.paused and not any(is_resized(each, view.replicas) for each in rollout.all)
+        is_rolling = not view.paused and not any(
+            is_resized(each, view.replicas) for each in rollout.replica_sets
+        )
         if not is_rolling:
             yield from self.scale(rollout)
         elif view.strategy == RECREATE and has_pods(rollout.old, cache):
@@ -168,7 +170,7 @@ class DeploymentController(Controller):
                 "deployments", replaced(deployment, "status.collisionCount", collisions + 1), "status"
             )
             return
-        replicas = new_size(view.strategy, view.replicas, rollout.surge, rollout.total(), 0)
+        replicas = new_size(view.strategy, view.replicas, rollout.surge, rollout.total_replicas(), 0)
         revision = max((revision_of(each) for each in rollout.old), default=0) + 1
         labels = {**((view.template.get("metadata") or {}).get("labels") or {}), HASH_LABEL: suffix}
         template = replaced(view.template, "metadata.labels", labels)
@@ -274,7 +276,9 @@ class DeploymentController(Controller):
         wanted = (
             view.replicas
             if size.replicas > view.replicas
-            else new_size(view.strategy, view.replicas, rollout.surge, rollout.total(), size.replicas)
+            else new_size(
+                view.strategy, view.replicas, rollout.surge, rollout.total_replicas(), size.replicas
+            )
         )
         if wanted != size.replicas:
             yield from self.resize(rollout, {size.name: wanted})
@@ -292,10 +296,14 @@ class DeploymentController(Controller):
     def scale(self, rollout: Rollout) -> Iterator[Step]:
         """Apply a changed number of replicas. During a rollout, each ReplicaSet gets its share."""
         view = rollout.view
-        active = [each for each in rollout.all if ReplicaSet(each).replicas > 0]
+        active = [each for each in rollout.replica_sets if ReplicaSet(each).replicas > 0]
         newest = rollout.newest
         if len(active) <= 1:
-            only = active[0] if active else newest or (rollout.all[-1] if rollout.all else None)
+            only = (
+                active[0]
+                if active
+                else newest or (rollout.replica_sets[-1] if rollout.replica_sets else None)
+            )
             if only is not None:
                 yield from self.resize(rollout, {only["metadata"]["name"]: view.replicas}, is_scaling=True)
             return
@@ -314,7 +322,7 @@ class DeploymentController(Controller):
         """Set the sizes of ReplicaSets. When scaling, also update the annotations of those that keep their
         size."""
         view = rollout.view
-        for replica_set in rollout.all:
+        for replica_set in rollout.replica_sets:
             name, before = replica_set["metadata"]["name"], ReplicaSet(replica_set).replicas
             after = sizes.get(name, before)
             annotations = {**(replica_set["metadata"].get("annotations") or {}), **size_annotations(rollout)}
@@ -326,7 +334,7 @@ class DeploymentController(Controller):
                 yield Why(
                     f"Deployment {view.key} scales ReplicaSet {name} {direction} from {before} to {after}",
                     compared=(
-                        ("replicas of all", str(view.replicas), str(rollout.total())),
+                        ("replicas of all", str(view.replicas), str(rollout.total_replicas())),
                         (f"replicas of {name}", str(after), str(before)),
                     ),
                 )
@@ -429,7 +437,7 @@ def is_complete(view: Deployment) -> bool:
 def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
     """Return the status that the Deployment should have."""
     view, old = rollout.view, rollout.deployment.get("status") or {}
-    sets = [ReplicaSet(each) for each in rollout.all]
+    sets = [ReplicaSet(each) for each in rollout.replica_sets]
     newest = None if rollout.newest is None else ReplicaSet(rollout.newest)
     available = sum(each.available_replicas for each in sets)
     total = sum(each.replicas for each in sets)

@@ -56,7 +56,7 @@ class ControllerManager(Component):
         self.election.start()
 
     def receive(self, message: object, sender: str) -> None:
-        taken = self.client.takes(message, sender)
+        taken = self.client.handle(message, sender)
         assert taken, f"{self.address} cannot be sent {message!r}"
 
     def begin(self) -> None:

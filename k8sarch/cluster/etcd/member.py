@@ -905,7 +905,7 @@ class EtcdMember(Component):
         """Keep the details of how a revision was written, for the API server that records it: who requested
         it, and which members had it on disk when the leader, which applies it first, counted a majority.
         Members that apply it later add nothing."""
-        rounds, state = self.world.rounds, self.state
+        rounds, state = self.world.commit_details, self.state
         if self.era != self.world.recorded_era:
             return
         if revision not in rounds and revision > self.world.milestones.get("revision", 0):

@@ -132,7 +132,7 @@ class Quiescence:
         """While messages are recorded, catch up at every heartbeat, so that each one is recorded in order."""
         if self.is_recorded and not self.is_scheduled:
             self.is_scheduled = True
-            self.world.event_queue.enter_for_viewer(self.next_beat, self, self.heartbeat_due)
+            self.world.event_queue.schedule_for_viewer(self.next_beat, self, self.heartbeat_due)
 
     def heartbeat_due(self, _: None) -> None:
         self.is_scheduled = False
@@ -171,7 +171,9 @@ class Quiescence:
         self.last_sent = max(self.last_sent, (world.now, world.because))
         if self.is_recorded:
             self.record_heartbeats(world.now, world.because)
-        world.enter(self.round_trip, leader, leader.round_answered, (state.term, state.round), world.because)
+        world.schedule(
+            self.round_trip, leader, leader.round_answered, (state.term, state.round), world.because
+        )
         return True
 
     def absorb(self, reply: AppendReply, sender: str) -> bool:

@@ -330,7 +330,7 @@ def save(etcd: Connection, words: list[str]) -> None:
         )
     charge(SNAPSHOT_COST)
     try:
-        call.files.writable(call.path(name))
+        call.files.find_writable(call.path(name))
         call.files.write(call.path(name), etcd.ask(lambda number: SaveSnapshot(number, name)).label)
     except FileFault as fault:
         raise ToolError(f"could not open {name}.part (open {name}.part: {str(fault).lower()})") from None

@@ -47,14 +47,14 @@ class SwitchOff(Fault):
         ]
 
     def start(self, world: World) -> None:
-        world.state_changed(self.process, Switched(self.process, "", is_on=False))
+        world.record_state_change(self.process, Switched(self.process, "", is_on=False))
         because = world.because
         for machine in self.machines(world):
             world.because = because
             machine.switch_off(self.process)
 
     def end(self, world: World) -> None:
-        world.state_changed(self.process, Switched(self.process, "", is_on=True))
+        world.record_state_change(self.process, Switched(self.process, "", is_on=True))
         because = world.because
         for machine in self.machines(world):
             world.because = because

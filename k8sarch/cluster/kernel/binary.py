@@ -66,22 +66,22 @@ class Invocation:
     version: str
     supervisor: Supervisor
     ports: tuple[int, ...] = field(default=())
-    bound: tuple[tuple[str, int], ...] = ()  # addresses with ports, if its flags choose them
+    sockets: tuple[tuple[str, int], ...] = ()  # addresses with ports, if its flags choose them
     endpoint: Endpoint | None = None  # from its kubeconfig
     # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd
     tls: dict[str, TLSFiles] = field(default_factory=dict)
-    logged: dict[object, Instant] = field(default_factory=dict)  # recurring errors → when last logged
+    last_logged_at: dict[object, Instant] = field(default_factory=dict)  # recurring errors → when last logged
 
     def bind(self, address: str, port: int) -> None:
         """Listen on one port, at the address of --bind-address."""
-        self.ports, self.bound = (port,), ((ANY_ADDRESS if address == "::" else address, port),)
+        self.ports, self.sockets = (port,), ((ANY_ADDRESS if address == "::" else address, port),)
 
     def listens(self, address: str, port: int) -> bool:
         """Whether it accepts connections to that address of its machine."""
-        sockets = self.bound or tuple((ANY_ADDRESS, own) for own in self.ports)
+        sockets = self.sockets or tuple((ANY_ADDRESS, own) for own in self.ports)
         return (ANY_ADDRESS, port) in sockets or (address, port) in sockets
 
-    def expiries(self) -> list[Instant]:
+    def certificate_expiries(self) -> list[Instant]:
         """Return when the certificates expire that the process presents."""
         holders: list[Endpoint | TLSFiles | None] = [self.endpoint, *self.tls.values()]
         return [each.certificate.end for each in holders if each and each.certificate]

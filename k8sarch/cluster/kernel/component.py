@@ -191,7 +191,7 @@ class Component:
     ) -> None:
         """Call `method(argument)` after `delay`, unless the process ends before."""
         world = self.world
-        world.enter(delay, self, method, argument, world.because if because is None else because)
+        world.schedule(delay, self, method, argument, world.because if because is None else because)
 
     def arm(
         self,
@@ -216,7 +216,7 @@ class Component:
             timer.because, timer.then = because, then
             return
         self.armed[name] = ArmedTimer(due, method, argument, because, then, now)
-        world.event_queue.enter(now, due, self, self.timer_due, (name, due), because)
+        world.event_queue.schedule(now, due, self, self.timer_due, (name, due), because)
 
     def disarm(self, name: str) -> None:
         """Stop the timer `name` if it is running."""
@@ -232,7 +232,9 @@ class Component:
         """Queue an event for the timer `name`, which has none."""
         timer, world = self.armed[name], self.world
         timer.queued = timer.due
-        world.event_queue.enter(world.now, timer.due, self, self.timer_due, (name, timer.due), timer.because)
+        world.event_queue.schedule(
+            world.now, timer.due, self, self.timer_due, (name, timer.due), timer.because
+        )
 
     def due(self, name: str) -> Instant | None:
         """The instant at which the timer `name` expires, or None when it is not running."""
@@ -258,13 +260,13 @@ class Component:
         """Add `fact` to the journal and the log, and return the number of the change."""
         self.machine.log(self.logs_as or self.name, fact)
         world = self.world
-        return world.journal.enter(world.now, world.because if because is None else because, fact)
+        return world.journal.append(world.now, world.because if because is None else because, fact)
 
     def note(self, fact: Fact | Notice) -> None:
         """Add `fact` only to the log of this process."""
         self.machine.log(self.name, fact)
 
-    def silence(self, seen: int, of: str) -> tuple[int, ...]:
+    def silence_causes(self, seen: int, of: str) -> tuple[int, ...]:
         """The two causes of a decision that rests on hearing nothing from the machine `of`: the change
         `seen`, its last sign of life (0 if there was none), and the last change of state of that machine, its
         cable or its processes. Only the simulation knows the second one."""

@@ -24,13 +24,13 @@ SYNC_LATENCY = ms(1)
 class File:
     """An append-only file."""
 
-    __slots__ = ("disk", "synced", "written", "reached")
+    __slots__ = ("disk", "synced", "written", "flushed_count")
 
     def __init__(self, disk: Disk) -> None:
         self.disk = disk
         self.synced: list[Any] = []
         self.written: list[Any] = []
-        self.reached = 0  # number of records that were ever flushed to the disk
+        self.flushed_count = 0  # number of records that were ever flushed to the disk
 
     def write(self, record: object) -> None:
         """Append `record`. It survives a power failure only after the next sync has finished."""
@@ -42,23 +42,23 @@ class File:
         """Flush everything written so far to the disk, then call `then(argument)` in `component` if it is
         still running."""
         world = component.world
-        goal = self.reached + len(self.written)
-        world.enter(
+        goal = self.flushed_count + len(self.written)
+        world.schedule(
             self.disk.sync_latency,
             self.disk,
-            self.arrived,
+            self.finish_sync,
             (goal, component, then, argument),
             world.because if because is None else because,
         )
 
-    def arrived(self, sync: tuple[int, Component, Callback, object]) -> None:
+    def finish_sync(self, sync: tuple[int, Component, Callback, object]) -> None:
         """Finish a sync: the records up to the number `goal` are on the disk."""
         goal, component, then, argument = sync
-        count = goal - self.reached
+        count = goal - self.flushed_count
         if count > 0:
             self.synced.extend(self.written[:count])
             del self.written[:count]
-            self.reached = goal
+            self.flushed_count = goal
         component.machine.world.run_in(component, then, argument)  # a dead component has only its machine
 
     def replace(self, records: list[Any]) -> None:
@@ -66,7 +66,7 @@ class File:
 
         Simplified: this takes no time. The caller syncs next, and that takes time.
         """
-        self.reached += len(self.written)
+        self.flushed_count += len(self.written)
         self.synced, self.written = list(records), []
 
     def records(self) -> list[Any]:

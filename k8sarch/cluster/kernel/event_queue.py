@@ -40,10 +40,10 @@ class Owner(Protocol):
 class EventQueue:
     """Events that have not happened yet. `World.run` takes them out."""
 
-    __slots__ = ("at_once", "soon", "later", "order", "round_end", "rounds", "rounds_at")
+    __slots__ = ("immediate", "soon", "later", "order", "round_end", "rounds", "rounds_at")
 
     def __init__(self) -> None:
-        self.at_once: deque[QueuedEvent] = deque()
+        self.immediate: deque[QueuedEvent] = deque()
         self.soon: list[QueuedEvent] = []  # also holds all messages, however slow their link is
         self.later: list[QueuedEvent] = []
         self.order = 0
@@ -57,28 +57,28 @@ class EventQueue:
         self.rounds_at, self.round_end = now, self.order
         if self.rounds <= ROUNDS_MAX:
             return True
-        while self.at_once:
-            heappush(self.later, (now + LOOP_DELAY, *self.at_once.popleft()[1:]))
+        while self.immediate:
+            heappush(self.later, (now + LOOP_DELAY, *self.immediate.popleft()[1:]))
         return False
 
-    def enter(
+    def schedule(
         self, now: Instant, at: Instant, owner: Owner, function: Callback, argument: object, because: Causes
     ) -> None:
         """Schedule `function(argument)` for the instant `at`, which must not be before `now`."""
         self.order = order = self.order + 1
         if at <= now:
-            self.at_once.append((now, order, owner, function, argument, because))
+            self.immediate.append((now, order, owner, function, argument, because))
         else:
             heap = self.soon if at - now <= SOON else self.later
             heappush(heap, (at, order, owner, function, argument, because))
 
-    def enter_for_viewer(self, at: Instant, owner: Owner, function: Callback) -> None:
+    def schedule_for_viewer(self, at: Instant, owner: Owner, function: Callback) -> None:
         """Schedule an event that is needed only while messages are recorded; at most one for each instant.
         It does not increase `order`, which must depend on the tape alone."""
         heappush(self.soon, (at, 0, owner, function, None, ()))
 
-    def due(self, now: Instant) -> Instant | None:
+    def next_instant(self, now: Instant) -> Instant | None:
         """The instant of the next event, or None when the queue is empty."""
-        if self.at_once:
+        if self.immediate:
             return now
         return min((heap[0][0] for heap in (self.soon, self.later) if heap), default=None)

@@ -41,29 +41,30 @@ class FileFault(Exception):
 class Volume:
     """Files by relative path. The content of a directory is None. Parents of a file need no entry.
 
-    `size`: of all contents. `given`: of those that come from an image. `more`: the bytes that large files
-    have beyond their contents. `entries`: the bytes of the names that programs have added. `watcher` is
-    called with the path of each file that is changed or removed. `capacity`: the limit of `size`.
+    `size`: of all contents. `image_bytes`: of those that come from an image. `extra_bytes`: the bytes that
+    large files have beyond their contents. `entry_bytes`: the bytes of the names that programs have added.
+    `watcher` is called with the path of each file that is changed or removed. `capacity`: the limit of
+    `size`.
     """
 
-    __slots__ = ("contents", "size", "given", "more", "entries", "watcher", "capacity")
+    __slots__ = ("contents", "size", "image_bytes", "extra_bytes", "entry_bytes", "watcher", "capacity")
 
     def __init__(self) -> None:
         self.capacity = VOLUME_BYTES_MAX
         self.contents: dict[str, str | None] = {}
-        self.size = self.given = self.entries = 0
-        self.more: dict[str, int] = {}
+        self.size = self.image_bytes = self.entry_bytes = 0
+        self.extra_bytes: dict[str, int] = {}
         self.watcher: Callable[[str], None] | None = None
 
     @property
     def used(self) -> int:
         """The bytes that programs have written."""
-        return self.size - self.given + sum(self.more.values())
+        return self.size - self.image_bytes + sum(self.extra_bytes.values())
 
     @property
     def space(self) -> int:
         """The bytes that count towards SPACE_MAX."""
-        return self.size + self.entries
+        return self.size + self.entry_bytes
 
     def put(self, path: str, content: str | None, space: "Space") -> None:
         """Write a whole file, or make a directory. Raises FileFault."""
@@ -81,9 +82,9 @@ class Volume:
             self.watcher(path)
         self.contents[path] = content
         self.size += more
-        self.entries += entry
+        self.entry_bytes += entry
         space.used += more + entry
-        self.more.pop(path, None)
+        self.extra_bytes.pop(path, None)
 
     def drop(self, path: str, space: "Space") -> None:
         """Remove a file, or a directory with its contents."""
@@ -96,8 +97,8 @@ class Volume:
         before = self.space
         for name in names:
             self.size -= len(self.contents.pop(name) or "")
-            self.entries = max(self.entries - ENTRY_BYTES - len(name), 0)
-            self.more.pop(name, None)
+            self.entry_bytes = max(self.entry_bytes - ENTRY_BYTES - len(name), 0)
+            self.extra_bytes.pop(name, None)
         space.used = max(space.used - before + self.space, 0)
 
     def is_directory(self, path: str) -> bool:
@@ -143,24 +144,24 @@ class Place(NamedTuple):
 
 
 class Files:
-    """The tree of one container. `places` are sorted so that the innermost mount comes first."""
+    """The tree of one container. `mounts` are sorted so that the innermost mount comes first."""
 
-    __slots__ = ("places", "space", "is_of_root", "misses", "removals")
+    __slots__ = ("mounts", "space", "runs_as_root", "misses", "removals")
 
     def __init__(
         self, own: Volume, places: list[Place], space: Space, is_of_root: bool = True, is_fixed: bool = False
     ) -> None:
         self.space = space
-        self.is_of_root = is_of_root  # the processes run as root
+        self.runs_as_root = is_of_root  # the processes run as root
         self.misses = 0  # how often a file was looked for in vain
         self.removals = 0
-        self.places = [*sorted(places, key=lambda place: -len(place.path)), Place("", own, "", is_fixed)]
+        self.mounts = [*sorted(places, key=lambda place: -len(place.path)), Place("", own, "", is_fixed)]
 
     def find(self, path: str) -> tuple[Place, str]:
         """Return the mount of an absolute path, and the path within its volume."""
-        charge(4 + len(self.places) // 2 + len(path) // 100)
+        charge(4 + len(self.mounts) // 2 + len(path) // 100)
         path = path.rstrip("/")
-        place = next(place for place in self.places if is_within(path, place.path))
+        place = next(place for place in self.mounts if is_within(path, place.path))
         return place, posixpath.join(place.folder, path[len(place.path) :].lstrip("/")).rstrip("/")
 
     def read(self, path: str) -> str:
@@ -190,7 +191,7 @@ class Files:
         return (
             is_mount
             or place.volume.is_directory(name)
-            or any(other.path.startswith(path + "/") for other in self.places if other.path)
+            or any(other.path.startswith(path + "/") for other in self.mounts if other.path)
         )
 
     def is_executable(self, path: str) -> bool:
@@ -201,7 +202,7 @@ class Files:
         """Return whether the path exists."""
         return self.is_file(path) or self.is_directory(path)
 
-    def writable(self, path: str) -> tuple[Volume, str]:
+    def find_writable(self, path: str) -> tuple[Volume, str]:
         """Return the volume of a writable path, and the path within it. Raises FileFault."""
         check_length(path)
         place, name = self.find(path)
@@ -209,14 +210,14 @@ class Files:
             raise FileFault("Read-only file system")
         if not self.is_directory(posixpath.dirname(path) or "/"):
             raise FileFault("No such file or directory")
-        is_guarded = not self.is_of_root and place.path == "" and not path.startswith("/var/tmp/")
+        is_guarded = not self.runs_as_root and place.path == "" and not path.startswith("/var/tmp/")
         if is_guarded and posixpath.dirname(path).split("/")[1] in OF_ROOT:
             raise FileFault("Permission denied")
         return place.volume, name
 
     def write(self, path: str, content: str) -> None:
         """Write a whole file. Raises FileFault."""
-        volume, name = self.writable(path)
+        volume, name = self.find_writable(path)
         if self.is_directory(path):
             raise FileFault("Is a directory")
         volume.put(name, content, self.space)
@@ -227,14 +228,14 @@ class Files:
         content = self.content(path)
         if content is None or not content.isascii():
             return len(self.read(path).encode(errors="replace"))
-        return len(content) + place.volume.more.get(name, 0)
+        return len(content) + place.volume.extra_bytes.get(name, 0)
 
     def enlarge(self, path: str, size: int, header: str = "") -> None:
         """Write a file of this size, of which only the beginning is stored. Raises FileFault."""
         self.write(path, header.ljust(min(size, CONTENT_MAX), "\0"))
-        volume, name = self.writable(path)
+        volume, name = self.find_writable(path)
         if size > CONTENT_MAX:
-            volume.more[name], self.space.has_large = size - CONTENT_MAX, True
+            volume.extra_bytes[name], self.space.has_large = size - CONTENT_MAX, True
 
     def append(self, path: str, text: str) -> None:
         """Add to the end of a file. Raises FileFault."""
@@ -252,7 +253,7 @@ class Files:
         parent = posixpath.dirname(path)
         if with_parents and not self.is_directory(parent or "/"):
             self.make_directory(parent, True)
-        volume, name = self.writable(path)
+        volume, name = self.find_writable(path)
         volume.put(name, None, self.space)
 
     def remove(self, path: str) -> None:
@@ -260,7 +261,7 @@ class Files:
         place, _ = self.find(path)
         if place.path == path.rstrip("/"):
             raise FileFault("Device or resource busy")
-        volume, name = self.writable(path)
+        volume, name = self.find_writable(path)
         parent = posixpath.dirname(name)
         volume.drop(name, self.space)
         self.removals += 1
@@ -278,6 +279,6 @@ class Files:
         ]
         path = path.rstrip("/") + "/"
         found += [
-            other.path[len(path) :].partition("/")[0] for other in self.places if other.path.startswith(path)
+            other.path[len(path) :].partition("/")[0] for other in self.mounts if other.path.startswith(path)
         ]
         return sorted({name: None for name in found if name})

@@ -116,7 +116,7 @@ class Journal:
         self.kept, self.routine, self.decisions, self.cited, self.fresh = {}, deque(), deque(), {}, []
         self.routine_size = self.decisions_size = self.cited_size = 0
 
-    def enter(self, at: Instant, because: Causes, fact: Fact) -> int:
+    def append(self, at: Instant, because: Causes, fact: Fact) -> int:
         self.count = number = self.count + 1
         because = because[:BECAUSE_MAX]
         written = orjson.dumps(

@@ -23,10 +23,10 @@ class Links:
         "zones",
         "cuts",
         "refusals",
-        "slowness",
+        "extra_latencies",
         "lossy",
-        "latest",
-        "is_parted",
+        "last_arrivals",
+        "is_partitioned",
         "is_troubled",
         "missing_routes",
         "not_forwarding",
@@ -38,15 +38,15 @@ class Links:
         self.cuts: dict[str, bool] = {}  # disconnected machines, in the order in which they were disconnected
         # pairs of machines that refuse each other's certificates, in both orders
         self.refusals: dict[tuple[str, str], bool] = {}
-        self.slowness: dict[str, Duration] = {}  # machine → extra latency
+        self.extra_latencies: dict[str, Duration] = {}  # machine → extra latency
         self.lossy: dict[str, Rng] = {}  # machine → the stream that decides which of its packets are lost
         # pair of machines → last arrival, to keep messages in order while delayed ones are in flight
-        self.latest: dict[tuple[str, str], Instant] = {}
+        self.last_arrivals: dict[tuple[str, str], Instant] = {}
         # (node, node to whose pods it has no route) → the change that deleted the route
         self.missing_routes: dict[tuple[str, str], int] = {}
         self.slow_server = ""  # the address of a process whose clients need as long as with a hop between
         self.not_forwarding: dict[str, int] = {}  # node with ip_forward=0 → the change that set it
-        self.is_parted = False  # whether some machines cannot reach each other
+        self.is_partitioned = False  # whether some machines cannot reach each other
         self.is_troubled = False  # see `update_trouble`
 
     def latency(self, source: str, target: str) -> Duration:
@@ -60,7 +60,7 @@ class Links:
         """Extra latency of one message, because one of the two machines has a slow or lossy link."""
         if source == target:
             return 0
-        extra = self.slowness.get(source, 0) + self.slowness.get(target, 0)
+        extra = self.extra_latencies.get(source, 0) + self.extra_latencies.get(target, 0)
         return extra + self.retransmission_delay(source, target) if self.lossy else extra
 
     def retransmission_delay(self, source: str, target: str) -> Duration:
@@ -78,8 +78,10 @@ class Links:
     def update_trouble(self) -> None:
         """Update `is_troubled`: whether any machine is cut off or slow, or delayed messages are in flight.
         If not, messages take the fast path."""
-        self.is_parted = bool(self.cuts or self.refusals)
-        self.is_troubled = bool(self.is_parted or self.slowness or self.lossy or self.latest)
+        self.is_partitioned = bool(self.cuts or self.refusals)
+        self.is_troubled = bool(
+            self.is_partitioned or self.extra_latencies or self.lossy or self.last_arrivals
+        )
 
     def is_open(self, source: str, target: str) -> bool:
         """Whether messages can pass between two machines now. A machine can always reach itself."""
@@ -90,16 +92,16 @@ class Links:
     def is_clear(self, source: str, target: str) -> bool:
         """Whether messages between two machines arrive after their usual latency. One slow link can delay
         all others, because messages through a load balancer share the order of their two ends."""
-        return not (self.slowness or self.lossy or self.latest) and self.is_open(source, target)
+        return not (self.extra_latencies or self.lossy or self.last_arrivals) and self.is_open(source, target)
 
-    def in_order(self, source: str, target: str, now: Instant, arrival: Instant) -> Instant:
+    def delay_in_order(self, source: str, target: str, now: Instant, arrival: Instant) -> Instant:
         """Delay `arrival` so that the message does not overtake an earlier one between the same machines."""
         pair = (source, target)
-        arrival = max(arrival, self.latest.get(pair, 0))
-        if self.slowness or self.lossy:
-            self.latest[pair] = arrival
-        elif self.latest and max(self.latest.values()) <= now:
-            self.latest.clear()
+        arrival = max(arrival, self.last_arrivals.get(pair, 0))
+        if self.extra_latencies or self.lossy:
+            self.last_arrivals[pair] = arrival
+        elif self.last_arrivals and max(self.last_arrivals.values()) <= now:
+            self.last_arrivals.clear()
             self.update_trouble()
         return arrival
 
@@ -131,12 +133,12 @@ class Links:
 
     def slow(self, machine: str, extra: Duration) -> None:
         """Add `extra` latency to every message from and to the machine."""
-        self.slowness[machine] = extra
+        self.extra_latencies[machine] = extra
         self.update_trouble()
 
     def restore(self, machine: str) -> bool:
         """Remove the extra latency. Returns False when there was none."""
-        was_slow = self.slowness.pop(machine, None) is not None
+        was_slow = self.extra_latencies.pop(machine, None) is not None
         self.update_trouble()
         return was_slow
 

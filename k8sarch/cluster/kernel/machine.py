@@ -82,7 +82,7 @@ class Machine:
         "binaries",
         "invocations",
         "stopped",
-        "waiting",
+        "release_callbacks",
     )
 
     def __init__(self, world: World, name: str, role: str, zone: str) -> None:
@@ -107,7 +107,7 @@ class Machine:
         self.binaries: dict[str, Binary] = {}
         self.invocations: dict[str, Invocation] = {}  # of the running binaries
         self.stopped: dict[str, bool] = {}  # programs that a fault keeps from being restarted
-        self.waiting: dict[str, tuple[Component, Callback, object]] = {}  # see `when_released`
+        self.release_callbacks: dict[str, tuple[Component, Callback, object]] = {}  # see `when_released`
 
     def component(self, name: str, kind: type[C]) -> C:
         """The running process `name`, which is a `kind`. Raises KeyError."""
@@ -120,7 +120,7 @@ class Machine:
         self.power = True
         self.disk.alive = True
         came_up, is_new = MachineCameUp(self.name, tuple(self.off)), self.starts == 0
-        self.world.state_changed(self.name, came_up, routine=is_new)
+        self.world.record_state_change(self.name, came_up, routine=is_new)
         for process in self.programs:
             if process not in self.off and process not in self.binaries:
                 self.spawn(process, {}).start()
@@ -135,9 +135,9 @@ class Machine:
         for component in self.components.values():
             component.die()
         self.components.clear()
-        self.invocations, self.stopped, self.waiting = {}, {}, {}
+        self.invocations, self.stopped, self.release_callbacks = {}, {}, {}
         self.disk = self.disk.lose_power()
-        self.world.state_changed(self.name, MachineWentDown(self.name))
+        self.world.record_state_change(self.name, MachineWentDown(self.name))
 
     def switch_off(self, process: str) -> None:
         """Ask the program to terminate, and do not start it with the machine any more."""
@@ -156,7 +156,7 @@ class Machine:
             self.exit(process, KILLED)
         elif self.power and process in self.runs and not self.is_held(process):  # it waits for its restart
             self.stopped[process] = True
-            self.world.state_changed(
+            self.world.record_state_change(
                 f"{self.name}/{process}", ProcessStopped(self.name, process, KILLED, True)
             )
 
@@ -167,10 +167,10 @@ class Machine:
             return
         if process not in self.binaries:
             component = self.spawn(process, {})
-            self.world.state_changed(component.address, ProcessStarted(self.name, process))
+            self.world.record_state_change(component.address, ProcessStarted(self.name, process))
             component.start()
-        elif process in self.waiting:
-            self.world.run_in(*self.waiting.pop(process))
+        elif process in self.release_callbacks:
+            self.world.run_in(*self.release_callbacks.pop(process))
 
     def is_held(self, process: str) -> bool:
         """Whether a fault keeps the program from being restarted."""
@@ -178,9 +178,9 @@ class Machine:
 
     def when_released(self, process: str, owner: Component, then: Callback, argument: object = None) -> None:
         """Call `then(argument)` in `owner` when a user asks for the program to be started again."""
-        self.waiting[process] = owner, then, argument
+        self.release_callbacks[process] = owner, then, argument
 
-    def process_of(self, binary: str) -> str:
+    def find_program(self, binary: str) -> str:
         """Return the program of this machine whose executable has that name, or ""."""
         return next((name for name, each in self.binaries.items() if each.name == binary), "")
 
@@ -198,10 +198,10 @@ class Machine:
         self.watch_expiry(invocation)
         component, started = self.spawn(process, settings), ProcessStarted(self.name, process)
         if self.runs[process] == 1 and world.now < world.prepared_until:  # explains nothing that follows
-            world.newest_state_change = world.journal.enter(world.now, world.because, started)
+            world.newest_state_change = world.journal.append(world.now, world.because, started)
             world.because = (BEGINNING,)
         else:
-            world.state_changed(component.address, started)
+            world.record_state_change(component.address, started)
         self.log(process, started)
         component.start()
 
@@ -246,7 +246,7 @@ class Machine:
             return
         address = component.address
         component.die()
-        self.world.state_changed(
+        self.world.record_state_change(
             address, ProcessStopped(self.name, process, exit_code, self.is_held(process))
         )
         for peer, via in component.connections.items():
@@ -260,7 +260,7 @@ class Machine:
         world, line = self.world, message.strip().rpartition("\n")[2][:MESSAGE_MAX]
         named = [number for path, number in self.file_changes.items() if path in line][-1:]
         because = merge(tuple(named), world.because)
-        world.because = (world.journal.enter(world.now, because, ProcessFailed(self.name, process, line)),)
+        world.because = (world.journal.append(world.now, because, ProcessFailed(self.name, process, line)),)
 
     def log(self, process: str, fact: Fact | Notice) -> None:
         """Add the lines for a fact to the log of a running binary, if it has any."""
@@ -286,7 +286,7 @@ class Machine:
         component = self.components.get(process)
         if component is not None and component.alive == RUNNING:
             component.alive = FROZEN
-            self.world.state_changed(component.address, ProcessFrozen(self.name, process))
+            self.world.record_state_change(component.address, ProcessFrozen(self.name, process))
             self.health_changed(process)
 
     def thaw(self, process: str) -> None:
@@ -295,11 +295,11 @@ class Machine:
         if component is None or component.alive != FROZEN:
             return
         component.alive = RUNNING
-        self.world.state_changed(component.address, ProcessThawed(self.name, process))
+        self.world.record_state_change(component.address, ProcessThawed(self.name, process))
         self.health_changed(process)
         backlog, component.backlog = component.backlog, []
         for function, argument, because in backlog:
-            self.world.enter(0, component, function, argument, because)
+            self.world.schedule(0, component, function, argument, because)
 
     def tls(self, process: str, role: str) -> TLSFiles | None:
         """Return the certificates with which a running binary acts in a role; see `Invocation`."""
@@ -307,21 +307,21 @@ class Machine:
         return invocation.tls.get(role) if invocation else None
 
     @property
-    def has_expired(self) -> bool:
+    def has_expired_certificate(self) -> bool:
         """Whether a server on the machine presents a certificate that has expired."""
         in_use = (files for each in self.invocations.values() for files in each.tls.values())
         return any(files.certificate.end <= self.world.now for files in in_use)
 
     def watch_expiry(self, invocation: Invocation) -> None:
         """Arrange for a fact when the certificates of a process expire."""
-        for end in invocation.expiries():
+        for end in invocation.certificate_expiries():
             if end > self.world.now and end not in self.expiries and len(self.expiries) < EXPIRIES_MAX:
                 self.expiries[end] = 0
-                self.world.enter(end - self.world.now, self.world, self.record_expiry, end, ())
+                self.world.schedule(end - self.world.now, self.world, self.record_expiry, end, ())
 
     def record_expiry(self, end: Instant) -> None:
-        if any(end in each.expiries() for each in self.invocations.values()):
-            self.world.state_changed(self.name, CertificatesExpired(self.name))
+        if any(end in each.certificate_expiries() for each in self.invocations.values()):
+            self.world.record_state_change(self.name, CertificatesExpired(self.name))
             self.expiries[end] = self.world.newest_state_change
 
     def reload_certificates(self) -> None:
@@ -335,23 +335,23 @@ class Machine:
     def cut_cable(self) -> None:
         """Disconnect the machine from the network. Its processes keep running."""
         if self.world.links.cut(self.name):
-            self.world.state_changed(self.name, CableCut(self.name))
+            self.world.record_state_change(self.name, CableCut(self.name))
 
     def join_cable(self) -> None:
         """Reconnect the machine to the network."""
         if self.world.links.join(self.name):
-            self.world.state_changed(self.name, CableJoined(self.name))
+            self.world.record_state_change(self.name, CableJoined(self.name))
             self.world.retransmit()
 
     def slow_cable(self, extra: Duration) -> None:
         """Add `extra` latency to every message from and to the machine."""
         self.world.links.slow(self.name, extra)
-        self.world.state_changed(self.name, LinkSlowed(self.name, extra))
+        self.world.record_state_change(self.name, LinkSlowed(self.name, extra))
 
     def restore_cable(self) -> None:
         """Remove the extra latency."""
         if self.world.links.restore(self.name):
-            self.world.state_changed(self.name, LinkRestored(self.name))
+            self.world.record_state_change(self.name, LinkRestored(self.name))
 
     def set_impaired(self, impairment: str, is_impaired: bool) -> None:
         """Begin or end an impairment. It outlasts a restart of the machine."""
@@ -360,7 +360,7 @@ class Machine:
         world = self.world
         fact = (MachineImpaired if is_impaired else MachineRepaired)(self.name, impairment)
         is_silencing = impairment in SILENCING and not world.is_down(self.name)
-        world.state_changed(self.name if is_silencing else f"impairments of {self.name}", fact)
+        world.record_state_change(self.name if is_silencing else f"impairments of {self.name}", fact)
         if is_impaired:
             self.impairments[impairment] = world.newest_state_change
         else:
@@ -379,19 +379,19 @@ class Machine:
     @property
     def root(self) -> Volume:
         """The volume that holds `files`."""
-        return self.files.places[-1].volume
+        return self.files.mounts[-1].volume
 
     def install(self, tree: dict[str, str | None]) -> None:
         """Put files on a new machine. `tree`: absolute path → content, or None for a directory."""
         root = self.root
         root.capacity = SPACE_MAX  # it also holds all hostPath volumes
         root.contents.update((intern(path[1:]), text) for path, text in tree.items())
-        root.size = root.given = sum(len(text or "") for text in root.contents.values())
+        root.size = root.image_bytes = sum(len(text or "") for text in root.contents.values())
 
     def note_file(self, name: str) -> None:
         """Report a change after the present event, which may write the same file again."""
         if not self.changed_files:
-            self.world.enter(0, self.world, self.report_files, None, self.world.because)
+            self.world.schedule(0, self.world, self.report_files, None, self.world.because)
         self.changed_files[f"/{name}"] = None
 
     def report_files(self, _: None) -> None:
@@ -402,7 +402,7 @@ class Machine:
         for count, path in enumerate(paths):
             world.because = because
             if path.startswith(CONFIGURATION) and count < FILE_CHANGES_MAX:
-                number = world.journal.enter(
+                number = world.journal.append(
                     world.now, because, FileChanged(self.name, path, self.files.exists(path))
                 )
                 self.file_changes.pop(path, None)

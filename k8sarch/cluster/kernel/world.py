@@ -34,9 +34,9 @@ class Route:
     these machines, by name."""
 
     source: str
-    asker: str
+    source_process: str
     target: str
-    process: str
+    target_process: str
     latency: Duration
     hop: str
     hop_process: str
@@ -87,11 +87,11 @@ class World:
         "newest_state_change",
         "milestones",
         "details",
-        "rounds",
+        "commit_details",
         "revisions",
         "recorded_cache",
         "recorded_era",
-        "replaced",
+        "replaced_objects",
         "wire",
         "records_heartbeats",
         "routes",
@@ -119,13 +119,15 @@ class World:
         self.milestones: dict[str, int] = {}  # kind of milestone → the highest number that was reached
         # details of things in progress, kept for the component that records them later
         self.details: dict[str, Causes] = {}
-        self.rounds: dict[
+        self.commit_details: dict[
             int, tuple[Any, ...]
         ] = {}  # revision of etcd → how it was committed, until it is recorded
         self.revisions: dict[int, int] = {}  # recent revision of etcd → the change that recorded it
         self.recorded_cache: Any = None  # the watch cache of the API server that recorded the last revision
         self.recorded_era = 0  # the era of etcd whose revisions the journal records
-        self.replaced: list[tuple[str, str, Any, Causes]] = []  # the objects that the last restore changed
+        self.replaced_objects: list[
+            tuple[str, str, Any, Causes]
+        ] = []  # the objects that the last restore changed
         # Messages that arrived or were lost, recorded only while a viewer needs them
         self.wire: list[WireRecord] | None = None
         self.records_heartbeats = (
@@ -142,11 +144,11 @@ class World:
 
     # Time
 
-    def enter(
+    def schedule(
         self, delay: Duration, owner: Owner, function: Callback, argument: object, because: Causes
     ) -> None:
         """Call `function(argument)` after `delay`, if `owner` is still running then."""
-        self.event_queue.enter(self.now, self.now + delay, owner, function, argument, because)
+        self.event_queue.schedule(self.now, self.now + delay, owner, function, argument, because)
 
     def run(self, until: Instant, events_max: int = maxsize) -> int:
         """Process the events that are due up to `until`, or the first `events_max` of them. Returns how many
@@ -155,7 +157,7 @@ class World:
         `now` is `until` afterwards, unless it returns `events_max`.
         """
         queue = self.event_queue
-        at_once, soon, later = queue.at_once, queue.soon, queue.later
+        at_once, soon, later = queue.immediate, queue.soon, queue.later
         affordable = meter.spent + events_max * EVENT_COST
         if self.quiescence is not None:
             self.quiescence.schedule_recording()
@@ -201,7 +203,7 @@ class World:
         self.machines[name] = machine
         self.links.zones[name] = zone
         self.routes.clear()
-        self.state_changed(name, MachineAdded(name, role, zone))
+        self.record_state_change(name, MachineAdded(name, role, zone))
         return machine
 
     def remove_machine(self, name: str) -> None:
@@ -212,7 +214,7 @@ class World:
         self.links.restore(name)
         self.links.set_lossy(name, None)
         self.routes.clear()
-        self.state_changed(name, MachineRemoved(name))
+        self.record_state_change(name, MachineRemoved(name))
 
     def machine(self, name: str) -> Machine:
         """The machine of that name. Raises KeyError."""
@@ -242,14 +244,14 @@ class World:
         """Record that a part of a program is switched on or off, unless that is known."""
         key = f"{process} {part}"
         if is_on == bool(self.details.get(key)):
-            self.state_changed(key, Switched(process, part, is_on))
+            self.record_state_change(key, Switched(process, part, is_on))
             self.details[key] = () if is_on else self.because
 
-    def state_changed(self, name: str, fact: Fact, routine: bool = False) -> None:
+    def record_state_change(self, name: str, fact: Fact, routine: bool = False) -> None:
         """Record a change of state of a machine or process, and remember it as the last one of that name."""
         if self.quiescence is not None:
             self.quiescence.end()
-        number = self.journal.enter(self.now, self.because, fact)
+        number = self.journal.append(self.now, self.because, fact)
         if not routine:
             self.because = (number,)
         self.state_changes[name] = self.newest_state_change = number
@@ -292,25 +294,25 @@ class World:
     def post(self, sender: str, to: str, message: object, because: Causes, via: str | None) -> None:
         """Deliver `message`. A message to a machine that is cut off or has no power is lost, unless it
         belongs to an open connection: TCP then sends it again when the network works."""
-        route = self.routes.get((sender, to, via)) or self.route(sender, to, via)
+        route = self.routes.get((sender, to, via)) or self.build_route(sender, to, via)
         now, arrival = self.now, self.now + route.latency
-        owner = route.at_source.get(route.asker)
+        owner = route.at_source.get(route.source_process)
         if owner is not None and to not in owner.connections:
             owner = None
         parcel = (sender, to, message, via, now, route, owner)
         if self.links.is_troubled:
             links = self.links
-            if links.is_parted and not self.reaches(sender, to, via):
+            if links.is_partitioned and not self.reaches(sender, to, via):
                 self.handle_cut(parcel, because)
                 return
             arrival += links.extra_latency(route.source, route.target)
-            arrival = links.in_order(route.source, route.target, now, arrival)
+            arrival = links.delay_in_order(route.source, route.target, now, arrival)
         # EventQueue.enter, inlined to save a call per message.
         event_queue = self.event_queue
         event_queue.order = order = event_queue.order + 1
         heappush(event_queue.soon, (arrival, order, self, self.arrive, parcel, because))
 
-    def route(self, sender: str, to: str, via: str | None) -> Route:
+    def build_route(self, sender: str, to: str, via: str | None) -> Route:
         """The route between two addresses. Cached, because almost every message takes a route that was used
         before."""
         source, _, asker = sender.partition("/")
@@ -323,9 +325,9 @@ class World:
             latency = max(latency, LATENCY_WITHIN_ZONE) + LATENCY_WITHIN_ZONE
         route = Route(
             source=intern(source),  # hundreds of routes hold the same few names
-            asker=intern(asker),
+            source_process=intern(asker),
             target=intern(target),
-            process=intern(process),
+            target_process=intern(process),
             latency=latency,
             hop=hop,
             hop_process=hop_process,
@@ -338,7 +340,7 @@ class World:
 
     def reaches(self, sender: str, to: str, via: str | None) -> bool:
         """Whether the cables between two addresses are connected and the hop between them is running."""
-        route, links = self.routes.get((sender, to, via)) or self.route(sender, to, via), self.links
+        route, links = self.routes.get((sender, to, via)) or self.build_route(sender, to, via), self.links
         if not route.hop:
             return links.is_open(route.source, route.target)
         return (
@@ -350,12 +352,12 @@ class World:
     def arrive(self, parcel: Parcel) -> None:
         """Deliver a message at the end of its route."""
         sender, to, message, via, _, route, _ = parcel
-        component = route.at_target.get(route.process)
+        component = route.at_target.get(route.target_process)
         if (component is None and self.is_powered_off(route.target)) or (
             via is not None and route.hop_process not in route.at_hop
         ):
             self.record_loss(parcel, "lost", self.because)
-        elif self.links.is_parted and not self.reaches(sender, to, via):
+        elif self.links.is_partitioned and not self.reaches(sender, to, via):
             self.handle_cut(parcel, self.because)
         elif component is None:
             self.record_loss(parcel, "refused", self.because)
@@ -369,7 +371,7 @@ class World:
     def deliver(self, parcel: Parcel) -> None:
         """Give a message to its process. It has arrived, so the state of the network no longer matters."""
         sender, to, message, via, sent, route, owner = parcel
-        component = route.at_target[route.process]
+        component = route.at_target[route.target_process]
         if type(message) is ConnectionClosed:
             if sender in component.connections:
                 del component.connections[sender]
@@ -419,7 +421,7 @@ class World:
         for machine in self.machines.values():
             for component in machine.components.values():
                 for peer in [peer for peer, via in component.connections.items() if via == hop]:
-                    self.enter(
+                    self.schedule(
                         self.links.latency(hop.partition("/")[0], machine.name),
                         component,
                         component.receive_closed,
@@ -427,7 +429,7 @@ class World:
                         self.because,
                     )
 
-    def under_way(self) -> list[WireRecord]:
+    def messages_in_transit(self) -> list[WireRecord]:
         """The messages that were sent and have not arrived, in order of arrival. They have the form of the
         entries in `wire`, with the outcome "way"."""
         found = []

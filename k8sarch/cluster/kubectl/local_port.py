@@ -34,7 +34,7 @@ class LocalRequest:
         """Give the reply to curl or wget."""
         kubectl = self.script.kubectl
         self.reply.arrive(reply._replace(address=LOCALHOST, took=kubectl.world.now - self.began))
-        kubectl.after(0, self.script.go_on)
+        kubectl.after(0, self.script.resume)
 
 
 def is_free(port: int, kubectl: Kubectl) -> bool:

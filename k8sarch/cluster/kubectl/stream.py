@@ -50,9 +50,9 @@ class Stream:
         self.verb.streams.append(self)
         self.verb.client.informers.append(self)
         if self.verb.client.server is not None:
-            self.connected()
+            self.on_connected()
         if self.verb.request_timeout:
-            self.call_after(self.verb.request_timeout, self.ended)
+            self.call_after(self.verb.request_timeout, self.on_ended)
 
     def call_after(self, delay: Duration, then: Callable[[], None]) -> None:
         self.alarms.append(Alarm(then))
@@ -68,14 +68,14 @@ class Stream:
             self.on_timeout()
         self.finish()
 
-    def connected(self) -> None:
+    def on_connected(self) -> None:
         """Send the request."""
         if self.log_of:
             self.verb.client.open_watch(self, self.options, "get", self.log_of, "log")
         else:
             self.verb.client.open_watch(self, self.options)
 
-    def take(self, events: tuple[WatchEvent, ...]) -> None:
+    def on_events(self, events: tuple[WatchEvent, ...]) -> None:
         """Pass on the events from the server, and show the output."""
         with self.verb.printing():
             for type_, document, _ in events:
@@ -84,22 +84,22 @@ class Stream:
         if self in self.verb.streams:
             self.verb.flush()
 
-    def refused(self, status: Document) -> None:
+    def on_refused(self, status: Document) -> None:
         """Print the error."""
         if self.resume is None:
             self.verb.print_error(f"Error from server ({status.get('reason')}): {status.get('message')}")
-        self.ended()
+        self.on_ended()
 
-    def ended(self, _: str = "") -> None:
+    def on_ended(self, _: str = "") -> None:
         """Close the stream, which has ended before the command wanted that."""
         if self.resume is not None:
             self.resume()
         self.finish()
 
-    def disconnected(self) -> None:
+    def on_disconnected(self) -> None:
         """Close the stream soon. The client still iterates over its streams now."""
         client = self.verb.kubectl.client
-        is_silent = client.pinged is not None and client.heard < client.pinged
+        is_silent = client.pinged_at is not None and client.heard_at < client.pinged_at
         self.verb.kubectl.after(0, self.lost, is_silent)
 
     def lost(self, is_silent: bool) -> None:
@@ -110,7 +110,7 @@ class Stream:
             self.verb.print_error(f"error: {CONNECTION_LOST if is_silent else 'unexpected EOF'}")
         elif is_silent and self.resume is None:
             self.verb.print_error(WATCH_BROKEN)
-        self.ended()
+        self.on_ended()
 
     def finish(self) -> None:
         """Close the stream, and count it as a finished request."""

@@ -74,7 +74,7 @@ class Adoption:
                 container.apply("found running")
                 container.attempt = found.attempt
                 if found.attempt == 0:
-                    container.last = None
+                    container.previous = None
                 self.kubelet.runtime_events.set_running(
                     worker, container, found.id, found.started_at, because
                 )
@@ -84,7 +84,7 @@ class Adoption:
                 return
             container.apply("exited" if container.allows("exited") else "found exited")
             container.attempt, container.id, container.started_at = found.attempt, found.id, found.started_at
-            container.last_words = found.message
+            container.termination_message = found.message
             self.kubelet.runtime_events.set_exited(
                 worker, container, found.exit_code, found.finished_at, found.reason, because
             )

@@ -121,7 +121,7 @@ def hostname_of(pod: Document) -> str:
 
 def runs_to_completion(worker: PodWorker, container: ContainerWorker) -> bool:
     """Return whether the pod expects a container to end. Outside a Job, ports or probes indicate a server."""
-    if container.role != MAIN or worker.policy_of(container) == "Always":
+    if container.role != MAIN or worker.restart_policy_of(container) == "Always":
         return container.role == INIT
     owners = worker.pod["metadata"].get("ownerReferences") or ()
     is_server = any(container.spec.get(field) for field in ("ports", *KINDS.values()))

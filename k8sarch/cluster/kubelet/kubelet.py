@@ -123,7 +123,7 @@ class Kubelet(Component):
         self.static_pods.file_changed(path)
 
     def receive(self, message: object, sender: str) -> None:
-        if self.client.takes(message, sender):
+        if self.client.handle(message, sender):
             return
         match message:
             case SandboxRunning():
@@ -227,7 +227,7 @@ class Kubelet(Component):
         self.was_restarted = self.machine.runs[self.name] > 1 or was_silent
         self.adoption.process_list(message)
         if was_silent:
-            because = self.silence(0, of=self.runtime)
+            because = self.silence_causes(0, of=self.runtime)
             self.runtime_because = (
                 self.record(RuntimeAnswered(self.machine.name, self.adoption.running_count()), because),
             )
@@ -238,7 +238,7 @@ class Kubelet(Component):
         if self.runtime_answers:
             self.runtime_answers = False
             self.runtime_because = (
-                self.record(RuntimeFellSilent(self.machine.name), self.silence(0, of=self.runtime)),
+                self.record(RuntimeFellSilent(self.machine.name), self.silence_causes(0, of=self.runtime)),
             )
         if not is_frozen:
             self.adoption.runtime_lost()

@@ -80,9 +80,9 @@ class ContainerWorker:
     must_restart: bool = False  # the kubelet stopped it in order to start it again
     shows_back_off: bool = False  # its status says CrashLoopBackOff, and no longer how it ended
     retry_at: Instant = 0  # when a failed image pull or start is repeated
-    last_words: str = ""  # its termination message, or the runtime's error
+    termination_message: str = ""  # its termination message, or the runtime's error
     # (id, exit code, reason, started, finished, last words) of the previous instance
-    last: tuple[str, int, str, Instant, Instant, str] | None = None
+    previous: tuple[str, int, str, Instant, Instant, str] | None = None
     crash_back_off: BackOff = field(default_factory=BackOff)
     pull_back_off: BackOff = field(default_factory=BackOff)
     probes: dict[str, ProbeState] = field(default_factory=dict)
@@ -114,7 +114,7 @@ class ContainerWorker:
         """When its back-off ends. If the kubelet has stopped it, the time that it ran may already cover the
         back-off: a real kubelet first compares it with the end of the previous instance (doBackOff)."""
         allowed_at = self.crash_back_off.allowed_at
-        if self.must_restart and self.last and allowed_at(self.last[4]) <= self.finished_at:
+        if self.must_restart and self.previous and allowed_at(self.previous[4]) <= self.finished_at:
             return self.finished_at
         return allowed_at(self.finished_at)
 
@@ -180,7 +180,7 @@ class PodWorker:
     requests: dict[str, int] = field(default_factory=dict)  # what it takes of the node's capacity
 
     @property
-    def policy(self) -> str:
+    def restart_policy(self) -> str:
         """The restart policy: Always, OnFailure or Never."""
         return self.pod["spec"].get("restartPolicy") or "Always"
 
@@ -189,11 +189,11 @@ class PodWorker:
         """The generation of the spec that the kubelet works on."""
         return self.pod["metadata"].get("generation", 0)
 
-    def policy_of(self, container: ContainerWorker) -> str:
+    def restart_policy_of(self, container: ContainerWorker) -> str:
         """Return the restart policy of a container: its own, or else that of the pod."""
-        return container.spec.get("restartPolicy") or self.policy
+        return container.spec.get("restartPolicy") or self.restart_policy
 
-    def restarts(self, container: ContainerWorker) -> bool:
+    def should_restart(self, container: ContainerWorker) -> bool:
         """Return whether an exited container must be restarted."""
         if self.is_ending or self.failure or container.role == EPHEMERAL:
             return False
@@ -207,10 +207,10 @@ class PodWorker:
             codes = rule.get("exitCodes") or {}
             if (container.exit_code in (codes.get("values") or ())) == (codes.get("operator") == "In"):
                 return True
-        policy = self.policy_of(container)
+        policy = self.restart_policy_of(container)
         return policy == "Always" or policy == "OnFailure" and container.exit_code != 0
 
-    def having(self, *roles: str) -> list[ContainerWorker]:
+    def containers_with_role(self, *roles: str) -> list[ContainerWorker]:
         """Return the containers with one of these roles."""
         return [container for container in self.containers.values() if container.role in roles]
 
@@ -233,24 +233,25 @@ class PodWorker:
     def has_failed_to_initialize(self) -> bool:
         """Whether an init container failed and is not restarted."""
         return any(
-            container.stage == EXITED and container.exit_code != 0 and not self.restarts(container)
-            for container in self.having(INIT)
+            container.stage == EXITED and container.exit_code != 0 and not self.should_restart(container)
+            for container in self.containers_with_role(INIT)
         )
 
     @property
     def is_finished(self) -> bool:
         """Whether all main containers have exited, or an init container has failed, and none is restarted."""
         return bool(self.failure or self.has_failed_to_initialize) or all(
-            container.stage == EXITED and not self.restarts(container) for container in self.having(MAIN)
+            container.stage == EXITED and not self.should_restart(container)
+            for container in self.containers_with_role(MAIN)
         )
 
     @property
     def phase(self) -> str:
-        mains = self.having(MAIN)
+        mains = self.containers_with_role(MAIN)
         if self.has_failed or self.has_failed_to_initialize:
             return "Failed"
         is_over = self.is_finished and not self.failure
-        if is_over and not any(sidecar.has_process for sidecar in self.having(SIDECAR)):
+        if is_over and not any(sidecar.has_process for sidecar in self.containers_with_role(SIDECAR)):
             return "Succeeded" if all(container.exit_code == 0 for container in mains) else "Failed"
         is_new = any(each.attempt < 0 or (each.is_starting_up and not each.attempt) for each in mains)
         if is_new or not self.is_initialized and self.incomplete:
@@ -262,7 +263,7 @@ class PodWorker:
         """The init containers that have not succeeded, and the sidecars that have not started."""
         return [
             container
-            for container in self.having(INIT, SIDECAR)
+            for container in self.containers_with_role(INIT, SIDECAR)
             if not (container.has_succeeded if container.role == INIT else container.has_started)
         ]
 
@@ -273,8 +274,8 @@ class PodWorker:
         incomplete = [] if self.is_initialized else self.incomplete
         if not incomplete:
             return list(self.containers.values())
-        first = self.having(INIT, SIDECAR)
-        return [*first[: first.index(incomplete[0]) + 1], *self.having(EPHEMERAL)]
+        first = self.containers_with_role(INIT, SIDECAR)
+        return [*first[: first.index(incomplete[0]) + 1], *self.containers_with_role(EPHEMERAL)]
 
 
 class MountVolumes(NamedTuple):
@@ -350,7 +351,7 @@ def plan(worker: PodWorker, now: Instant) -> list[Step]:
         return []
     steps: list[Step] = []
     for container in worker.startable:
-        if container.stage == EXITED and worker.restarts(container):
+        if container.stage == EXITED and worker.should_restart(container):
             due = container.restarts_at
             steps.append(Restart(container.name) if now >= due else Wait(container.name, due))
         elif container.stage == WAITING and now < container.retry_at:
@@ -373,8 +374,11 @@ def delays_later_containers(container: ContainerWorker, now: Instant) -> bool:
 def plan_termination(worker: PodWorker) -> list[Step]:
     """Return the next steps to end the pod: stop the containers, then the sidecars one by one, the last
     one first, then remove the sandbox, then finish."""
-    sidecars = worker.having(SIDECAR)
-    for group in (worker.having(INIT, MAIN, EPHEMERAL), *([sidecar] for sidecar in reversed(sidecars))):
+    sidecars = worker.containers_with_role(SIDECAR)
+    for group in (
+        worker.containers_with_role(INIT, MAIN, EPHEMERAL),
+        *([sidecar] for sidecar in reversed(sidecars)),
+    ):
         if any(container.has_process or container.stage == STARTING for container in group):
             return [Stop(container.name) for container in group if container.stage == RUNNING]
     if worker.sandbox == READY:

@@ -74,7 +74,9 @@ def observed_generation(worker: PodWorker) -> Document:
 
 def statuses_of(worker: PodWorker, is_final: bool, *roles: str) -> list[Document]:
     """Return the statuses of the containers with one of these roles."""
-    return [container_status(worker, container, is_final) for container in worker.having(*roles)]
+    return [
+        container_status(worker, container, is_final) for container in worker.containers_with_role(*roles)
+    ]
 
 
 def statuses_in(status: Document) -> list[Document]:
@@ -85,7 +87,9 @@ def statuses_in(status: Document) -> list[Document]:
 
 def conditions_of(worker: PodWorker, phase: str, at: str) -> list[Document]:
     """Return the kubelet's own conditions, followed by those that others wrote."""
-    waiting = [container.name for container in worker.having(SIDECAR, MAIN) if not container.is_ready]
+    waiting = [
+        container.name for container in worker.containers_with_role(SIDECAR, MAIN) if not container.is_ready
+    ]
     is_finished = phase in FINISHED_PHASES
     if not waiting and not is_finished:
         ready = ("True", "", "")
@@ -154,7 +158,7 @@ def condition(worker: PodWorker, type_: str, status: str, reason: str, message: 
 def container_status(worker: PodWorker, container: ContainerWorker, is_final: bool = False) -> Document:
     """Return one entry of containerStatuses."""
     state = container_state(worker, container, is_final)
-    last = container.last
+    last = container.previous
     if "waiting" in state and container.stage == EXITED:
         last = instance(container)
     status = {
@@ -201,7 +205,7 @@ def container_state(worker: PodWorker, container: ContainerWorker, is_final: boo
     if container.has_process and not container.is_starting_up and not is_final:
         return {"running": {"startedAt": timestamp(container.started_at + container.clock_skew)}}
     if container.stage == EXITED:
-        if worker.restarts(container) and container.shows_back_off and not is_final:
+        if worker.should_restart(container) and container.shows_back_off and not is_final:
             return {"waiting": {"reason": "CrashLoopBackOff", "message": crash_message(worker, container)}}
         return {"terminated": terminated(*instance(container))}
     if is_final and container.attempt >= 0:
@@ -246,7 +250,7 @@ def instance(container: ContainerWorker) -> tuple[str, int, str, Instant, Instan
         container.reason,
         container.started_at and container.started_at + container.clock_skew,
         container.finished_at and container.finished_at + container.clock_skew,
-        container.last_words,
+        container.termination_message,
     )
 
 

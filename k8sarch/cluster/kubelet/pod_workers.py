@@ -336,9 +336,9 @@ class PodWorkers:
             ):
                 container.attempt = known.get("restartCount", 0)
                 old = (known.get("containerID") or "").removeprefix("containerd://")
-                container.last = (old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
+                container.previous = (old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
                 if (started := instant_of(get(state, "running.startedAt"))) is not None:
-                    container.last = (old, *LOST_WITH_POWER, started, self.kubelet.now, "")
+                    container.previous = (old, *LOST_WITH_POWER, started, self.kubelet.now, "")
 
     def end(self, worker: PodWorker, why: str, because: Causes, grace_seconds: int | None) -> None:
         """Stop the pod. A later call can only shorten the grace period."""
@@ -484,7 +484,7 @@ class PodWorkers:
                 self.delay_sandbox(worker, *error)
             case RunSandbox():
                 worker.sandbox, worker.is_initialized = CREATING, False
-                for container in worker.having(INIT):
+                for container in worker.containers_with_role(INIT):
                     if container.stage == EXITED:
                         self.renew(container)
                 spec = worker.pod["spec"]
@@ -502,7 +502,7 @@ class PodWorkers:
                 self.start_container(worker, worker.containers[name])
             case Restart(name):
                 container = worker.containers[name]
-                if container.last or not container.must_restart:  # see `restarts_at`
+                if container.previous or not container.must_restart:  # see `restarts_at`
                     container.crash_back_off.attempt(container.finished_at, self.kubelet.now)
                 self.renew(container)
                 if container.spec["imagePullPolicy"] != "Always":
@@ -530,7 +530,7 @@ class PodWorkers:
 
     def renew(self, container: ContainerWorker) -> None:
         """Prepare an exited container for its next instance."""
-        container.last = instance(container)
+        container.previous = instance(container)
         container.apply("restart")
         container.must_restart = False
         container.reason = container.message = ""

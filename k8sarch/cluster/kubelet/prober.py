@@ -158,11 +158,11 @@ class Prober:
         if not message.is_ok and probe.kind != READINESS:
             # do not stop a container twice
             if container.allows("stop") and not worker.is_ending:
-                container.must_restart = worker.policy_of(container) != "Never"
+                container.must_restart = worker.restart_policy_of(container) != "Never"
                 text = f"Container {container.name} failed {probe.kind} probe"
                 if container.must_restart:
                     text += ", will be restarted"
-                elif sum(other.has_process for other in worker.having(MAIN)) == 1:
+                elif sum(other.has_process for other in worker.containers_with_role(MAIN)) == 1:
                     text = f"Stopping container {container.name}"  # the whole pod ends
                 kubelet.record_event(worker, container, "Killing", text)
                 grace = container.spec[KINDS[probe.kind]].get("terminationGracePeriodSeconds")

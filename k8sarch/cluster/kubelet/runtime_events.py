@@ -198,7 +198,7 @@ class RuntimeEvents:
             )
         if container.id == message.id and container.allows("exited"):
             container.apply("exited")
-            container.last_words = message.message
+            container.termination_message = message.message
             self.set_exited(
                 worker, container, message.exit_code, message.finished_at, message.reason, because
             )
@@ -224,7 +224,7 @@ class RuntimeEvents:
         kubelet.hooks.cancel(worker, container)
         kubelet.prober.end(worker, container)
         delay = container.restarts_at - finished_at
-        if worker.restarts(container) and delay > 0:
+        if worker.should_restart(container) and delay > 0:
             fact = ContainerBackedOff(kubelet.machine.name, worker.key, worker.uid, container.name, delay)
             container.because = (kubelet.record(fact, because),)
             worker.status_causes = merge(container.because, worker.status_causes)
@@ -236,7 +236,7 @@ class RuntimeEvents:
     def show_back_off(self, entry: tuple[PodWorker, ContainerWorker, str]) -> None:
         """Report CrashLoopBackOff for the instance with this ID, if it still waits."""
         worker, container, id_ = entry
-        if container.id == id_ and container.stage == EXITED and worker.restarts(container):
+        if container.id == id_ and container.stage == EXITED and worker.should_restart(container):
             container.shows_back_off = True
             worker.status_causes = merge(container.because, worker.status_causes)
             self.kubelet.status.write(worker)

@@ -52,7 +52,7 @@ def log(component: Component, fact: Any) -> None:
             if len(value) > FIELD_MAX:
                 fact = replace(fact, **{name: value[:FIELD_MAX]})
     if isinstance(fact, REPEATED):
-        logged = invocation.logged
+        logged = invocation.last_logged_at
         if component.now - logged.get(fact, -REPEAT_PERIOD) < REPEAT_PERIOD:
             return
         logged[fact] = component.now

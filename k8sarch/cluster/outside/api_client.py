@@ -37,31 +37,31 @@ class Stream:
         self.is_answered = False
         api_client.client.informers.append(self)
         if api_client.client.server is not None:
-            self.connected()
+            self.on_connected()
 
-    def connected(self) -> None:
+    def on_connected(self) -> None:
         """Open the watch on the first connection."""
         if not self.is_answered:
             self.is_answered = True
             self.api_client.record(ApiAnswered(self.call, OK, {}))
             self.api_client.client.open_watch(self, self.options)
 
-    def disconnected(self) -> None:
+    def on_disconnected(self) -> None:
         """End the stream, as a real client would see it."""
         if self.is_answered:
             self.end()
 
-    def take(self, events: tuple[WatchEvent, ...]) -> None:
+    def on_events(self, events: tuple[WatchEvent, ...]) -> None:
         """Record the events from the server."""
         for type_, document, because in events:
             self.api_client.record(ApiStreamed(self.call, type_, document), because)
 
-    def refused(self, status: Document) -> None:
+    def on_refused(self, status: Document) -> None:
         """Report that the server refused the watch, and end the stream."""
         self.api_client.record(ApiStreamed(self.call, "ERROR", status))
         self.end()
 
-    def ended(self, why: str) -> None:
+    def on_ended(self, why: str) -> None:
         """Handle the end of the watch at its time-out."""
         self.end()
 
@@ -78,25 +78,25 @@ class LogStream(Stream):
         self.is_open = False
         super().__init__(api_client, call, request)
 
-    def connected(self) -> None:
+    def on_connected(self) -> None:
         """Ask for the log on the first connection."""
         if not self.is_open:
             self.is_open = True
             self.api_client.client.open_watch(self, self.options, "get", self.name, "log")
 
-    def disconnected(self) -> None:
+    def on_disconnected(self) -> None:
         """Ask again if the log has not begun."""
         self.is_open = False
-        super().disconnected()
+        super().on_disconnected()
 
-    def take(self, events: tuple[WatchEvent, ...]) -> None:
+    def on_events(self, events: tuple[WatchEvent, ...]) -> None:
         """Record the next part of the log."""
         if not self.is_answered:
             self.is_answered = True
             self.api_client.record(ApiAnswered(self.call, OK, {}))
-        super().take(events)
+        super().on_events(events)
 
-    def refused(self, status: Document) -> None:
+    def on_refused(self, status: Document) -> None:
         """Answer with the error."""
         self.api_client.forget(self.call)
         self.api_client.record(ApiAnswered(self.call, status["code"], status))
@@ -115,7 +115,7 @@ class ApiClient(Component):
         self.client.start()
 
     def receive(self, message: object, sender: str) -> None:
-        assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
+        assert self.client.handle(message, sender), f"{self.address} cannot be sent {message!r}"
 
     def call(self, call: int, method: str, path: str, body: Any, content_type: str) -> None:
         """Forward one HTTP request. `call` is the number that its response will have."""

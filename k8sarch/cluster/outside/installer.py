@@ -45,7 +45,7 @@ class Installer(Component):
             self.after(BEGINS, self.open, because=())
 
     def receive(self, message: object, sender: str) -> None:
-        assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
+        assert self.client.handle(message, sender), f"{self.address} cannot be sent {message!r}"
 
     def open(self, _: None) -> None:
         """Record the command and create the first object."""

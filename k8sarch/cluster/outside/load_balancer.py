@@ -34,14 +34,14 @@ RISE, FALL = 2, 2
 class Backend:
     """The state of one server as the load balancer sees it."""
 
-    __slots__ = ("address", "is_up", "streak", "asked", "went_down")
+    __slots__ = ("address", "is_up", "streak", "pending_check", "down_change")
 
     def __init__(self, address: str) -> None:
         self.address = address
         self.is_up = True
         self.streak = FALL - 1  # consecutive check results that contradict `is_up`
-        self.asked = 0  # number of the check that has no answer yet, or 0
-        self.went_down = 0  # the change that last marked it down
+        self.pending_check = 0  # number of the check that has no answer yet, or 0
+        self.down_change = 0  # the change that last marked it down
 
 
 class LoadBalancer(Component):
@@ -52,7 +52,7 @@ class LoadBalancer(Component):
         self.backends = [Backend(address) for address in backends]
         self.turn = 0
         self.silent: dict[str, str] = {}  # client → the server that does not answer its connection
-        self.last_check = machine.starts << 24
+        self.last_check_id = machine.starts << 24
 
     def start(self) -> None:
         """Distribute the first checks over the period."""
@@ -70,30 +70,34 @@ class LoadBalancer(Component):
     def receive(self, message: object, sender: str) -> None:
         match message:
             case OpenConnection():
-                self.open(message, sender)
+                self.dispatch(message, sender)
             case Readiness() if self.listens_elsewhere(sender):
-                self.refused(sender)
+                self.on_check_refused(sender)
             case Readiness():
-                self.handle_readiness(self.backend(sender), message)
+                self.handle_readiness(self.find_backend(sender), message)
             case ConnectionRefused(to=address):
-                self.refused(address)
+                self.on_check_refused(address)
             case ConnectionClosed():
                 pass
             case _:
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
-    def backend(self, address: str) -> Backend | None:
+    def find_backend(self, address: str) -> Backend | None:
         """Return the server with this address, or None."""
         return next((backend for backend in self.backends if backend.address == address), None)
 
     # Connections
 
-    def open(self, request: OpenConnection, client: str) -> None:
+    def dispatch(self, request: OpenConnection, client: str) -> None:
         """Choose the next server that is up and accepts connections, if possible not the one that the
         client wants to avoid. A client repeats its request while a server does not answer."""
         if client in self.silent:
             return
-        up = [backend for backend in self.in_turn() if backend.is_up and not self.is_refused_by(backend)]
+        up = [
+            backend
+            for backend in self.backends_in_turn()
+            if backend.is_up and not self.is_refused_by(backend)
+        ]
         chosen = next((backend for backend in up if backend.address != request.avoid), up[0] if up else None)
         if chosen is None:
             self.send(client, NoBackend(), ())
@@ -103,7 +107,7 @@ class LoadBalancer(Component):
             self.send(client, ConnectionOpened(chosen.address), ())
             return
         self.silent[client] = chosen.address
-        because = merge(self.silence(0, chosen.address.partition("/")[0]), self.world.because)
+        because = merge(self.silence_causes(0, chosen.address.partition("/")[0]), self.world.because)
         self.arm(
             f"connect {client}",
             CONNECT_TIMEOUT,
@@ -117,9 +121,9 @@ class LoadBalancer(Component):
         """A server has not answered in time: choose another one."""
         silent = self.silent.pop(client)
         self.record(BackendSilent(silent, client, CONNECT_TIMEOUT))
-        self.open(OpenConnection(silent), client)
+        self.dispatch(OpenConnection(silent), client)
 
-    def in_turn(self) -> list[Backend]:
+    def backends_in_turn(self) -> list[Backend]:
         """Return all servers, starting with the next one in turn."""
         return self.backends[self.turn :] + self.backends[: self.turn]
 
@@ -148,29 +152,29 @@ class LoadBalancer(Component):
 
     def check(self, backend: Backend) -> None:
         """Ask a server whether it is ready. A missing answer counts as a failure at the next check."""
-        self.last_check += 1
-        backend.asked = self.last_check
-        self.send(backend.address, ReadyCheck(backend.asked), ())
+        self.last_check_id += 1
+        backend.pending_check = self.last_check_id
+        self.send(backend.address, ReadyCheck(backend.pending_check), ())
         period = CHECK_PERIOD if backend.is_up else CHECK_PERIOD_DOWN
         self.arm(
             f"check {backend.address}",
             period,
-            self.overdue,
+            self.on_check_due,
             backend,
             (),
             f"Then it asks whether {backend.address} is ready.",
         )
 
-    def overdue(self, backend: Backend) -> None:
+    def on_check_due(self, backend: Backend) -> None:
         """Start the next check. If the last one has no answer yet, it has failed."""
-        if backend.asked:
+        if backend.pending_check:
             self.count_result(backend, False, "no answer to the health check")
         self.check(backend)
 
     def handle_readiness(self, backend: Backend | None, answer: Readiness) -> None:
         """Handle the answer to a check."""
-        if backend is not None and backend.asked == answer.id:
-            backend.asked = 0
+        if backend is not None and backend.pending_check == answer.id:
+            backend.pending_check = 0
             self.count_result(
                 backend,
                 answer.code == 200,
@@ -178,11 +182,11 @@ class LoadBalancer(Component):
                 self.world.because,
             )
 
-    def refused(self, address: str) -> None:
+    def on_check_refused(self, address: str) -> None:
         """Handle a refused check. Refusals by clients that are gone are ignored."""
-        backend = self.backend(address)
-        if backend is not None and backend.asked:
-            backend.asked = 0
+        backend = self.find_backend(address)
+        if backend is not None and backend.pending_check:
+            backend.pending_check = 0
             self.count_result(backend, False, "connection refused")
 
     def count_result(self, backend: Backend, is_good: bool, why: str, because: Causes = ()) -> None:
@@ -200,10 +204,14 @@ class LoadBalancer(Component):
         last = self.world.last_state_change(backend.address.partition("/")[0])
         if is_good:
             because = (
-                (last,) if last > backend.went_down else (backend.went_down,) if backend.went_down else ()
+                (last,)
+                if last > backend.down_change
+                else (backend.down_change,)
+                if backend.down_change
+                else ()
             )
             self.record(BackendUp(backend.address), because)
         else:
-            backend.went_down = self.record(
+            backend.down_change = self.record(
                 BackendDown(backend.address, why), because or ((last,) if last else ())
             )

@@ -53,7 +53,7 @@ class KubeProxy(Component):
         self.client.start()
 
     def receive(self, message: object, sender: str) -> None:
-        if self.client.takes(message, sender) or isinstance(message, (ConnectionClosed, ConnectionRefused)):
+        if self.client.handle(message, sender) or isinstance(message, (ConnectionClosed, ConnectionRefused)):
             return
         raise AssertionError(f"{self.address} cannot be sent {message!r}")
 

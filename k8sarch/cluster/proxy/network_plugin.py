@@ -26,7 +26,7 @@ class NetworkPlugin(Component):
         self.client.start()
 
     def receive(self, message: object, sender: str) -> None:
-        taken = self.client.takes(message, sender)
+        taken = self.client.handle(message, sender)
         assert taken, f"{self.address} cannot be sent {message!r}"
 
     def policy_changed(self, event: Event) -> None:

@@ -77,7 +77,8 @@ class KubeletRole(Role):
         return [
             (
                 worker,
-                worker.containers.get(getattr(step, "container", "")) or worker.having(actions.MAIN)[0],
+                worker.containers.get(getattr(step, "container", ""))
+                or worker.containers_with_role(actions.MAIN)[0],
                 step,
             )
             for worker in self.kubelet.pods.workers.values()
@@ -93,7 +94,7 @@ class KubeletRole(Role):
         name = split_key(worker.key)[1]
         wanted = (
             f"{name} is marked for deletion" if worker.is_ending else f"{name} is bound to {self.of}",
-            f"`restartPolicy: {worker.policy}`",
+            f"`restartPolicy: {worker.restart_policy}`",
         )
         sandbox, image, process = self.found(worker, container)
         items = (

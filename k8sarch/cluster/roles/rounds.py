@@ -56,7 +56,7 @@ class Rounds:
 
     def settle(self, delay: Duration) -> None:
         self.state, self.command = SETTLING, self.world.because
-        self.world.enter(delay, self, self.poll, self.command, self.command)
+        self.world.schedule(delay, self, self.poll, self.command, self.command)
 
     def poll(self, command: Causes) -> None:
         """Look for the next turn or the end of the round."""
@@ -70,14 +70,14 @@ class Rounds:
             self.state, is_last = SETTLING, self.number == self.count
             if is_last:
                 role.hand_back()
-            world.enter(HAND_BACK_SETTLES if is_last else 0, self, self.end, is_last, command)
+            world.schedule(HAND_BACK_SETTLES if is_last else 0, self, self.end, is_last, command)
         else:
             if self.state == SETTLING and role.is_held() and role.turn():
                 self.wait_for_learner(OPEN)
-            world.enter(POLL_PERIOD, self, self.poll, command, command)
+            world.schedule(POLL_PERIOD, self, self.poll, command, command)
 
     def end(self, is_last: bool) -> None:
-        self.world.journal.enter(self.world.now, self.command, RoundEnded(self.number))
+        self.world.journal.append(self.world.now, self.command, RoundEnded(self.number))
         self.wait_for_learner(OVER if is_last else BETWEEN)
 
     def record_move(self) -> None:
@@ -85,13 +85,13 @@ class Rounds:
             effect = self.role.effect() if self.role.is_held() else "Your process has stopped."
             fact, self.pending = replace(self.pending, effect=effect), None
             self.judged = [*self.judged, fact][-MOVES_KEPT:]
-            self.world.journal.enter(self.world.now, self.command, fact)
+            self.world.journal.append(self.world.now, self.command, fact)
 
     def wait_for_learner(self, state: str) -> None:
         self.record_move()
         self.state = state
-        self.world.enter(PAUSE_AFTER, self, self.announce, self.command, self.command)
+        self.world.schedule(PAUSE_AFTER, self, self.announce, self.command, self.command)
 
     def announce(self, command: Causes) -> None:
         if command == self.command:
-            self.world.journal.enter(self.world.now, command, TurnCame())
+            self.world.journal.append(self.world.now, command, TurnCame())

@@ -35,7 +35,7 @@ FAILS_AFTER = ms(50)
 def component_in(machine: Machine, image: Image, config: ContainerConfig) -> str:
     """Return the name of the component that a container runs, or ""."""
     is_own = not config.command or posixpath.basename(config.command[0]) == image.program
-    return machine.process_of(image.program) if config.has_host_network and is_own else ""
+    return machine.find_program(image.program) if config.has_host_network and is_own else ""
 
 
 class Shim:

@@ -339,7 +339,7 @@ class Containers(Component):
     def set_frozen(self, sandbox: Sandbox, process: Process, is_frozen: bool) -> None:
         """Send SIGSTOP or SIGCONT to a container."""
         process.is_frozen = is_frozen
-        self.programs.go_on(sandbox, process)
+        self.programs.run_tasks(sandbox, process)
         if process.prober:
             self.send(process.prober, ServingChanged(sandbox.uid, process.container))
 
@@ -576,7 +576,7 @@ class Containers(Component):
         if sandbox is None:
             return {}, {}
         containers = {
-            name: process.log.used + (process.files.places[-1].volume.used if process.files else 0)
+            name: process.log.used + (process.files.mounts[-1].volume.used if process.files else 0)
             for name, process in sandbox.processes.items()
             if process.state == RUNNING
         }
@@ -733,7 +733,7 @@ class Containers(Component):
         sandbox = self.sandbox_of(ip, question.endpoint.pod) or self.sandbox_at(ip, self.port_of(question))
         if sandbox is None:
             change = self.released.get(ip)
-            because = (change,) if change else self.silence(0, of=self.machine.name)
+            because = (change,) if change else self.silence_causes(0, of=self.machine.name)
             refuse(self, question, f"no pod has the address {ip} any more", because, "no_pod")
             return
         process = sandbox.server()

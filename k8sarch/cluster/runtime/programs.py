@@ -112,10 +112,10 @@ class Programs:
             volumes.append(self.containers.machine.root)
             for sandbox in self.containers.sandboxes.values():
                 volumes += sandbox.volumes.values()
-                own = [each.files.places[-1].volume for each in sandbox.processes.values() if each.files]
+                own = [each.files.mounts[-1].volume for each in sandbox.processes.values() if each.files]
                 volumes += own
             self.space.used = sum(volume.space for volume in volumes)
-            self.space.has_large = any(volume.more for volume in volumes)
+            self.space.has_large = any(volume.extra_bytes for volume in volumes)
 
     # Starting and continuing
 
@@ -155,9 +155,9 @@ class Programs:
         sandbox, process, wake = entry
         if process.state == RUNNING and process.wakes == wake:
             process.wakes = None
-            self.go_on(sandbox, process)
+            self.run_tasks(sandbox, process)
 
-    def go_on(self, sandbox: Sandbox, process: Process, why: str = "it ended by itself") -> None:
+    def run_tasks(self, sandbox: Sandbox, process: Process, why: str = "it ended by itself") -> None:
         """Execute the tasks of a container, and update its state."""
         containers, tasks = self.containers, process.tasks
         if tasks is None or process.state != RUNNING or process.is_frozen:
@@ -183,7 +183,7 @@ class Programs:
     def signal(self, sandbox: Sandbox, process: Process, why: str) -> None:
         """Send SIGTERM to the first process of a container."""
         self.tasks(sandbox, process).signal(1, "TERM")
-        self.go_on(sandbox, process, why)
+        self.run_tasks(sandbox, process, why)
 
     def tasks(self, sandbox: Sandbox, process: Process) -> Tasks:
         """Return the tasks of a container, or new ones if it runs the server of its image."""
@@ -293,9 +293,9 @@ class Programs:
             size += len(output.text) + len(errors.text)
             is_stuck = is_done and wake is None and not output.text and not errors.text
             output.text = errors.text = ""
-            can_go_on = len(tasks.open) < WAITING_MAX and number in tasks.tasks
-            is_unfinished = can_go_on and may_yield and not is_done
-            waits = is_unfinished or (can_go_on and is_stuck and source.writers > 0)
+            can_continue = len(tasks.open) < WAITING_MAX and number in tasks.tasks
+            is_unfinished = can_continue and may_yield and not is_done
+            waits = is_unfinished or (can_continue and is_stuck and source.writers > 0)
             if not is_done or number not in tasks.tasks or is_stuck or size > EXEC_OUTPUT_MAX:
                 break
             now = now if wake is None else wake
@@ -310,7 +310,7 @@ class Programs:
         if meter.spent + SLICE_COST > limit:  # this event has done enough
             self.plan(sandbox, process, min(process.wakes or FOREVER, began + BETWEEN_SLICES))
         else:
-            self.go_on(sandbox, process, "a command in the container ended it")
+            self.run_tasks(sandbox, process, "a command in the container ended it")
         return Output("".join(printed), "".join(complaints), status, took, number * waits, is_unfinished)
 
     def waits_for_lines(self, process: Process) -> bool:
@@ -324,7 +324,7 @@ class Programs:
         assert stdin is not None, "see waits_for_lines"
         stdin.text += text
         self.tasks(sandbox, process).measure()
-        self.go_on(sandbox, process, "it was ended from its terminal")
+        self.run_tasks(sandbox, process, "it was ended from its terminal")
 
     # Files
 
@@ -333,7 +333,7 @@ class Programs:
         if process.files is None:
             own = Volume()
             own.contents = files_of_image(process.image, process.config, sandbox.pod, sandbox.ip)
-            own.size = own.given = sum(len(text or "") for text in own.contents.values())
+            own.size = own.image_bytes = sum(len(text or "") for text in own.contents.values())
             places = [self.place(sandbox, mount) for mount in process.config.mounts]
             config = process.config
             process.files = Files(own, places, self.space, config.user.id == 0, config.has_fixed_root)
@@ -344,7 +344,7 @@ class Programs:
         config, used = process.config, process.used_memory
         quota = process.cpu.budget if config.cpu_limit else "max"
         assert process.files is not None, "the container has tasks, and so files"
-        process.files.places[-1].volume.contents.update(
+        process.files.mounts[-1].volume.contents.update(
             {
                 f"{CONTROL_GROUP}cpu.max": f"{quota} {PERIOD}\n",
                 f"{CONTROL_GROUP}cpu.stat": process.cpu.statistics(),

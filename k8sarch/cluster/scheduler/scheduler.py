@@ -81,7 +81,7 @@ class Scheduler(Component):
     def __init__(self, machine: Machine, name: str, election: ElectionSettings | None = None) -> None:
         super().__init__(machine, name)
         self.client = Client(self, "system:kube-scheduler")
-        self.election = LeaderElection(self.client, LEASE, self.begin, election, releases=True)
+        self.election = LeaderElection(self.client, LEASE, self.start_leading, election, releases=True)
         self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.rng)
         self.retry_on = {plugin.name: plugin.retry_on for plugin in self.framework.filters}
         self.events = EventRecorder(self.client, NAME, instance=f"{NAME}-{machine.name}")
@@ -89,11 +89,11 @@ class Scheduler(Component):
         self.snapshot = Snapshot()
         self.volumes = Volumes(self.informers)
         # pods whose claims must be bound before they are bound to their node
-        self.waiting: dict[str, AssumedPod] = {}
+        self.waiting_for_claims: dict[str, AssumedPod] = {}
         self.queue = SchedulingQueue()
         # pods for which others were deleted, and the nodes where this makes room
         self.nominated: dict[str, tuple[PodInfo, str]] = {}
-        self.refused: dict[str, PodInfo] = {}  # the unschedulable pods, for the queueing hints
+        self.unschedulable: dict[str, PodInfo] = {}  # the unschedulable pods, for the queueing hints
         self.gated: dict[str, bool] = {}  # pods that enter the queue when their ResourceClaims exist
         self.is_busy = False  # whether a scheduling cycle is planned or running
         self.is_manual = False  # a learner chooses the nodes; see roles/
@@ -108,7 +108,7 @@ class Scheduler(Component):
         self.election.release()
 
     def receive(self, message: object, sender: str) -> None:
-        taken = self.client.takes(message, sender)
+        taken = self.client.handle(message, sender)
         assert taken, f"{self.address} cannot be sent {message!r}"
 
     def failed_checks(self) -> tuple[str, ...]:
@@ -118,42 +118,42 @@ class Scheduler(Component):
 
     # Leading
 
-    def begin(self) -> None:
+    def start_leading(self) -> None:
         """Start to lead: create the informers."""
         self.elected_by = self.world.because
-        handlers = {"nodes": self.node_changed, "pods": self.pod_changed}
+        handlers = {"nodes": self.on_node_event, "pods": self.on_pod_event}
         for resource in WATCHED:
             self.informers[resource] = Informer(
-                self.client, resource, then=handlers.get(resource), then_synced=self.synced
+                self.client, resource, then=handlers.get(resource), then_synced=self.on_synced
             )
         claims = self.informers[CLAIMS] = Informer(
             self.client,
             CLAIMS,
-            then=self.claim_changed,
-            then_synced=self.synced,
+            then=self.on_claim_event,
+            then_synced=self.on_synced,
             woken_by=self.informers["nodes"],
         )
-        for resource, handler in ((VOLUMES, self.volume_changed), (CLASSES, self.class_changed)):
+        for resource, handler in ((VOLUMES, self.on_volume_event), (CLASSES, self.on_class_event)):
             self.informers[resource] = Informer(
-                self.client, resource, then=handler, then_synced=self.synced, begins_with=claims
+                self.client, resource, then=handler, then_synced=self.on_synced, begins_with=claims
             )
         self.volumes = Volumes(self.informers)
         rare = {
             BUDGETS: None,
-            **dict.fromkeys((CSI_NODES, CSI_DRIVERS, CSI_CAPACITIES), self.class_changed),
-            **dict.fromkeys((DEVICE_CLAIMS, DEVICE_CLASSES), self.devices_changed),
+            **dict.fromkeys((CSI_NODES, CSI_DRIVERS, CSI_CAPACITIES), self.on_class_event),
+            **dict.fromkeys((DEVICE_CLAIMS, DEVICE_CLASSES), self.on_device_event),
         }
         for resource, then in rare.items():
             self.informers[resource] = Informer(
-                self.client, resource, then=then, then_synced=self.synced, woken_by=self.informers["nodes"]
+                self.client, resource, then=then, then_synced=self.on_synced, woken_by=self.informers["nodes"]
             )
 
     def watch_namespaces_for(self, pod: PodInfo) -> None:
         """Start to watch the namespaces when the first pod selects them by their labels."""
         if pod.terms is not None and pod.terms.need_namespaces and "namespaces" not in self.informers:
-            self.informers["namespaces"] = Informer(self.client, "namespaces", then_synced=self.synced)
+            self.informers["namespaces"] = Informer(self.client, "namespaces", then_synced=self.on_synced)
 
-    def synced(self, informer: Informer) -> None:
+    def on_synced(self, informer: Informer) -> None:
         """Called when an informer has its first complete list. Scheduling starts with the last of them."""
         self.start_cycle()
 
@@ -163,7 +163,7 @@ class Scheduler(Component):
 
     # Informer events
 
-    def node_changed(self, event: Event) -> None:
+    def on_node_event(self, event: Event) -> None:
         """Update the snapshot, and retry pods that the change may help."""
         self.snapshot.update(event.key, event.new)
         node = self.snapshot.nodes.get(event.key)
@@ -180,21 +180,21 @@ class Scheduler(Component):
             if get(old, "status.allocatable") != get(new, "status.allocatable"):
                 self.retry_pods("node room changed", event.because, node)
 
-    def pod_changed(self, event: Event) -> None:
+    def on_pod_event(self, event: Event) -> None:
         """Count a pod that has a node on that node; queue the others."""
         pod = event.new
         was_gated = self.gated.pop(event.key, False)
         if pod is None or pod["spec"].get("nodeName"):
-            self.refused.pop(event.key, None)
+            self.unschedulable.pop(event.key, None)
         if pod is None or is_finished(pod):
             self.queue.remove(event.key)
-            self.waiting.pop(event.key, None)
+            self.waiting_for_claims.pop(event.key, None)
             placed = self.snapshot.find(event.key)
             if self.snapshot.remove(event.key):
                 self.retry_pods("pod left", event.because, placed)
         elif pod["spec"].get("nodeName"):
             self.queue.remove(event.key)
-            self.bound_pod_changed(event.key, pod, event)
+            self.on_bound_pod_event(event.key, pod, event)
         elif self.is_responsible_for(pod) and (event.old is None or was_gated or differs(event.old, pod)):
             if event.old is None or not self.stays_refused(event.old, pod):
                 self.enqueue(pod, event.because)
@@ -220,8 +220,8 @@ class Scheduler(Component):
         key = key_of(new)
         if self.queue.states.get(key) != "unschedulable" or old["metadata"]["uid"] != new["metadata"]["uid"]:
             return False
-        before, after = self.refused[key], PodInfo(new)
-        self.refused[key] = after
+        before, after = self.unschedulable[key], PodInfo(new)
+        self.unschedulable[key] = after
         like = {  # the event to which a change of the pod amounts
             "node taints changed": before.tolerations != after.tolerations,
             "node room changed": before.requests != after.requests,
@@ -230,30 +230,30 @@ class Scheduler(Component):
         plugins = self.queue.pods[key].refused_by
         return not any(like.get(event) for plugin in plugins for event in self.retry_on[plugin])
 
-    def devices_changed(self, event: Event) -> None:
+    def on_device_event(self, event: Event) -> None:
         """Retry the pods that wait for a ResourceClaim or a DeviceClass."""
         gated, self.gated = self.gated, {}
         for key in gated:
             self.enqueue(self.informers["pods"].cache[key], event.because)
         self.retry_pods("devices changed", event.because)
 
-    def claim_changed(self, event: Event) -> None:
+    def on_claim_event(self, event: Event) -> None:
         """Bind the pods whose claims are now all bound, and retry others."""
-        for decided in list(self.waiting.values()):
-            self.bind_if_claims_are(decided)
+        for decided in list(self.waiting_for_claims.values()):
+            self.bind_if_claims_are_bound(decided)
         self.retry_pods("claim changed", event.because)
 
-    def volume_changed(self, event: Event) -> None:
+    def on_volume_event(self, event: Event) -> None:
         """Retry the pods that can now get a volume."""
         if event.new is None or get(event.new, "spec.claimRef"):
             self.volumes.chosen.pop(event.key, None)
         self.retry_pods("volume changed", event.because)
 
-    def class_changed(self, event: Event) -> None:
+    def on_class_event(self, event: Event) -> None:
         """Retry the pods that a StorageClass, or what its driver reports, may help."""
         self.retry_pods("class changed", event.because)
 
-    def bound_pod_changed(self, key: str, pod: Document, event: Event) -> None:
+    def on_bound_pod_event(self, key: str, pod: Document, event: Event) -> None:
         """Handle a new or changed pod that has a node."""
         snapshot, node = self.snapshot, pod["spec"]["nodeName"]
         is_new = snapshot.placed.get(key) != node or key in snapshot.assumed
@@ -287,11 +287,11 @@ class Scheduler(Component):
         cycle, limit = self.new_cycle(), meter.spent + HINTS_COST_MAX
 
         def may_help(key: str, plugin: str) -> bool:
-            if changed is None or key not in self.refused or meter.spent > limit:
+            if changed is None or key not in self.unschedulable or meter.spent > limit:
                 return True
             try:
                 with budget(HINTS_COST_MAX):
-                    return self.framework.may_help(plugin, self.refused[key], changed, cycle)
+                    return self.framework.may_help(plugin, self.unschedulable[key], changed, cycle)
             except TooExpensive:
                 return True
 
@@ -362,7 +362,7 @@ class Scheduler(Component):
 
     def bind_claims(self, decided: AssumedPod, decisions: list[Decision]) -> None:
         """Reserve volumes for the claims of a pod, or request their provisioning on its node."""
-        self.waiting[decided.pod.key] = decided
+        self.waiting_for_claims[decided.pod.key] = decided
         for decision in decisions:
             resource, document, changes = self.volumes.changes(decision, decided.node)
             self.client.patch(
@@ -370,38 +370,38 @@ class Scheduler(Component):
                 document["metadata"]["name"],
                 document["metadata"].get("namespace"),
                 changes,
-                then=self.claim_answered,
+                then=self.on_claim_reply,
                 argument=decided,
                 because=decided.because,
             )
         self.arm(
             f"volumes: {decided.pod.key}",
             VOLUMES_TIMEOUT,
-            self.volumes_overdue,
+            self.on_volumes_timeout,
             decided,
             decided.because,
             f"Then it stops waiting for the volumes of {decided.pod.key}.",
         )
 
-    def claim_answered(self, reply: Reply, decided: AssumedPod) -> None:
+    def on_claim_reply(self, reply: Reply, decided: AssumedPod) -> None:
         """Handle the reply to a decision about a claim."""
-        if not reply.ok and self.waiting.pop(decided.pod.key, None) is not None:
+        if not reply.ok and self.waiting_for_claims.pop(decided.pod.key, None) is not None:
             self.disarm(f"volumes: {decided.pod.key}")
             self.volumes.forget(decided.pod)
-            self.binding_failed(decided, reply.message or reply.reason)
+            self.fail_binding(decided, reply.message or reply.reason)
 
-    def volumes_overdue(self, decided: AssumedPod) -> None:
+    def on_volumes_timeout(self, decided: AssumedPod) -> None:
         """Give up on a pod whose claims were not bound in time."""
-        if self.waiting.pop(decided.pod.key, None) is not None:
+        if self.waiting_for_claims.pop(decided.pod.key, None) is not None:
             self.volumes.forget(decided.pod)
-            self.binding_failed(decided, "binding volumes: context deadline exceeded")
+            self.fail_binding(decided, "binding volumes: context deadline exceeded")
 
-    def bind_if_claims_are(self, decided: AssumedPod) -> None:
+    def bind_if_claims_are_bound(self, decided: AssumedPod) -> None:
         """Bind a pod if all its claims are bound."""
         claims = self.volumes.cached(CLAIMS)
         keys = [f"{decided.pod.namespace}/{name}" for name in claim_names(decided.pod.document)]
         if all(key in claims and is_bound(claims[key]) for key in keys):
-            del self.waiting[decided.pod.key]
+            del self.waiting_for_claims[decided.pod.key]
             self.disarm(f"volumes: {decided.pod.key}")
             self.bind(decided)
 
@@ -421,12 +421,12 @@ class Scheduler(Component):
             namespace,
             name,
             "binding",
-            then=self.binding_answered,
+            then=self.on_binding_reply,
             argument=decided,
             because=decided.because,
         )
 
-    def binding_answered(self, reply: Reply, decided: AssumedPod) -> None:
+    def on_binding_reply(self, reply: Reply, decided: AssumedPod) -> None:
         """Handle the reply to a binding."""
         pod, _, node, because = decided
         if reply.ok:
@@ -438,9 +438,9 @@ class Scheduler(Component):
                 merge(reply.because, because),
             )
         else:
-            self.binding_failed(decided, reply.message or reply.reason)
+            self.fail_binding(decided, reply.message or reply.reason)
 
-    def binding_failed(self, decided: AssumedPod, why: str) -> None:
+    def fail_binding(self, decided: AssumedPod, why: str) -> None:
         """Remove a pod from its node, and schedule it again after a back-off."""
         pod, queued, node, because = decided
         if pod.key not in self.snapshot.assumed:
@@ -459,13 +459,13 @@ class Scheduler(Component):
         self.arm(
             f"back-off: {pod.key}",
             delay,
-            self.recover,
+            self.end_back_off,
             pod.key,
             (number,),
             f"Then it tries again to place {pod.key}.",
         )
 
-    def recover(self, key: str) -> None:
+    def end_back_off(self, key: str) -> None:
         """End the back-off after a failed binding."""
         if self.queue.recover(key):
             self.start_cycle()
@@ -532,7 +532,7 @@ class Scheduler(Component):
         """
         message, nominated = outcome.message + addition, self.nominated.get(pod.key, (pod, None))[1]
         plugins = tuple(dict.fromkeys(verdict.plugin for verdict in outcome.verdicts)) or tuple(self.retry_on)
-        self.refused[pod.key] = pod
+        self.unschedulable[pod.key] = pod
         self.queue.add_unschedulable(queued, plugins, self.world.now)
         if self.due("scheduler: flush") is None:
             self.arm("scheduler: flush", FLUSH_PERIOD, self.flush, then=THEN_FLUSH)

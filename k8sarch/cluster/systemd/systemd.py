@@ -80,7 +80,7 @@ class Service:
             return
         content = machine.files.content(command[0])
         name, version = identify_executable(content)
-        process = machine.process_of(name)
+        process = machine.find_program(name)
         if not process:
             why = "No such file or directory" if content is None else "Exec format error"
             self.fail(f"Failed at step EXEC spawning {command[0]}: {why}", EXEC_FAILED)
@@ -113,7 +113,7 @@ class Service:
         """Handle a program that could not be executed."""
         self.log(f"{self.name}: {message}")
         machine, name = self.systemd.machine, self.name.removesuffix(".service")
-        machine.record_failure(machine.process_of(name) or name, message)
+        machine.record_failure(machine.find_program(name) or name, message)
         self.state = ACTIVE
         self.exited(exit_code)
 

@@ -58,7 +58,7 @@ class Host:
     def wake(self, task: Task) -> None:
         """Call the paused command of a task again."""
         task.wakes = 0
-        self.kubectl.after(0, self.script.go_on)
+        self.kubectl.after(0, self.script.resume)
 
     def has(self, name: str) -> bool:
         """Return whether there is such a program."""

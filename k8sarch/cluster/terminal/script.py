@@ -70,7 +70,7 @@ def end_jobs(call: Call) -> int:
         owner = next((each for each in script.kubectl.scripts if each.has_process(word)), script)
         status = kill(Call(owner.tasks, call.task, ["kill", *options, word], None)) or status
         script.kubectl.drop(owner)
-        script.kubectl.after(0, owner.go_on)
+        script.kubectl.after(0, owner.resume)
     return status
 
 
@@ -182,9 +182,9 @@ class Script:
             return
         self.root.parent, self.root.background = 0, self.shell.task.background
         credit.spend(meter.spent - before)
-        self.go_on()
+        self.resume()
 
-    def go_on(self, _: object = None) -> None:
+    def resume(self, _: object = None) -> None:
         """Run the programs until all of them wait."""
         if self not in self.kubectl.scripts:
             return
@@ -252,7 +252,7 @@ class Script:
         """Continue after a pause."""
         if self.wakes == wake:
             self.wakes = None
-            self.go_on()
+            self.resume()
 
     def has_process(self, number: str) -> bool:
         """Return whether one of the line's processes has this number."""

@@ -70,7 +70,7 @@ class Session:
         for task in list(self.tasks.tasks.values()):
             self.tasks.end(task, FAILED)
 
-    def go_on(self, call: Call) -> Outcome:
+    def resume(self, call: Call) -> Outcome:
         """Take one step of ssh."""
         for descriptor, pipe in self.relays.items():
             text, pipe.text = pipe.text, ""

@@ -101,7 +101,7 @@ class Kubectl(Component):
             return Kubeconfig()
 
     def receive(self, message: object, sender: str) -> None:
-        assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
+        assert self.client.handle(message, sender), f"{self.address} cannot be sent {message!r}"
 
     def execute(self, line: str) -> None:
         """Execute a line ("kubectl get pods -n shop"). TerminalPrinted follows, immediately or later."""

@@ -85,7 +85,9 @@ def _tolerations(view: ClusterView) -> dict[str, Row]:
 def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
     """Return the changes caused by the last command that changed an object or a machine."""
     spec = cluster.spec
-    if not (cluster.given or spec.past or spec.rounds or spec.accidents):  # nobody has given a command
+    if not (
+        cluster.command_count or spec.past or spec.rounds or spec.accidents
+    ):  # nobody has given a command
         return []
     later: list[Change] = []
     writers: set[int] = set()

@@ -69,7 +69,11 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
 
 def answers_etcdctl(member: EtcdMember) -> bool:
     machine = member.machine
-    return member.alive == RUNNING and not machine.has_expired and machine.name not in member.world.links.cuts
+    return (
+        member.alive == RUNNING
+        and not machine.has_expired_certificate
+        and machine.name not in member.world.links.cuts
+    )
 
 
 def reached_by(member: EtcdMember, members: Members) -> list[str]:

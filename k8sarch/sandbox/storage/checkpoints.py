@@ -100,7 +100,7 @@ def worth_keeping(changes: Sequence[Change]) -> list[Change]:
 def take(cluster: Cluster, projection: Projection, tape: Tape) -> Checkpoint:
     """Take a checkpoint of a cluster that plays `tape`. The projection must have all its changes."""
     world = take_snapshot(cluster, projection)
-    return Checkpoint(world, cluster.world.journal.recent(), _name_of(tape, cluster.given))
+    return Checkpoint(world, cluster.world.journal.recent(), _name_of(tape, cluster.command_count))
 
 
 def _name_of(tape: Tape, given: int) -> bytes:
@@ -131,8 +131,10 @@ def load(sandbox_id: UUID, tape: Tape, position: int) -> Restored | None:
         return None
     restored, name = found
     cluster = restored.cluster
-    is_on_the_way = cluster.now <= position and name == _name_of(tape, cluster.given)
-    is_complete = not any(at < cluster.now for at, _ in tape.lines[cluster.given : cluster.given + 1])
+    is_on_the_way = cluster.now <= position and name == _name_of(tape, cluster.command_count)
+    is_complete = not any(
+        at < cluster.now for at, _ in tape.lines[cluster.command_count : cluster.command_count + 1]
+    )
     return restored if is_on_the_way and is_complete else None
 
 

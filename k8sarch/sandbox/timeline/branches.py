@@ -163,7 +163,7 @@ class Branch:
 
     def fork(self, letter: str, cluster: Cluster) -> "Branch":
         """Return a new branch that starts at the position of `cluster`, which is in this branch's past."""
-        given = cluster.given
+        given = cluster.command_count
         return Branch(
             letter=letter,
             tape=Tape(self.tape.spec, self.tape.lines[:given], self.tape.release),

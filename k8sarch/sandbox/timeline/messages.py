@@ -90,5 +90,5 @@ class Ring:
             for message in sorted(self.kept[-MESSAGES_SHOWN:], key=lambda message: message.sent)
             if message.sent <= now
         ]
-        in_flight = components.numbered(self.cluster.world.under_way(), dict(self.counts))
+        in_flight = components.numbered(self.cluster.world.messages_in_transit(), dict(self.counts))
         return sorted(recorded + in_flight, key=lambda message: message.sent)

@@ -16,11 +16,11 @@ def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
     """Run towards the instant `until` for at most `events_max` events, or up to the next recorded command.
     Returns whether everything up to `until` has happened. Raises StepFailed if a command is refused."""
     lines = branch.tape.lines
-    watchdog.moved(branch.letter, cluster.given, cluster.now)
-    if cluster.given < len(lines) and lines[cluster.given][0] <= until:
-        at, line = lines[cluster.given]
+    watchdog.moved(branch.letter, cluster.command_count, cluster.now)
+    if cluster.command_count < len(lines) and lines[cluster.command_count][0] <= until:
+        at, line = lines[cluster.command_count]
         if cluster.run(at, events_max) < events_max:
-            watchdog.moved(branch.letter, cluster.given + 1, cluster.now)
+            watchdog.moved(branch.letter, cluster.command_count + 1, cluster.now)
             try:
                 cluster.execute(command_from(line))
             except CommandError as error:  # another release has accepted it

@@ -175,7 +175,7 @@ class Timeline:
         before, under_way = self.cluster, self.seek.cluster if self.seek else None
         self.seek = None
         self.branch, self.computed, self.projection = branch, cluster, seek.projection
-        self.is_past = cluster.now < branch.end or cluster.given < len(branch.tape.lines)
+        self.is_past = cluster.now < branch.end or cluster.command_count < len(branch.tape.lines)
         if not self.is_past:
             self.reach_end()
         for old in {id(each): each for each in (before, under_way)}.values():

@@ -59,7 +59,7 @@ def test_ids_are_the_same_whenever_the_tape_is_played():
 def test_a_message_under_way_has_the_id_that_it_has_when_it_has_arrived():
     cluster = healthy()
     cluster.world.wire = []
-    while not (under_way := messages.numbered(cluster.world.under_way(), {})):
+    while not (under_way := messages.numbered(cluster.world.messages_in_transit(), {})):
         cluster.run(cluster.now + 100)
     waiting = under_way[0]
     cluster.run(waiting.arrives)

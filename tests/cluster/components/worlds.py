@@ -35,4 +35,4 @@ def seen(cluster: Cluster) -> list[messages.Message]:
     """The messages of the wire, those in flight last."""
     counts: dict[tuple, int] = {}
     arrived = messages.numbered(cluster.world.wire, counts)
-    return arrived + messages.numbered(cluster.world.under_way(), counts)
+    return arrived + messages.numbered(cluster.world.messages_in_transit(), counts)

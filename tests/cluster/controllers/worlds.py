@@ -36,7 +36,7 @@ class Operator(Component):
         self.sees = {resource: Informer(self.client, resource) for resource in SEEN}
 
     def receive(self, message, sender: str) -> None:
-        assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
+        assert self.client.handle(message, sender), f"{self.address} cannot be sent {message!r}"
 
     def replied(self, reply, argument) -> None:
         self.replies.append(reply)

@@ -113,8 +113,8 @@ def test_the_dice_of_one_name_do_not_move_those_of_another():
 def test_what_is_due_at_one_instant_happens_in_the_order_of_entry():
     world, left, _ = two_machines()
     for text in ("first", "second", "third"):
-        world.enter(ms(5), left, left.told.append, text, ())
-    world.enter(ms(4), left, left.told.append, "before", ())
+        world.schedule(ms(5), left, left.told.append, text, ())
+    world.schedule(ms(4), left, left.told.append, "before", ())
 
     world.run(ms(10))
 
@@ -131,14 +131,14 @@ def test_events_keep_their_order_however_early_they_were_entered():
     left.after(ms(2), happened.append, "third")
     left.after(ms(1), happened.append, "first")
 
-    assert world.event_queue.due(world.now) == seconds(10) - ms(1)
+    assert world.event_queue.next_instant(world.now) == seconds(10) - ms(1)
     world.run(seconds(10) - 1)
-    assert world.event_queue.due(world.now) == seconds(10)
+    assert world.event_queue.next_instant(world.now) == seconds(10)
     world.run(seconds(10))
-    assert world.event_queue.due(world.now) == seconds(10) + 1
+    assert world.event_queue.next_instant(world.now) == seconds(10) + 1
     world.run(seconds(11))
     assert happened == ["first", "second", "third", "fourth", "fifth"]
-    assert world.event_queue.due(world.now) is None
+    assert world.event_queue.next_instant(world.now) is None
 
 
 def test_a_bounded_run_goes_on_where_it_stopped():
@@ -146,7 +146,7 @@ def test_a_bounded_run_goes_on_where_it_stopped():
     for world, left, _ in (straight, sliced):
         for number in range(50):
             left.send("right/talker", f"message {number}")
-            world.enter(ms(number), left, left.save, None, ())
+            world.schedule(ms(number), left, left.save, None, ())
     straight[0].run(seconds(1))
     while sliced[0].run(seconds(1), events_max=3) == 3:
         pass
@@ -371,7 +371,7 @@ def test_silence_names_the_last_sign_of_life_and_what_ended_it():
     seen = left.record(Heard("alive"), because=())
     world.machine("right").power_off()
 
-    assert left.silence(seen, of="right") == (seen, world.last_state_change("right"))
+    assert left.silence_causes(seen, of="right") == (seen, world.last_state_change("right"))
     assert type(world.journal.find(world.last_state_change("right")).fact).__name__ == "MachineWentDown"
 
 
@@ -382,9 +382,9 @@ def test_threads_merge_first_things_first_and_stay_short():
 
 def test_routine_changes_leave_early_and_decisions_stay():
     journal = Journal()
-    first = journal.enter(0, (), Heard("decision"))
+    first = journal.append(0, (), Heard("decision"))
     for _ in range(ROUTINE_KEPT + 10):
-        journal.enter(0, (), Ticked())
+        journal.append(0, (), Ticked())
 
     assert journal.find(first) is not None
     assert journal.find(first + 1) is None
@@ -393,11 +393,11 @@ def test_routine_changes_leave_early_and_decisions_stay():
 
 def test_routine_changes_stay_if_they_led_to_a_decision():
     journal = Journal()
-    origin, idle = journal.enter(0, (), Ticked()), journal.enter(0, (), Ticked())
-    cause = journal.enter(0, (origin,), Ticked())
-    decision = journal.enter(0, (cause,), Heard("decision"))
+    origin, idle = journal.append(0, (), Ticked()), journal.append(0, (), Ticked())
+    cause = journal.append(0, (origin,), Ticked())
+    decision = journal.append(0, (cause,), Heard("decision"))
     for _ in range(ROUTINE_KEPT):
-        journal.enter(0, (idle,), Ticked())
+        journal.append(0, (idle,), Ticked())
     recalled = Journal()
     recalled.recall(journal.recent())
 
@@ -410,7 +410,7 @@ def test_the_routine_causes_of_decisions_are_limited(size):
     journal, reading = Journal(), Measured("x" * size)
     first = journal.count + 1
     for _ in range(4 * CITED_SIZE_MAX // size):
-        journal.enter(0, (journal.enter(0, (), reading),), Heard(""))
+        journal.append(0, (journal.append(0, (), reading),), Heard(""))
 
     assert journal.find(first) is None
     assert sum(change.size for change in journal.recent() if change.fact.routine) <= (
@@ -421,9 +421,9 @@ def test_the_routine_causes_of_decisions_are_limited(size):
 
 def test_large_changes_push_out_older_ones_of_their_sort():
     journal = Journal()
-    tick, large = journal.enter(0, (), Ticked()), Heard("x" * 100_000)
+    tick, large = journal.append(0, (), Ticked()), Heard("x" * 100_000)
     for _ in range(200):
-        journal.enter(0, (), large)
+        journal.append(0, (), large)
 
     assert journal.find(tick) is not None
     assert journal.find(tick + 1) is None
@@ -431,7 +431,7 @@ def test_large_changes_push_out_older_ones_of_their_sort():
 
     other = Journal()
     other.recall(journal.recent())  # as after a restart, or a seek
-    other.enter(0, (), large)
+    other.append(0, (), large)
     assert other.decisions_size <= DECISIONS_SIZE_MAX
 
 
@@ -439,7 +439,7 @@ def test_the_digest_depends_on_every_part_of_every_change():
     def digest(*changes):
         journal = Journal()
         for at, because, fact in changes:
-            journal.enter(at, because, fact)
+            journal.append(at, because, fact)
         return journal.digest
 
     usual = digest((1, (), Heard("a")), (2, (1,), Heard("b")))
@@ -454,7 +454,7 @@ def test_the_digest_depends_on_every_part_of_every_change():
 def test_a_pickled_world_runs_on_as_the_straight_one():
     world, left, _ = two_machines()
     for number in range(20):
-        world.enter(ms(number * 10), left, left.save, None, ())
+        world.schedule(ms(number * 10), left, left.save, None, ())
         left.send("right/talker", f"message {number}")
     world.run(ms(50))
     copy = pickle.loads(pickle.dumps(world))

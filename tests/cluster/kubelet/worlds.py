@@ -23,7 +23,7 @@ class Admin(Component):
         self.client.start()
 
     def receive(self, message, sender: str) -> None:
-        self.client.takes(message, sender)
+        self.client.handle(message, sender)
 
     def heard(self, reply, _) -> None:
         """An answer came."""

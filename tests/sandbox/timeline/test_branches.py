@@ -352,7 +352,7 @@ def test_fork_inherits_no_later_snapshot_even_with_equal_work():
     snapshots = Snapshots()
     cluster, _ = clone_warm_cluster(TINY)
     (earlier,) = WorldSnapshot([cluster]).restore()
-    cluster.run(cluster.world.event_queue.due(cluster.now) - 1)
+    cluster.run(cluster.world.event_queue.next_instant(cluster.now) - 1)
     snapshots.take(cluster, Projection())
 
     assert branches.work_of(earlier) == branches.work_of(cluster)

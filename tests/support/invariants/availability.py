@@ -60,7 +60,9 @@ def notes_faults(known: Known, change: Change) -> tuple[str, ...]:
 
 def has_trouble(machine: Machine) -> bool:
     links = machine.world.links
-    is_faulty = machine.name in links.cuts or machine.name in links.slowness or bool(machine.impairments)
+    is_faulty = (
+        machine.name in links.cuts or machine.name in links.extra_latencies or bool(machine.impairments)
+    )
     running = [name for name, process in machine.components.items() if process.is_serving]
     return is_faulty or not set(machine.programs) <= set(running)
 

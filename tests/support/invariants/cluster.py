@@ -201,7 +201,7 @@ def notes_lasting_trouble(known: Known) -> None:
         if machine.role != "worker" and (
             not machine.power
             or machine.name in world.links.cuts
-            or machine.name in world.links.slowness
+            or machine.name in world.links.extra_latencies
             or machine.impairments
             or any(
                 process not in machine.components or machine.components[process].alive != RUNNING
@@ -773,7 +773,7 @@ def manifests_run_and_are_mirrored(known: Known) -> Violations:
             pod = parse_manifest(machine.files.content(path), path, machine.name)
             metadata, process = (
                 pod["metadata"],
-                machine.process_of(pod["spec"]["containers"][0]["command"][0]),
+                machine.find_program(pod["spec"]["containers"][0]["command"][0]),
             )
             wanted.append((f"{metadata['namespace']}/{metadata['name']}", metadata["uid"]))
             if process not in machine.components or machine.components[process].alive != RUNNING:

@@ -122,21 +122,27 @@ class Apply(CreatingVerb):
         elif self.arguments.has("server-side"):
             self.send_manifest(target, None)
         else:
-            self.fetch(target, self.found)
+            self.fetch(target, self.on_get_reply)
 
     def send_manifest(self, target: Reference, live: Document | None) -> None:
         """Let the server apply the manifest."""
         options = {**self.write_options, "patchType": "apply", "force": self.arguments.has("force-conflicts")}
         asked, manifest = (target, "serverside-applied", live, ""), self.recorded(target.manifest or {})
         self.request(
-            "patch", target, self.applied, asked, manifest, options, self.arguments.flags.get("subresource")
+            "patch",
+            target,
+            self.on_write_reply,
+            asked,
+            manifest,
+            options,
+            self.arguments.flags.get("subresource"),
         )
 
-    def configuration(self, target: Reference) -> Document:
+    def desired_object(self, target: Reference) -> Document:
         """Return what the object should become."""
         return with_last_applied(self.recorded(target.manifest or {}))
 
-    def found(self, reply: Reply, target: Reference) -> None:
+    def on_get_reply(self, reply: Reply, target: Reference) -> None:
         """Create the object if it does not exist, or else patch it."""
         with self.printing():
             if reply.ok and self.action:
@@ -144,19 +150,19 @@ class Apply(CreatingVerb):
             elif reply.ok:
                 self.update(target, reply.body)
             elif reply.reason == "NotFound" and not self.action:
-                self.add(target, "created")
+                self.create_object(target, "created")
             else:
                 self.print_refusal(reply, when_retrieving(target))
         self.request_done()
 
-    def add(self, target: Reference, operation: str) -> None:
+    def create_object(self, target: Reference, operation: str) -> None:
         """Create an object."""
-        document = self.configuration(target)
+        document = self.desired_object(target)
         if self.dry_run == "client":
-            self.done(target, operation, None, document)
+            self.report_applied(target, operation, None, document)
         else:
             asked = (target, operation, None, when("creating", target.source))
-            self.request("create", target, self.applied, asked, document, self.write_options)
+            self.request("create", target, self.on_write_reply, asked, document, self.write_options)
 
     def update(self, target: Reference, live: Document) -> None:
         """Patch an object that exists."""
@@ -164,41 +170,45 @@ class Apply(CreatingVerb):
         self.check_live(target, live)
         is_custom = issubclass(kind, CustomResource)
         shape = ANY if is_custom else shapes().get(kind.kind, ANY)
-        patch = three_way_patch(last_applied(live), self.configuration(target), live, shape)
+        patch = three_way_patch(last_applied(live), self.desired_object(target), live, shape)
         patch_type = "merge" if is_custom else "strategic"
         if self.dry_run == "client":
-            self.done(target, "configured", live, patched(kind.kind, live, patch, patch_type))
+            self.report_applied(target, "configured", live, patched(kind.kind, live, patch, patch_type))
         elif not patch:
-            self.done(target, "unchanged", live, live)
+            self.report_applied(target, "unchanged", live, live)
         else:
             context = f"error when applying patch:\n{go_json(patch)}\nto:\n{identity_of(target)}\n"
             context += f'for: "{target.source}": {when("patching", target.source)}'
             options = {**self.write_options, "patchType": patch_type}
-            self.request("patch", target, self.applied, (target, "configured", live, context), patch, options)
+            self.request(
+                "patch", target, self.on_write_reply, (target, "configured", live, context), patch, options
+            )
 
     def check_live(self, target: Reference, live: Document) -> None:
         """Warn about an object that was not applied before."""
         if get(live, ANNOTATION) is None:
             self.warn(f"resource {target.kind.plural.partition('.')[0]}/{target.name} {NO_ANNOTATION}")
 
-    def applied(self, reply: Reply, asked: tuple[Reference, str, Document | None, str]) -> None:
+    def on_write_reply(self, reply: Reply, asked: tuple[Reference, str, Document | None, str]) -> None:
         """Handle the reply for one object. `asked`: also the object before, and the context of an error."""
         target, operation, live, context = asked
         if reply.ok:
-            self.done(target, operation, live, reply.body)
+            self.report_applied(target, operation, live, reply.body)
         elif reply.reason == "Conflict" and self.arguments.has("server-side"):
             self.refusal_causes = reply.because
             self.print_error(f"error: {reply.message}{CONFLICT_ADVICE}")
         elif live is not None and reply.reason in ("Conflict", "Invalid") and self.arguments.has("force"):
-            self.deletion.delete_and_wait(target, self.add_again)
+            self.deletion.delete_and_wait(target, self.recreate_object)
         else:
             self.print_refusal(reply, context)
         self.request_done()
 
-    def add_again(self, target: Reference) -> None:
-        self.add(target, "configured")
+    def recreate_object(self, target: Reference) -> None:
+        self.create_object(target, "configured")
 
-    def done(self, target: Reference, operation: str, live: Document | None, result: Document) -> None:
+    def report_applied(
+        self, target: Reference, operation: str, live: Document | None, result: Document
+    ) -> None:
         """Report an object that was applied."""
         if get(result, "metadata.deletionTimestamp"):
             self.warn(f"Detected changes to resource {target.name} which is currently being deleted.")
@@ -210,7 +220,7 @@ class Apply(CreatingVerb):
         """Prune, and then print the objects."""
         if self.arguments.has("prune") and not (self.has_pruned or self.has_failed):
             self.has_pruned = True
-            self.send_each(self.list_prunable, self.prunable())
+            self.send_each(self.list_prunable, self.prunable_collections())
             return
         if self.format.shows_objects and self.results:
             with self.printing():
@@ -219,7 +229,7 @@ class Apply(CreatingVerb):
 
     # --prune: delete what was applied earlier, and is missing from the manifests now
 
-    def prunable(self) -> list[Reference]:
+    def prunable_collections(self) -> list[Reference]:
         """Return the collections to look through."""
         namespaces = sorted({each.namespace for each in self.wanted if each.namespace})
         kinds = self.pruned_kinds
@@ -229,9 +239,9 @@ class Apply(CreatingVerb):
         ]
 
     def list_prunable(self, target: Reference) -> None:
-        self.request("list", target, self.prune, target.kind, options=self.selectors)
+        self.request("list", target, self.on_list_reply, target.kind, options=self.selectors)
 
-    def prune(self, reply: Reply, kind: type[Resource]) -> None:
+    def on_list_reply(self, reply: Reply, kind: type[Resource]) -> None:
         kept = {get(each, "metadata.uid") for each in self.results}
         if not reply.ok:
             self.print_failure(reply, f"error pruning {kind.api_version}, Kind={kind.kind}: ")
@@ -242,10 +252,10 @@ class Apply(CreatingVerb):
                 self.show(kind, document, "pruned")
             else:
                 target = reference(kind, document)._replace(manifest=document)
-                self.request("delete", target, self.pruned, target, options=self.deletion.options)
+                self.request("delete", target, self.on_delete_reply, target, options=self.deletion.options)
         self.request_done()
 
-    def pruned(self, reply: Reply, target: Reference) -> None:
+    def on_delete_reply(self, reply: Reply, target: Reference) -> None:
         if reply.ok:
             self.show(target.kind, without(target.manifest or {}, MANAGED_FIELDS), "pruned")
         else:

@@ -49,7 +49,7 @@ class Diff(Apply):
         self.send_manifest(target, reply.body if reply.ok else None)
         self.request_done()
 
-    def configuration(self, target: Reference) -> Document:
+    def desired_object(self, target: Reference) -> Document:
         """Return the manifest without its copy in an annotation, which would differ, too."""
         manifest = without(target.manifest or {}, "metadata.resourceVersion")
         return replaced(manifest, "metadata.annotations", get(manifest, "metadata.annotations", {}))
@@ -57,7 +57,9 @@ class Diff(Apply):
     def check_live(self, target: Reference, live: Document) -> None:
         """Do not warn: nothing is patched."""
 
-    def done(self, target: Reference, operation: str, live: Document | None, result: Document) -> None:
+    def report_applied(
+        self, target: Reference, operation: str, live: Document | None, result: Document
+    ) -> None:
         """Keep the object as it is and as it would be."""
         self.found_pairs[file_name(target.kind, result)] = (live, result)
 

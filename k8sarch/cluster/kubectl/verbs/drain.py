@@ -37,7 +37,7 @@ class Drain(Cordon):
         grace = self.arguments.number("grace-period")
         self.options: Document = {} if grace is None or grace < 0 else {"gracePeriodSeconds": grace}
         self.time_limit = min(self.arguments.duration("timeout") or TIMEOUT_MAX, TIMEOUT_MAX)
-        self.patience = self.arguments.number("skip-wait-for-delete-timeout") or 0
+        self.skip_after = self.arguments.number("skip-wait-for-delete-timeout") or 0
         self.nodes: list[str] = []  # that are still to be drained
         self.node = ""  # the one that is being drained
         self.remaining: dict[Reference, str] = {}  # each of its pods that is not gone yet → its uid
@@ -103,7 +103,7 @@ class Drain(Cordon):
     def is_skipped(self, pod: Document) -> bool:
         """Whether the pod should have been gone for longer than --skip-wait-for-delete-timeout."""
         due = instant_of(get(pod, "metadata.deletionTimestamp"))
-        return self.patience > 0 and due is not None and self.kubectl.now - due > seconds(self.patience)
+        return self.skip_after > 0 and due is not None and self.kubectl.now - due > seconds(self.patience)
 
     def evict(self, pod: Reference) -> None:
         """Send the eviction of one pod, or with --disable-eviction its deletion."""
@@ -158,7 +158,7 @@ class Drain(Cordon):
             )
         elif self.is_skipped(reply.body):
             self.output(
-                f'pod "{pod.name}" has DeletionTimestamp older than {self.patience} seconds, skipping'
+                f'pod "{pod.name}" has DeletionTimestamp older than {self.skip_after} seconds, skipping'
             )
         else:
             self.kubectl.after(POLL, self.check_again, pod, self.because)

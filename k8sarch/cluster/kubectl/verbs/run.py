@@ -58,7 +58,7 @@ class Run(CreatingVerb):
                 "error: --dry-run=[server|client] can't be used with attached containers options "
                 "(--attach, --stdin, or --tty)"
             )
-        self.patience = min(self.arguments.duration("pod-running-timeout", "1m"), TIMEOUT_MAX)
+        self.running_timeout = min(self.arguments.duration("pod-running-timeout", "1m"), TIMEOUT_MAX)
         self.has_shell = self.arguments.has("stdin") and (not self.command or is_shell(self.command))
         self.name = words[0]
         text = self.arguments.flags.get("labels", f"run={self.name}")
@@ -112,7 +112,7 @@ class Run(CreatingVerb):
         if not reply.ok or not self.is_attached:
             self.written(reply, asked)
             return
-        self.deadline = self.kubectl.world.now + self.patience
+        self.deadline = self.kubectl.world.now + self.running_timeout
         self.poll(None)
 
     # Attached: until the pod has finished
@@ -137,9 +137,9 @@ class Run(CreatingVerb):
 
     def poll(self, _: object) -> None:
         """Check whether the pod has finished."""
-        self.ask("get", None, self.polled)
+        self.ask("get", None, self.on_pod_reply)
 
-    def polled(self, reply: Reply, _: object) -> None:
+    def on_pod_reply(self, reply: Reply, _: object) -> None:
         """Print the log of a finished pod, or check again later."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -152,14 +152,14 @@ class Run(CreatingVerb):
             statuses = get(reply.body, "status.containerStatuses") or [{}]
             self.exit_code = get(statuses[0], "state.terminated.exitCode") or 0
             self.has_failed = bool(self.exit_code)
-            self.ask("get", "log", self.logged)
+            self.ask("get", "log", self.on_log_reply)
         elif self.kubectl.world.now < self.deadline:
             self.kubectl.after(POLL, self.poll, None, self.because)
         else:
             self.print_error("error: timed out waiting for the condition")
             self.remove()
 
-    def logged(self, reply: Reply, _: object) -> None:
+    def on_log_reply(self, reply: Reply, _: object) -> None:
         """Print the log."""
         if not reply.ok:
             self.print_refusal(reply)

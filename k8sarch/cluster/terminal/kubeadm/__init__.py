@@ -103,7 +103,7 @@ WITH_VALUE = {
 def kubeadm(call: Call) -> Outcome:
     """kubeadm"""
     if isinstance(call.memory, Run):
-        return call.memory.go_on(call)
+        return call.memory.resume(call)
     options, words = call.options("ov", WITH_VALUE, repeated=LISTS)
     flags = {
         SHORT.get(name, name.lstrip("-")): value[: settings.VALUE_MAX].strip().replace("\n", ",")
@@ -132,7 +132,7 @@ def kubeadm(call: Call) -> Outcome:
             call.print("\n  ".join((f"\n{title}:", *lines)) + "\n" if lines else "")
         return 0
     try:
-        return Run(call, command, flags, words[name.count(" ") + 1 :]).go_on(call)
+        return Run(call, command, flags, words[name.count(" ") + 1 :]).resume(call)
     except KubeadmError as error:
         return fail(call, str(error))
 

@@ -138,7 +138,7 @@ def renew(machine: Machine, names: list[str]) -> Iterator[str]:
     with suppress(TLSError):
         present = filter(None, (read_certificate(files, name) for name in CERTIFICATES))
         if is_renewed and all(now < each.end for each in present):
-            machine.world.state_changed(machine.name, CertificatesRenewed(machine.name))
+            machine.world.record_state_change(machine.name, CertificatesRenewed(machine.name))
 
 
 def write_pair(files: Files, name: str, certificate: str, key: str) -> None:
@@ -158,7 +158,7 @@ def preface(machine: Machine, command: str) -> str:
     except TLSError:
         return ""
     lines = [f"Reading configuration from the {CONFIG}...", f"Use {UPLOAD} to re-upload it."]
-    if error or machine.has_expired or "api-server" not in machine.components:
+    if error or machine.has_expired_certificate or "api-server" not in machine.components:
         lines.append("Error reading configuration from the Cluster. Falling back to default configuration")
     return "".join(f"[{command}] {line}\n" for line in lines) + "\n"
 

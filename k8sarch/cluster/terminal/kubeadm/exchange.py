@@ -43,7 +43,7 @@ class Exchange(Component):
         if sender == self.peer:
             self.answered(message, None)
         elif not self.peer:
-            self.client.takes(message, sender)
+            self.client.handle(message, sender)
 
     def answered(self, answer: object, _: None) -> None:
         self.after(0, self.end, answer)

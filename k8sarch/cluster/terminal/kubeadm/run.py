@@ -103,7 +103,7 @@ class Run:
             self.phase = name
             yield step
 
-    def go_on(self, call: Call) -> Outcome:
+    def resume(self, call: Call) -> Outcome:
         """Take the next step."""
         self.call, self.asked, now = call, 0, self.machine.world.now
         if not self.machine.power:

@@ -47,7 +47,7 @@ def carry_out(call: Call, later: Later, actions: Sequence[Callable[[], object]])
         results.append(action())
     call.tasks.credit.spend(meter.spent - before)
     later.arrive(results)
-    host.script.go_on()
+    host.script.resume()
 
 
 def follow(call: Call, lines: Sequence[tuple[Instant, str]], count: int) -> Pause:

@@ -27,7 +27,7 @@ SSH_PORT = 22
 
 def sockets_of(invocation: Invocation) -> list[tuple[str, int]]:
     """Return the addresses and ports on which a component listens."""
-    return list(invocation.bound) or [
+    return list(invocation.sockets) or [
         (LOOPBACK if port in LOOPBACK_PORTS else ANY, port) for port in invocation.ports
     ]
 

@@ -219,7 +219,7 @@ def shut_down(machine: Machine, starts_again: bool) -> None:
     machine.power_off()
     if starts_again:
         world = machine.world
-        world.enter(REBOOT_TIME, world, partial(boot, machine), machine.starts, world.because)
+        world.schedule(REBOOT_TIME, world, partial(boot, machine), machine.starts, world.because)
 
 
 def boot(machine: Machine, starts: int) -> None:

@@ -34,7 +34,7 @@ CONNECTION_COST = 200
 def ssh(call: Call) -> Outcome:
     """ssh"""
     if call.memory is not None:
-        return call.memory.go_on(call)
+        return call.memory.resume(call)
     script = host_of(call).script
     options, words = call.options(WITH_VALUE, until_operand=True)
     if not words:
@@ -59,7 +59,7 @@ def ssh(call: Call) -> Outcome:
         return complain(call, f"bash: {fault}", 2)
     if "n" in options:
         call.task.sinks = [None, *call.task.sinks[1:]]
-    return script.connect(call, machine, code, name).go_on(call)
+    return script.connect(call, machine, code, name).resume(call)
 
 
 def scp(call: Call) -> int:

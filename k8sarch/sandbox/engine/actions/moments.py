@@ -111,7 +111,7 @@ async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
 def _tape_so_far(sandbox: Sandbox) -> Tape:
     """Return the tape of the current branch, up to the last command that was carried out."""
     tape = sandbox.tape
-    return replace(tape, lines=tape.lines[: sandbox.cluster.given], release=release())
+    return replace(tape, lines=tape.lines[: sandbox.cluster.command_count], release=release())
 
 
 def _finished_tape(sandbox: Sandbox) -> Tape:

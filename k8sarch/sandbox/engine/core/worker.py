@@ -239,7 +239,7 @@ class Worker:
         branch, cluster = sandbox.branch, sandbox.cluster
         branch.note_digest(cluster)
         sandbox.differs = None
-        watchdog.moved(branch.letter, cluster.given + 1, cluster.now)
+        watchdog.moved(branch.letter, cluster.command_count + 1, cluster.now)
         number = cluster.execute(command)
         if request_id:
             sandbox.output.kubectl[number] = request_id
@@ -561,7 +561,7 @@ class Worker:
         charged_from: float = LONG_SLICE,
     ) -> Result:
         """Call `function` as a `step` of this sandbox."""
-        place = Place(sandbox.id, sandbox.branch.letter, sandbox.timeline.computed.given, sandbox.now)
+        place = Place(sandbox.id, sandbox.branch.letter, sandbox.timeline.computed.command_count, sandbox.now)
         return self.step(
             sandbox.account, place, function, *arguments, charged_from=charged_from, sandbox=sandbox
         )

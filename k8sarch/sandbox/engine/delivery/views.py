@@ -47,7 +47,9 @@ def _history_of(sandbox: Sandbox) -> tuple[int, str]:
 def _stamp_of(sandbox: Sandbox) -> tuple[object, ...]:
     timeline, messages = sandbox.timeline, sandbox.output.messages
     player = timeline.player
-    progress = player.sample.at if player else (timeline.now, timeline.computed.given, timeline.number)
+    progress = (
+        player.sample.at if player else (timeline.now, timeline.computed.command_count, timeline.number)
+    )
     return (_history_of(sandbox), progress, messages and messages.since, sandbox.hides)
 
 

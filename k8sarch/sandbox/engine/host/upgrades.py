@@ -44,7 +44,7 @@ def _count_same(sandbox: Sandbox, branch: Branch, saved: list[Digest]) -> Genera
     same = 0
     try:
         while same < len(saved):
-            with watchdog.step(sandbox.id, branch.letter, cluster.given, cluster.now):
+            with watchdog.step(sandbox.id, branch.letter, cluster.command_count, cluster.now):
                 has_arrived = guarded(_play_towards, cluster, branch, saved[same])
             if has_arrived and Digest.of(cluster).value != saved[same].value:
                 break

@@ -29,7 +29,9 @@ async def assess(host: Host, sandbox: Sandbox, criteria: Criteria, owner: str, n
         if sandbox.stopped:
             raise RequestError(_(sandbox.stopped))
         if criteria.needs_replay(sandbox.cluster):
-            tape = replace(sandbox.tape, lines=sandbox.tape.lines[: sandbox.cluster.given], end=sandbox.now)
+            tape = replace(
+                sandbox.tape, lines=sandbox.tape.lines[: sandbox.cluster.command_count], end=sandbox.now
+            )
             return await assess_tape(tape, criteria, source=sandbox.id, owner=owner, network=network)
         return await host.slicer.run(_assessing(host, sandbox, criteria), network)
     except CannotPlay as error:

@@ -89,7 +89,7 @@ class Play:
             if self.cluster is None:
                 self.cluster = self_disposing(self.step(Cluster, self.tape.spec))
                 self.projection = projection_for(self.cluster)
-            for at, line in self.tape.lines[self.running_cluster.given :]:
+            for at, line in self.tape.lines[self.running_cluster.command_count :]:
                 await self.run_to(at)
                 self.step(self.running_cluster.execute, self.step(self.read, line))
                 await self._pause_if_due()

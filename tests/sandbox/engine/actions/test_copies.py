@@ -205,7 +205,7 @@ async def test_sent_fork_includes_commands_given_while_paused(started_over):
     sent = await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
 
     opened = await travel(await host.open(sent.sandbox), ToBranch(sent.branch), Go(sent.at))
-    assert opened.cluster.given == 4
+    assert opened.cluster.command_count == 4
 
 
 async def test_sent_fork_is_durable_and_accepts_commands():

@@ -392,7 +392,7 @@ async def test_replay_of_many_commands_yields_to_other_tasks(monkeypatch):
 
     async def others() -> None:
         while True:
-            turns.add(play.cluster and play.cluster.given)
+            turns.add(play.cluster and play.cluster.command_count)
             await asyncio.sleep(0)
 
     task = asyncio.create_task(others())

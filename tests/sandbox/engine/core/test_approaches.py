@@ -264,7 +264,7 @@ def test_copy_is_not_used_again_after_a_command():
         each.act("fault power_off machine=worker-1")
     page.approach(0)
 
-    assert page.sandbox.look_ahead.copy[0].given == plain.sandbox.cluster.given
+    assert page.sandbox.look_ahead.copy[0].command_count == plain.sandbox.cluster.command_count
 
 
 @pytest.mark.parametrize("spent", [0.0, 1000.0], ids=["in time", "late"])
@@ -320,7 +320,7 @@ def test_failure_in_a_shared_look_ahead_does_not_reach_the_other_sandbox():
         world.machine("worker-1").power_off()
         raise ValueError
 
-    world.enter(1, world, fail_halfway, None, ())
+    world.schedule(1, world, fail_halfway, None, ())
     first.worker.run_guarded(first.sandbox, first.worker.look_ahead, first.sandbox, inf)
     second.arrive()
 

@@ -46,7 +46,7 @@ def test_sandbox_opens_after_its_custom_warm_up():
     sandbox = new_worker().open(UUID(int=1), Tape(spec), 0)
 
     assert sandbox.cluster.now == seconds(45)
-    assert sandbox.cluster.given == 0
+    assert sandbox.cluster.command_count == 0
     assert sandbox.projection.tables["nodes"]["worker-2"]["unschedulable"]
 
 
@@ -217,7 +217,7 @@ def test_bug_stops_only_its_own_sandbox(caplog):
     broken = worker.open(UUID(int=1), Tape(SPEC), 0)
     healthy = worker.open(UUID(int=2), Tape(SPEC), 0)
     broken.viewers = healthy.viewers = 1
-    broken.cluster.world.enter(1, broken.cluster.world, len, 7, ())  # len(7) raises inside the world
+    broken.cluster.world.schedule(1, broken.cluster.world, len, 7, ())  # len(7) raises inside the world
     for _ in range(20):
         frames = worker.tick(0.05)
 

@@ -130,7 +130,7 @@ async def test_api_client_is_told_and_served_again():
         sandbox = host.worker.sandboxes[record.id]
         sandbox.client_api = SandboxGateway(sandbox)
         world = sandbox.cluster.world
-        world.enter(2, world, int, "x", ())  # while the request is under way
+        world.schedule(2, world, int, "x", ())  # while the request is under way
         with pytest.raises(StatusError, match="undone") as refused:
             await create(sandbox.client_api)
         assert refused.value.code == 500 and await saved_lines(record) == []

@@ -1,6 +1,28 @@
 """The simulation: a whole Kubernetes cluster on virtual time. No Django, no I/O, no wall clock.
 
 Other packages import from here, and not from the modules of this package.
+
+The path of `kubectl apply`:
+
+1. The line reaches `Cluster.execute` as a `Kubectl` command.
+2. `kubectl/parser.py` parses it. `kubectl/verbs/apply.py` gets the object, and then creates or patches it.
+3. `client/client.py` sends each request to the server in the kubeconfig (`client/dialing.py`): the only API
+   server, or `outside/load_balancer.py` in front of several. Both sides check certificates (`kernel/tls.py`).
+4. `apiserver/server.py` authenticates, authorizes and routes the request. `apiserver/writes.py` has it
+   admitted (`apiserver/admission/`) and validated (`apiserver/creation.py` or `apiserver/update.py`).
+5. `apiserver/writes.py` sends a transaction with the key and value from `apiserver/storage.py`.
+   `etcd/raft.py` commits it when a majority has it on disk.
+6. `apiserver/etcd_reflector.py` sees the new revision and records `ObjectStored`. kubectl gets its response,
+   and every watcher its event.
+7. `client/informer.py` wakes the controllers. `controllers/deployment.py` creates a ReplicaSet, and
+   `controllers/replicaset.py` its pods.
+8. `scheduler/scheduler.py` binds each pod to a node. There `kubelet/pod_actions.py` starts its containers.
+9. kubectl's output is the fact `TerminalPrinted`. The sandbox sends it to the page as `printed`.
+
+A line with pipes or files is a `Script` (`terminal/script.py`). It runs in the shell of `shell/`, where
+kubectl is one more program. `shell/credit.py` says how much of a script runs in one event. ssh starts another
+shell with the files of a machine (`terminal/session.py`). The page sends each line of a session as
+`ssh cp-1 -S 1 LINE`, so the tape has only ordinary commands.
 """
 
 from .api.conditions import condition_status, find_condition

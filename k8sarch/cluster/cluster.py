@@ -6,7 +6,6 @@ The same spec and the same commands at the same instants produce the same change
 
 import pickle
 import re
-import sys
 from contextlib import suppress
 from sys import maxsize
 from typing import Any
@@ -66,27 +65,31 @@ PREPARED_UNTIL = seconds(6)
 
 def extra_args(spec: ClusterSpec) -> tuple[tuple[str, str, str], ...]:
     """Return the flags in which a cluster differs from the defaults of kubeadm."""
-    found = []
+    flags = []
     if spec.etcd_quota << 20 != QUOTA:
-        found.append(("etcd", "quota-backend-bytes", str(spec.etcd_quota << 20)))
+        flags.append(("etcd", "quota-backend-bytes", str(spec.etcd_quota << 20)))
     if spec.api_seats != ClusterSpec().api_seats:
         writes = spec.api_seats // 3
-        found.append(("kube-apiserver", "max-requests-inflight", str(spec.api_seats - writes)))
-        found.append(("kube-apiserver", "max-mutating-requests-inflight", str(writes)))
-    return tuple(found)
+        flags.append(("kube-apiserver", "max-requests-inflight", str(spec.api_seats - writes)))
+        flags.append(("kube-apiserver", "max-mutating-requests-inflight", str(writes)))
+    return tuple(flags)
 
 
 class Cluster:
     """A simulated cluster."""
 
     def __init__(self, spec: ClusterSpec, workers_max: int = WORKERS_MAX, keeps_history: bool = True) -> None:
-        """Without `keeps_history`, nobody keeps snapshots of it, so its quota does not limit past writes."""
+        """Build the machines of `spec` and switch them on.
+
+        Pass `keeps_history=False` if nobody keeps snapshots of the cluster. Then its quota does not limit
+        past writes.
+        """
         self.spec = spec
         self.workers_max = workers_max
         self.quota = Quota.for_workers(workers_max)._replace(
             written=WRITTEN_MAX if keeps_history else maxsize
         )
-        self.command_count = 0  # number of executed commands
+        self.command_count = 0  # how many commands of the tape were executed
         # The commands to come, with their times. None stands for a call of `plan_accident`.
         self.planned_commands: tuple[tuple[Instant, Command | None], ...] = tuple(
             map(past_command, spec.past)
@@ -95,8 +98,8 @@ class Cluster:
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
         self.world.prepared_until = PREPARED_UNTIL
-        role, _, of = spec.role.partition(" ")
-        self.rounds = Rounds(ROLES[role](self.world, of), len(spec.rounds)) if role else None
+        role, _, subject = spec.role.partition(" ")
+        self.rounds = Rounds(ROLES[role](self.world, subject), len(spec.rounds)) if role else None
         self.configuration = ClusterConfiguration(spec.version, extra_args=extra_args(spec))
         if spec.control_planes == 1 and not spec.is_bare:
             self.configuration = self.configuration._replace(endpoint="")
@@ -112,17 +115,15 @@ class Cluster:
     def add_machines(self) -> None:
         """Add all machines and switch them on: the control plane first, then the workers, then the machines
         outside the cluster."""
-        spec, beginning = self.spec, self.world.because
+        spec, first_change = self.spec, self.world.because
         members = tuple(f"{name}/etcd" for name in spec.control_plane_names())
         servers = tuple(f"{name}/api-server" for name in spec.control_plane_names())
         originals = first_objects((SHOP,) if spec.app == "shop" else (), spec.control_planes)
         numbered = enumerate(spec.control_plane_names(), start=1)
         zones = tuple((name, spec.zone_of_control_plane(number)) for number, name in numbered)
-        content = (
-            originals
-            if spec.is_bare
-            else originals + prepared_objects(self.configuration, zones, spec.worker_names())
-        )
+        content = originals
+        if not spec.is_bare:
+            content += prepared_objects(self.configuration, zones, spec.worker_names())
         machines = []
         for name, zone in zones:
             machine = self.world.add_machine(name, "control-plane", zone)
@@ -149,7 +150,7 @@ class Cluster:
         registry.programs = {"images": (ImageRegistry, {})}
         machines.append(registry)
         for number, name in enumerate(spec.worker_names(), start=1):
-            self.world.because = beginning
+            self.world.because = first_change
             machines.append(self.add_worker(name, spec.zone_of_worker(number)))
         workstation = self.world.add_machine("workstation", OUTSIDE, "a")
         admin = admin_kubeconfig(self.configuration, spec.control_plane_names(), self.installed_at)
@@ -164,16 +165,17 @@ class Cluster:
             users.programs = {"users": (Users, {"rate": spec.rate})}
             machines.append(users)
         for machine in machines:
-            self.world.because = beginning
+            self.world.because = first_change
             self.boot(machine)
         self.world.because = ()
 
     def boot(self, machine: Machine) -> None:
         """Switch a machine on, and let its kubelet start the static pods in no time, so that history begins
         with a running control plane."""
-        world, ends = self.world, (f"{machine.name}/kubelet", f"{machine.name}/runtime")
-        for sender, to in (ends, ends[::-1]):
-            world.build_route(sender, to, None).latency = 0
+        world = self.world
+        kubelet, runtime = f"{machine.name}/kubelet", f"{machine.name}/runtime"
+        world.build_route(kubelet, runtime, via=None).latency = 0
+        world.build_route(runtime, kubelet, via=None).latency = 0
         machine.power_on()
         world.run(0)
         world.routes.clear()
@@ -181,8 +183,8 @@ class Cluster:
     def check_new_worker(self, name: str, zone: str) -> None:
         """Raise CommandError unless a worker with this name and zone can be added."""
         workers = [machine for machine in self.world.machines.values() if machine.role == "worker"]
-        numbered = re.fullmatch(r"worker-([1-9][0-9]{0,2})", name)
-        if name in self.world.machines or not numbered or int(numbered[1]) > 250:
+        name_match = re.fullmatch(r"worker-([1-9][0-9]{0,2})", name)
+        if name in self.world.machines or not name_match or int(name_match[1]) > 250:
             raise CommandError(
                 f"{name[:40]!r} cannot be added: workers are named worker-1, worker-2, …, "
                 "and each name is used once."
@@ -212,7 +214,7 @@ class Cluster:
             "network-plugin": (NetworkPlugin, {}),
             "systemd": (Systemd, {}),
         }
-        machine.binaries = {name: each for name, each in BINARIES.items() if name in machine.programs}
+        machine.binaries = {name: binary for name, binary in BINARIES.items() if name in machine.programs}
         if self.spec.is_bare:
             prepare_bare_machine(machine)
             return
@@ -223,7 +225,7 @@ class Cluster:
         """Return the version of the oldest API server that runs, or else that of the spec."""
         servers = (machine.invocations.get("api-server") for machine in self.world.machines.values())
         running = [server.version for server in servers if server]
-        return next((each for each in map(str, VERSIONS) if each in running), self.spec.version)
+        return next((version for version in map(str, VERSIONS) if version in running), self.spec.version)
 
     # Commands and time
 
@@ -241,67 +243,73 @@ class Cluster:
         return number
 
     def plan_accident(self, command: Command | None) -> None:
-        """Let the next accident of the spec follow on the first command, or on the repair of the last one.
-        A stopped process can also be started in a terminal, so it is polled every second."""
+        """Plan the next accident of the spec after the first command, or after the repair of the last
+        accident.
+
+        A stopped process can also be started in a terminal, so it is polled every second, with
+        `command=None`.
+        """
         if not self.accidents:
             return
-        last, self.planned_commands = (
-            self.accident,
-            tuple(each for each in self.planned_commands if each[1] is not None),
-        )
-        is_over = isinstance(command, EndFault) and command.fault == last and not self.planned_commands
-        if isinstance(last, StopProcess) and not is_over and not self.planned_commands:
-            is_over = self.world.process(f"{last.machine}/{last.process}") is not None
-            self.planned_commands = () if is_over else ((self.now + seconds(1), None),)
-        if last is None or is_over:
-            self.accident, self.accidents = self.accidents[0], self.accidents[1:]
-            self.planned_commands = (
-                *self.planned_commands,
-                (self.now + ACCIDENT_AFTER, ByColleague(StartFault(self.accident))),
-            )
+        last = self.accident
+        planned = tuple((at, action) for at, action in self.planned_commands if action is not None)
+        is_repaired = not planned and isinstance(command, EndFault) and command.fault == last
+        if isinstance(last, StopProcess) and not is_repaired and not planned:
+            is_repaired = self.world.process(f"{last.machine}/{last.process}") is not None
+            if not is_repaired:
+                self.planned_commands = ((self.now + seconds(1), None),)
+                return
+        if last is None or is_repaired:
+            self.accident = self.accidents[0]
+            self.accidents = self.accidents[1:]
+            planned += ((self.now + ACCIDENT_AFTER, ByColleague(StartFault(self.accident))),)
+        self.planned_commands = planned
 
     def start_round(self, rounds: Rounds) -> None:
         """Begin the next round of the spec. A colleague gives its commands."""
         lines = self.spec.rounds[rounds.number]
-        names = rounds.start(max((past_command(line)[0] for line in lines), default=0))
-        for name, value in names.items():
+        placeholders = rounds.start(max((past_command(line)[0] for line in lines), default=0))
+        for name, value in placeholders.items():
             lines = tuple(line.replace(f"{{{name}}}", value) for line in lines)
-        coming = [(self.now + 1 + delay, command) for delay, command in map(past_command, lines)]
-        self.planned_commands = tuple(sorted([*self.planned_commands, *coming], key=lambda each: each[0]))
+        round_commands = [(self.now + 1 + delay, command) for delay, command in map(past_command, lines)]
+        self.planned_commands = tuple(
+            sorted([*self.planned_commands, *round_commands], key=lambda entry: entry[0])
+        )
 
     def record_and_execute(self, command: Command) -> int:
         """Enter a command into the journal and execute it."""
         world = self.world
-        done = command.line().removeprefix(f"{ByInstructor.verb} ")
-        number = world.journal.append(world.now, (), CommandGiven(done, command.describe()))
+        line = command.line().removeprefix(f"{ByInstructor.verb} ")
+        number = world.journal.append(world.now, (), CommandGiven(line, command.describe()))
         world.because = (number,)
         world.traces.command = 0 if isinstance(command, ByColleague) else number
         command.execute(self)
         world.because = ()
         return number
 
-    def run(self, until: Instant, events_max: int = sys.maxsize) -> int:
-        """Advance the time; see World.run."""
-        left = events_max
-        while left and self.planned_commands and self.planned_commands[0][0] <= until:
+    def run(self, until: Instant, events_max: int = maxsize) -> int:
+        """Advance the time to `until`, and execute the planned commands on the way. Returns the number of
+        events; see `World.run`."""
+        events_left = events_max
+        while events_left and self.planned_commands and self.planned_commands[0][0] <= until:
             at, command = self.planned_commands[0]
-            left -= self.world.run(at, left)
-            if left:
+            events_left -= self.world.run(at, events_left)
+            if events_left:
                 self.planned_commands = self.planned_commands[1:]
                 if command is None:
-                    self.plan_accident(None)
+                    self.plan_accident(command=None)
                     continue
                 with suppress(CommandError):  # there is no such machine
                     command.check(self)
                     self.record_and_execute(command)
-        return events_max - left + self.world.run(until, left)
+        return events_max - events_left + self.world.run(until, events_left)
 
     def take_changes(self) -> list[Change]:
-        """The changes since the last call."""
+        """Return the changes since the last call, oldest first."""
         return self.world.journal.take_fresh()
 
     def workstation_process(self, process: str) -> Any:
-        """A process on the workstation, which people and outside clients use."""
+        """Return a process on the workstation, which people and outside clients use. Raises CommandError."""
         component: Component | None = self.world.process(f"workstation/{process}")
         if component is None:
             raise CommandError(f"The workstation has no process {process}.")
@@ -310,7 +318,8 @@ class Cluster:
     def open_admin_shell(self) -> None:
         """Give the terminal a new shell whose KUBECONFIG is a valid one of the administrator. This is on no
         tape, so it is only for a copy. Raises CommandError."""
-        shell, names = self.workstation_process("kubectl").shell, self.spec.control_plane_names()
+        shell = self.workstation_process("kubectl").shell
+        names = self.spec.control_plane_names()
         shell.task = login_shell("workstation")
         with suppress(FileFault):  # then kubectl uses ~/.kube/config
             if self.spec.is_bare:
@@ -318,12 +327,14 @@ class Cluster:
             else:
                 text = admin_kubeconfig(self.configuration, names, -VALID_FOR // 2, SUPER_ADMIN_CONF)
             shell.files.write(ADMIN_CONFIG, text)
-            shell.task.variables["KUBECONFIG"], shell.task.exported["KUBECONFIG"] = ADMIN_CONFIG, None
+            shell.task.variables["KUBECONFIG"] = ADMIN_CONFIG
+            shell.task.exported["KUBECONFIG"] = None
 
     def adopt(self, spec: ClusterSpec) -> None:
         """Continue as the cluster of a spec that differs only in a `past` that is still to come, and in its
         `warm_up`."""
-        self.spec, self.planned_commands = spec, tuple(map(past_command, spec.past))
+        self.spec = spec
+        self.planned_commands = tuple(map(past_command, spec.past))
 
     def served_version(self) -> Document:
         """The document at /version."""
@@ -353,11 +364,14 @@ class Cluster:
                 component.die()
             machine.components.clear()
             machine.disk.files.clear()
-            machine.invocations, machine.release_callbacks, machine.root.watcher = {}, {}, None
+            machine.invocations = {}
+            machine.release_callbacks = {}
+            machine.root.watcher = None
         world.machines.clear()
         world.routes.clear()
         world.held.clear()
-        world.event_queue, world.quiescence = EventQueue(), None
+        world.event_queue = EventQueue()
+        world.quiescence = None
 
     # Checkpoints
 

@@ -15,7 +15,7 @@ _release = ""
 
 
 def release() -> str:
-    """A digest of everything that a cluster's behaviour depends on: this package, Python and the
+    """Return a digest of everything that a cluster's behaviour depends on: this package, Python and the
     libraries. Unless `load_release` was called, the first call compiles the package, which takes a second."""
     if not _release:
         load_release(b"")
@@ -40,11 +40,11 @@ def current_stamp(sources: Sequence[tuple[str, bytes]], earlier: bytes) -> bytes
     for name, source in sources:
         inputs.update(f"{name} {len(source)} ".encode() + source)
 
-    def stamp_of(digest: bytes) -> bytes:
+    def make_stamp(digest: bytes) -> bytes:
         return digest + b" " + sha256(inputs.digest() + digest).hexdigest().encode()
 
-    is_valid = earlier == stamp_of(earlier.partition(b" ")[0])
-    return earlier if is_valid else stamp_of(digest_of(sources).encode())
+    is_valid = earlier == make_stamp(earlier.partition(b" ")[0])
+    return earlier if is_valid else make_stamp(digest_of(sources).encode())
 
 
 def versions() -> bytes:
@@ -87,4 +87,4 @@ def plain(value: Any, skip: str) -> Any:
         return names, value.co_flags, value.co_code, value.co_exceptiontable, plain(value.co_consts, skip)
     if isinstance(value, frozenset):
         return sorted(map(repr, value))
-    return tuple(plain(each, skip) for each in value) if isinstance(value, tuple) else value
+    return tuple(plain(item, skip) for item in value) if isinstance(value, tuple) else value

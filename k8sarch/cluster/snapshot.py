@@ -100,28 +100,28 @@ class Shared:
         self.value = value
 
 
-def shared(place: int) -> Any:
-    """Marks the list of shared objects in a pickle. `Reader` replaces this function by a lookup in
-    the list."""
+def shared(index: int) -> Any:
+    """Stand for a shared object in a pickle. `Reader` replaces this function by a lookup in the list of
+    shared objects."""
     raise AssertionError(
-        f"snapshot bytes are read by WorldSnapshot.restore only; place {place} was asked for"
+        f"snapshot bytes are read by WorldSnapshot.restore only; index {index} was asked for"
     )
 
 
-def restored(thing: Any, state: dict[str, Any]) -> None:
+def restored(instance: Any, state: dict[str, Any]) -> None:
     """Set the attributes of a new object, with copies of its containers."""
-    flat, deep = CONTAINERS.get(type(thing), ()), DEEP_CONTAINERS.get(type(thing), ())
+    flat, deep = CONTAINERS.get(type(instance), ()), DEEP_CONTAINERS.get(type(instance), ())
     for name, value in state.items():
         if name in flat:
             value = value.copy()
         elif name in deep:
             value = {key: inner.copy() for key, inner in value.items()}
-        setattr(thing, name, value)
+        setattr(instance, name, value)
 
 
-def holds_volumes(thing: object) -> bool:
+def holds_volumes(instance: object) -> bool:
     """Whether this is the file of a machine's volumes. Unlike other records, they change."""
-    return isinstance(thing, File) and thing is thing.disk.files.get(VOLUMES)
+    return isinstance(instance, File) and instance is instance.disk.files.get(VOLUMES)
 
 
 class Writer(pickle.Pickler):
@@ -137,40 +137,39 @@ class Writer(pickle.Pickler):
             | {Shared: self.share_container}
         )
 
-    def share(self, thing: Any) -> tuple[Any, ...]:
+    def share(self, instance: Any) -> tuple[Any, ...]:
         """Share the object: write only its index in the list."""
-        kept = self.shared_objects
-        kept.append(thing)
-        return shared, (len(kept) - 1,)
+        self.shared_objects.append(instance)
+        return shared, (len(self.shared_objects) - 1,)
 
-    def share_container(self, stand_in: Shared) -> tuple[Any, ...]:
+    def share_container(self, marker: Shared) -> tuple[Any, ...]:
         """Share a document, or a container that was copied for this snapshot."""
-        return self.share(stand_in.value)
+        return self.share(marker.value)
 
-    def write_in_part(self, thing: Any) -> tuple[Any, ...]:
+    def write_in_part(self, instance: Any) -> tuple[Any, ...]:
         """Write an object, and share its documents and the content of its containers."""
-        state = attributes_of(thing)  # the parts of a process that has ended have none
-        for name in DOCUMENTS.get(type(thing), ()):
+        state = attributes_of(instance)  # the parts of a process that has ended have none
+        for name in DOCUMENTS.get(type(instance), ()):
             if name in state:
                 state[name] = Shared(state[name])
-        for name in CONTAINERS.get(type(thing), ()):
-            if name in state and not holds_volumes(thing):
+        for name in CONTAINERS.get(type(instance), ()):
+            if name in state and not holds_volumes(instance):
                 state[name] = Shared(state[name].copy())
-        for name in DEEP_CONTAINERS.get(type(thing), ()):
+        for name in DEEP_CONTAINERS.get(type(instance), ()):
             if name in state:
                 state[name] = Shared({key: inner.copy() for key, inner in state[name].items()})
-        return copyreg.__newobj__, (type(thing),), state, None, None, restored  # type: ignore[attr-defined]
+        return copyreg.__newobj__, (type(instance),), state, None, None, restored  # type: ignore[attr-defined]
 
 
 class Reader(pickle.Unpickler):
     """Reads what a Writer wrote, with the list of shared objects."""
 
-    def __init__(self, content: bytes, kept: list[Any]) -> None:
+    def __init__(self, content: bytes, shared_objects: list[Any]) -> None:
         super().__init__(io.BytesIO(content))
-        self.shared_objects = kept
+        self.shared_objects = shared_objects
 
     def find_class(self, module: str, name: str) -> Any:
-        if (module, name) == (__name__, "shared"):
+        if (module, name) == (__name__, shared.__name__):
             return self.shared_objects.__getitem__
         if (module, name) not in NAMED:
             NAMED[module, name] = super().find_class(module, name)
@@ -197,10 +196,10 @@ class WorldSnapshot:
 
     __slots__ = ("content", "shared_objects")
 
-    def __init__(self, things: Iterable[Any]) -> None:
+    def __init__(self, objects: Iterable[Any]) -> None:
         file = io.BytesIO()
         writer = Writer(file)
-        writer.dump(tuple(things))
+        writer.dump(tuple(objects))
         del writer.dispatch_table  # breaks a reference cycle, which would cost the garbage collector time
         self.content: bytes = file.getvalue()
         self.shared_objects: list[Any] = writer.shared_objects

@@ -112,7 +112,7 @@ class ClusterSpec:
         return "abc"[(number - 1) % self.zones]
 
     def plain(self) -> dict[str, Any]:
-        """The spec as plain data. The inverse is `spec_from`."""
+        """Return the spec as data that JSON can hold. The inverse is `spec_from`."""
         lists = {name: list(getattr(self, name)) for name in ("objects", "past", "accidents")}
         return {**asdict(self), **lists, "rounds": [list(lines) for lines in self.rounds]}
 
@@ -130,17 +130,17 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     for key in data:
         if key not in defaults:
             raise SpecError(f"A cluster has no key {key!r}; it has {', '.join(defaults)}.")
-    found: dict[str, Any] = {
-        key: _number(key, data.get(key, default)) if isinstance(default, int) else data.get(key, default)
-        for key, default in defaults.items()
-    }
-    if found["system_pods"] not in SYSTEM_PODS:
+    fields: dict[str, Any] = defaults | data
+    for key, default in defaults.items():
+        if isinstance(default, int):
+            fields[key] = _number(key, fields[key])
+    if fields["system_pods"] not in SYSTEM_PODS:
         raise SpecError("system_pods is dns or all, or it is left out.")
-    if found["control_planes"] not in CONTROL_PLANES:
+    if fields["control_planes"] not in CONTROL_PLANES:
         raise SpecError(
-            f"control_planes is {found['control_planes']}; an etcd of 1, 3 or 5 members can be built."
+            f"control_planes is {fields['control_planes']}; an etcd of 1, 3 or 5 members can be built."
         )
-    for key, least, most in (
+    for key, minimum, maximum in (
         ("workers", 1, workers_max),
         ("zones", 1, ZONES_MAX),
         ("rate", 0, RATE_MAX),
@@ -151,39 +151,50 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
         ("certificates", 10, CERTIFICATES_MAX),
         ("warm_up", 30, WARM_UP_MAX),
     ):
-        if not least <= found[key] <= most:
-            raise SpecError(f"{key} is {found[key]}; it can be {least} to {most}.")
+        if not minimum <= fields[key] <= maximum:
+            raise SpecError(f"{key} is {fields[key]}; it can be {minimum} to {maximum}.")
     for key, choices in (("app", APPS), ("start", STARTS), ("version", tuple(map(str, VERSIONS)))):
-        if found[key] not in choices:
-            raise SpecError(f"{key} is {str(found[key])[:40]!r}; it can be {' or '.join(choices)}.")
-    if found["start"] == "machines" and (found["app"] != "none" or found["objects"]):
+        if fields[key] not in choices:
+            raise SpecError(f"{key} is {str(fields[key])[:40]!r}; it can be {' or '.join(choices)}.")
+    if fields["start"] == "machines" and (fields["app"] != "none" or fields["objects"]):
         raise SpecError("Machines without Kubernetes have no objects, and their app must be none.")
-    if found["hidden"] not in HIDDEN:
-        raise SpecError(f"hidden is {str(found['hidden'])[:40]!r}; it can be machines, or missing.")
-    if not isinstance(found["objects"], list | tuple) or not all(
-        isinstance(item, dict) for item in found["objects"]
-    ):
+    if fields["hidden"] not in HIDDEN:
+        raise SpecError(f"hidden is {str(fields['hidden'])[:40]!r}; it can be machines, or missing.")
+    fields["objects"] = _parse_objects(fields["objects"])
+    fields["past"] = _parse_past(fields["past"], fields["warm_up"])
+    fields["accidents"] = _parse_accidents(fields["accidents"])
+    fields["rounds"] = _rounds(fields["role"], fields["rounds"])
+    return ClusterSpec(**fields)
+
+
+def _parse_objects(objects: Any) -> tuple[Document, ...]:
+    if not isinstance(objects, list | tuple) or not all(isinstance(item, dict) for item in objects):
         raise SpecError("objects is a list of Kubernetes objects.")
-    for item in found["objects"]:
-        kind = str(item.get("kind"))
+    for document in objects:
+        kind = str(document.get("kind"))
         if kind not in PLURALS:
             raise SpecError(f"objects has the kind {kind[:40]!r}; it can have {', '.join(PLURALS)}.")
-        if not isinstance(item.get("metadata"), dict):
+        if not isinstance(document.get("metadata"), dict):
             raise SpecError(f"A {kind} in objects has no metadata.")
-    past = found["past"]
-    if not isinstance(past, list | tuple) or len(past) > PAST_MAX:
+    return tuple(objects)
+
+
+def _parse_past(lines: Any, warm_up: int) -> tuple[str, ...]:
+    if not isinstance(lines, list | tuple) or len(lines) > PAST_MAX:
         raise SpecError(f"past is a list of at most {PAST_MAX} commands.")
-    for line in past:
+    for line in lines:
         at, _command = past_command(str(line))
-        if at >= seconds(found["warm_up"]):
-            raise SpecError(f"{line[:40]!r} comes too late: the learner arrives after {found['warm_up']} s.")
-    accidents = found["accidents"]
-    if not isinstance(accidents, list | tuple) or len(accidents) > ACCIDENTS_MAX:
+        if at >= seconds(warm_up):
+            raise SpecError(f"{line[:40]!r} comes too late: the learner arrives after {warm_up} s.")
+    return tuple(lines)
+
+
+def _parse_accidents(lines: Any) -> tuple[str, ...]:
+    if not isinstance(lines, list | tuple) or len(lines) > ACCIDENTS_MAX:
         raise SpecError(f"accidents is a list of at most {ACCIDENTS_MAX} faults.")
-    for line in accidents:
+    for line in lines:
         fault_in(str(line))
-    lists = {"objects": tuple(found["objects"]), "past": tuple(past), "accidents": tuple(accidents)}
-    return ClusterSpec(**{**found, **lists, "rounds": _rounds(found["role"], found["rounds"])})
+    return tuple(lines)
 
 
 def _rounds(role: Any, rounds: Any) -> tuple[tuple[str, ...], ...]:
@@ -203,11 +214,11 @@ def _rounds(role: Any, rounds: Any) -> tuple[tuple[str, ...], ...]:
 
 def past_command(line: str) -> tuple[Instant, ByColleague]:
     """Parse a line of `past`. Raises SpecError."""
-    found = PAST.fullmatch(line)
-    if found is None or len(line) > PAST_LETTERS_MAX:
+    match = PAST.fullmatch(line)
+    if match is None or len(line) > PAST_LETTERS_MAX:
         raise SpecError(f"{line[:40]!r} is not valid in past. An example is '@12s kubectl cordon worker-3'.")
     try:
-        return parse_duration(found["at"]), ByColleague(command_from(found["command"]))
+        return parse_duration(match["at"]), ByColleague(command_from(match["command"]))
     except CommandError as error:
         raise SpecError(str(error)) from error
 
@@ -226,9 +237,10 @@ def fault_in(line: str) -> Fault:
 
 
 def accidents_of(spec: ClusterSpec) -> tuple[Fault, ...]:
-    """Return the accidents of a cluster in their order."""
-    left, rng = list(map(fault_in, spec.accidents)), Rng(spec.seed, "accidents")
-    return tuple(left.pop(rng.below(len(left))) for _ in spec.accidents)
+    """Return the accidents of a cluster in the order that its seed chooses."""
+    remaining = [fault_in(line) for line in spec.accidents]
+    rng = Rng(spec.seed, "accidents")
+    return tuple(remaining.pop(rng.below(len(remaining))) for _ in spec.accidents)
 
 
 def _number(key: str, value: object) -> int:

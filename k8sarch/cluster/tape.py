@@ -53,16 +53,17 @@ class Tape:
     def play(self, until: Instant, cluster: Cluster | None = None) -> Cluster:
         """Replay the tape up to the instant `until`. `cluster` is an earlier state of the same tape to
         continue from."""
-        playing = cluster or Cluster(self.spec)
-        for at, line in self.lines[playing.command_count :]:
+        cluster = cluster or Cluster(self.spec)
+        for at, line in self.lines[cluster.command_count :]:
             if at > until:
                 break
-            playing.run(at)
-            playing.execute(command_from(line))
-        playing.run(until)
-        return playing
+            cluster.run(at)
+            cluster.execute(command_from(line))
+        cluster.run(until)
+        return cluster
 
     def text(self) -> str:
+        """Return the text form. The inverse is `tape_from`."""
         return "".join(self.text_lines())
 
     def text_lines(self) -> Iterator[str]:
@@ -79,21 +80,23 @@ class Tape:
 
 def tape_from(text: str) -> Tape:
     """Parse the text form. Raises TapeError."""
-    spec, recorded_under, end, digest = ClusterSpec(), "", 0, ""
+    spec = ClusterSpec()
+    release = digest = ""
+    end = 0
     lines: list[tuple[int, str]] = []
-    for place, line in enumerate(text.split("\n"), start=1):
+    for line_number, line in enumerate(text.split("\n"), start=1):
         try:
-            word, _, rest = line.removesuffix("\r").partition(" ")
-            if word == "cluster":
+            keyword, _, rest = line.removesuffix("\r").partition(" ")
+            if keyword == "cluster":
                 spec = spec_from(orjson.loads(rest))
-            elif word == "release":
-                recorded_under = rest.strip()
-            elif word == "end":
+            elif keyword == "release":
+                release = rest.strip()
+            elif keyword == "end":
                 end = parse_duration(rest.strip())
-            elif word == "digest":
+            elif keyword == "digest":
                 digest = rest.strip()
-            elif word.startswith("@"):
-                at = parse_duration(word[1:])
+            elif keyword.startswith("@"):
+                at = parse_duration(keyword[1:])
                 if lines and at < lines[-1][0]:
                     raise TapeError(
                         f"{format_instant(at)} is before {format_instant(lines[-1][0])}, "
@@ -103,12 +106,12 @@ def tape_from(text: str) -> Tape:
             elif line.strip() and not line.startswith("#"):
                 raise TapeError("a line of a tape begins with cluster, release, end, digest or @")
         except (SpecError, CommandError, ValueError) as error:
-            raise TapeError(f"line {place}: {error}") from error
+            raise TapeError(f"line {line_number}: {error}") from error
         except RecursionError:  # orjson reads more levels than Python can describe in a message
-            raise TapeError(f"line {place}: its values are nested too deeply") from None
+            raise TapeError(f"line {line_number}: its values are nested too deeply") from None
         if len(lines) > LINES_MAX:
-            raise TapeError(f"line {place}: a tape has at most {LINES_MAX} commands")
+            raise TapeError(f"line {line_number}: a tape has at most {LINES_MAX} commands")
     if end and lines and end < lines[-1][0]:
         last = format_instant(lines[-1][0])
         raise TapeError(f"the tape ends at {format_instant(end)}, before its last command at {last}")
-    return Tape(spec, tuple(lines), recorded_under, end, digest)
+    return Tape(spec, tuple(lines), release, end, digest)

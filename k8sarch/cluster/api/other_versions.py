@@ -64,7 +64,7 @@ OTHER_VERSIONS = (
 
 def other_version(path: str) -> OtherVersion | None:
     """The version that a path belongs to, or None if it is the stored one."""
-    return next((each for each in OTHER_VERSIONS if each.path.match(path)), None)
+    return next((version for version in OTHER_VERSIONS if version.path.match(path)), None)
 
 
 def converters(kind: type[Resource], api_version: str) -> OtherVersion | None:

@@ -48,18 +48,22 @@ def tolerated_for(tolerations: Sequence[Document], taints: Sequence[Document]) -
 
     If several tolerations match a taint, the first one counts (`GetMatchingTolerations`).
     """
-    # An index, because all pods of a node are checked in one event: key → (value, effect) → first place.
+    # An index, because all pods of a node are checked in one event: key → (value, effect) → first position.
     by_key: dict[str, dict[tuple[str | None, str], int]] = {}
-    for place, each in enumerate(tolerations):
-        value = None if each.get("operator") == "Exists" else each.get("value") or ""
-        by_key.setdefault(each.get("key") or "", {}).setdefault((value, each.get("effect") or ""), place)
+    for index, toleration in enumerate(tolerations):
+        value = None if toleration.get("operator") == "Exists" else toleration.get("value") or ""
+        by_key.setdefault(toleration.get("key") or "", {}).setdefault(
+            (value, toleration.get("effect") or ""), index
+        )
     shortest: int | None = None
     for taint in taints:
         effect, value = taint["effect"], taint.get("value") or ""
         first = len(tolerations)
-        for key, wanted in (("", None), (taint["key"], None), (taint["key"], value)):
-            if places := by_key.get(key):
-                first = min(first, places.get((wanted, ""), first), places.get((wanted, effect), first))
+        for key, wanted_value in (("", None), (taint["key"], None), (taint["key"], value)):
+            if indexes := by_key.get(key):
+                first = min(
+                    first, indexes.get((wanted_value, ""), first), indexes.get((wanted_value, effect), first)
+                )
         if first == len(tolerations):
             return 0
         wait = tolerations[first].get("tolerationSeconds")

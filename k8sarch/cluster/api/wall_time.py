@@ -1,4 +1,4 @@
-"""Moves the timestamps in documents, for clients that live by a real clock.
+"""Shifts the timestamps in documents, for clients that live by a real clock.
 
 A cluster's time begins at the same instant whenever it is created, so that the same tape gives the same
 bytes. A real client computes ages from its own clock. Whoever stands between the two adds the difference to
@@ -20,29 +20,30 @@ RESOURCE = re.compile(r"/apis?/((?:[^/]+/)??v\d[^/]*)/(?:namespaces/[^/]+/(?!sta
 
 
 def moved(document: Document, seconds: int) -> Document:
-    """The object, list, Table or metadata with all timestamps moved by whole seconds. Others stay."""
-    part = listed_part(document)
-    if part == "rows":
+    """Return an object, list, Table or metadata with all timestamps shifted by whole seconds. Other documents
+    stay as they are."""
+    field = listed_part(document)
+    if field == "rows":
         rows = [
             {**row, "object": moved_object(row["object"], seconds)} if "object" in row else row
             for row in with_moved_cells(document, seconds)
         ]
         return {**document, "rows": rows}
-    if part == "items":
-        return {**document, "items": [moved_object(each, seconds) for each in document["items"]]}
+    if field == "items":
+        return {**document, "items": [moved_object(item, seconds) for item in document["items"]]}
     return moved_object(document, seconds)
 
 
-def listed_part(answer: Document) -> str:
+def listed_part(response: Document) -> str:
     """The field with the entries of a Table or a list, or "" for other answers. A custom object can have
     fields with the same names, but unlike a list it has a name."""
-    if "name" in answer.get("metadata", ()):
+    if "name" in response.get("metadata", ()):
         return ""
-    return next((part for part in ("rows", "items") if part in answer), "")
+    return next((field for field in ("rows", "items") if field in response), "")
 
 
 def moved_object(document: Document, seconds: int) -> Document:
-    """An object with all timestamps moved. It may come from a client and be malformed."""
+    """An object with all timestamps shifted. It may come from a client and be malformed."""
     kind = document.get("kind")
     if isinstance(kind, str) and kind in shapes():
         return moved_value(shapes()[kind], document, seconds)
@@ -54,14 +55,14 @@ def moved_object(document: Document, seconds: int) -> Document:
 
 
 def moved_body(path: str, body: Any, seconds: int) -> Any:
-    """The body of a request to `path` with all timestamps moved: an object, a patch of one, or the operations
-    of a JSON patch. It may be malformed."""
-    found = RESOURCE.match(path)
-    kind = BY_PLURAL.get(found[2]) if found else None
-    is_built_in = found and kind and kind.api_version == found[1]
+    """The body of a request to `path` with all timestamps shifted: an object, a patch of one, or the
+    operations of a JSON patch. It may be malformed."""
+    match = RESOURCE.match(path)
+    kind = BY_PLURAL.get(match[2]) if match else None
+    is_built_in = match and kind and kind.api_version == match[1]
     shape = shapes()[kind.kind] if kind and is_built_in else custom_shape()
     if isinstance(body, list):
-        return [moved_operation(shape, each, seconds) for each in body]
+        return [moved_operation(shape, operation, seconds) for operation in body]
     if isinstance(body, dict) and "kind" in body:
         return moved_object(body, seconds)
     return moved_value(shape, body, seconds)
@@ -69,14 +70,14 @@ def moved_body(path: str, body: Any, seconds: int) -> Any:
 
 @cache
 def custom_shape() -> Shape:
-    """The part of a custom object in which timestamps are moved."""
+    """The part of a custom object in which timestamps are shifted."""
     shape = Shape("struct")
     shape.fields = {"metadata": metadata_shape()}
     return shape
 
 
 def moved_operation(shape: Shape, operation: Any, seconds: int) -> Any:
-    """An operation of a JSON patch, with the timestamps in its value moved."""
+    """An operation of a JSON patch, with the timestamps in its value shifted."""
     if not isinstance(operation, dict) or "value" not in operation:
         return operation
     for key in str(operation.get("path", "")).split("/")[1:]:
@@ -85,7 +86,7 @@ def moved_operation(shape: Shape, operation: Any, seconds: int) -> Any:
 
 
 def with_moved_cells(table: Document, seconds: int) -> list[Document]:
-    """The rows of a Table, with the timestamps in its date columns moved."""
+    """The rows of a Table, with the timestamps in its date columns shifted."""
     are_dates = [column["type"] == "date" for column in table["columnDefinitions"]]
     if not any(are_dates):
         return table["rows"]
@@ -105,40 +106,40 @@ def with_moved_cells(table: Document, seconds: int) -> list[Document]:
 def has_times(shape: Shape) -> bool:
     """Whether a value of this shape can contain a timestamp."""
     reached = {shape: True}  # a definition can contain itself
-    waiting = [shape]
-    while waiting:
-        each = waiting.pop()
-        inner = [*each.fields.values(), *([each.item] if each.item else [])]
-        waiting += [part for part in inner if part not in reached]
+    to_visit = [shape]
+    while to_visit:
+        current = to_visit.pop()
+        inner = [*current.fields.values(), *([current.item] if current.item else [])]
+        to_visit += [part for part in inner if part not in reached]
         reached |= dict.fromkeys(inner, True)
-    return any(each.kind == "time" for each in reached)
+    return any(part.kind == "time" for part in reached)
 
 
 def moved_value(shape: Shape, value: Any, seconds: int) -> Any:
-    """A value with all timestamps moved."""
+    """A value with all timestamps shifted."""
     if value is None or not has_times(shape):
         return value
     if shape.kind == "time":
         return moved_time(value, seconds) if isinstance(value, str) else value
     if isinstance(value, list) and shape.item:
-        return [moved_value(shape.item, each, seconds) for each in value]
+        return [moved_value(shape.item, item, seconds) for item in value]
     if not isinstance(value, dict):
         return value
     if shape.item:
-        return {key: moved_value(shape.item, each, seconds) for key, each in value.items()}
+        return {key: moved_value(shape.item, item, seconds) for key, item in value.items()}
     fields = shape.fields
     return {
-        key: moved_value(fields[key], each, seconds) if key in fields else each for key, each in value.items()
+        key: moved_value(fields[key], item, seconds) if key in fields else item for key, item in value.items()
     }
 
 
 def moved_time(text: str, seconds: int) -> str:
-    """A timestamp moved by whole seconds, in the same form. Other text stays, and is refused later."""
+    """A timestamp shifted by whole seconds, in the same form. Other text stays, and is refused later."""
     return moved_timestamp(text, seconds) if is_timestamp(text) else text
 
 
 @lru_cache(maxsize=4_096)
 def moved_timestamp(text: str, seconds: int) -> str:
     """Like `moved_time`, for a valid timestamp."""
-    then = datetime.fromisoformat(text) + timedelta(seconds=seconds)
-    return then.isoformat(timespec="microseconds" if "." in text else "seconds").replace("+00:00", "Z")
+    shifted = datetime.fromisoformat(text) + timedelta(seconds=seconds)
+    return shifted.isoformat(timespec="microseconds" if "." in text else "seconds").replace("+00:00", "Z")

@@ -42,18 +42,18 @@ def decode_body(
     """
     if not isinstance(body, dict):
         raise BadRequest(f"the object provided is unrecognized (must be of type {kind.kind})")
-    asked_version, asked_kind = body.get("apiVersion", kind.api_version), body.get("kind", kind.kind)
-    if not isinstance(asked_kind, str) or not isinstance(asked_version, str):
+    body_version, body_kind = body.get("apiVersion", kind.api_version), body.get("kind", kind.kind)
+    if not isinstance(body_kind, str) or not isinstance(body_version, str):
         raise BadRequest("couldn't get version/kind; json parse error: apiVersion and kind must be strings")
-    if asked_kind != kind.kind:
+    if body_kind != kind.kind:
         raise BadRequest(
-            f'{asked_kind} in version "{str(asked_version).rpartition("/")[2]}" cannot be handled '
+            f'{body_kind} in version "{str(body_version).rpartition("/")[2]}" cannot be handled '
             f"as a {kind.kind}: "
-            f'no kind "{asked_kind}" is registered for the resource {kind.qualified()}'
+            f'no kind "{body_kind}" is registered for the resource {kind.qualified()}'
         )
-    if asked_version != kind.api_version:
+    if body_version != kind.api_version:
         raise BadRequest(
-            f"the API version in the data ({asked_version}) does not match the expected API version "
+            f"the API version in the data ({body_version}) does not match the expected API version "
             f"({kind.api_version})"
         )
     if "apiVersion" not in body or "kind" not in body:
@@ -74,9 +74,9 @@ def decode_body(
     warnings: tuple[str, ...] = ()
     if unknown and is_apply(request):
         version = kind.api_version if kind.group() else f"/{kind.api_version}"
-        named = f"{get(body, 'metadata.namespace', '')}/{request.name}; {version}"
+        object_name = f"{get(body, 'metadata.namespace', '')}/{request.name}; {version}"
         why = f".{unknown[0]}: field not declared in schema"
-        raise PatchError(f"failed to create typed patch object ({named}, Kind={kind.kind}): {why}")
+        raise PatchError(f"failed to create typed patch object ({object_name}, Kind={kind.kind}): {why}")
     if unknown:
         validation = request.options.get("fieldValidation", "Warn")
         if validation == "Strict":
@@ -115,29 +115,30 @@ def check_path(request: Request, kind: type[Resource], metadata: Document) -> No
 
 
 def creation_outcome(request: Request, kind: type[Resource], context: Context) -> Write:
-    """The outcome of a create request."""
+    """Decode, default, admit and validate a new object. Raises StatusError."""
     body = request.body
     known = known_spec(body) if kind.shares_specs else None
     document, warnings = decode_body(
-        request, kind, body, None if known is None else known.as_asked, drops_empty=context.is_from_outside
+        request, kind, body, None if known is None else known.as_sent, drops_empty=context.is_from_outside
     )
-    config, asked = document, document.get("metadata") or {}
-    check_path(request, kind, asked)
-    if request.verb == "update" and asked.get("uid"):  # a PUT of an object that was deleted meanwhile
-        why = f"Precondition failed: UID in precondition: {asked['uid']}, UID in object meta: "
+    config = document
+    sent_metadata = document.get("metadata") or {}
+    check_path(request, kind, sent_metadata)
+    if request.verb == "update" and sent_metadata.get("uid"):  # a PUT of an object that was deleted meanwhile
+        why = f"Precondition failed: UID in precondition: {sent_metadata['uid']}, UID in object meta: "
         raise Conflict(kind.qualified(), request.name or "", why)
-    if asked.get("resourceVersion") and request.verb != "update":
+    if sent_metadata.get("resourceVersion") and request.verb != "update":
         raise BadRequest("resourceVersion should not be set on objects to be created")
-    name = asked.get("name") or request.name or ""
-    is_generated = not name and bool(asked.get("generateName"))
+    name = sent_metadata.get("name") or request.name or ""
+    is_generated = not name and bool(sent_metadata.get("generateName"))
     if is_generated:
-        name = generated_name(asked["generateName"], context.rng)
+        name = generated_name(sent_metadata["generateName"], context.rng)
     if issubclass(kind, CustomResource) and get(
         context.objects.find(DEFINITIONS, kind.plural) or {}, "metadata.deletionTimestamp"
     ):
         why = "create not allowed while custom resource definition is terminating"
         raise Forbidden(kind.qualified(), name, why)
-    metadata = {**asked, "name": name}
+    metadata = {**sent_metadata, "name": name}
     if kind.namespaced:
         metadata["namespace"] = request.namespace
     metadata["uid"] = context.rng.uuid()
@@ -170,7 +171,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         problems += field_problems(kind, document)
         problems += first_problems(kind(document).problems_of_creation())
     if problems:
-        raise Invalid(kind.qualified_kind(), name or asked.get("generateName", ""), problems)
+        raise Invalid(kind.qualified_kind(), name or sent_metadata.get("generateName", ""), problems)
     if kind.shares_specs and known is None and not warnings:
         remember_spec(body, as_defaulted, document)
     if kind.needs_addresses:
@@ -193,17 +194,17 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
 def has_tracked_owner(kind: type[Resource], document: Document, objects: Objects) -> bool:
     """Whether a controller creates the object for one that has managedFields. Pods are too many."""
     reference = None if kind.shares_specs else kind(document).controller
-    owner = reference and BY_KIND.get(reference["kind"])
-    if not reference or not owner:
+    owner_kind = reference and BY_KIND.get(reference["kind"])
+    if not reference or not owner_kind:
         return False
-    found = objects.find(owner.plural, f"{get(document, 'metadata.namespace')}/{reference['name']}")
-    return found is not None and "managedFields" in found["metadata"]
+    owner = objects.find(owner_kind.plural, f"{get(document, 'metadata.namespace')}/{reference['name']}")
+    return owner is not None and "managedFields" in owner["metadata"]
 
 
 class KnownSpec(NamedTuple):
     """A valid pod spec, before and after defaulting, and its containers after admission."""
 
-    as_asked: Document
+    as_sent: Document
     defaulted: Document
     containers: list[Document]
 
@@ -220,7 +221,7 @@ def known_spec(body: Any) -> KnownSpec | None:
     if not isinstance(body, dict) or body.keys() - COMES_WITH_A_POD:
         return None
     known = KNOWN_SPECS.get(id(body.get("spec")))
-    return known if known is not None and known.as_asked["spec"] is body.get("spec") else None
+    return known if known is not None and known.as_sent["spec"] is body.get("spec") else None
 
 
 def is_as_known(document: Document, known: KnownSpec) -> bool:

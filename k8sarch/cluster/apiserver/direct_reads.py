@@ -44,9 +44,9 @@ class DirectRead:
     target: str
     then: Callable[[Answer, Cost], None]
 
-    def send(self, token: str, method: str, patience: Duration) -> Answer | None:
+    def send(self, token: str, method: str, timeout: Duration) -> Answer | None:
         """Return the answer, or None if it comes later. `token`: the bearer token, or "". A client without
-        `patience` cannot wait, and bypasses flow control."""
+        `timeout` cannot wait, and bypasses flow control."""
         server = self.server
         number = server.world.milestones.get(COUNT, 0)
         try:
@@ -57,10 +57,10 @@ class DirectRead:
                 request = Request(number, "get", "", options={"forPath": (self.target.partition("?")[0],)})
         except StatusError as error:
             return error.code, indented(error.status())
-        if not patience or server.flow_control.admit(request, CONTAINER, user, self.delayed):
+        if not timeout or server.flow_control.admit(request, CONTAINER, user, self.delayed):
             return self.answer(request, user)
-        if patience < REQUEST_TIMEOUT:
-            server.after(patience, server.flow_control.cancel, (CONTAINER, number))
+        if timeout < REQUEST_TIMEOUT:
+            server.after(timeout, server.flow_control.cancel, (CONTAINER, number))
         return None
 
     def delayed(self, ticket: Ticket, error: StatusError | None) -> None:

@@ -13,6 +13,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from ..api.times import klog_line
+from ..kernel.addresses import LOOPBACK
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Part
 from ..kernel.journal import merge
@@ -39,7 +40,7 @@ class EtcdEndpoint(NamedTuple):
     """`address`: that of the process, or "" if no machine is at `host`."""
 
     address: str
-    host: str = "127.0.0.1"
+    host: str = LOOPBACK
     port: int = 2379
     has_tls: bool = True
 
@@ -77,9 +78,10 @@ class EtcdClient(Part):
     def dial_error(self, endpoint: EtcdEndpoint) -> str:
         world, address = self.server.world, endpoint.address
         machine = world.machines.get(address.partition("/")[0])
+        invocation = machine.invocations.get("etcd") if machine else None
         if machine is None or not machine.power or not world.reaches(self.server.address, address, None):
             why = "i/o timeout"
-        elif world.process(address) is None or world.has_other_port(address, endpoint.port):
+        elif world.process(address) is None or (invocation and invocation.main_port != endpoint.port):
             why = "connect: connection refused"
         elif not endpoint.has_tls:
             return "error reading server preface: EOF"

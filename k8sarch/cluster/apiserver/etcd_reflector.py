@@ -82,45 +82,49 @@ class EtcdReflector(Part):
         if self.server.cache.is_filled:
             self.follow_from(self.server.cache.revision + 1)
             return
-        reading = Operation(Request(0, "list", ""), "", Resource, NOBODY, (), self.server.world.now)
+        operation = Operation(Request(0, "list", ""), "", Resource, NOBODY, (), self.server.world.now)
         self.server.ask_etcd(
-            reading, Range(self.server.next_id(), storage.ROOT, storage.END), self.on_range_reply
+            operation, Range(self.server.next_id(), storage.ROOT, storage.END), self.on_range_reply
         )
 
-    def on_range_reply(self, operation: Operation, answer: RangeReply) -> None:
+    def on_range_reply(self, operation: Operation, reply: RangeReply) -> None:
         """etcd returned all objects: fill the cache and start to watch."""
-        world, self.era = self.server.world, answer.era
+        world, self.era = self.server.world, reply.era
         objects: Objects = []
-        for key_value in answer.key_values:
-            place = storage.place_of(key_value.key)
-            if place is not None:
+        for key_value in reply.key_values:
+            location = storage.place_of(key_value.key)
+            if location is not None:
                 number = self.find_change_number(key_value.mod_revision)
                 objects.append(
-                    (*place, self.freeze_if_guarded(storage.decoded(key_value)), (number,) if number else ())
+                    (
+                        *location,
+                        self.freeze_if_guarded(storage.decoded(key_value)),
+                        (number,) if number else (),
+                    )
                 )
         if self.era != world.recorded_era and world.recorded_cache is not None:
-            self.record_replacement(answer.revision, objects)
+            self.record_replacement(reply.revision, objects)
         world.recorded_era = self.era
-        self.fill_cache(answer.revision, objects)
+        self.fill_cache(reply.revision, objects)
         server = self.server
         because = server.changed_since(0, server.machine.name, server.address, server.etcd)
-        objects_read = CacheFilled(self.server.address, len(objects), answer.revision)
-        self.filled_by = (self.server.record(objects_read, because),)
+        fact = CacheFilled(self.server.address, len(objects), reply.revision)
+        self.filled_by = (self.server.record(fact, because),)
         server.flow_control.configure()
         # Also watch the revisions that no server has recorded yet, so that a time without any server leaves
         # no gap in the journal.
-        self.follow_from(min(self.server.world.milestones.get("revision", 0), answer.revision) + 1)
+        self.follow_from(min(self.server.world.milestones.get("revision", 0), reply.revision) + 1)
 
     def fill_cache(self, revision: int, objects: Objects) -> None:
         """Fill the cache. What a replacement of etcd's data has changed gets that as its cause."""
         world, cache = self.server.world, self.server.cache
         cache.fill(revision, objects)
         for plural, key, document, causes in world.replaced_objects:
-            found = cache.objects.get(plural, {}).get(key)
-            if found is None:
+            cached = cache.objects.get(plural, {}).get(key)
+            if cached is None:
                 cache.removed(plural, key, revision, document, causes, world.now)
-            elif found.document == document:
-                cache.objects[plural][key] = Cached(found.document, causes)
+            elif cached.document == document:
+                cache.objects[plural][key] = Cached(cached.document, causes)
 
     def record_replacement(self, revision: int, objects: Objects) -> None:
         """etcd has other data than before: record the differences."""
@@ -200,10 +204,10 @@ class EtcdReflector(Part):
         if not is_new and is_deletion_of_several(message.events):
             number = 0  # etcdctl deleted several objects, and the recorded change names only one
         for event in message.events:
-            place = storage.place_of(event.key_value.key)
-            if place is None:
+            location = storage.place_of(event.key_value.key)
+            if location is None:
                 continue
-            plural, key = place
+            plural, key = location
             document = self.decode_event(event)
             if is_new:
                 number = self.record_revision(plural, revision, event, document, because)

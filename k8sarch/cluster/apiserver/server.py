@@ -101,6 +101,8 @@ READ_TOO_LATE = (
 
 
 class APIServer(Component):
+    """One kube-apiserver process. It passes each request to one of its parts, such as `Reads` or `Writes`."""
+
     health_checks = {
         **dict.fromkeys(("/healthz", "/livez"), ("ping", "log", "etcd")),
         "/readyz": ("ping", "log", "etcd", "etcd-readiness", "informer-sync", "shutdown"),
@@ -153,18 +155,19 @@ class APIServer(Component):
         self.etcd_client = EtcdClient(self, etcd_endpoints)
         self.cache = WatchCache()
         self.audit = Audit(self.world, self.address)
-        self.reflector, self.reads, self.watches, self.writes = (
-            EtcdReflector(self),
-            Reads(self),
-            Watches(self),
-            Writes(self),
-        )
-        self.definitions, self.restoration = Definitions(self), Restoration(self, originals)
+        self.reflector = EtcdReflector(self)
+        self.reads = Reads(self)
+        self.watches = Watches(self)
+        self.writes = Writes(self)
+        self.definitions = Definitions(self)
+        self.restoration = Restoration(self, originals)
         self.availability = Availability(self)
-        self.kubelets, self.metrics = Kubelets(self), Metrics(self)
+        self.kubelets = Kubelets(self)
+        self.metrics = Metrics(self)
         limits = max_requests_inflight, max_mutating_requests_inflight
         self.flow_control = FlowControl(self, limits, priority_and_fairness)
-        self.processor, self.overload = Processor(self, speed), Overload(self)
+        self.processor = Processor(self, speed)
+        self.overload = Overload(self)
         self.handlers = {
             "get": self.reads.read_one,
             "list": self.reads.read_list,
@@ -262,11 +265,10 @@ class APIServer(Component):
                     size_of([request.resource, request.namespace, request.name, options])  # they must be text
                 if user is None:
                     token = options.get("token")
-                    user = (
-                        self.identify_bearer(token)
-                        if token
-                        else self.identify(request.user, request.certificate, client)
-                    )
+                    if token:
+                        user = self.identify_bearer(token)
+                    else:
+                        user = self.identify(request.user, request.certificate, client)
                     stage = "authorization"
                     if token or "impersonateUser" in options:
                         user = impersonated(user, request, objects)
@@ -314,19 +316,19 @@ class APIServer(Component):
             self.answer(client, response, self.world.because)
 
     def identify(self, name: str, certificate: Certificate | None = None, client: str = "") -> User:
-        """The user of a request without a token. Raises Unauthorized."""
+        """Return the user of a request without a token. Raises Unauthorized."""
         user = authenticate(self, name, certificate, client)
         if user.name == ANONYMOUS and not self.settings.allows_anonymous:
             raise Unauthorized()
         return user
 
     def identify_bearer(self, token: str) -> User:
-        """The user of a token. Raises Unauthorized."""
+        """Return the user of a bearer token. Raises Unauthorized."""
         if TOKEN.fullmatch(token):
             return bootstrap_user(token, self.writes.objects, self.clock)
         claims = verified(token, self.writes.objects, self.clock)
-        if note := note_of_use(claims, self.writes.objects, self.clock):
-            self.handle(note, "")
+        if usage_request := note_of_use(claims, self.writes.objects, self.clock):
+            self.handle(usage_request, "")
         return authenticated(claims["sub"])
 
     def proceed(self, operation: Operation, step: Callable[..., None], *arguments: object) -> None:
@@ -342,29 +344,30 @@ class APIServer(Component):
         moment later."""
         operations, step = entry
         with budget(EVENT_COST_MAX):
-            for place, operation in enumerate(operations):
+            for index, operation in enumerate(operations):
                 if units_left() < EVENT_COST_MAX * 3 // 4:
-                    self.after(SLICE_PAUSE, self.proceed_with_all, (operations[place:], step))
+                    self.after(SLICE_PAUSE, self.proceed_with_all, (operations[index:], step))
                     return
                 charge(OPERATION_COST)
                 self.proceed(operation, step)
 
     def refuse(
-        self, request: Request, client: str, error: StatusError, because: Causes, asked: Instant
+        self, request: Request, client: str, error: StatusError, because: Causes, received_at: Instant
     ) -> None:
         """Respond with a Status. A refused write is recorded."""
         is_routine = error.reason in ROUTINE_REASONS or request.resource in ROUTINE_RESOURCES
-        self.audit.refused(
-            request, client, error, is_routine or error.code == 404 or request.verb not in WRITES
-        )
+        is_noteworthy = request.verb in WRITES and not is_routine and error.code != 404
+        self.audit.refused(request, client, error, is_routine=not is_noteworthy)
         if request.verb in WRITES:
-            fact = RoutineRefused if is_routine else RequestRefused
-            where = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
-            refused = fact(
+            fact_class = RoutineRefused if is_routine else RequestRefused
+            resource_path = (
+                f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+            )
+            refused = fact_class(
                 self.address,
                 request.user,
                 request.verb,
-                where,
+                resource_path,
                 request.name or "",
                 error.code,
                 error.reason,
@@ -373,7 +376,7 @@ class APIServer(Component):
                 stage_of(error),
                 client,
                 request.agent,
-                asked,
+                received_at,
             )
             number = self.record(refused, because)
             because = (number,)
@@ -429,6 +432,7 @@ class APIServer(Component):
             self.world.post(self.address, self.etcd, message, operation.because, None)
 
     def watch_deadline(self, deadline: Instant) -> None:
+        """Make sure that `expire_requests` runs at `deadline` or earlier."""
         timer = self.armed.get("requests")
         if timer is None or deadline < timer.due:
             self.arm("requests", max(deadline - self.now, 0), self.expire_requests, then=THEN_OVERDUE)
@@ -463,7 +467,8 @@ class APIServer(Component):
             self.proceed(operation, operation.step, message)
 
     def on_etcd_refusal(self, refusal: Refused) -> None:
-        """etcd's client repeats a read that has timed out, but no write. Source: `client/v3/retry.go`."""
+        """Repeat a read that has timed out, and fail any other operation. Source: etcd
+        `client/v3/retry.go`."""
         self.etcd_trouble = self.world.because
         operation = self.pending.get(refusal.id)
         if operation is not None and refusal.reason == TIMED_OUT and is_repeatable(operation):
@@ -472,7 +477,7 @@ class APIServer(Component):
             self.fail_pending(refusal.id, error_of(refusal), self.etcd_trouble)
 
     def fail_pending(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
-        """etcd refused a request or cannot be reached."""
+        """Fail the operation that waits for etcd's request `number`, which was refused or got no answer."""
         operation = self.pending.pop(number, None)
         if operation is None:
             return
@@ -581,7 +586,8 @@ class APIServer(Component):
         """Answer a request that needs no etcd: for a health endpoint, for a report of flow control, or for
         a path whose content the client knows, such as /version."""
         path, *query = request.options["forPath"]
-        code, text = 200, report(self.flow_control, path) if path in REPORTS else ""
+        code = 200
+        text = report(self.flow_control, path) if path in REPORTS else ""
         if is_health_path(path):
             code, text = answer_health(self, "?".join((path, *query)))
         because = self.world.because if code == 200 else merge(self.health_causes(), self.world.because)

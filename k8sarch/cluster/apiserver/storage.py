@@ -49,24 +49,24 @@ def folder_named(resource: str, namespace: str | None = None) -> str:
 
 @lru_cache(maxsize=1_024)
 def place_of(key: str) -> tuple[str, str] | None:
-    """The plural of the kind and the key ("shop/web-1") of the object that an etcd key belongs to, or None
-    for any other key. Cached, because every API server asks at each revision."""
+    """Return the plural of the kind and the object key ("shop/web-1") for an etcd key, or None if it is not
+    the key of an object. Cached, because every API server asks at each revision."""
     if not key.startswith(ROOT):
         return None
-    first, _, rest = key[len(ROOT) :].partition("/")
-    found = PLURALS.get(first)
-    if found is not None:
-        plural, length = found
-        return plural, key[length:]
-    if "." not in first:
+    group_or_kind, _, rest = key[len(ROOT) :].partition("/")
+    built_in = PLURALS.get(group_or_kind)
+    if built_in is not None:
+        plural, prefix_length = built_in
+        return plural, key[prefix_length:]
+    if "." not in group_or_kind:
         return None
     plural, _, rest = rest.partition("/")
-    return f"{plural}.{first}", rest
+    return f"{plural}.{group_or_kind}", rest
 
 
 def encoded(document: Document, user: str, before: Cached | None = None) -> Document:
-    """The value to store in etcd. It shares unchanged metadata with the value of `before`, because etcd keeps
-    hundreds of revisions, and most of them only renew a Lease or change a status."""
+    """Return the value to store in etcd. It shares unchanged metadata with the value of `before`, because
+    etcd keeps hundreds of revisions, and most of them only renew a Lease or change a status."""
     metadata = document["metadata"]
     if before is not None and before.value is not None and metadata is before.document["metadata"]:
         metadata = before.value["metadata"]
@@ -92,7 +92,8 @@ DECODED: dict[tuple[int, int], Decoded] = {}
 
 
 def decoded(key_value: KeyValue, revision: int = 0) -> Document:
-    """The document of a key. For a deleted object, `revision` is the revision of its deletion."""
+    """Return the document in a value from etcd. For a deleted object, `revision` is the revision of its
+    deletion."""
     value, version = key_value.value, revision or key_value.mod_revision
     if type(value) is SharedDocument and version == FIRST_REVISION:
         return value.decoded

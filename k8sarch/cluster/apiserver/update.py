@@ -66,7 +66,7 @@ KEPT_METADATA = (
 def update_outcome(
     request: Request, kind: type[Resource], current: Document | None, context: Context
 ) -> Outcome:
-    """The outcome of a PUT or PATCH."""
+    """Compute the new object of a PUT or PATCH, then admit and validate it. Raises StatusError."""
     if current is None:
         is_put = request.verb == "update" and kind.plural in CREATED_ON_UPDATE
         if (is_put or is_apply(request)) and not request.subresource:
@@ -113,10 +113,10 @@ def update_outcome(
         new = validated_decision(new, current, request.subresource or "", context)
     elif issubclass(kind, CustomResource):
         problems = kind(new).problems_of_update(kind(current))
-        if wrong := [problem for problem in problems if problem.field.startswith("status")]:
-            raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
-    elif context.is_from_outside and (wrong := status_problems(kind, new, current)):
-        raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
+        if status_errors := [problem for problem in problems if problem.field.startswith("status")]:
+            raise Invalid(kind.qualified_kind(), new["metadata"]["name"], status_errors)
+    elif context.is_from_outside and (status_errors := status_problems(kind, new, current)):
+        raise Invalid(kind.qualified_kind(), new["metadata"]["name"], status_errors)
     elif new["metadata"] is not current["metadata"]:
         validated_update(kind, new, current)
     if kind.plural == DEFINITIONS:
@@ -134,8 +134,10 @@ def update_outcome(
     is_configured |= new.get("spec") is not current.get("spec")
     if context.is_from_outside and not request.subresource and is_configured:
         # Upstream skips its warnings for a pod, most of whose fields an update cannot change.
-        more = ignored_warnings(kind.plural, new) if kind.plural == "pods" else object_warnings(kind, new)
-        warnings = (*warnings, *more)
+        new_warnings = (
+            ignored_warnings(kind.plural, new) if kind.plural == "pods" else object_warnings(kind, new)
+        )
+        warnings = (*warnings, *new_warnings)
     if issubclass(kind, CustomResource) and without_meta(new) != without_meta(current):
         warnings = (*warnings, *kind(new).ratcheting_warnings(current))
     new = with_writer(request, kind, new, current, timestamp(context.now))
@@ -147,11 +149,11 @@ def update_outcome(
         if other["metadata"]["uid"] != current["metadata"]["uid"]
     ]
     new = with_addresses(new, others, context.taken)
-    held, wanted = kind.claims(current), kind.claims(new)
+    old_claims, new_claims = kind.claims(current), kind.claims(new)
     return Write(
         new,
-        tuple(claim for claim in wanted if claim not in held),
-        tuple(claim for claim in held if claim not in wanted),
+        tuple(claim for claim in new_claims if claim not in old_claims),
+        tuple(claim for claim in old_claims if claim not in new_claims),
         warnings,
     )
 
@@ -191,17 +193,17 @@ def check_name(new: Document, current: Document) -> None:
 def check_patched_metadata(kind: type[Resource], new: Document, current: Document) -> None:
     """Raise BadRequest if a patch removes the name, and Invalid if it changes the uid or marks the object as
     deleted."""
-    asked, kept = new.get("metadata"), current["metadata"]
-    if asked is kept:
+    sent, stored = new.get("metadata"), current["metadata"]
+    if sent is stored:
         return
     check_name(new, current)
-    if (uid := get(new, "metadata.uid")) and uid != kept["uid"]:
-        raise Invalid(kind.qualified_kind(), kept["name"], [invalid("metadata.uid", uid, IMMUTABLE)])
-    if "deletionTimestamp" not in kept:
+    if (uid := get(new, "metadata.uid")) and uid != stored["uid"]:
+        raise Invalid(kind.qualified_kind(), stored["name"], [invalid("metadata.uid", uid, IMMUTABLE)])
+    if "deletionTimestamp" not in stored:
         for field in ("deletionTimestamp", "deletionGracePeriodSeconds"):
             if (value := get(new, ("metadata", field))) is not None:
                 raise Invalid(
-                    kind.qualified_kind(), kept["name"], [invalid(f"metadata.{field}", value, IMMUTABLE)]
+                    kind.qualified_kind(), stored["name"], [invalid(f"metadata.{field}", value, IMMUTABLE)]
                 )
 
 
@@ -210,23 +212,23 @@ def merged_metadata(request: Request, kind: type[Resource], new: Document, curre
     an older object."""
     if new.get("metadata") is current["metadata"]:
         return new
-    asked, kept = new.get("metadata") or {}, current["metadata"]
-    check_path(request, kind, asked)
-    if kind.needs_version and request.verb == "update" and not asked.get("resourceVersion"):
+    sent, stored = new.get("metadata") or {}, current["metadata"]
+    check_path(request, kind, sent)
+    if kind.needs_version and request.verb == "update" and not sent.get("resourceVersion"):
         why = "must be specified for an update"
-        raise Invalid(kind.qualified(), kept["name"], [invalid("metadata.resourceVersion", 0, why)])
-    if asked.get("resourceVersion") not in (None, "", kept["resourceVersion"]):
-        raise Conflict(kind.qualified(), kept["name"])
-    if asked.get("uid") not in (None, "", kept["uid"]):
+        raise Invalid(kind.qualified(), stored["name"], [invalid("metadata.resourceVersion", 0, why)])
+    if sent.get("resourceVersion") not in (None, "", stored["resourceVersion"]):
+        raise Conflict(kind.qualified(), stored["name"])
+    if sent.get("uid") not in (None, "", stored["uid"]):
         raise Conflict(
             kind.qualified(),
-            kept["name"],
-            f"Precondition failed: UID in precondition: {asked['uid']}, UID in object meta: {kept['uid']}",
+            stored["name"],
+            f"Precondition failed: UID in precondition: {sent['uid']}, UID in object meta: {stored['uid']}",
         )
-    metadata = {key: value for key, value in asked.items() if key not in KEPT_METADATA and key != "selfLink"}
-    ours = {key: kept[key] for key in (*KEPT_METADATA, "managedFields") if key in kept}
-    metadata = {**ours, **metadata}
-    return {**new, "metadata": kept if metadata == kept else metadata}
+    metadata = {key: value for key, value in sent.items() if key not in KEPT_METADATA and key != "selfLink"}
+    server_fields = {key: stored[key] for key in (*KEPT_METADATA, "managedFields") if key in stored}
+    metadata = {**server_fields, **metadata}
+    return {**new, "metadata": stored if metadata == stored else metadata}
 
 
 def with_kept_parts(request: Request, kind: type[Resource], new: Document, current: Document) -> Document:
@@ -243,8 +245,8 @@ def with_kept_parts(request: Request, kind: type[Resource], new: Document, curre
             metadata = status_metadata(kind, new, current)
             return current if metadata is current["metadata"] else {**current, "metadata": metadata}
         case "ephemeralcontainers":
-            asked = (new.get("spec") or {}).get("ephemeralContainers") or []
-            return {**current, "spec": {**current["spec"], "ephemeralContainers": asked}}
+            containers = (new.get("spec") or {}).get("ephemeralContainers") or []
+            return {**current, "spec": {**current["spec"], "ephemeralContainers": containers}}
         case "resize":
             return with_resources(new, current)
         case "finalize":
@@ -260,23 +262,24 @@ def with_kept_parts(request: Request, kind: type[Resource], new: Document, curre
 
 def status_metadata(kind: type[Resource], new: Document, current: Document) -> Document:
     """The metadata after a write of /status. Built-in kinds accept changes of it, except for some fields."""
-    asked, kept = new["metadata"], current["metadata"]
-    if asked is kept or issubclass(kind, CustomResource):
-        return kept
-    fixed = KEPT_BY_STATUS.get(kind.plural, ())
-    metadata = {field: value for field, value in asked.items() if field not in fixed}
-    metadata |= {field: kept[field] for field in fixed if field in kept}
-    return kept if metadata == kept else metadata
+    sent, stored = new["metadata"], current["metadata"]
+    if sent is stored or issubclass(kind, CustomResource):
+        return stored
+    protected = KEPT_BY_STATUS.get(kind.plural, ())
+    metadata = {field: value for field, value in sent.items() if field not in protected}
+    metadata |= {field: stored[field] for field in protected if field in stored}
+    return stored if metadata == stored else metadata
 
 
 def with_resources(new: Document, current: Document) -> Document:
     """The current pod with the resources of the containers of the new one."""
-    asked = {
-        each["name"]: each.get("resources") or {} for each in (new.get("spec") or {}).get("containers") or ()
+    resources = {
+        container["name"]: container.get("resources") or {}
+        for container in (new.get("spec") or {}).get("containers") or ()
     }
     containers = [
-        {**each, "resources": asked.get(each["name"], each.get("resources") or {})}
-        for each in current["spec"]["containers"]
+        {**container, "resources": resources.get(container["name"], container.get("resources") or {})}
+        for container in current["spec"]["containers"]
     ]
     return {**current, "spec": {**current["spec"], "containers": containers}}
 

@@ -47,7 +47,7 @@ if TYPE_CHECKING:
 
 
 EVENT_TTL = minutes(60)  # --event-ttl
-RETRY_PAUSE, PATIENCE = ms(150), ms(1500)  # for NotYet: ten attempts
+NOT_YET_PAUSE, NOT_YET_TIMEOUT = ms(150), ms(1500)  # for NotYet: ten attempts
 ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
 RESERVE_PAUSE, RESERVE_TIMEOUT = ms(20), seconds(10)
 NAME_ATTEMPTS_MAX = 8
@@ -126,8 +126,8 @@ class Writes(Part):
         except StatusError as error:
             if series is not None and can_depend_on_name(error) and not request.options.get("dryRun"):
                 world.series.advance(series)
-            if isinstance(error, NotYet) and world.now - operation.asked < PATIENCE:
-                self.server.after(RETRY_PAUSE, self.decide_again, (operation, objects.answers))
+            if isinstance(error, NotYet) and world.now - operation.asked < NOT_YET_TIMEOUT:
+                self.server.after(NOT_YET_PAUSE, self.decide_again, (operation, objects.answers))
             elif objects.waited:
                 self.server.after(objects.waited, self.fail_after_webhooks, (operation, error))
             elif operation.is_fresh or not self.read_newest(operation):
@@ -170,10 +170,10 @@ class Writes(Part):
         message = Txn(self.server.next_id(), (compare,), (put,), (), self.make_journal_note(operation))
         self.server.ask_etcd(operation, message, self.on_reserve_reply)
 
-    def on_reserve_reply(self, operation: Operation, answer: TxnReply) -> None:
+    def on_reserve_reply(self, operation: Operation, reply: TxnReply) -> None:
         """Carry out the write, or decide again when the cache has the newer status."""
         assert operation.outcome is not None, "it was decided before the reservation"
-        if answer.succeeded:
+        if reply.succeeded:
             self.carry_out(operation, operation.outcome)
         elif self.server.world.now < operation.asked + RESERVE_TIMEOUT:
             self.server.after(RESERVE_PAUSE, self.decide_again, (operation, {}))
@@ -181,17 +181,20 @@ class Writes(Part):
             raise Timeout("couldn't update PodDisruptionBudget due to conflicts", 10)
 
     def make_put(self, key: str, value: Document) -> Put:
+        """Return the operation of a transaction that stores `value`."""
         return Put(key, frozen(value) if self.server.reflector.is_guarded else value)
 
     def make_journal_note(self, operation: Operation) -> tuple[Any, ...]:
-        """Who asked for a transaction, for the journal."""
+        """Return who asked for a transaction: client, server, verb, resource, instant, agent and user."""
         request = operation.request
-        what = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+        resource_path = (
+            f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+        )
         return (
             operation.client,
             self.server.address,
             request.verb,
-            what,
+            resource_path,
             operation.asked,
             request.agent,
             request.user,
@@ -210,12 +213,12 @@ class Writes(Part):
         """Raise Forbidden when the cluster is full. Objects that are being created count as existing."""
         if operation.kind.plural == "events" and not is_user_client(operation.client):
             return
-        coming = [
+        being_created = [
             other.outcome.document
             for other in self.operations_in_flight()
             if other.request.verb == "create" and isinstance(other.outcome, Write)
         ]
-        self.server.quota.check(operation.kind, new, self.server.cache, coming)
+        self.server.quota.check(operation.kind, new, self.server.cache, being_created)
 
     def check_size(self, operation: Operation, new: Document, is_from_outside: bool) -> None:
         """Raise RequestEntityTooLarge or Forbidden if an object is too large to store. What a component
@@ -229,11 +232,10 @@ class Writes(Part):
             check_values(operation.kind, new, size)
         sent, before = size_of(request.body).cost, size_of(operation.current).cost
         # A small patch of a large object is a small write.
-        written = (
-            max(min(sent, size.cost), size.cost - before)
-            if is_from_outside
-            else size.cost - max(sent, before)
-        )
+        if is_from_outside:
+            written = max(min(sent, size.cost), size.cost - before)
+        else:
+            written = size.cost - max(sent, before)
         is_duplicate = operation.current is None and server.cache.find(operation.kind.plural, key_of(new))
         if not request.options.get("dryRun") and not is_duplicate:
             server.quota.count_written(operation.kind, new, written, server.world)
@@ -254,14 +256,14 @@ class Writes(Part):
             return True
         return False
 
-    def on_newest_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_newest_read(self, operation: Operation, reply: RangeReply) -> None:
         """The newest version of the object has arrived."""
-        found = storage.decoded(answer.key_values[0]) if answer.key_values else None
-        operation.current = served(operation.kind, found)
+        newest = storage.decoded(reply.key_values[0]) if reply.key_values else None
+        operation.current = served(operation.kind, newest)
         operation.is_fresh = True
         self.attempt(operation)
 
-    def on_namespace_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_namespace_read(self, operation: Operation, reply: RangeReply) -> None:
         """The cache has caught up, so it is certain now whether the namespace exists."""
         operation.is_fresh = True
         self.attempt(operation)
@@ -278,59 +280,59 @@ class Writes(Part):
                 raise self.already_exists_error(kind, document)
             self.server.reply(operation, *response_of(request, kind, outcome, document), operation.because)
             return
-        key = operation.key or storage.etcd_key(
-            kind, document["metadata"].get("namespace"), document["metadata"]["name"]
-        )
-        version = (
-            int(operation.current["metadata"]["resourceVersion"]) if operation.current is not None else 0
-        )
-        compare, note = Compare(key, "mod", version), self.make_journal_note(operation)
-        if isinstance(outcome, Remove):
-            removals = tuple(Delete(each) for each in (key, *outcome.claims))
-            message = Txn(self.server.next_id(), (compare,), removals, (Get(key),), note)
-        else:
-            put = self.make_put(key, storage.encoded(kind.stored(document), request.user, operation.cached))
-            if outcome.claims or outcome.freed:
-                compares = (compare, *(Compare(claim, "mod", 0) for claim in outcome.claims))
-                puts: tuple[Put | Delete | Get, ...] = (
-                    put,
-                    *(Put(claim, key) for claim in outcome.claims),
-                    *(Delete(claim) for claim in outcome.freed),
-                )
-                reads = tuple(Get(each) for each in (key, *outcome.claims))
-                message = Txn(self.server.next_id(), compares, puts, reads, note)
-            else:
-                message = Txn(self.server.next_id(), (compare,), (put,), (Get(key),), note)
-        self.server.ask_etcd(operation, message, self.on_txn_reply)
+        self.server.ask_etcd(operation, self.make_transaction(operation, outcome), self.on_txn_reply)
 
-    def on_txn_reply(self, operation: Operation, answer: TxnReply) -> None:
+    def make_transaction(self, operation: Operation, outcome: Write | Remove) -> Txn:
+        """Return a transaction that stores the outcome if the object is unchanged and its claims are free.
+        Otherwise it reads them."""
+        kind, current = operation.kind, operation.current
+        metadata = outcome.document["metadata"]
+        key = operation.key or storage.etcd_key(kind, metadata.get("namespace"), metadata["name"])
+        version = 0 if current is None else int(current["metadata"]["resourceVersion"])
+        compares = [Compare(key, "mod", version)]
+        reads = [Get(key)]
+        writes: list[Put | Delete]
+        if isinstance(outcome, Remove):
+            writes = [Delete(key), *map(Delete, outcome.claims)]
+        else:
+            value = storage.encoded(kind.stored(outcome.document), operation.request.user, operation.cached)
+            writes = [self.make_put(key, value)]
+            for claim in outcome.claims:
+                compares.append(Compare(claim, "mod", 0))
+                writes.append(Put(claim, key))
+                reads.append(Get(claim))
+            writes += map(Delete, outcome.freed)
+        note = self.make_journal_note(operation)
+        return Txn(self.server.next_id(), tuple(compares), tuple(writes), tuple(reads), note)
+
+    def on_txn_reply(self, operation: Operation, reply: TxnReply) -> None:
         """The transaction was committed, or another write came first."""
-        if answer.succeeded:
+        if reply.succeeded:
             if isinstance(operation.outcome, Write):
-                operation.current = served(operation.kind, storage.decoded(answer.results[0][0]))
-            if self.server.cache.revision >= answer.revision or not self.server.reflector.is_following:
+                operation.current = served(operation.kind, storage.decoded(reply.results[0][0]))
+            if self.server.cache.revision >= reply.revision or not self.server.reflector.is_following:
                 self.finish(operation, operation.because)
             else:
-                self.committed.setdefault(answer.revision, []).append(operation)
+                self.committed.setdefault(reply.revision, []).append(operation)
             return
         operation.attempts += 1
         operation.is_fresh = True
-        found, *claims = answer.results
+        existing, *claims = reply.results
         operation.taken |= frozenset(key_value.key for claim in claims for key_value in claim)
         if operation.request.verb == "create" and not operation.key:
-            self.retry_create(operation, bool(found))
+            self.retry_create(operation, is_taken=bool(existing))
             return
         if operation.attempts >= ATTEMPTS_MAX:
             raise Conflict(operation.kind.qualified(), operation.request.name or "")
-        operation.current = served(operation.kind, storage.decoded(found[0]) if found else None)
+        operation.current = served(operation.kind, storage.decoded(existing[0]) if existing else None)
         self.attempt(operation)
 
     def retry_create(self, operation: Operation, is_taken: bool) -> None:
         """Retry a creation that etcd refused. If the name is taken, another is generated, unless the client
         chose it."""
         assert operation.outcome is not None, "a creation was decided before it was sent"
-        asked = operation.request.body.get("metadata", {}).get("name") or operation.request.name
-        if is_taken and (asked or operation.attempts >= NAME_ATTEMPTS_MAX):
+        requested_name = operation.request.body.get("metadata", {}).get("name") or operation.request.name
+        if is_taken and (requested_name or operation.attempts >= NAME_ATTEMPTS_MAX):
             raise self.already_exists_error(operation.kind, operation.outcome.document)
         self.attempt(operation)
 
@@ -358,7 +360,8 @@ class Writes(Part):
         minute, so they too stay up to a minute longer."""
         if self.server.clock < EVENT_TTL:
             return
-        world, oldest = self.server.world, timestamp(self.server.clock - EVENT_TTL)
+        world = self.server.world
+        oldest = timestamp(self.server.clock - EVENT_TTL)
         because, world.because = world.because, ()
         with budget(EVENT_COST_MAX):
             for cached in list(self.server.cache.of_kind("events").values()):
@@ -367,27 +370,31 @@ class Writes(Part):
                     break  # the others are deleted next time
                 if (cached.document.get("lastTimestamp") or metadata["creationTimestamp"]) < oldest:
                     charge(EXPIRY_COST)
-                    place = metadata["namespace"], metadata["name"]
-                    self.server.handle(Request(0, "delete", "events", *place, user=APISERVER), "")
+                    request = Request(
+                        0, "delete", "events", metadata["namespace"], metadata["name"], user=APISERVER
+                    )
+                    self.server.handle(request, client="")
         world.because = because
 
     def delete_collection(self, operation: Operation) -> None:
         """Delete the selected objects one by one, and return their list."""
         request, kind = operation.request, operation.kind
-        found = self.server.cache.selected(kind.plural, selection_of(request, kind))
-        operation.left = len(found)
-        if not found:
+        selected = self.server.cache.selected(kind.plural, selection_of(request, kind))
+        operation.left = len(selected)
+        if not selected:
             self.server.answer(
                 operation.client,
                 Response(request.id, 200, list_document(kind, [], self.server.cache.revision)),
                 operation.because,
             )
         children = []
-        for _, cached in found:
+        for _, cached in selected:
             metadata = cached.document["metadata"]
-            part = replace(request, verb="delete", name=metadata["name"], namespace=metadata.get("namespace"))
+            deletion = replace(
+                request, verb="delete", name=metadata["name"], namespace=metadata.get("namespace")
+            )
             child = Operation(
-                part, operation.client, kind, operation.user, operation.because, operation.asked
+                deletion, operation.client, kind, operation.user, operation.because, operation.asked
             )
             child.parent = operation
             children.append(child)
@@ -444,10 +451,10 @@ class Lookup:
 
     def all(self, plural: str) -> list[Document]:
         """All objects of a kind. Raises TooExpensive."""
-        found = self.writes.server.cache.all(plural)
-        if found:
-            charge(len(found) // 2)
-        return found
+        documents = self.writes.server.cache.all(plural)
+        if documents:
+            charge(len(documents) // 2)
+        return documents
 
     def allows(self, user: User, verb: str, group: str, resource: str, name: str) -> bool:
         """Whether a user has a right in the whole cluster."""
@@ -458,16 +465,16 @@ class Lookup:
         cache = self.writes.server.cache
         keys = cache.bindings.keys.get((namespace, kind, name), ())
         charge(1 + len(keys))
-        found = cache.of_kind("rolebindings" if namespace else "clusterrolebindings")
-        return [found[key].document for key in keys]
+        cached_bindings = cache.of_kind("rolebindings" if namespace else "clusterrolebindings")
+        return [cached_bindings[key].document for key in keys]
 
     def newest(self, plural: str) -> list[Document]:
         """All objects of a kind, including the writes of this server that are not committed yet."""
-        found = {key_of(document): document for document in self.all(plural)}
+        documents = {key_of(document): document for document in self.all(plural)}
         for operation in self.writes.operations_in_flight():
             if operation.kind.plural == plural and isinstance(operation.outcome, Write):
-                found[key_of(operation.outcome.document)] = operation.outcome.document
-        return list(found.values())
+                documents[key_of(operation.outcome.document)] = operation.outcome.document
+        return list(documents.values())
 
     def new_uid(self) -> str:
         """A new unique ID."""
@@ -498,8 +505,8 @@ def outcome_of(operation: Operation, context: Context) -> Outcome | Reserve:
     if request.subresource == "token":
         if current is None:
             raise NotFound(kind.qualified(), request.name or "")
-        asked = subresource_body(request, "authentication.k8s.io/v1", "TokenRequest")
-        admission.review(context.attempt("create", request, kind, asked, current), context.objects)
+        token_request = subresource_body(request, "authentication.k8s.io/v1", "TokenRequest")
+        admission.review(context.attempt("create", request, kind, token_request, current), context.objects)
         return Keep(issued(current, request.body, context.objects, context.now))
     if request.subresource == "binding":
         return binding_outcome(request, kind, current, context)

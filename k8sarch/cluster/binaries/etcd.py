@@ -16,8 +16,8 @@ from ..apiserver.first_objects import first_objects
 from ..etcd.bootstrap import DEFAULT_PEER_URL, InitialCluster, open_directory
 from ..etcd.member import QUOTA
 from ..etcd.membership import TOKEN, MembershipError
-from ..etcd.urls import ANY, LOOPBACK, Listener, Url, parse_url
-from ..kernel.addresses import node_address
+from ..etcd.urls import Listener, Url, parse_url
+from ..kernel.addresses import ANY_ADDRESS, LOOPBACK, node_address
 from ..kernel.binary import Invocation, StartError
 from ..kernel.files import FileFault
 from ..kernel.machine import Machine
@@ -132,7 +132,7 @@ def listen(machine: Machine, invocation: Invocation, urls: tuple[Url, ...]) -> N
     taken = [port for other in machine.invocations.values() for port in other.ports]
     addresses = [(url.host, url.port) for url in urls]
     for host, port in addresses:
-        if host not in (ANY, LOOPBACK, node_address(machine.name)):
+        if host not in (ANY_ADDRESS, LOOPBACK, node_address(machine.name)):
             raise StartError(f"listen tcp {host}:{port}: bind: cannot assign requested address")
         if port in taken or addresses.count((host, port)) > 1:
             raise StartError(f"listen tcp {host}:{port}: bind: address already in use")

@@ -82,7 +82,7 @@ OnReply = Callable[[Reply, Any], object]
 
 
 class Watcher(Protocol):
-    """What a client needs of an informer, or of another reader of a watch."""
+    """The receiver of a watch: an informer, or a command that streams its output."""
 
     resource: str
     namespace: str | None
@@ -107,7 +107,7 @@ class Call:
 
 
 def failure(code: int, reason: str, message: str, because: Causes) -> Reply:
-    """The reply for a call without a response."""
+    """Return the reply for a call that got no response."""
     body = {
         "kind": "Status",
         "apiVersion": "v1",
@@ -116,7 +116,7 @@ def failure(code: int, reason: str, message: str, because: Causes) -> Reply:
         "message": message,
         "code": code,
     }
-    return Reply(False, code, body, reason, because)
+    return Reply(ok=False, code=code, body=body, reason=reason, because=because)
 
 
 class Client(Part):
@@ -198,7 +198,9 @@ class Client(Part):
         if self.server is not None:
             server, self.server = self.server, None
             component.close_connection(server)
-        self.previous_server, self.dial_timeout, self.redial_delay = "", DIAL_PATIENCE_FIRST, REDIAL_FIRST
+        self.previous_server = ""
+        self.dial_timeout = DIAL_PATIENCE_FIRST
+        self.redial_delay = REDIAL_FIRST
 
     def dial(self, _: None) -> None:
         """Ask for a connection, and repeat the request if nobody answers."""
@@ -213,7 +215,8 @@ class Client(Part):
                 "client: dial", ms(1), self.on_dial_failed, error, then="Then its connection fails."
             )
             return
-        self.target, self.via = address, address if address == BALANCER else None
+        self.target = address
+        self.via = address if address == BALANCER else None
         if not self.waits_for_handshake(address):
             then = "Then it asks for a connection again."
             component.arm("client: dial", self.dial_timeout, self.dial_again, then=then)
@@ -232,7 +235,7 @@ class Client(Part):
         return True
 
     def dial_again(self, _: None) -> None:
-        """Nobody answered."""
+        """Repeat a request for a connection that nobody answered, with twice the timeout."""
         self.log_failure(None, "it does not answer")
         self.dial_timeout = min(self.dial_timeout * 2, DIAL_PATIENCE_MAX)
         self.dial(None)
@@ -241,12 +244,13 @@ class Client(Part):
         """Report the error of a component's connection, and try again later."""
         component, machine = self.component, self.component.machine
         if self.endpoint is not None and component.name in machine.invocations and not self.failure_causes:
-            edited = machine.last_file_change(self.endpoint.path)
             is_down = bool(self.target) and component.world.is_down(self.target)
-            edited = 0 if is_down else edited
-            because = machine.impaired_by(*SKEWS) or ((edited,) if edited else self.path_failure())
+            kubeconfig_change = 0 if is_down else machine.last_file_change(self.endpoint.path)
+            because = machine.impaired_by(*SKEWS) or (
+                (kubeconfig_change,) if kubeconfig_change else self.path_failure()
+            )
             self.failure_causes = (component.record(ConnectionFailed(component.address, error), because),)
-            if edited:  # whoever misses the component finds the file among the causes
+            if kubeconfig_change:  # whoever misses the component finds the file among the causes
                 component.world.state_changes[component.address] = self.failure_causes[0]
         self.redial(error)
 
@@ -273,9 +277,12 @@ class Client(Part):
             self.previous_server = server
             self.on_dial_failed(error)
             return
-        self.server, self.redial_delay, self.failure_causes = server, REDIAL_FIRST, ()
+        self.server = server
+        self.redial_delay = REDIAL_FIRST
+        self.failure_causes = ()
         self.dial_timeout = DIAL_PATIENCE_FIRST
-        self.pinged_at, self.heard_at = None, component.world.now
+        self.pinged_at = None
+        self.heard_at = component.world.now
         component.open_connection(server, via=self.via)
         component.arm("client: health", READ_IDLE_TIMEOUT, self.check_health, then=THEN_PING)
         for call in list(self.calls.values()):
@@ -305,9 +312,9 @@ class Client(Part):
     def fail_calls(self, why: str) -> None:
         """Answer all waiting calls with ServiceUnavailable."""
         calls, self.calls = self.calls, {}
-        trouble = self.path_failure() if calls else ()
+        path_causes = self.path_failure() if calls else ()
         for call in calls.values():
-            because = self.component.world.because = merge(trouble, call.because)
+            because = self.component.world.because = merge(path_causes, call.because)
             self.log_failure(call.request, why)
             note_unanswered(self.component.world, call.request, self.component.address, why)
             call.then(failure(503, "ServiceUnavailable", why, because), call.argument)
@@ -378,17 +385,13 @@ class Client(Part):
             case ConnectionClosed():
                 if message.by == self.server:
                     self.on_disconnected("it was closed")
-                return (
-                    sender == self.target
-                    or isinstance(message.by, str)
-                    and message.by.endswith("/api-server")
-                )
+                return sender == self.target or message.by.endswith("/api-server")
             case _:
                 return False
         return True
 
     def on_connection_refused(self, message: ConnectionRefused) -> bool:
-        """The load balancer or the server refused a connection."""
+        """Handle a refusal by the load balancer or the server. Returns whether it belongs to this client."""
         if message.to == self.target != self.server:
             if self.server is None and self.endpoint is not None:
                 self.on_dial_failed(connection_refused(self.endpoint))
@@ -429,9 +432,9 @@ class Client(Part):
         else:
             call.then(Reply(True, code, body, "", because, response.causes, response.warnings), call.argument)
 
-    def retry(self, number: int) -> None:
+    def retry(self, request_id: int) -> None:
         """Send a request again, unless its call has ended."""
-        call = self.calls.get(number)
+        call = self.calls.get(request_id)
         if call is not None and self.server is not None:
             self.component.send(self.server, call.request, call.because, self.via)
 
@@ -593,10 +596,10 @@ class Client(Part):
         world = component.world
         if because is None:
             because = world.because
-        self.last_id = number = self.last_id + 1
+        self.last_id = request_id = self.last_id + 1
         user = self.users.get(self.agent, self.user)
         request = Request(
-            number,
+            request_id,
             verb,
             resource,
             namespace,
@@ -609,7 +612,7 @@ class Client(Part):
             self.certificate,
         )
         deadline = world.now + timeout
-        self.calls[number] = Call(request, deadline, then or self.ignore_reply, argument, because)
+        self.calls[request_id] = Call(request, deadline, then or self.ignore_reply, argument, because)
         if not self.has_deadline_timer or deadline < component.armed["client: calls"].due:
             self.has_deadline_timer = True
             component.arm("client: calls", timeout, self.expire_calls, then=THEN_EXPIRE)
@@ -635,7 +638,7 @@ class Client(Part):
         )
 
     def ignore_reply(self, reply: Reply, argument: object) -> None:
-        """Ignores the result of a call without `then`."""
+        """Ignore the result of a call without `then`."""
 
     def path_names(self) -> tuple[str, ...]:
         """The names of everything that our requests can pass: our machine and process, the load balancer and
@@ -667,8 +670,8 @@ class Client(Part):
         component = self.component
         now = component.world.now
         self.has_deadline_timer = False
-        expired = [number for number, call in self.calls.items() if call.deadline <= now]
-        late = [self.calls.pop(number) for number in expired]
+        expired_ids = [request_id for request_id, call in self.calls.items() if call.deadline <= now]
+        expired_calls = [self.calls.pop(request_id) for request_id in expired_ids]
         if self.calls:
             self.has_deadline_timer = True
             component.arm(
@@ -677,11 +680,13 @@ class Client(Part):
                 self.expire_calls,
                 then=THEN_EXPIRE,
             )
-        trouble = self.path_failure() if late else ()
-        if late and isinstance(server := component.world.process(self.server or self.target), APIServer):
-            trouble = merge(server.overload.began, trouble)
-        for call in late:
-            because = component.world.because = merge(trouble, call.because)
+        path_causes = self.path_failure() if expired_calls else ()
+        if expired_calls and isinstance(
+            server := component.world.process(self.server or self.target), APIServer
+        ):
+            path_causes = merge(server.overload.began, path_causes)
+        for call in expired_calls:
+            because = component.world.because = merge(path_causes, call.because)
             self.log_failure(call.request, TOO_LATE)
             if self.server is not None:
                 component.send(self.server, StopWatch(call.request.id), (), self.via)
@@ -701,11 +706,11 @@ class Client(Part):
 
         Another `verb` with a streamed reply, such as following a log, works in the same way.
         """
-        self.last_id = number = self.last_id + 1
-        self.watches[number] = informer
+        self.last_id = request_id = self.last_id + 1
+        self.watches[request_id] = informer
         user = self.users.get(self.agent, self.user)
         request = Request(
-            number,
+            request_id,
             verb,
             informer.resource,
             informer.namespace,
@@ -722,7 +727,7 @@ class Client(Part):
 
     def close_watch(self, informer: Watcher) -> None:
         """End the watch of `informer`."""
-        for number in [number for number, watcher in self.watches.items() if watcher is informer]:
-            del self.watches[number]
+        for watch_id in [watch_id for watch_id, watcher in self.watches.items() if watcher is informer]:
+            del self.watches[watch_id]
             if self.server is not None:
-                self.component.send(self.server, StopWatch(number), (), self.via)
+                self.component.send(self.server, StopWatch(watch_id), (), self.via)

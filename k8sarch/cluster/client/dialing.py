@@ -40,21 +40,26 @@ def look_up(origin: Machine, host: str) -> str:
 
 def resolve(origin: Machine, endpoint: Endpoint) -> tuple[str, str]:
     """Return the address of the load balancer or of an API server, and an error. One of them is empty."""
-    host, machines = endpoint.host, origin.world.machines
-    host = host if host in machines else look_up(origin, host)
-    machine = origin if host in ("localhost", LOOPBACK) else machines.get(host)
-    machine = machine or next((each for name, each in machines.items() if node_address(name) == host), None)
+    machines = origin.world.machines
+    host = endpoint.host if endpoint.host in machines else look_up(origin, endpoint.host)
+    is_local = host in ("localhost", LOOPBACK)
+    machine = origin if is_local else machines.get(host)
+    if machine is None:
+        machine = next((other for name, other in machines.items() if node_address(name) == host), None)
     if machine is None and is_address(host):
         return "", f"{DIAL} {endpoint.server}: connect: no route to host"
     if machine is None:
         return "", f"{DIAL}: lookup {host} on 127.0.0.53:53: no such host"
     process = "balancer" if "balancer" in machine.programs else "api-server"
-    running = machine.invocations.get(process)
-    address = LOOPBACK if host in ("localhost", LOOPBACK) else node_address(machine.name) if running else ""
-    is_open = running.listens(address, endpoint.port) if running else endpoint.port == PORT
+    if invocation := machine.invocations.get(process):
+        is_open = invocation.listens(LOOPBACK if is_local else node_address(machine.name), endpoint.port)
+    else:
+        is_open = endpoint.port == PORT
     if process not in machine.programs or not is_open:
         return "", connection_refused(endpoint)
-    return (f"{machine.name}/{process}", "") if endpoint.scheme == "https" else ("", PLAIN_HTTP)
+    if endpoint.scheme != "https":
+        return "", PLAIN_HTTP
+    return f"{machine.name}/{process}", ""
 
 
 def distrust(origin: Machine, endpoint: Endpoint | None, server: str) -> str:
@@ -62,11 +67,11 @@ def distrust(origin: Machine, endpoint: Endpoint | None, server: str) -> str:
     checks only the dates."""
     world = origin.world
     machine = world.machines.get(server.partition("/")[0])
-    served = machine.tls("api-server", "server") if machine else None
-    if served is None:
+    server_tls = machine.tls("api-server", "server") if machine else None
+    if server_tls is None:
         return ""
-    authorities, host = (endpoint.authorities, endpoint.host) if endpoint else ((served.certificate,), "")
+    authorities, host = (endpoint.authorities, endpoint.host) if endpoint else ((server_tls.certificate,), "")
     if authorities is None:
         return ""
-    error = verify(served.certificate, authorities, world.now + origin.clock_skew, host)
+    error = verify(server_tls.certificate, authorities, world.now + origin.clock_skew, host)
     return error and f"{UNTRUSTED}{error}"

@@ -178,9 +178,9 @@ class Informer(Part):
                 index.put(key, document)
         return self.indices[name]
 
-    def add_handler(self, then: Callable[[Event], None]) -> None:
-        """Call `then(event)` for every change from now on."""
-        self.handlers.append(then)
+    def add_handler(self, handler: Callable[[Event], None]) -> None:
+        """Call `handler(event)` for every change from now on."""
+        self.handlers.append(handler)
 
     def stop(self) -> None:
         """End the watch and clear the cache."""
@@ -213,6 +213,7 @@ class Informer(Part):
             self.list_or_watch(attempt)
 
     def list_or_watch(self, attempt: int) -> None:
+        """List the objects if the cache must be filled, or else watch from the last version."""
         if self.must_list:
             options = {**self.selection, "resourceVersion": "0" if self.version is None else self.version}
             if self.version == "":
@@ -221,17 +222,17 @@ class Informer(Part):
                 self.resource, self.namespace, options, then=self.on_list_reply, argument=attempt, because=()
             )
         else:
-            watched: dict[str, Any] = {
+            watch_options: dict[str, Any] = {
                 **self.selection,
                 "resourceVersion": self.version,
                 "allowWatchBookmarks": True,
                 "timeoutSeconds": str(WATCH_SECONDS + self.rng.below(WATCH_SECONDS)),
             }
             if self.sleepers:
-                watched["firstOf"] = tuple(sleeper.resource for sleeper in self.sleepers.values())
+                watch_options["firstOf"] = tuple(sleeper.resource for sleeper in self.sleepers.values())
             if self.linked:
-                watched["firstLinkedOf"] = self.linked
-            self.client.open_watch(self, watched)
+                watch_options["firstLinkedOf"] = self.linked
+            self.client.open_watch(self, watch_options)
 
     def retry_later(self) -> None:
         """Retry after the back-off."""
@@ -281,19 +282,19 @@ class Informer(Part):
     def replace(self, reply: Reply) -> bool:
         """Update the cache to match the list, and call the handlers for every difference. Returns False if it
         stopped early, because this event has done enough."""
-        limit = meter.spent + HANDLERS_COST_MAX
+        cost_limit = meter.spent + HANDLERS_COST_MAX
         listed = {key_of(document): document for document in reply.body["items"]}
         if not self.synced:
             self.removals = {key: because for key, because in reply.causes.items() if key not in listed}
         for key in [key for key in self.cache if key not in listed]:
-            if meter.spent > limit:
+            if meter.spent > cost_limit:
                 return False
             # the deletion was missed: use its causes, or else the last known ones
             self.put(DELETED, key, self.cache[key], reply.causes.get(key) or self.because.get(key, ()))
         for key, document in listed.items():
             old = self.cache.get(key)
             if old is None or old["metadata"]["resourceVersion"] != document["metadata"]["resourceVersion"]:
-                if meter.spent > limit:
+                if meter.spent > cost_limit:
                     return False
                 if old is not None and old["metadata"].get("uid") != document["metadata"].get("uid"):
                     self.put(DELETED, key, old, self.because.get(key, ()))
@@ -306,9 +307,9 @@ class Informer(Part):
     def on_events(self, events: tuple[WatchEvent, ...]) -> None:
         """Handle the events of the watch."""
         self.back_off = BACK_OFF_FIRST
-        attempt, limit = self.attempt, meter.spent + HANDLERS_COST_MAX
+        attempt, cost_limit = self.attempt, meter.spent + HANDLERS_COST_MAX
         for type_, document, because in events:
-            if meter.spent > limit:  # a new watch delivers the rest
+            if meter.spent > cost_limit:  # a new watch delivers the rest
                 self.client.close_watch(self)
                 self.on_ended("its handlers fell behind")
                 return
@@ -327,7 +328,8 @@ class Informer(Part):
     def on_refused(self, status: Document) -> None:
         """The server refused the watch. `status`: the Status document."""
         if status["code"] == GONE:
-            self.must_list, self.relist_reason = True, "the revision that it had reached is no longer kept"
+            self.must_list = True
+            self.relist_reason = "the revision that it had reached is no longer kept"
             self.version = ""
         self.retry_later()
 
@@ -355,6 +357,6 @@ class Informer(Part):
             for index in self.indices.values():
                 index.put(key, document)
         world = self.client.component.world
-        for then in self.handlers:
+        for handler in self.handlers:
             world.because = because
-            then(event)
+            handler(event)

@@ -76,9 +76,9 @@ class Cache:
         """The time for durations that a controller measures in its memory. It never jumps."""
         return self.component.now
 
-    def silence(self, seen: int, of: str) -> Causes:
-        """Return the causes of a decision based on a node's silence; see Component.silence. If nothing has
-        happened to the node, its heartbeats were lost in the control plane."""
+    def silence_causes(self, seen: int, of: str) -> Causes:
+        """Return the causes of a decision based on a node's silence; see Component.silence_causes. If nothing
+        has happened to the node, its heartbeats were lost in the control plane."""
         world, client = self.component.world, self.component.client
         is_well = world.last_state_change(of) < seen and not (
             world.is_down(of) or world.is_down(f"{of}/kubelet") or world.machine(of).impaired_by(*SILENCING)

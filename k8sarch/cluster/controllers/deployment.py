@@ -51,21 +51,21 @@ def owner_of_ended_pod(event: Event, cache: Cache) -> Iterable[str]:
 
 
 def template_hash(template: Document, collisions: int) -> str:
-    """Return the hash of a template. Its alphabet has no vowels, so that it spells no words."""
-    number = 2166136261
+    """Return the FNV-1a hash of a template. Its alphabet has no vowels, so that it spells no words."""
     metadata = {"creationTimestamp": None, **template["metadata"]}  # Go's dump has the empty fields, too
-    for byte in orjson.dumps({**template, "metadata": metadata}, option=orjson.OPT_SORT_KEYS) + (
-        str(collisions).encode() if collisions else b""
-    ):
+    content = orjson.dumps({**template, "metadata": metadata}, option=orjson.OPT_SORT_KEYS)
+    if collisions:
+        content += str(collisions).encode()
+    number = 2166136261
+    for byte in content:
         number = ((number ^ byte) * 16777619) & 0xFFFFFFFF
     return "".join(ALPHABET[ord(digit) % len(ALPHABET)] for digit in str(number))
 
 
 def is_of_template(replica_set: Document, template: Document) -> bool:
     """Return whether a ReplicaSet has this template, ignoring the hash label."""
-    return without(replica_set["spec"]["template"], ("metadata", "labels", HASH_LABEL)) == without(
-        template, ("metadata", "labels", HASH_LABEL)
-    )
+    hash_path = ("metadata", "labels", HASH_LABEL)
+    return without(replica_set["spec"]["template"], hash_path) == without(template, hash_path)
 
 
 def revision_of(document: Document) -> int:
@@ -94,9 +94,13 @@ class Rollout:
         self.deployment = deployment
         self.view = Deployment(deployment)
         self.replica_sets = sorted(replica_sets, key=order_of)
-        matching = [each for each in self.replica_sets if is_of_template(each, self.view.template)]
+        matching = [
+            replica_set
+            for replica_set in self.replica_sets
+            if is_of_template(replica_set, self.view.template)
+        ]
         self.newest: Document | None = matching[0] if matching else None
-        self.old = [each for each in self.replica_sets if each is not self.newest]
+        self.old = [replica_set for replica_set in self.replica_sets if replica_set is not self.newest]
         self.surge, self.unavailable = 0, 0
         if self.view.strategy != RECREATE:
             self.surge, self.unavailable = resolved_limits(
@@ -105,7 +109,7 @@ class Rollout:
 
     def total_replicas(self) -> int:
         """Return the sum of the replicas in the specs of all ReplicaSets."""
-        return sum(ReplicaSet(each).replicas for each in self.replica_sets)
+        return sum(ReplicaSet(replica_set).replicas for replica_set in self.replica_sets)
 
 
 def order_of(replica_set: Document) -> tuple[str, str]:
@@ -132,7 +136,11 @@ class DeploymentController(Controller):
         if claimed := claims("replicasets", view, cache):
             yield from (*claimed, AGAIN)
             return
-        owned = [each for each in controlled("replicasets", view.uid, cache) if is_selected(deployment, each)]
+        owned = [
+            replica_set
+            for replica_set in controlled("replicasets", view.uid, cache)
+            if is_selected(deployment, replica_set)
+        ]
         rollout = Rollout(deployment, owned)
         if view.is_being_deleted:
             yield from self.write_status(rollout, cache.now, is_rolling=False)
@@ -141,12 +149,14 @@ class DeploymentController(Controller):
             yield from (*revised, AGAIN)
             return
         is_rolling = not view.paused and not any(
-            is_resized(each, view.replicas) for each in rollout.replica_sets
+            is_resized(replica_set, view.replicas) for replica_set in rollout.replica_sets
         )
         if not is_rolling:
             yield from self.scale(rollout)
         elif view.strategy == RECREATE and has_pods(rollout.old, cache):
-            yield from self.resize(rollout, {each["metadata"]["name"]: 0 for each in rollout.old})
+            yield from self.resize(
+                rollout, {replica_set["metadata"]["name"]: 0 for replica_set in rollout.old}
+            )
         elif rollout.newest is None:
             yield from self.create_replica_set(rollout, cache)
             return
@@ -171,7 +181,7 @@ class DeploymentController(Controller):
             )
             return
         replicas = new_size(view.strategy, view.replicas, rollout.surge, rollout.total_replicas(), 0)
-        revision = max((revision_of(each) for each in rollout.old), default=0) + 1
+        revision = max((revision_of(old) for old in rollout.old), default=0) + 1
         labels = {**((view.template.get("metadata") or {}).get("labels") or {}), HASH_LABEL: suffix}
         template = replaced(view.template, "metadata.labels", labels)
         selector = replaced(
@@ -236,22 +246,23 @@ class DeploymentController(Controller):
         view, newest = rollout.view, rollout.newest
         if newest is None:
             return
-        own, highest = revision_of(newest), max((revision_of(each) for each in rollout.old), default=0)
-        revision = max(own, highest + 1)
-        present = newest["metadata"].get("annotations") or {}
-        changed = {key: text for key, text in copied_annotations(view).items() if present.get(key) != text}
-        if own == revision and changed:
+        current = revision_of(newest)
+        highest = max((revision_of(old) for old in rollout.old), default=0)
+        revision = max(current, highest + 1)
+        existing = newest["metadata"].get("annotations") or {}
+        changed = {key: text for key, text in copied_annotations(view).items() if existing.get(key) != text}
+        if current == revision and changed:
             yield Why(f"{newest['metadata']['name']} gets the annotations of {view.key}, whose newest it is")
             yield Patch(
                 "replicasets",
                 f"{view.namespace}/{newest['metadata']['name']}",
                 {"metadata": {"annotations": changed}},
             )
-        elif own != revision:
+        elif current != revision:
             annotations = {**changed, REVISION: str(revision)}
-            if own:
-                history = present.get(HISTORY)
-                annotations[HISTORY] = f"{history},{own}" if history else str(own)
+            if current:
+                history = existing.get(HISTORY)
+                annotations[HISTORY] = f"{history},{current}" if history else str(current)
             yield Why(
                 f"{view.key} goes back to {newest['metadata']['name']}, which becomes revision {revision}"
             )
@@ -273,30 +284,22 @@ class DeploymentController(Controller):
         """Do the next step of a rollout: first scale up the newest ReplicaSet, then scale down the old
         ones."""
         view, size = rollout.view, size_of(newest)
-        wanted = (
-            view.replicas
-            if size.replicas > view.replicas
-            else new_size(
+        if size.replicas > view.replicas:
+            wanted = view.replicas
+        else:
+            wanted = new_size(
                 view.strategy, view.replicas, rollout.surge, rollout.total_replicas(), size.replicas
             )
-        )
         if wanted != size.replicas:
             yield from self.resize(rollout, {size.name: wanted})
             return
-        yield from self.resize(
-            rollout,
-            old_sizes(
-                view.replicas,
-                rollout.unavailable,
-                size,
-                [size_of(each) for each in rollout.old if ReplicaSet(each).replicas],
-            ),
-        )
+        active = [size_of(old) for old in rollout.old if ReplicaSet(old).replicas]
+        yield from self.resize(rollout, old_sizes(view.replicas, rollout.unavailable, size, active))
 
     def scale(self, rollout: Rollout) -> Iterator[Step]:
         """Apply a changed number of replicas. During a rollout, each ReplicaSet gets its share."""
         view = rollout.view
-        active = [each for each in rollout.replica_sets if ReplicaSet(each).replicas > 0]
+        active = [replica_set for replica_set in rollout.replica_sets if ReplicaSet(replica_set).replicas > 0]
         newest = rollout.newest
         if len(active) <= 1:
             only = (
@@ -310,12 +313,14 @@ class DeploymentController(Controller):
         if newest is not None and is_saturated(newest, view.replicas):
             yield from self.resize(
                 rollout,
-                {each["metadata"]["name"]: 0 for each in active if each is not newest},
+                {replica_set["metadata"]["name"]: 0 for replica_set in active if replica_set is not newest},
                 is_scaling=True,
             )
             return
         if view.strategy != RECREATE:
-            sizes = proportional_sizes(view.replicas, rollout.surge, [size_of(each) for each in active])
+            sizes = proportional_sizes(
+                view.replicas, rollout.surge, [size_of(replica_set) for replica_set in active]
+            )
             yield from self.resize(rollout, sizes, is_scaling=True)
 
     def resize(self, rollout: Rollout, sizes: dict[str, int], is_scaling: bool = False) -> Iterator[Step]:
@@ -353,15 +358,15 @@ class DeploymentController(Controller):
     def delete_old_revisions(self, rollout: Rollout) -> Iterator[Step]:
         """Delete the oldest empty ReplicaSets beyond the revision history limit."""
         view = rollout.view
-        empty = [each for each in rollout.old if "deletionTimestamp" not in each["metadata"]]
-        empty.sort(key=revision_of)
-        surplus = len(empty) - view.revision_history_limit
-        for replica_set in empty[: max(surplus, 0)]:
-            facts = ReplicaSet(replica_set)
-            is_empty = not facts.replicas and not facts.status_replicas
-            if is_empty and facts.generation <= facts.observed_generation:
+        candidates = [old for old in rollout.old if "deletionTimestamp" not in old["metadata"]]
+        candidates.sort(key=revision_of)
+        surplus = len(candidates) - view.revision_history_limit
+        for replica_set in candidates[: max(surplus, 0)]:
+            candidate = ReplicaSet(replica_set)
+            is_empty = not candidate.replicas and not candidate.status_replicas
+            if is_empty and candidate.generation <= candidate.observed_generation:
                 kept = counted_in_words(view.revision_history_limit, "old revision")
-                yield Why(f"{view.key} keeps {kept}, so {facts.name} is deleted")
+                yield Why(f"{view.key} keeps {kept}, so {candidate.name} is deleted")
                 yield Delete("replicasets", replica_set)
 
     # Status
@@ -378,8 +383,8 @@ class DeploymentController(Controller):
         for condition in status["conditions"]:
             if is_rolling and condition["type"] == "Progressing" and can_time_out(condition):
                 since = instant_of(condition.get("lastUpdateTime")) or 0
-                left = max(since + seconds(view.progress_deadline_seconds) - now, 0)
-                yield Requeue(left + seconds(1), keeps_causes=True)
+                time_left = max(since + seconds(view.progress_deadline_seconds) - now, 0)
+                yield Requeue(time_left + seconds(1), keeps_causes=True)
 
 
 def is_resized(replica_set: Document, replicas: int) -> bool:
@@ -437,14 +442,14 @@ def is_complete(view: Deployment) -> bool:
 def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
     """Return the status that the Deployment should have."""
     view, old = rollout.view, rollout.deployment.get("status") or {}
-    sets = [ReplicaSet(each) for each in rollout.replica_sets]
+    views = [ReplicaSet(replica_set) for replica_set in rollout.replica_sets]
     newest = None if rollout.newest is None else ReplicaSet(rollout.newest)
-    available = sum(each.available_replicas for each in sets)
-    total = sum(each.replicas for each in sets)
+    available = sum(replica_set.available_replicas for replica_set in views)
+    total = sum(replica_set.replicas for replica_set in views)
     counts = {
-        "replicas": sum(each.status_replicas for each in sets),
+        "replicas": sum(replica_set.status_replicas for replica_set in views),
         "updatedReplicas": 0 if newest is None else newest.status_replicas,
-        "readyReplicas": sum(each.ready_replicas for each in sets),
+        "readyReplicas": sum(replica_set.ready_replicas for replica_set in views),
         "availableReplicas": available,
         "unavailableReplicas": max(total - available, 0),
     }
@@ -471,17 +476,21 @@ def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
     if progress is not None:
         condition, renew_times = progress
         document["status"]["conditions"] = updated_conditions(document, condition, now, renew_times)
-    failures = [find_condition(each, "ReplicaFailure") for each in (rollout.newest, *rollout.old) if each]
-    failure = next((each for each in failures if each is not None), None)
+    failures = [
+        find_condition(replica_set, "ReplicaFailure")
+        for replica_set in (rollout.newest, *rollout.old)
+        if replica_set
+    ]
+    failure = next((condition for condition in failures if condition is not None), None)
     if failure is not None:
-        known = {key: failure[key] for key in ("type", "status", "reason", "message")}
-        document["status"]["conditions"] = updated_conditions(document, known, now)
+        copied = {key: failure[key] for key in ("type", "status", "reason", "message")}
+        document["status"]["conditions"] = updated_conditions(document, copied, now)
     dropped = {
         "ReplicaFailure": failure is None,
         "Progressing": view.progress_deadline_seconds == NO_DEADLINE,
     }
     status["conditions"] = [
-        each for each in document["status"]["conditions"] if not dropped.get(each["type"])
+        condition for condition in document["status"]["conditions"] if not dropped.get(condition["type"])
     ]
     return status
 
@@ -547,12 +556,12 @@ def updated_conditions(
     changes only with the status, as upstream.
     """
     conditions = get(deployment, "status.conditions", [])
-    current = next((each for each in conditions if each["type"] == condition["type"]), None)
+    current = next((other for other in conditions if other["type"] == condition["type"]), None)
     is_same = current is not None and all(
         current.get(name) == condition[name] for name in ("status", "reason")
     )
     if is_same and not renew_times:
         return conditions
-    turned = transition_time(current or {}, condition["status"], now)
-    complete = {**condition, "lastUpdateTime": timestamp(now), "lastTransitionTime": turned}
-    return [*(each for each in conditions if each["type"] != condition["type"]), complete]
+    transition_at = transition_time(current or {}, condition["status"], now)
+    complete = {**condition, "lastUpdateTime": timestamp(now), "lastTransitionTime": transition_at}
+    return [*(other for other in conditions if other["type"] != condition["type"]), complete]

@@ -322,7 +322,7 @@ class NodeLifecycleController(Controller):
             health.announced = health.last_heard
             yield Record(
                 NodeSilent(name, health.last_heard, health.heard, self.grace(health)),
-                cache.silence(health.change, name),
+                cache.silence_causes(health.change, name),
             )
         known = {condition["type"]: condition for condition in get(node, "status.conditions", ())}
         for type_ in CONDITIONS:
@@ -489,7 +489,9 @@ class NodeLifecycleController(Controller):
         """Record the changes of the zones' states."""
         changed_zones, self.memory.changed_zones = self.memory.changed_zones, []
         failing = [
-            cache.because("nodes", name) if health.ready != "True" else cache.silence(health.change, name)
+            cache.because("nodes", name)
+            if health.ready != "True"
+            else cache.silence_causes(health.change, name)
             for name, health in self.memory.nodes.items()
             if health.is_failing
         ]

@@ -113,11 +113,11 @@ def count_available(
     for pod in pods:
         since = ready_since(pod)
         if since is not None:
-            left = since + min_ready - now
-            if left <= 0 or not min_ready:
+            time_left = since + min_ready - now
+            if time_left <= 0 or not min_ready:
                 available += 1
-            elif recheck_after is None or left < recheck_after:
-                recheck_after = left
+            elif recheck_after is None or time_left < recheck_after:
+                recheck_after = time_left
     return available, recheck_after
 
 
@@ -129,15 +129,15 @@ class Counts:
     def __init__(self, replica_set: Document, cache: Cache) -> None:
         view = view_of(replica_set)
         selector = selector_of(replica_set)
-        wanted = ((view.template.get("metadata") or {}).get("labels") or {}).items()
+        template_labels = ((view.template.get("metadata") or {}).get("labels") or {}).items()
         self.active = self.ready = self.labelled = 0
         self.has_mismatched = False  # whether it owns pods that its selector does not match
         for labels, (active, ready) in cache.tally(view.uid).items():
-            found = dict(labels)
-            if selects(selector, found):
+            pod_labels = dict(labels)
+            if selects(selector, pod_labels):
                 self.active += active
                 self.ready += ready
-                if found.items() >= wanted:
+                if pod_labels.items() >= template_labels:
                     self.labelled += active
             else:
                 self.has_mismatched = True
@@ -182,7 +182,7 @@ class ReplicaSetController(Controller):
             return old is None or new is None or old["spec"] != new["spec"]
         return new is None or not is_active(new) or (old is not None and not is_active(old))
 
-    def scale(self, replica_set: Document, counts: "Counts", cache: Cache) -> Iterator[Step]:
+    def scale(self, replica_set: Document, counts: Counts, cache: Cache) -> Iterator[Step]:
         """Create missing pods or delete surplus ones."""
         view, now = view_of(replica_set), cache.now
         missing = view.replicas - counts.active
@@ -206,7 +206,7 @@ class ReplicaSetController(Controller):
             )
             yield InParallel(tuple(Delete("pods", pod) for pod in chosen))
 
-    def write_status(self, replica_set: Document, counts: "Counts", cache: Cache) -> Iterator[Step]:
+    def write_status(self, replica_set: Document, counts: Counts, cache: Cache) -> Iterator[Step]:
         """Write the status if it changed."""
         view = view_of(replica_set)
         available, recheck_after = counts.ready, None
@@ -225,13 +225,13 @@ class ReplicaSetController(Controller):
         status["observedGeneration"] = view.generation
         refusal = self.refusals.get(view.key)
         if refusal is not None and view.replicas > counts.active:
-            known = find_condition(replica_set, "ReplicaFailure") or {}
+            existing = find_condition(replica_set, "ReplicaFailure") or {}
             condition = {
                 "type": "ReplicaFailure",
                 "status": "True",
                 "reason": "FailedCreate",
-                "message": known.get("message", refusal),
-                "lastTransitionTime": known.get("lastTransitionTime", timestamp(cache.now)),
+                "message": existing.get("message", refusal),
+                "lastTransitionTime": existing.get("lastTransitionTime", timestamp(cache.now)),
             }
             status["conditions"] = [condition]
         if replica_set.get("status") != status:

@@ -116,9 +116,9 @@ class Progress:
 
     __slots__ = ("match", "next", "mode", "paused", "active", "round", "snapshot_beat", "lagging_from")
 
-    def __init__(self, following: int) -> None:
+    def __init__(self, next_index: int) -> None:
         self.match = 0  # highest entry known to be on its disk
-        self.next = following  # the next entry to send
+        self.next = next_index  # the next entry to send
         # PROBE: one append at a time; REPLICATE: send without waiting for answers; SNAPSHOT: a snapshot is
         # being sent.
         self.mode = PROBE
@@ -257,16 +257,13 @@ def on_election_due(state: RaftState, _: ElectionDue, sender: str, now: Instant)
     state.votes = {state.me: True}
     if state.quorum == 1:
         return [*plan, *start_election(state)]
-    asked = state.term + 1
-    plan.append(
-        Record(
-            ElectionStarted(state.me, asked, pre=True)
-            if state.attempts == 1
-            else ElectionRepeated(state.me, asked)
-        )
-    )
+    next_term = state.term + 1
+    if state.attempts == 1:
+        plan.append(Record(ElectionStarted(state.me, next_term, pre=True)))
+    else:
+        plan.append(Record(ElectionRepeated(state.me, next_term)))
     plan.append(LISTEN_FRESH)
-    request = PreVoteRequest(asked, state.log.last_index, state.log.last_term)
+    request = PreVoteRequest(next_term, state.log.last_index, state.log.last_term)
     plan.extend([Send(peer, request) for peer in state.peers])
     return plan
 
@@ -302,7 +299,7 @@ def on_vote_request(state: RaftState, message: VoteRequest, candidate: str, now:
     """Grant at most one vote per term, and only to a log that is as complete as ours. The vote is on disk
     before the answer is sent."""
     if message.term < state.term:
-        return [Send(candidate, VoteReply(state.term, False))]
+        return [Send(candidate, VoteReply(state.term, granted=False))]
     if message.term > state.term and has_leader(state, now) and not message.is_transfer:
         # Check-quorum: a member that was disconnected must not replace a leader that a majority hears.
         return NOTHING
@@ -323,7 +320,7 @@ def on_vote_request(state: RaftState, message: VoteRequest, candidate: str, now:
 def on_pre_vote_reply(state: RaftState, message: PreVoteReply, sender: str, now: Instant) -> Plan:
     """Count a pre-vote. Stand for election with a majority; follow when the answer has a later term."""
     if not message.granted and message.term > state.term:
-        return follow(state, message.term, "", now)
+        return follow(state, message.term, leader="", now=now)
     if state.role != PRE_CANDIDATE or message.term != (state.term + 1 if message.granted else state.term):
         return NOTHING
     return count_vote(state, sender, message.granted, now, start_election)
@@ -332,25 +329,25 @@ def on_pre_vote_reply(state: RaftState, message: PreVoteReply, sender: str, now:
 def on_vote_reply(state: RaftState, message: VoteReply, sender: str, now: Instant) -> Plan:
     """Count a vote. Become leader with a majority."""
     if message.term > state.term:
-        return follow(state, message.term, "", now)
+        return follow(state, message.term, leader="", now=now)
     if state.role != CANDIDATE or message.term != state.term:
         return NOTHING
     return count_vote(state, sender, message.granted, now, become_leader)
 
 
 def count_vote(
-    state: RaftState, voter: str, granted: bool, now: Instant, won: Callable[[RaftState], Plan]
+    state: RaftState, voter: str, granted: bool, now: Instant, on_won: Callable[[RaftState], Plan]
 ) -> Plan:
-    """Count a vote. Returns `won(state)` when a majority says yes, and the plan to follow when a majority
+    """Count a vote. Returns `on_won(state)` when a majority says yes, and the plan to follow when a majority
     says no."""
     if voter in state.learners:
         return NOTHING
     state.votes.setdefault(voter, granted)
-    yes = sum(state.votes.values())
-    if yes >= state.quorum:
-        return won(state)
-    if len(state.votes) - yes >= state.quorum:
-        return follow(state, state.term, "", now)
+    granted_count = sum(state.votes.values())
+    if granted_count >= state.quorum:
+        return on_won(state)
+    if len(state.votes) - granted_count >= state.quorum:
+        return follow(state, state.term, leader="", now=now)
     return NOTHING
 
 
@@ -450,7 +447,10 @@ def append(state: RaftState, commands: tuple[tuple[Command | None, tuple[int, ..
     log = state.log
     term, index = state.term, log.last_index
     entries = tuple(
-        [Entry(index + place, term, because, command) for place, (command, because) in enumerate(commands, 1)]
+        [
+            Entry(index + offset, term, because, command)
+            for offset, (command, because) in enumerate(commands, 1)
+        ]
     )
     log.put(entries)
     plan: list[Step] = []
@@ -467,15 +467,10 @@ def send_missing(
     log = state.log
     if progress.next > log.last_index and not even_if_empty:
         return
-    if (
-        progress.paused
-        or progress.mode == SNAPSHOT
-        or (
-            progress.mode == REPLICATE
-            and progress.next - 1 - progress.match >= INFLIGHT_MAX
-            and not even_if_empty
-        )
-    ):
+    if progress.paused or progress.mode == SNAPSHOT:
+        return
+    in_flight = progress.next - 1 - progress.match
+    if progress.mode == REPLICATE and in_flight >= INFLIGHT_MAX and not even_if_empty:
         return
     previous = progress.next - 1
     term = log.term_at(previous)
@@ -491,7 +486,7 @@ def send_missing(
         progress.paused = True
     else:
         progress.next += len(entries)
-    because = entries[-1].because or None if entries else None
+    because = (entries[-1].because or None) if entries else None
     plan.append(Send(peer, AppendEntries(state.term, previous, term, entries, log.commit), because))
 
 
@@ -499,34 +494,38 @@ def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instan
     """Accept the leader's entries if our log contains the entry before them (5.3)."""
     term, previous_index, entries = message.term, message.previous_index, message.entries
     if term < state.term:
-        return [Send(leader, AppendReply(state.term, previous_index, False))]
+        return [Send(leader, AppendReply(state.term, previous_index, accepted=False))]
     plan = accept_leader(state, term, leader, now)
     log = state.log
     if previous_index < log.commit:
-        plan.append(Send(leader, AppendReply(term, log.commit, True)))
+        plan.append(Send(leader, AppendReply(term, log.commit, accepted=True)))
         return plan
     if log.term_at(previous_index) != message.previous_term:
         hint = log.last_not_after(previous_index, message.previous_term)
         plan.append(Send(leader, AppendReply(term, previous_index, False, hint, log.term_at(hint) or 0)))
         return plan
     last = previous_index + len(entries)
-    fresh = entries
-    while fresh and fresh[0].index <= log.last_index and log.term_at(fresh[0].index) == fresh[0].term:
-        fresh = fresh[1:]
-    if fresh:
-        dropped = log.put(fresh)
+    new_entries = entries
+    while (
+        new_entries
+        and new_entries[0].index <= log.last_index
+        and log.term_at(new_entries[0].index) == new_entries[0].term
+    ):
+        new_entries = new_entries[1:]
+    if new_entries:
+        dropped = log.put(new_entries)
         if dropped:
             state.dropped = (*state.dropped, *dropped)[-DROPPED_KEPT:]
             fact = EntryDropped(state.me, leader, dropped[0].index, dropped[-1].index, dropped[-1].term)
             plan.append(Record(fact, also=dropped[-1].because))
     commit = min(message.commit, last)
-    news = commit > log.commit
-    if news:
+    has_new_commit = commit > log.commit
+    if has_new_commit:
         log.commit = commit
-    if fresh:
-        plan.append(Store(fresh, log.commit))
-    plan.append(Send(leader, AppendReply(term, last, True)))
-    if news:
+    if new_entries:
+        plan.append(Store(new_entries, log.commit))
+    plan.append(Send(leader, AppendReply(term, last, accepted=True)))
+    if has_new_commit:
         plan.append(Apply(commit))
     return plan
 
@@ -545,7 +544,7 @@ def on_append_reply(state: RaftState, message: AppendReply, peer: str, now: Inst
     """A follower accepted entries, which may commit them, or refused them, which makes us try earlier
     ones."""
     if message.term > state.term:
-        return follow(state, message.term, "", now)
+        return follow(state, message.term, leader="", now=now)
     if state.role != LEADER or message.term < state.term:
         return NOTHING
     progress = state.progress[peer]
@@ -604,12 +603,12 @@ def advance_commit(state: RaftState, plan: list[Step]) -> None:
     """Advance the commit index if a majority has more entries of our term, and tell the followers
     (figure 8)."""
     log = state.log
-    held = [state.stable]
+    stored_indexes = [state.stable]
     for peer, progress in state.progress.items():
         if peer not in state.learners:
-            held.append(progress.match)
-    held.sort()
-    index = held[-state.quorum]
+            stored_indexes.append(progress.match)
+    stored_indexes.sort()
+    index = stored_indexes[-state.quorum]
     if index <= log.commit or log.term_at(index) != state.term:
         return
     log.commit = index
@@ -645,7 +644,7 @@ def check_quorum(state: RaftState, now: Instant) -> Plan:
         heard_from = state.voters - sum(peer not in state.learners for peer in silent)
         if heard_from < state.quorum:
             fact = LeaderSteppedDown(state.me, state.term, 0, heard_from, state.voters)
-            return [Record(fact, silent=silent), *follow(state, state.term, "", now)]
+            return [Record(fact, silent=silent), *follow(state, state.term, leader="", now=now)]
         stop_sending_ahead(state, silent)
     for progress in state.progress.values():
         progress.active = False
@@ -676,7 +675,7 @@ def on_heartbeat(state: RaftState, message: Heartbeat, leader: str, now: Instant
     term, commit = message.term, message.commit
     if term < state.term:
         # Tells a leader that was disconnected about our term.
-        return [Send(leader, AppendReply(state.term, 0, False))]
+        return [Send(leader, AppendReply(state.term, 0, accepted=False))]
     plan = accept_leader(state, term, leader, now)
     plan.append(Send(leader, HeartbeatReply(term, message.round)))
     if commit > state.log.commit:
@@ -705,7 +704,7 @@ def on_heartbeat_reply(state: RaftState, message: HeartbeatReply, peer: str, now
     """A follower is alive, and confirms that we led when we asked."""
     term, round_ = message.term, message.round
     if term != state.term or state.role != LEADER:
-        return follow(state, term, "", now) if term > state.term else NOTHING
+        return follow(state, term, leader="", now=now) if term > state.term else NOTHING
     progress = state.progress[peer]
     progress.active = True
     if progress.mode == REPLICATE and progress.match == state.log.last_index and progress.round == round_:
@@ -786,7 +785,7 @@ def on_install_snapshot(state: RaftState, message: InstallSnapshot, leader: str,
     """Replace our log by the leader's snapshot, because the entries that we lack are compacted."""
     term, snapshot = message.term, message.snapshot
     if term < state.term:
-        return [Send(leader, AppendReply(state.term, 0, False))]
+        return [Send(leader, AppendReply(state.term, 0, accepted=False))]
     plan = accept_leader(state, term, leader, now)
     log = state.log
     if snapshot.index > log.commit:
@@ -802,7 +801,7 @@ def on_install_snapshot(state: RaftState, message: InstallSnapshot, leader: str,
                 StoreSnapshot(snapshot),
                 Restore(snapshot),
             ]
-    plan.append(Send(leader, AppendReply(term, log.commit, True)))
+    plan.append(Send(leader, AppendReply(term, log.commit, accepted=True)))
     return plan
 
 

@@ -6,13 +6,12 @@ Source: etcd `client/pkg/types/urls.go`.
 import re
 from typing import NamedTuple
 
-from ..kernel.addresses import node_address
+from ..kernel.addresses import ANY_ADDRESS, LOOPBACK, node_address
 from ..kernel.world import World
 
 CLIENT_PORT, PEER_PORT = 2379, 2380
-LOOPBACK, ANY = "127.0.0.1", "0.0.0.0"  # noqa: S104
 HOST_AND_PORT = re.compile(r"([^/:]*|\[[0-9a-f:]*\]):([0-9]{1,5})")
-ALIASES = {"localhost": LOOPBACK, "[::1]": LOOPBACK, "[::]": ANY, "": ANY}
+ALIASES = {"localhost": LOOPBACK, "[::1]": LOOPBACK, "[::]": ANY_ADDRESS, "": ANY_ADDRESS}
 
 
 class Url(NamedTuple):
@@ -31,20 +30,20 @@ class Listener(NamedTuple):
     version: str
 
     def url_at(self, ip: str, port: int) -> Url | None:
-        return next((each for each in self.urls if each.port == port and each.host in (ip, ANY)), None)
+        return next((url for url in self.urls if url.port == port and url.host in (ip, ANY_ADDRESS)), None)
 
 
 def parse_url(text: str) -> Url:
-    """Raises ValueError."""
+    """Parse a URL such as https://127.0.0.1:2379. Raises ValueError with etcd's message."""
     scheme, _, rest = text.strip().partition("://")
     if scheme not in ("http", "https"):
         raise ValueError(f"URL scheme must be http, https, unix, or unixs: {text}")
     if "/" in rest:
         raise ValueError(f"URL must not contain a path: {text}")
-    found = HOST_AND_PORT.fullmatch(rest)
-    if not found:
+    match = HOST_AND_PORT.fullmatch(rest)
+    if not match:
         raise ValueError(f'URL address does not have the form "host:port": {text}')
-    return Url(scheme, ALIASES.get(found[1], found[1]), int(found[2]))
+    return Url(scheme, ALIASES.get(match[1], match[1]), int(match[2]))
 
 
 def url_of(machine: str, port: int) -> str:

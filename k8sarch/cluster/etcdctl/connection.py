@@ -19,8 +19,8 @@ from typing import Any, Protocol, cast
 from ..etcd.facts import machine_of
 from ..etcd.member import EtcdMember
 from ..etcd.messages import CancelWatch, Refused, Watch
-from ..etcd.urls import CLIENT_PORT, LOOPBACK, parse_url, process_at
-from ..kernel.addresses import node_address
+from ..etcd.urls import CLIENT_PORT, parse_url, process_at
+from ..kernel.addresses import LOOPBACK, node_address
 from ..kernel.clock import Duration, Instant, minutes, ms, seconds
 from ..kernel.component import FROZEN, Component
 from ..kernel.cost import charge

@@ -29,7 +29,7 @@ class StartError(Exception):
 
 
 class LogEntry(Protocol):
-    """Output that is formatted only when somebody reads it. `size`: about its number of bytes."""
+    """Output that is formatted only when somebody reads it. `size` is its approximate number of bytes."""
 
     size: int
 
@@ -37,6 +37,7 @@ class LogEntry(Protocol):
 
 
 def lines_of(output: str | LogEntry) -> tuple[str, ...]:
+    """Return the lines of a log entry. A string is one line."""
     return (output,) if isinstance(output, str) else output.lines()
 
 
@@ -58,38 +59,52 @@ class Supervisor(Protocol):
 
 @dataclass(slots=True)
 class Invocation:
-    """One run of a binary. `command`: the program and its arguments. `files`: as the process sees them.
-    `version`: such as v1.37.0. `ports`: on which it listens; `Binary.configure` sets them."""
+    """One run of a binary.
+
+    `command`: the program and its arguments. `files`: the file system as the process sees it. `version`: such
+    as v1.37.0. `ports`: those on which it listens, the main one first; `Binary.configure` sets them.
+    """
 
     command: tuple[str, ...]
     files: Files
     version: str
     supervisor: Supervisor
-    ports: tuple[int, ...] = field(default=())
+    ports: tuple[int, ...] = ()
     sockets: tuple[tuple[str, int], ...] = ()  # addresses with ports, if its flags choose them
     endpoint: Endpoint | None = None  # from its kubeconfig
     # by role: "server", "peer" among the members of etcd, and "etcd" for a client of etcd
     tls: dict[str, TLSFiles] = field(default_factory=dict)
-    last_logged_at: dict[object, Instant] = field(default_factory=dict)  # recurring errors → when last logged
+    last_logged_at: dict[object, Instant] = field(default_factory=dict)  # by recurring error
 
     def bind(self, address: str, port: int) -> None:
         """Listen on one port, at the address of --bind-address."""
-        self.ports, self.sockets = (port,), ((ANY_ADDRESS if address == "::" else address, port),)
+        host = ANY_ADDRESS if address == "::" else address
+        self.ports = (port,)
+        self.sockets = ((host, port),)
+
+    @property
+    def main_port(self) -> int | None:
+        """The port of its main service. etcd, for example, also listens for its peers."""
+        return self.ports[0] if self.ports else None
 
     def listens(self, address: str, port: int) -> bool:
         """Whether it accepts connections to that address of its machine."""
-        sockets = self.sockets or tuple((ANY_ADDRESS, own) for own in self.ports)
+        sockets = self.sockets or tuple((ANY_ADDRESS, own_port) for own_port in self.ports)
         return (ANY_ADDRESS, port) in sockets or (address, port) in sockets
 
     def certificate_expiries(self) -> list[Instant]:
         """Return when the certificates expire that the process presents."""
         holders: list[Endpoint | TLSFiles | None] = [self.endpoint, *self.tls.values()]
-        return [each.certificate.end for each in holders if each and each.certificate]
+        return [holder.certificate.end for holder in holders if holder and holder.certificate]
 
 
 class Binary(NamedTuple):
-    """`name`: that of the executable file. `configure` reads flags and files, and returns the keyword
-    arguments of the component. It raises StartError or TooExpensive. `log`: see logs/."""
+    """A program that a machine can execute.
+
+    `name`: the name of its executable file. `configure` reads flags and files, and returns the keyword
+    arguments of the component; it raises StartError or TooExpensive. `log` writes a fact to its log; see
+    logs/.
+    """
 
     name: str
     configure: Callable[[Machine, Invocation], dict[str, Any]]

@@ -37,6 +37,7 @@ def format_instant(instant: Instant) -> str:
 
 
 UNITS = {"us": 1, "ms": 1_000, "s": 1_000_000, "m": 60_000_000, "h": 3_600_000_000}
+NUMBER_LENGTH_MAX = 18  # characters
 
 
 def parse_duration(text: str) -> Duration:
@@ -44,12 +45,11 @@ def parse_duration(text: str) -> Duration:
 
     Raises ValueError when the text is not a number with one of the units us, ms, s, m, h.
     """
-    for unit in ("us", "ms", "s", "m", "h"):
+    for unit, scale in UNITS.items():
         number = text.removesuffix(unit)
-        if number != text and number.replace(".", "", 1).isascii() and number.replace(".", "", 1).isdigit():
+        digits = number.replace(".", "", 1)
+        if number != text and digits.isascii() and digits.isdigit() and len(number) <= NUMBER_LENGTH_MAX:
             whole, _, fraction = number.partition(".")
-            if len(number) > 18:
-                break
-            scale = UNITS[unit]
-            return int(whole or "0") * scale + int(fraction.ljust(9, "0")[:9] or "0") * scale // 1_000_000_000
+            billionths = int(fraction.ljust(9, "0")[:9])
+            return int(whole or "0") * scale + billionths * scale // 1_000_000_000
     raise ValueError(f"{text[:40]!r} is not a duration; write a number with a unit, such as 10s, 200ms or 5m")

@@ -41,7 +41,7 @@ class ArmedTimer:
     """A running timer: it calls `method(argument)` at the instant `due`.
 
     `since`: when it was started. `queued`: the instant of its event in the event queue. Restarting a timer
-    changes only `due`, so `queued` can be earlier.
+    changes only `due`, so `queued` can be earlier. `then`: a sentence that says what happens when it expires.
     """
 
     __slots__ = ("due", "queued", "method", "argument", "because", "then", "since")
@@ -57,13 +57,15 @@ class ArmedTimer:
         self.since = since
 
 
-def attributes_of(thing: object) -> dict[str, Any]:
-    """The attributes of an object, with or without slots."""
-    state: Any = object.__getstate__(thing)
+def attributes_of(instance: object) -> dict[str, Any]:
+    """Return the attributes of an object, with or without slots."""
+    state: Any = object.__getstate__(instance)
     in_dict, in_slots = state if isinstance(state, tuple) else (state, None)
-    # A subclass can put a property in the place of a slot.
-    shadowed = [name for name in in_slots or () if isinstance(getattr(type(thing), name), property)]
-    return (in_dict or {}) | {name: value for name, value in (in_slots or {}).items() if name not in shadowed}
+    attributes = dict(in_dict or {})
+    for name, value in (in_slots or {}).items():
+        if not isinstance(getattr(type(instance), name), property):  # a subclass can shadow a slot
+            attributes[name] = value
+    return attributes
 
 
 class Part:
@@ -72,14 +74,14 @@ class Part:
     __slots__ = ()
 
 
-def is_part(thing: object, whole: object) -> bool:
-    """Whether `thing` is a helper object of `whole`: it refers back to `whole` and is not itself a
+def is_part(candidate: object, owner: object) -> bool:
+    """Whether `candidate` is a helper object of `owner`: it refers back to `owner` and is not itself a
     process."""
-    if isinstance(thing, Part):
-        return any(value is whole for value in attributes_of(thing).values())
-    if isinstance(thing, Component) or not hasattr(thing, "__dict__"):
+    if isinstance(candidate, Part):
+        return any(value is owner for value in attributes_of(candidate).values())
+    if isinstance(candidate, Component) or not hasattr(candidate, "__dict__"):
         return False
-    return any(value is whole for value in vars(thing).values())
+    return any(value is owner for value in vars(candidate).values())
 
 
 class Component:
@@ -108,9 +110,8 @@ class Component:
         self.address = f"{machine.name}/{name}"
         self.world = machine.world
         self.alive = RUNNING
-        self.backlog: list[
-            tuple[Callback, object, Causes]
-        ] = []  # events that wait while the process is frozen
+        # events that wait while the process is frozen
+        self.backlog: list[tuple[Callback, object, Causes]] = []
         self.armed: dict[str, ArmedTimer] = {}
         # peer address → the process that forwards the connection, if any
         self.connections: dict[str, str | None] = {}
@@ -158,8 +159,8 @@ class Component:
             for attribute, value in attributes_of(part).items():
                 delattr(part, attribute)
                 values = value.values() if isinstance(value, dict) else value
-                within = list(values) if isinstance(value, dict | list) else [value]
-                parts += [each for each in within if is_part(each, part)]
+                members = list(values) if isinstance(value, dict | list) else [value]
+                parts += [member for member in members if is_part(member, part)]
         self.machine, self.name, self.address = machine, name, address
         self.alive, self.connections = DEAD, connections
 
@@ -244,9 +245,9 @@ class Component:
     def timer_due(self, entry: tuple[str, Instant]) -> None:
         """Handle the queued event of a timer. If the timer was set to a later instant in the meantime, queue
         it again."""
-        name, pending = entry
+        name, queued = entry
         timer = self.armed.get(name)
-        if timer is None or timer.queued != pending:
+        if timer is None or timer.queued != queued:
             return
         world = self.world
         if timer.due > world.now:
@@ -266,23 +267,25 @@ class Component:
         """Add `fact` only to the log of this process."""
         self.machine.log(self.name, fact)
 
-    def silence_causes(self, seen: int, of: str) -> tuple[int, ...]:
-        """The two causes of a decision that rests on hearing nothing from the machine `of`: the change
-        `seen`, its last sign of life (0 if there was none), and the last change of state of that machine, its
-        cable or its processes. Only the simulation knows the second one."""
-        ended = self.world.last_state_change(of)
-        return merge((seen,) if seen else (), (ended,) if ended else ())
+    def silence_causes(self, last_seen: int, of: str) -> Causes:
+        """Return the causes of a decision that rests on hearing nothing from the machine `of`.
 
-    def changed_since(self, since: int, *names: str) -> tuple[int, ...]:
-        """The last change of state, after the change `since`, of these machines (power and cable) and
-        processes (by address): the reason why something is possible now that was not before. Only the
+        The first is the change `last_seen`, its last sign of life (0 if there was none). The second is the
+        last change of state of that machine, its cable or its processes, which only the simulation knows.
+        """
+        last_change = self.world.last_state_change(of)
+        return merge((last_seen,) if last_seen else (), (last_change,) if last_change else ())
+
+    def changed_since(self, since: int, *names: str) -> Causes:
+        """Return the last change of state of these machines (by name) and processes (by address), if it came
+        after the change `since`. It explains why something is possible now that was not before. Only the
         simulation knows it."""
         latest = max((self.world.state_changes.get(name, 0) for name in names), default=0)
         return (latest,) if latest > since else ()
 
-    def ended_since(self, since: int, *names: str) -> tuple[int, ...]:
-        """The last change after the change `since` that ended one of these machines or processes, even if it
-        was started again. Only the simulation knows it."""
+    def ended_since(self, since: int, *names: str) -> Causes:
+        """Return the last change that ended one of these machines or processes, if it came after the change
+        `since`. It counts even if they were started again. Only the simulation knows it."""
         latest = max((self.world.ends.get(name, 0) for name in names), default=0)
         return (latest,) if latest > since else ()
 
@@ -298,9 +301,9 @@ class Component:
         """
         self.world.held.pop((self.address, peer), None)
         self.connections[peer] = via
-        other = self.world.process(peer)
-        if other is not None and self.world.reaches(self.address, peer, via):
-            other.connections[self.address] = via
+        peer_process = self.world.process(peer)
+        if peer_process is not None and self.world.reaches(self.address, peer, via):
+            peer_process.connections[self.address] = via
 
     def receive_closed(self, peer: str) -> None:
         """The process that forwarded the connection to `peer` is gone, so the connection is closed."""

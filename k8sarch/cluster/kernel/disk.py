@@ -42,23 +42,23 @@ class File:
         """Flush everything written so far to the disk, then call `then(argument)` in `component` if it is
         still running."""
         world = component.world
-        goal = self.flushed_count + len(self.written)
+        target_count = self.flushed_count + len(self.written)
         world.schedule(
             self.disk.sync_latency,
             self.disk,
             self.finish_sync,
-            (goal, component, then, argument),
+            (target_count, component, then, argument),
             world.because if because is None else because,
         )
 
     def finish_sync(self, sync: tuple[int, Component, Callback, object]) -> None:
-        """Finish a sync: the records up to the number `goal` are on the disk."""
-        goal, component, then, argument = sync
-        count = goal - self.flushed_count
+        """Move the first `target_count` records of the file to the disk, and call back."""
+        target_count, component, then, argument = sync
+        count = target_count - self.flushed_count
         if count > 0:
             self.synced.extend(self.written[:count])
             del self.written[:count]
-            self.flushed_count = goal
+            self.flushed_count = target_count
         component.machine.world.run_in(component, then, argument)  # a dead component has only its machine
 
     def replace(self, records: list[Any]) -> None:

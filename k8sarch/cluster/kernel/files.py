@@ -19,19 +19,7 @@ ENTRY_BYTES = 64  # what a file takes of that space besides its name and its con
 PATH_MAX, DEPTH_MAX = 1_024, 40
 FULL_DISK = 100 * 1_024**3  # bytes on the disk of a machine
 CONTENT_MAX = 4_096  # stored of a large file
-OF_ROOT = (
-    "",
-    "bin",
-    "etc",
-    "lib",
-    "opt",
-    "root",
-    "run",
-    "sbin",
-    "srv",
-    "usr",
-    "var",
-)  # only root writes there
+ROOT_ONLY_FOLDERS = ("", "bin", "etc", "lib", "opt", "root", "run", "sbin", "srv", "usr", "var")
 
 
 class FileFault(Exception):
@@ -39,22 +27,19 @@ class FileFault(Exception):
 
 
 class Volume:
-    """Files by relative path. The content of a directory is None. Parents of a file need no entry.
-
-    `size`: of all contents. `image_bytes`: of those that come from an image. `extra_bytes`: the bytes that
-    large files have beyond their contents. `entry_bytes`: the bytes of the names that programs have added.
-    `watcher` is called with the path of each file that is changed or removed. `capacity`: the limit of
-    `size`.
-    """
+    """A set of files, by relative path. The content of a directory is None. Parents of a file need no
+    entry."""
 
     __slots__ = ("contents", "size", "image_bytes", "extra_bytes", "entry_bytes", "watcher", "capacity")
 
     def __init__(self) -> None:
-        self.capacity = VOLUME_BYTES_MAX
         self.contents: dict[str, str | None] = {}
-        self.size = self.image_bytes = self.entry_bytes = 0
-        self.extra_bytes: dict[str, int] = {}
-        self.watcher: Callable[[str], None] | None = None
+        self.size = 0  # bytes of all contents
+        self.capacity = VOLUME_BYTES_MAX  # the limit of `size`
+        self.image_bytes = 0  # the part of `size` that comes from an image
+        self.entry_bytes = 0  # taken by the directory entries that programs have added
+        self.extra_bytes: dict[str, int] = {}  # path of a large file → its size beyond the stored content
+        self.watcher: Callable[[str], None] | None = None  # called with each path that is changed or removed
 
     @property
     def used(self) -> int:
@@ -68,22 +53,22 @@ class Volume:
 
     def put(self, path: str, content: str | None, space: "Space") -> None:
         """Write a whole file, or make a directory. Raises FileFault."""
-        more = len(content or "") - len(self.contents.get(path) or "")
-        entry = 0 if path in self.contents else ENTRY_BYTES + len(path)
+        growth = len(content or "") - len(self.contents.get(path) or "")
+        entry_size = 0 if path in self.contents else ENTRY_BYTES + len(path)
         if (
-            self.size + more > self.capacity
+            self.size + growth > self.capacity
             or len(content or "") > VOLUME_BYTES_MAX
-            or (entry and len(self.contents) >= VOLUME_FILES_MAX)
-            or space.used + more + entry > SPACE_MAX
-            or (more + entry > 0 and DISK_FULL in space.impairments)
+            or (entry_size and len(self.contents) >= VOLUME_FILES_MAX)
+            or space.used + growth + entry_size > SPACE_MAX
+            or (growth + entry_size > 0 and DISK_FULL in space.impairments)
         ):
             raise FileFault("No space left on device")
         if self.watcher is not None and content != self.contents.get(path):
             self.watcher(path)
         self.contents[path] = content
-        self.size += more
-        self.entry_bytes += entry
-        space.used += more + entry
+        self.size += growth
+        self.entry_bytes += entry_size
+        space.used += growth + entry_size
         self.extra_bytes.pop(path, None)
 
     def drop(self, path: str, space: "Space") -> None:
@@ -94,20 +79,20 @@ class Volume:
             names = [name for name in self.contents if is_within(name, path)]
         if self.watcher is not None:
             self.watcher(path)
-        before = self.space
+        space_before = self.space
         for name in names:
             self.size -= len(self.contents.pop(name) or "")
             self.entry_bytes = max(self.entry_bytes - ENTRY_BYTES - len(name), 0)
             self.extra_bytes.pop(name, None)
-        space.used = max(space.used - before + self.space, 0)
+        space.used = max(space.used - space_before + self.space, 0)
 
     def is_directory(self, path: str) -> bool:
         """Return whether a directory exists, with or without an entry."""
         if path in self.contents:
             return self.contents[path] is None
         charge(len(self.contents) // 10)
-        above = path + "/"
-        return not path or any(name.startswith(above) for name in self.contents)
+        prefix = path + "/"
+        return not path or any(name.startswith(prefix) for name in self.contents)
 
 
 def is_within(path: str, folder: str) -> bool:
@@ -144,25 +129,34 @@ class Place(NamedTuple):
 
 
 class Files:
-    """The tree of one container. `mounts` are sorted so that the innermost mount comes first."""
+    """The directory tree of a machine or a container. `mounts` are sorted so that the innermost comes
+    first."""
 
     __slots__ = ("mounts", "space", "runs_as_root", "misses", "removals")
 
     def __init__(
-        self, own: Volume, places: list[Place], space: Space, is_of_root: bool = True, is_fixed: bool = False
+        self,
+        root: Volume,
+        mounts: list[Place],
+        space: Space,
+        *,
+        runs_as_root: bool = True,
+        is_read_only: bool = False,
     ) -> None:
+        """`root` holds everything outside of `mounts`. `is_read_only` applies only to `root`."""
         self.space = space
-        self.runs_as_root = is_of_root  # the processes run as root
+        self.runs_as_root = runs_as_root
         self.misses = 0  # how often a file was looked for in vain
         self.removals = 0
-        self.mounts = [*sorted(places, key=lambda place: -len(place.path)), Place("", own, "", is_fixed)]
+        self.mounts = sorted(mounts, key=lambda mount: -len(mount.path))
+        self.mounts.append(Place("", root, is_read_only=is_read_only))
 
     def find(self, path: str) -> tuple[Place, str]:
         """Return the mount of an absolute path, and the path within its volume."""
         charge(4 + len(self.mounts) // 2 + len(path) // 100)
         path = path.rstrip("/")
-        place = next(place for place in self.mounts if is_within(path, place.path))
-        return place, posixpath.join(place.folder, path[len(place.path) :].lstrip("/")).rstrip("/")
+        mount = next(mount for mount in self.mounts if is_within(path, mount.path))
+        return mount, posixpath.join(mount.folder, path[len(mount.path) :].lstrip("/")).rstrip("/")
 
     def read(self, path: str) -> str:
         """Return the content of a file. Raises FileFault."""
@@ -174,8 +168,8 @@ class Files:
 
     def content(self, path: str) -> str | None:
         """Return the content of a regular file, or None. The caller pays for what it reads of it."""
-        place, name = self.find(path)
-        content = place.volume.contents.get(name)
+        mount, name = self.find(path)
+        content = mount.volume.contents.get(name)
         self.misses += content is None
         return content
 
@@ -185,12 +179,12 @@ class Files:
 
     def is_directory(self, path: str) -> bool:
         """Return whether the path is a directory."""
-        place, name = self.find(path)
+        mount, name = self.find(path)
         path = path.rstrip("/")
-        is_mount = place.path == path and place.volume.contents.get(name) is None
+        is_mount_point = mount.path == path and mount.volume.contents.get(name) is None
         return (
-            is_mount
-            or place.volume.is_directory(name)
+            is_mount_point
+            or mount.volume.is_directory(name)
             or any(other.path.startswith(path + "/") for other in self.mounts if other.path)
         )
 
@@ -205,15 +199,15 @@ class Files:
     def find_writable(self, path: str) -> tuple[Volume, str]:
         """Return the volume of a writable path, and the path within it. Raises FileFault."""
         check_length(path)
-        place, name = self.find(path)
-        if place.is_read_only and not (place.path == "" and path.startswith("/dev/")):
+        mount, name = self.find(path)
+        if mount.is_read_only and not (mount.path == "" and path.startswith("/dev/")):
             raise FileFault("Read-only file system")
         if not self.is_directory(posixpath.dirname(path) or "/"):
             raise FileFault("No such file or directory")
-        is_guarded = not self.runs_as_root and place.path == "" and not path.startswith("/var/tmp/")
-        if is_guarded and posixpath.dirname(path).split("/")[1] in OF_ROOT:
+        is_guarded = not self.runs_as_root and mount.path == "" and not path.startswith("/var/tmp/")
+        if is_guarded and posixpath.dirname(path).split("/")[1] in ROOT_ONLY_FOLDERS:
             raise FileFault("Permission denied")
-        return place.volume, name
+        return mount.volume, name
 
     def write(self, path: str, content: str) -> None:
         """Write a whole file. Raises FileFault."""
@@ -224,18 +218,19 @@ class Files:
 
     def size(self, path: str) -> int:
         """Return the size of a file in bytes. Raises FileFault."""
-        place, name = self.find(path)
+        mount, name = self.find(path)
         content = self.content(path)
         if content is None or not content.isascii():
             return len(self.read(path).encode(errors="replace"))
-        return len(content) + place.volume.extra_bytes.get(name, 0)
+        return len(content) + mount.volume.extra_bytes.get(name, 0)
 
     def enlarge(self, path: str, size: int, header: str = "") -> None:
         """Write a file of this size, of which only the beginning is stored. Raises FileFault."""
         self.write(path, header.ljust(min(size, CONTENT_MAX), "\0"))
         volume, name = self.find_writable(path)
         if size > CONTENT_MAX:
-            volume.extra_bytes[name], self.space.has_large = size - CONTENT_MAX, True
+            volume.extra_bytes[name] = size - CONTENT_MAX
+            self.space.has_large = True
 
     def append(self, path: str, text: str) -> None:
         """Add to the end of a file. Raises FileFault."""
@@ -252,14 +247,14 @@ class Files:
         check_length(path)
         parent = posixpath.dirname(path)
         if with_parents and not self.is_directory(parent or "/"):
-            self.make_directory(parent, True)
+            self.make_directory(parent, with_parents=True)
         volume, name = self.find_writable(path)
         volume.put(name, None, self.space)
 
     def remove(self, path: str) -> None:
         """Remove a file or a tree. Raises FileFault."""
-        place, _ = self.find(path)
-        if place.path == path.rstrip("/"):
+        mount, _ = self.find(path)
+        if mount.path == path.rstrip("/"):
             raise FileFault("Device or resource busy")
         volume, name = self.find_writable(path)
         parent = posixpath.dirname(name)
@@ -271,14 +266,14 @@ class Files:
     def names(self, path: str) -> list[str]:
         """Return the names in a directory, sorted. Raises FileFault."""
         check_length(path)
-        place, folder = self.find(path)
-        charge(len(place.volume.contents) // 3)
-        above = folder + "/" if folder else ""
-        found = [
-            name[len(above) :].partition("/")[0] for name in place.volume.contents if name.startswith(above)
+        mount, folder = self.find(path)
+        charge(len(mount.volume.contents) // 3)
+        prefix = folder + "/" if folder else ""
+        names = [
+            name[len(prefix) :].partition("/")[0] for name in mount.volume.contents if name.startswith(prefix)
         ]
         path = path.rstrip("/") + "/"
-        found += [
+        names += [
             other.path[len(path) :].partition("/")[0] for other in self.mounts if other.path.startswith(path)
         ]
-        return sorted({name: None for name in found if name})
+        return sorted({name: None for name in names if name})

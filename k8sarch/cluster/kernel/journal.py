@@ -117,15 +117,16 @@ class Journal:
         self.routine_size = self.decisions_size = self.cited_size = 0
 
     def append(self, at: Instant, because: Causes, fact: Fact) -> int:
+        """Record a fact with its causes, extend the digest, and return the number of the new change."""
         self.count = number = self.count + 1
         because = because[:BECAUSE_MAX]
-        written = orjson.dumps(
+        serialized = orjson.dumps(
             (number, at, because, type(fact).__name__, fact),
             default=tuple,
             option=orjson.OPT_NON_STR_KEYS,
         )
-        self.digest = blake2b(self.digest + written, digest_size=16).digest()
-        change = Change(number, at, because, fact, len(written))
+        self.digest = blake2b(self.digest + serialized, digest_size=16).digest()
+        change = Change(number, at, because, fact, len(serialized))
         self.fresh.append(change)
         self.keep(change)
         return number
@@ -150,16 +151,21 @@ class Journal:
 
     def cite(self, causes: Causes) -> None:
         """Keep the routine changes that led to a decision. Drop the oldest beyond CITED_SIZE_MAX."""
-        kept, cited, waiting = self.kept, self.cited, list(causes)
-        found: dict[int, Change] = {}
-        while waiting:
-            change = kept.get(number := waiting.pop())
-            if change is not None and change.fact.routine and number not in cited and number not in found:
-                found[number] = change
-                waiting += change.because
-        for number in sorted(found):  # so that the direct causes are dropped last
-            cited[number] = found[number]
-            self.cited_size += found[number].size
+        kept, cited, to_visit = self.kept, self.cited, list(causes)
+        newly_cited: dict[int, Change] = {}
+        while to_visit:
+            change = kept.get(number := to_visit.pop())
+            if (
+                change is not None
+                and change.fact.routine
+                and number not in cited
+                and number not in newly_cited
+            ):
+                newly_cited[number] = change
+                to_visit += change.because
+        for number in sorted(newly_cited):  # so that the direct causes are dropped last
+            cited[number] = newly_cited[number]
+            self.cited_size += newly_cited[number].size
         while self.cited_size > CITED_SIZE_MAX:
             number = next(iter(cited))
             self.cited_size -= cited.pop(number).size
@@ -167,7 +173,7 @@ class Journal:
                 del kept[number]
 
     def take_fresh(self) -> list[Change]:
-        """The changes since the last call, oldest first."""
+        """Return the changes since the last call, oldest first."""
         fresh, self.fresh = self.fresh, []
         return fresh
 

@@ -65,9 +65,9 @@ class Links:
 
     def retransmission_delay(self, source: str, target: str) -> Duration:
         """Draw how long TCP needs to send the lost packets of one message again."""
-        ends = [self.lossy[name] for name in (source, target) if name in self.lossy and source != target]
+        streams = [self.lossy[name] for name in (source, target) if name in self.lossy and source != target]
         losses = 0
-        while losses < RETRANSMISSIONS_MAX and any(rng.below(100) < LOSS_PERCENT for rng in ends):
+        while losses < RETRANSMISSIONS_MAX and any(rng.below(100) < LOSS_PERCENT for rng in streams):
             losses += 1
         return RETRANSMISSION_TIMEOUT * ((1 << losses) - 1)
 

@@ -119,8 +119,8 @@ class Machine:
             return
         self.power = True
         self.disk.alive = True
-        came_up, is_new = MachineCameUp(self.name, tuple(self.off)), self.starts == 0
-        self.world.record_state_change(self.name, came_up, routine=is_new)
+        is_new = self.starts == 0
+        self.world.record_state_change(self.name, MachineCameUp(self.name, tuple(self.off)), routine=is_new)
         for process in self.programs:
             if process not in self.off and process not in self.binaries:
                 self.spawn(process, {}).start()
@@ -157,7 +157,7 @@ class Machine:
         elif self.power and process in self.runs and not self.is_held(process):  # it waits for its restart
             self.stopped[process] = True
             self.world.record_state_change(
-                f"{self.name}/{process}", ProcessStopped(self.name, process, KILLED, True)
+                f"{self.name}/{process}", ProcessStopped(self.name, process, KILLED, is_held=True)
             )
 
     def start(self, process: str) -> None:
@@ -180,9 +180,11 @@ class Machine:
         """Call `then(argument)` in `owner` when a user asks for the program to be started again."""
         self.release_callbacks[process] = owner, then, argument
 
-    def find_program(self, binary: str) -> str:
+    def find_program(self, executable_name: str) -> str:
         """Return the program of this machine whose executable has that name, or ""."""
-        return next((name for name, each in self.binaries.items() if each.name == binary), "")
+        return next(
+            (program for program, binary in self.binaries.items() if binary.name == executable_name), ""
+        )
 
     def execute(self, process: str, invocation: Invocation) -> None:
         """Start a binary. Raises StartError, after the supervisor has got its message."""
@@ -196,7 +198,8 @@ class Machine:
             raise
         self.invocations[process] = invocation
         self.watch_expiry(invocation)
-        component, started = self.spawn(process, settings), ProcessStarted(self.name, process)
+        component = self.spawn(process, settings)
+        started = ProcessStarted(self.name, process)
         if self.runs[process] == 1 and world.now < world.prepared_until:  # explains nothing that follows
             world.newest_state_change = world.journal.append(world.now, world.because, started)
             world.because = (BEGINNING,)
@@ -220,6 +223,7 @@ class Machine:
         return settings
 
     def spawn(self, process: str, settings: dict[str, Any]) -> Component:
+        """Create the component of a program. The caller starts it."""
         self.starts += 1
         self.runs[process] = self.runs.get(process, 0) + 1
         program, defaults = self.programs[process]
@@ -257,10 +261,12 @@ class Machine:
 
     def record_failure(self, process: str, message: str) -> None:
         """Record the error of a program. The changes of the files that it names are among the causes."""
-        world, line = self.world, message.strip().rpartition("\n")[2][:MESSAGE_MAX]
-        named = [number for path, number in self.file_changes.items() if path in line][-1:]
-        because = merge(tuple(named), world.because)
-        world.because = (world.journal.append(world.now, because, ProcessFailed(self.name, process, line)),)
+        world = self.world
+        last_line = message.strip().rpartition("\n")[2][:MESSAGE_MAX]
+        edits = tuple(number for path, number in self.file_changes.items() if path in last_line)
+        because = merge(edits[-1:], world.because)
+        failure = world.journal.append(world.now, because, ProcessFailed(self.name, process, last_line))
+        world.because = (failure,)
 
     def log(self, process: str, fact: Fact | Notice) -> None:
         """Add the lines for a fact to the log of a running binary, if it has any."""
@@ -309,7 +315,7 @@ class Machine:
     @property
     def has_expired_certificate(self) -> bool:
         """Whether a server on the machine presents a certificate that has expired."""
-        in_use = (files for each in self.invocations.values() for files in each.tls.values())
+        in_use = (files for invocation in self.invocations.values() for files in invocation.tls.values())
         return any(files.certificate.end <= self.world.now for files in in_use)
 
     def watch_expiry(self, invocation: Invocation) -> None:
@@ -320,7 +326,8 @@ class Machine:
                 self.world.schedule(end - self.world.now, self.world, self.record_expiry, end, ())
 
     def record_expiry(self, end: Instant) -> None:
-        if any(end in each.certificate_expiries() for each in self.invocations.values()):
+        """Record that certificates have expired at `end`, if a process still uses one of them."""
+        if any(end in invocation.certificate_expiries() for invocation in self.invocations.values()):
             self.world.record_state_change(self.name, CertificatesExpired(self.name))
             self.expiries[end] = self.world.newest_state_change
 
@@ -358,21 +365,23 @@ class Machine:
         if is_impaired == (impairment in self.impairments):
             return
         world = self.world
-        fact = (MachineImpaired if is_impaired else MachineRepaired)(self.name, impairment)
+        fact = (
+            MachineImpaired(self.name, impairment) if is_impaired else MachineRepaired(self.name, impairment)
+        )
         is_silencing = impairment in SILENCING and not world.is_down(self.name)
         world.record_state_change(self.name if is_silencing else f"impairments of {self.name}", fact)
         if is_impaired:
             self.impairments[impairment] = world.newest_state_change
         else:
             del self.impairments[impairment]
-        self.clock_skew = sum(SKEWS.get(each, 0) for each in self.impairments)
+        self.clock_skew = sum(SKEWS.get(name, 0) for name in self.impairments)
         if impairment == PACKET_LOSS:
             rng = Rng(world.seed, f"packets of {self.name} at {world.now}")
             world.links.set_lossy(self.name, rng if is_impaired else None)
 
     def impaired_by(self, *impairments: str) -> tuple[int, ...]:
-        """The changes with which those of these impairments began that the machine has now."""
-        return tuple(self.impairments[each] for each in impairments if each in self.impairments)
+        """Return the change that began each of these impairments, for those that the machine has now."""
+        return tuple(self.impairments[name] for name in impairments if name in self.impairments)
 
     # Files
 
@@ -399,14 +408,15 @@ class Machine:
         world, because = self.world, self.world.because
         paths, self.changed_files = self.changed_files, {}
         self.reload_certificates()
-        for count, path in enumerate(paths):
+        for index, path in enumerate(paths):
             world.because = because
-            if path.startswith(CONFIGURATION) and count < FILE_CHANGES_MAX:
+            if path.startswith(CONFIGURATION) and index < FILE_CHANGES_MAX:
                 number = world.journal.append(
                     world.now, because, FileChanged(self.name, path, self.files.exists(path))
                 )
                 self.file_changes.pop(path, None)
-                self.file_changes[path], world.because = number, (number,)
+                self.file_changes[path] = number
+                world.because = (number,)
                 if len(self.file_changes) > FILE_CHANGES_MAX:
                     del self.file_changes[next(iter(self.file_changes))]
             for component in list(self.components.values()):
@@ -414,4 +424,7 @@ class Machine:
 
     def last_file_change(self, path: str) -> int:
         """Return the number of the last change of a file or of a folder above it, or 0."""
-        return max((number for each, number in self.file_changes.items() if is_within(path, each)), default=0)
+        return max(
+            (number for changed_path, number in self.file_changes.items() if is_within(path, changed_path)),
+            default=0,
+        )

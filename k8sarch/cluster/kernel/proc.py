@@ -37,7 +37,9 @@ def write_value(files: Files, path: str, value: str) -> None:
 
 def load_bridge_filter(files: Files) -> None:
     """Load the module br_netfilter, which brings its own parameters. Raises FileFault."""
-    for family in () if files.exists(BRIDGE) else ("arp", "ip", "ip6"):
+    if files.exists(BRIDGE):
+        return
+    for family in ("arp", "ip", "ip6"):
         write_value(files, f"{BRIDGE}/bridge-nf-call-{family}tables", "1")
 
 

@@ -14,8 +14,8 @@ def struct(cls: type[T]) -> type[T]:
     Measured against a named tuple: it is made, pickled and unpickled in about two thirds of the time, and its
     fields are read faster. Never modify one. It is not frozen only because that would make it slow again.
     """
-    made: Any = dataclass(slots=True)(cls)
-    if len(made.__match_args__) > 1:  # else attrgetter returns no tuple
-        values_of = attrgetter(*made.__match_args__)
-        made.__reduce__ = lambda self: (made, values_of(self))
-    return made
+    struct_class: Any = dataclass(slots=True)(cls)
+    if len(struct_class.__match_args__) > 1:  # else attrgetter returns no tuple
+        get_values = attrgetter(*struct_class.__match_args__)
+        struct_class.__reduce__ = lambda self: (struct_class, get_values(self))
+    return struct_class

@@ -43,7 +43,10 @@ class TLSError(ValueError):
 
 
 class Certificate(NamedTuple):
-    """`names`: its DNS names and IP addresses. `usages`: the identifiers of its extended key usages."""
+    """A parsed X.509 certificate, valid from `start` until `end`.
+
+    `names`: its DNS names and IP addresses. `usages`: the identifiers of its extended key usages.
+    """
 
     pem: str
     common_name: str
@@ -59,11 +62,12 @@ class Certificate(NamedTuple):
 
 
 def moment(instant: Instant) -> datetime:
+    """Return the date and time of an instant, in UTC."""
     return EPOCH + timedelta(microseconds=instant)
 
 
 def read_file(files: Files, path: str) -> str:
-    """Raises TLSError."""
+    """Return the content of a file. A relative path starts at the root. Raises TLSError."""
     try:
         return files.read(path if path.startswith("/") else f"/{path}")
     except FileFault as error:
@@ -81,12 +85,15 @@ def parse_certificates(text: str) -> tuple[Certificate, ...]:
 
 @lru_cache(maxsize=512)
 def parse_block(pem: str) -> Certificate:
+    """Parse the PEM block of one certificate. Raises TLSError."""
     try:
-        found = x509.load_pem_x509_certificate(pem.encode())
-        found.public_key(), found.issuer  # noqa: B018  # they are parsed on first use
-        extensions = {type(each.value): each.value for each in found.extensions}
+        certificate = x509.load_pem_x509_certificate(pem.encode())
+        certificate.public_key(), certificate.issuer  # noqa: B018  # they are parsed on first use
+        extensions = {type(extension.value): extension.value for extension in certificate.extensions}
         common_names, organizations = (
-            tuple(str(each.value) for each in found.subject.get_attributes_for_oid(identifier))
+            tuple(
+                str(attribute.value) for attribute in certificate.subject.get_attributes_for_oid(identifier)
+            )
             for identifier in (x509.NameOID.COMMON_NAME, x509.NameOID.ORGANIZATION_NAME)
         )
         return Certificate(
@@ -95,8 +102,8 @@ def parse_block(pem: str) -> Certificate:
             organizations,
             tuple(str(name.value) for name in extensions.get(x509.SubjectAlternativeName, ())),
             tuple(usage.dotted_string for usage in extensions.get(x509.ExtendedKeyUsage, ())),
-            (found.not_valid_before_utc - EPOCH) // timedelta(microseconds=1),
-            (found.not_valid_after_utc - EPOCH) // timedelta(microseconds=1),
+            (certificate.not_valid_before_utc - EPOCH) // timedelta(microseconds=1),
+            (certificate.not_valid_after_utc - EPOCH) // timedelta(microseconds=1),
             x509.BasicConstraints in extensions and extensions[x509.BasicConstraints].ca,
         )
     except MALFORMED:
@@ -117,28 +124,30 @@ def key_from_seed(seed: bytes) -> Ed25519PrivateKey:
     return Ed25519PrivateKey.from_private_bytes(seed)
 
 
-def parse_key_pair(certificate: str, key: str) -> Certificate:
+def parse_key_pair(certificate_pem: str, key_pem: str) -> Certificate:
     """Return the certificate if the key belongs to it. Raises TLSError."""
-    for name, text in (("certificate", certificate), ("key", key)):
+    for name, text in (("certificate", certificate_pem), ("key", key_pem)):
         if "-----END " not in text:
             raise TLSError(f"tls: failed to find any PEM data in {name} input")
-    if "CERTIFICATE-----" not in certificate and "PRIVATE KEY-----" in certificate:
+    if "CERTIFICATE-----" not in certificate_pem and "PRIVATE KEY-----" in certificate_pem:
         raise TLSError(
             "tls: failed to find certificate PEM data in certificate input, but did find a private key; "
             "PEM inputs may have been switched"
         )
-    if "CERTIFICATE-----" in key and "PRIVATE KEY-----" not in key:
+    if "CERTIFICATE-----" in key_pem and "PRIVATE KEY-----" not in key_pem:
         raise TLSError("tls: found a certificate rather than a key in the PEM for the private key")
-    if not KEY_BLOCK.search(key, 0, PEM_MAX):
+    if not KEY_BLOCK.search(key_pem, 0, PEM_MAX):
         raise TLSError("tls: failed to parse private key")
-    found = parse_certificates(certificate)[0]
-    if parse_key(key).public_key() != found.load().public_key():
+    certificate = parse_certificates(certificate_pem)[0]
+    if parse_key(key_pem).public_key() != certificate.load().public_key():
         raise TLSError("tls: private key does not match public key")
-    return found
+    return certificate
 
 
 @lru_cache(maxsize=512)
 def is_signed_by(pem: str, authority: str) -> bool:
+    """Whether `authority` has issued the certificate `pem`, or is the same certificate. Both are PEM
+    blocks."""
     issuer = parse_block(authority).load()
     with suppress(InvalidSignature, *MALFORMED):
         if isinstance(issuer.public_key(), Ed25519PublicKey) and parse_block(authority).is_authority:
@@ -223,7 +232,9 @@ def handshake_error(
     error = verify_client(client.certificate, server.authorities, server_clock)
     if error == UNKNOWN_AUTHORITY:
         return "remote error: tls: certificate required"  # Go sends none that the server would not accept
-    return error and f"remote error: tls: {'expired' if 'expired' in error else 'bad'} certificate"
+    if not error:
+        return ""
+    return f"remote error: tls: {'expired' if 'expired' in error else 'bad'} certificate"
 
 
 class Endpoint(NamedTuple):

@@ -119,9 +119,8 @@ class World:
         self.milestones: dict[str, int] = {}  # kind of milestone → the highest number that was reached
         # details of things in progress, kept for the component that records them later
         self.details: dict[str, Causes] = {}
-        self.commit_details: dict[
-            int, tuple[Any, ...]
-        ] = {}  # revision of etcd → how it was committed, until it is recorded
+        # revision of etcd → how it was committed, until it is recorded
+        self.commit_details: dict[int, tuple[Any, ...]] = {}
         self.revisions: dict[int, int] = {}  # recent revision of etcd → the change that recorded it
         self.recorded_cache: Any = None  # the watch cache of the API server that recorded the last revision
         self.recorded_era = 0  # the era of etcd whose revisions the journal records
@@ -130,9 +129,8 @@ class World:
         ] = []  # the objects that the last restore changed
         # Messages that arrived or were lost, recorded only while a viewer needs them
         self.wire: list[WireRecord] | None = None
-        self.records_heartbeats = (
-            True  # whether `wire` includes the messages of `quiescence`; they need extra events
-        )
+        # whether `wire` includes the messages of `quiescence`; they need extra events
+        self.records_heartbeats = True
         self.routes: dict[tuple[str, str, str | None], Route] = {}  # (sender, to, via) → route, cached
         # (sender, to) → messages that an open connection retransmits when its route works again
         self.held: dict[tuple[str, str], list[tuple[Parcel, Causes]]] = {}
@@ -157,18 +155,18 @@ class World:
         `now` is `until` afterwards, unless it returns `events_max`.
         """
         queue = self.event_queue
-        at_once, soon, later = queue.immediate, queue.soon, queue.later
-        affordable = meter.spent + events_max * EVENT_COST
+        immediate, soon, later = queue.immediate, queue.soon, queue.later
+        cost_limit = meter.spent + events_max * EVENT_COST
         if self.quiescence is not None:
             self.quiescence.schedule_recording()
-        happened = 0
-        while happened < events_max:
+        processed = 0
+        while processed < events_max:
             heap = soon if soon and (not later or soon[0] < later[0]) else later
-            if at_once:
+            if immediate:
                 if heap and heap[0][0] <= self.now:
                     entry = heappop(heap)
-                elif at_once[0][1] <= queue.round_end or queue.begin_round(self.now):
-                    entry = at_once.popleft()
+                elif immediate[0][1] <= queue.round_end or queue.begin_round(self.now):
+                    entry = immediate.popleft()
                 else:
                     continue
             elif heap and heap[0][0] <= until:
@@ -181,10 +179,12 @@ class World:
                 function(argument)
             elif owner.alive == FROZEN:
                 owner.backlog.append((function, argument, self.because))
-            happened = happened + 1 if meter.spent <= affordable else events_max
+            processed += 1
+            if meter.spent > cost_limit:
+                processed = events_max
         if self.quiescence is not None:
             self.quiescence.catch_up()
-        return happened
+        return processed
 
     def run_in(self, component: Component, function: Callback, argument: object) -> None:
         """Call `function(argument)` in `component` now. If the component is frozen, call it later; if it is
@@ -212,7 +212,7 @@ class World:
         del self.machines[name]
         self.links.join(name)
         self.links.restore(name)
-        self.links.set_lossy(name, None)
+        self.links.set_lossy(name, rng=None)
         self.routes.clear()
         self.record_state_change(name, MachineRemoved(name))
 
@@ -233,12 +233,6 @@ class World:
     def processes_on(self, name: str) -> dict[str, Component]:
         """The processes of a machine, now and later; none if it does not exist."""
         return self.machines[name].components if name in self.machines else {}
-
-    def has_other_port(self, address: str, port: int) -> bool:
-        """Whether a binary runs at `address`, and its main port is not `port`."""
-        machine, _, process = address.partition("/")
-        invocation = self.machines[machine].invocations.get(process) if machine in self.machines else None
-        return invocation is not None and invocation.ports[:1] != (port,)
 
     def record_switch(self, process: str, part: str, is_on: bool) -> None:
         """Record that a part of a program is switched on or off, unless that is known."""
@@ -261,8 +255,8 @@ class World:
     def last_state_change(self, name: str) -> int:
         """The number of the last change of state of a machine, its cable or its processes, or 0.
         Processes in CLIENTS_ONLY do not count."""
-        inside = name + "/"
-        keys = (key for key in self.state_changes if key == name or key.startswith(inside))
+        process_prefix = name + "/"
+        keys = (key for key in self.state_changes if key == name or key.startswith(process_prefix))
         return max((self.state_changes[key] for key in keys if not key.endswith(CLIENTS_ONLY)), default=0)
 
     def is_powered_off(self, name: str) -> bool:
@@ -307,27 +301,27 @@ class World:
                 return
             arrival += links.extra_latency(route.source, route.target)
             arrival = links.delay_in_order(route.source, route.target, now, arrival)
-        # EventQueue.enter, inlined to save a call per message.
+        # EventQueue.schedule, inlined to save a call per message.
         event_queue = self.event_queue
         event_queue.order = order = event_queue.order + 1
         heappush(event_queue.soon, (arrival, order, self, self.arrive, parcel, because))
 
     def build_route(self, sender: str, to: str, via: str | None) -> Route:
-        """The route between two addresses. Cached, because almost every message takes a route that was used
-        before."""
-        source, _, asker = sender.partition("/")
-        target, _, process = to.partition("/")
+        """Compute the route between two addresses, and cache it in `routes`. Almost every message takes a
+        route that was used before."""
+        source, _, source_process = sender.partition("/")
+        target, _, target_process = to.partition("/")
         hop, hop_process, latency = "", "", self.links.latency(source, target)
         if via is not None:
             hop, _, hop_process = via.partition("/")
             latency = self.links.latency(source, hop) + self.links.latency(hop, target)
-        elif self.links.slow_server in (sender, to) and "etcd" not in (asker, process):
+        elif self.links.slow_server in (sender, to) and "etcd" not in (source_process, target_process):
             latency = max(latency, LATENCY_WITHIN_ZONE) + LATENCY_WITHIN_ZONE
         route = Route(
             source=intern(source),  # hundreds of routes hold the same few names
-            source_process=intern(asker),
+            source_process=intern(source_process),
             target=intern(target),
-            target_process=intern(process),
+            target_process=intern(target_process),
             latency=latency,
             hop=hop,
             hop_process=hop_process,
@@ -340,7 +334,8 @@ class World:
 
     def reaches(self, sender: str, to: str, via: str | None) -> bool:
         """Whether the cables between two addresses are connected and the hop between them is running."""
-        route, links = self.routes.get((sender, to, via)) or self.build_route(sender, to, via), self.links
+        route = self.routes.get((sender, to, via)) or self.build_route(sender, to, via)
+        links = self.links
         if not route.hop:
             return links.is_open(route.source, route.target)
         return (
@@ -432,12 +427,12 @@ class World:
     def messages_in_transit(self) -> list[WireRecord]:
         """The messages that were sent and have not arrived, in order of arrival. They have the form of the
         entries in `wire`, with the outcome "way"."""
-        found = []
+        records = []
         for arrival, _, owner, function, parcel, because in sorted(self.event_queue.soon):
             if owner is self and function == self.arrive:
                 sender, to, message, _, sent, _, _ = parcel
-                found.append((sent, arrival, sender, to, message, "way", because))
-        return found
+                records.append((sent, arrival, sender, to, message, "way", because))
+        return records
 
     # Pickling: without recorded messages and cached routes
 

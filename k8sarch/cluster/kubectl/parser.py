@@ -116,10 +116,10 @@ class Arguments:
         digits = text.removeprefix("-")
         is_number = digits.isascii() and digits.isdigit()
         if not is_number or len(digits) > len(str(NUMBER_MAX)) or int(digits) > NUMBER_MAX:
-            why = "value out of range" if is_number else "invalid syntax"
+            reason = "value out of range" if is_number else "invalid syntax"
             raise UsageError(
                 f'error: invalid argument "{text}" for "--{flag}" flag: '
-                f'strconv.ParseInt: parsing "{text}": {why}\n'
+                f'strconv.ParseInt: parsing "{text}": {reason}\n'
                 f"{usage_hint(self.path)}"
             )
         return int(text)
@@ -162,74 +162,80 @@ def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
         words = words[1:]
     command: list[str] = []
     if "--" in words:
-        place = words.index("--")
-        words, command = words[:place], words[place + 1 :]
+        index = words.index("--")
+        words, command = words[:index], words[index + 1 :]
     if len(words) > WORDS_MAX:
-        raise UsageError(TOO_LONG, 126)
+        raise UsageError(TOO_LONG, exit_code=126)
     path, words = find_command(words)
-    verb, *named = path.split(" ")
+    verb, *subcommand_words = path.split(" ")
     if verb in UNSUPPORTED:
         raise UsageError(f"error: kubectl {verb} is not possible in this terminal: {UNSUPPORTED[verb]}")
-    first = next((words[place] for place in places_of_operands(path, words)), "help")
-    if not verb and first != "help":
-        raise UsageError(f'error: unknown command "{first}" for "kubectl"{suggestion(first, verbs)}')
-    plain, repeated = read_flags(path, words)
+    first_operand = next((words[index] for index in places_of_operands(path, words)), "help")
+    if not verb and first_operand != "help":
+        raise UsageError(
+            f'error: unknown command "{first_operand}" for "kubectl"{suggestion(first_operand, verbs)}'
+        )
+    operands, repeated = read_flags(path, words)
     if not verb:
-        asked = verbs.get(plain[1]) if len(plain) > 1 else None
-        raise UsageError(help_text(verbs) if asked is None else verb_help(plain[1], asked), 0)
+        help_verb = verbs.get(operands[1]) if len(operands) > 1 else None
+        raise UsageError(
+            help_text(verbs) if help_verb is None else verb_help(operands[1], help_verb), exit_code=0
+        )
     if verb == "options":
-        raise UsageError(options_help(), 0)
+        raise UsageError(options_help(), exit_code=0)
     flags = {name: values[-1] for name, values in repeated.items()}
     if flags.get("help") == "true":
-        raise UsageError(verb_help(path, verbs[verb]), 0)
+        raise UsageError(verb_help(path, verbs[verb]), exit_code=0)
     for name in flags:
         if name not in (*verbs[verb].flags, *EVERYWHERE, *WITHOUT_EFFECT):
             raise lacking(f"the flag --{name} of kubectl {path}")
     if not verbs[verb].takes_command:
-        plain, command = plain + command, []
+        operands, command = operands + command, []
     if "as-group" in flags and not flags.get("as"):
         raise UsageError("error: requesting uid, groups or user-extra without impersonating a user")
-    return Arguments(line, verb, named + plain, flags, [], command, repeated, path=path)
+    return Arguments(
+        line, verb, subcommand_words + operands, flags, command=command, repeated=repeated, path=path
+    )
 
 
 def find_command(words: list[str]) -> tuple[str, list[str]]:
     """Return the command with its subcommands, and the other words."""
     path = ""
-    while (place := next(places_of_operands(path, words), None)) is not None:
-        found = subcommand(path, words[place])
-        if found is None:
+    while (index := next(places_of_operands(path, words), None)) is not None:
+        longer_path = subcommand(path, words[index])
+        if longer_path is None:
             break
-        path, words = found, words[:place] + words[place + 1 :]
+        path, words = longer_path, words[:index] + words[index + 1 :]
     return path, words
 
 
 def places_of_operands(path: str, words: list[str]) -> Iterator[int]:
-    """Yield the places of the words that are no flags. As in cobra, an unknown flag has a value."""
+    """Yield the indexes of the words that are not flags. As in cobra, an unknown flag has a value."""
     is_value = False
-    for place, word in enumerate(words):
+    for index, word in enumerate(words):
         if is_value or word == "-":
             is_value = False
         elif not word.startswith("-"):
-            yield place
+            yield index
         elif "=" not in word and (word.startswith("--") or len(word) == 2):
-            is_value = flags_of(path).get(word, Flag("", False)).implied is None
+            is_value = flags_of(path).get(word, Flag("", is_switch=False)).implied is None
 
 
 def read_flags(path: str, words: list[str]) -> tuple[list[str], dict[str, list[str]]]:
     """Return the words that are no flags, and the values of each flag by its long name. Raises UsageError."""
-    plain: list[str] = []
+    operands: list[str] = []
     values: dict[str, list[str]] = {}
-    rest = words[::-1]
+    remaining = words[::-1]
     for _ in range(WORDS_MAX + 1):
-        if not rest:
-            return plain, values
-        word = rest.pop()
+        if not remaining:
+            return operands, values
+        word = remaining.pop()
         if word == "-" or not word.startswith("-"):
-            plain.append(word)
+            operands.append(word)
         else:
-            name, value = flag_of(word, rest, path)
+            name, value = flag_of(word, remaining, path)
             values.setdefault(name, []).append(value)
-    raise UsageError(TOO_LONG, 126)
+    raise UsageError(TOO_LONG, exit_code=126)
 
 
 def lacking(what: str) -> UsageError:
@@ -249,20 +255,20 @@ def split(line: str) -> tuple[list[str], list[Document]]:
 def words_of(text: str) -> list[str]:
     """Split a text as `shlex.split` does, which takes quadratic time. Raises UsageError."""
     if len(text) > LETTERS_MAX:
-        raise UsageError(TOO_LONG, 126)
+        raise UsageError(TOO_LONG, exit_code=126)
     words: list[list[str]] = [[]]
-    for count, found in enumerate(PIECE.finditer(text)):
-        kind = found.lastgroup or ""
+    for count, piece in enumerate(PIECE.finditer(text)):
+        kind = piece.lastgroup or ""
         if count > 4 * WORDS_MAX:
-            raise UsageError(TOO_LONG, 126)
+            raise UsageError(TOO_LONG, exit_code=126)
         if kind == "open":
             raise UsageError(
-                f"error: no {'closing quotation' if found[0] in QUOTES else 'escaped character'}"
+                f"error: no {'closing quotation' if piece[0] in QUOTES else 'escaped character'}"
             )
         if kind == "blank":
             words.append([])
         else:
-            words[-1].append(re.sub(r'\\(["\\])', r"\1", found[kind]) if kind == "double" else found[kind])
+            words[-1].append(re.sub(r'\\(["\\])', r"\1", piece[kind]) if kind == "double" else piece[kind])
     return ["".join(pieces) for pieces in words if pieces]
 
 
@@ -270,12 +276,13 @@ def start_of_documents(line: str) -> int | None:
     """Return where the JSON in a line starts, or None if there is none."""
     if " -f" not in line and " --filename" not in line:
         return None
-    start = min((place for place in (line.find(" {"), line.find(" [")) if place >= 0), default=None)
+    start = min((index for index in (line.find(" {"), line.find(" [")) if index >= 0), default=None)
     return None if " -- " in line[:start] else start  # what follows is a command for a container
 
 
 def in_short(line: str) -> tuple[str, str]:
-    """Return the line without its objects, and the names of the objects that it applies, if any."""
+    """Return the line without its JSON objects, and the names of the objects that it applies, such as "Pod
+    web, Service web". The names are empty for other verbs."""
     start = start_of_documents(line)
     if start is None:
         return line, ""
@@ -286,35 +293,38 @@ def in_short(line: str) -> tuple[str, str]:
     head = line[:start]
     if words[1:2] != ["apply"] or not documents:
         return f"{head} …", ""
-    names = [f"{each.get('kind')} {(each.get('metadata') or {}).get('name')}" for each in documents]
-    rest = len(names) - NAMES_SHOWN
-    return head, ", ".join(names[:NAMES_SHOWN]) + (f" and {rest} more" if rest > 0 else "")
+    names = [
+        f"{document.get('kind')} {(document.get('metadata') or {}).get('name')}" for document in documents
+    ]
+    hidden_count = len(names) - NAMES_SHOWN
+    return head, ", ".join(names[:NAMES_SHOWN]) + (f" and {hidden_count} more" if hidden_count > 0 else "")
 
 
 def documents_of(text: str) -> list[Document]:
     """Return the objects in a JSON text: a single one or an array. Raises UsageError."""
-    found = json_of(text)
-    return objects_in(found if isinstance(found, list) else [found])
+    value = json_of(text)
+    return objects_in(value if isinstance(value, list) else [value])
 
 
-def objects_in(found: list[Any]) -> list[Document]:
+def objects_in(manifests: list[Any]) -> list[Document]:
     """Return the objects of manifests. A List stands for its items. Raises UsageError."""
-    found = [
-        item
-        for each in found
-        for item in (items_of(each) if isinstance(each, dict) and each.get("kind") == "List" else [each])
-    ]
-    check_number(found)
-    for document in found:
+    documents = []
+    for manifest in manifests:
+        if isinstance(manifest, dict) and manifest.get("kind") == "List":
+            documents += items_of(manifest)
+        else:
+            documents.append(manifest)
+    check_number(documents)
+    for document in documents:
         if not isinstance(document, dict) or not isinstance(document.get("metadata", {}), dict):
             raise UsageError(
                 "error: unable to decode STDIN: an object is expected, with its kind and metadata"
             )
         try:
             conform(metadata_shape(), document.get("metadata", {}), None, "metadata", "", Decoding([], False))
-        except WrongType as wrong:
-            raise UsageError(f'error: unable to decode "STDIN": {wrong}') from wrong
-    return found
+        except WrongType as error:
+            raise UsageError(f'error: unable to decode "STDIN": {error}') from error
+    return documents
 
 
 def check_number(documents: list[Any]) -> None:
@@ -332,14 +342,14 @@ def items_of(document: Document) -> list[Any]:
 def json_of(text: str) -> Any:
     """Parse a JSON text. Raises UsageError if it is invalid or nested too deeply."""
     try:
-        found = orjson.loads(text.strip())
+        parsed = orjson.loads(text.strip())
     except orjson.JSONDecodeError as error:
         raise UsageError(f'error: unable to parse "{text.strip()}": {error}') from error
-    level: list[Any] = [found]
+    level: list[Any] = [parsed]
     for _ in range(DEPTH_MAX):
         level = [inner for value in level for inner in inner_values(value)]
         if not level:
-            return found
+            return parsed
     raise UsageError(f"error: exceeded max depth: an object has at most {DEPTH_MAX} levels here")
 
 
@@ -350,25 +360,26 @@ def inner_values(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def flag_of(word: str, rest: list[str], path: str) -> tuple[str, str]:
-    """Return name and value of a flag of the command `path`. A separate value is removed from `rest`."""
+def flag_of(word: str, remaining: list[str], path: str) -> tuple[str, str]:
+    """Return name and value of a flag of the command `path`. A separate value is removed from `remaining`."""
     is_long = word.startswith("--")
-    written = word.partition("=")[0] if is_long else word[:2]
-    glued, shown = word[len(written) :], written if is_long else f"'{word[1]}' in {word}"
-    flag = flags_of(path).get(written)
+    spelling = word.partition("=")[0] if is_long else word[:2]
+    attached = word[len(spelling) :]  # "=wide" in --output=wide, "wide" in -owide
+    shown = spelling if is_long else f"'{word[1]}' in {word}"
+    flag = flags_of(path).get(spelling)
     if flag is None:
         raise UsageError(f"error: unknown {'' if is_long else 'shorthand '}flag: {shown}\n{usage_hint(path)}")
-    if glued.startswith("="):
-        return flag.name, switch_value(flag, glued[1:], path) if flag.is_switch else glued[1:]
+    if attached.startswith("="):
+        return flag.name, switch_value(flag, attached[1:], path) if flag.is_switch else attached[1:]
     if flag.implied is not None:
-        if len(glued) > WORDS_MAX:
-            raise UsageError(TOO_LONG, 126)
-        if glued:  # several switches, as in -it
-            rest.append(f"-{glued}")
+        if len(attached) > WORDS_MAX:
+            raise UsageError(TOO_LONG, exit_code=126)
+        if attached:  # several switches, as in -it
+            remaining.append(f"-{attached}")
         return flag.name, flag.implied
-    if not glued and not rest:
+    if not attached and not remaining:
         raise UsageError(f"error: flag needs an argument: {shown}\n{usage_hint(path)}")
-    return flag.name, glued or rest.pop()
+    return flag.name, attached or remaining.pop()
 
 
 def switch_value(flag: Flag, text: str, path: str) -> str:
@@ -395,8 +406,8 @@ def help_text(verbs: Verbs) -> str:
 def verb_help(path: str, verb: type[Verb]) -> str:
     """Return the usage of a command, its subcommands, and those of its flags that this terminal has."""
     lines = verb.usage.split("\n")
-    own = [line for line in lines if path.split()[-1] in re.split("[ |]", line)] or lines
-    parts = ["\n  ".join(("Usage:", *own))]
+    own_lines = [line for line in lines if path.split()[-1] in re.split("[ |]", line)] or lines
+    parts = ["\n  ".join(("Usage:", *own_lines))]
     if subcommands(path):
         parts.append(listed("Available Commands:", subcommands(path)))
     if flags := spelled(path, verb.flags):
@@ -412,9 +423,9 @@ def options_help() -> str:
 def spelled(path: str, names: tuple[str, ...]) -> list[str]:
     """Return those of the flags that a command has, as its help shows them: "-o, --output=…"."""
     known = flags_of(path)
-    letters = {flag.name: f"{written}, " for written, flag in known.items() if len(written) == 2}
-    found = [known[f"--{name}"] for name in sorted(set(names)) if f"--{name}" in known]
-    return [f"{letters.get(each.name, '')}--{each.name}{'' if each.is_switch else '=…'}" for each in found]
+    shorthands = {flag.name: f"{spelling}, " for spelling, flag in known.items() if len(spelling) == 2}
+    flags = [known[f"--{name}"] for name in sorted(set(names)) if f"--{name}" in known]
+    return [f"{shorthands.get(flag.name, '')}--{flag.name}{'' if flag.is_switch else '=…'}" for flag in flags]
 
 
 def listed(title: str, entries: list[str]) -> str:
@@ -424,21 +435,23 @@ def listed(title: str, entries: list[str]) -> str:
 def suggestion(word: str, verbs: Verbs) -> str:
     """Return cobra's suggestion of similar verbs, with an edit distance of at most two."""
     word = word.lower()
-    near = [
+    similar = [
         verb
         for verb in verbs
         if verb.startswith(word) or (abs(len(word) - len(verb)) <= 2 and distance(word, verb) <= 2)
     ]
-    return "".join(["\n\nDid you mean this?", *(f"\n\t{verb}" for verb in near)]) if near else ""
+    return "".join(["\n\nDid you mean this?", *(f"\n\t{verb}" for verb in similar)]) if similar else ""
 
 
 def distance(first: str, second: str) -> int:
     """Return the Levenshtein distance of two words."""
     row = list(range(len(second) + 1))
     for number, letter in enumerate(first, start=1):
-        before, row = row, [number]
-        for place, other in enumerate(second):
-            row.append(min(before[place + 1] + 1, row[place] + 1, before[place] + (letter != other)))
+        previous_row, row = row, [number]
+        for column, other in enumerate(second):
+            row.append(
+                min(previous_row[column + 1] + 1, row[column] + 1, previous_row[column] + (letter != other))
+            )
     return row[-1]
 
 
@@ -457,18 +470,16 @@ def kind_named(word: str) -> type[Resource]:
         if wanted not in kind.short and not wanted.startswith((kind.plural.partition(".")[0], kind.singular)):
             continue
         charge(6)
-        plural, group, version = (
-            kind.plural.partition(".")[0],
-            kind.group(),
-            kind.api_version.rpartition("/")[2],
-        )
-        longer = tuple(
-            f"{name}.{end}"
+        plural = kind.plural.partition(".")[0]
+        group = kind.group()
+        version = kind.api_version.rpartition("/")[2]
+        qualified_names = tuple(
+            f"{name}.{suffix}"
             for name in (plural, kind.singular)
-            for end in (group, f"{version}.{group}")
-            if end
+            for suffix in (group, f"{version}.{group}")
+            if suffix
         )
-        if wanted in (plural, kind.singular, *kind.short, *longer):
+        if wanted in (plural, kind.singular, *kind.short, *qualified_names):
             return kind
     raise UsageError(f'error: the server doesn\'t have a resource type "{word.partition(".")[0]}"')
 
@@ -491,10 +502,10 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
         if (kind.kind.lower(), kind.api_version) == wanted:
             return kind
     metadata = document.get("metadata") or {}
-    is_missing = str(version).startswith(f"{GROUP}/") and all(
-        each.group() != GROUP for each in DISCOVERED.get()
+    lacks_gateway_api = str(version).startswith(f"{GROUP}/") and all(
+        custom_kind.group() != GROUP for custom_kind in DISCOVERED.get()
     )
-    hint = f"\nInstall them with: kubectl apply -f {INSTALL_URL}" if is_missing else ""
+    hint = f"\nInstall them with: kubectl apply -f {INSTALL_URL}" if lacks_gateway_api else ""
     raise UsageError(
         f'error: resource mapping not found for name: "{metadata.get("name", "")}" namespace: '
         f'"{metadata.get("namespace", "")}" from "{source}": no matches for kind "{name}" in version '
@@ -506,14 +517,14 @@ def category(name: str) -> list[type[Resource]]:
     """Return the kinds of a category such as `all`, ordered by their groups."""
     charge(len(RESOURCES) + len(DISCOVERED.get()))
     preferred = {kind.plural: kind for kind in reversed(DISCOVERED.get())}
-    found = [kind for kind in (*RESOURCES, *preferred.values()) if name in (kind.categories or ())]
-    return sorted(found, key=lambda kind: (issubclass(kind, CustomResource), kind.group(), kind.plural))
+    kinds = [kind for kind in (*RESOURCES, *preferred.values()) if name in (kind.categories or ())]
+    return sorted(kinds, key=lambda kind: (issubclass(kind, CustomResource), kind.group(), kind.plural))
 
 
 def kinds_named(word: str) -> list[type[Resource]]:
     """Return the kinds for a word such as `pods`, `pods,svc` or `all`."""
-    found = [kind for part in word.split(",") for kind in category(part.lower()) or (kind_named(part),)]
-    return list(dict.fromkeys(found))
+    kinds = [kind for part in word.split(",") for kind in category(part.lower()) or (kind_named(part),)]
+    return list(dict.fromkeys(kinds))
 
 
 def targets(words: list[str]) -> list[Target]:

@@ -35,9 +35,9 @@ Refusal = tuple[str, str]  # reason and message
 
 def requests_of(pod: Document) -> dict[str, int]:
     """Return the requests of a pod in thousandths: of cores, bytes, pods and extended resources."""
-    asked = pod_amounts(pod["spec"], "requests")
-    names = (CPU, MEMORY, STORAGE, *(name for name in asked if "/" in name))
-    return {PODS: 1000, **{name: asked.get(name, ZERO).size for name in names}}
+    requests = pod_amounts(pod["spec"], "requests")
+    names = (CPU, MEMORY, STORAGE, *(name for name in requests if "/" in name))
+    return {PODS: 1000, **{name: requests.get(name, ZERO).size for name in names}}
 
 
 def refusal(

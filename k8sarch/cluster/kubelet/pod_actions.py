@@ -1,7 +1,7 @@
 """The state of one pod on a node, and the next steps that follow from it.
 
 `plan` has no side effects: it returns the steps for a PodWorker at a given time. `pod_workers.py` executes
-them and updates the worker. Containers change their stage only through `ContainerWorker.moves`.
+them and updates the worker. Containers change their stage only through `ContainerWorker.apply`.
 
 Source: pkg/kubelet/pod_workers.go, kuberuntime_manager.go (computePodActions), kuberuntime_container.go
 (computeInitContainerActions), kuberuntime_termination_order.go.
@@ -59,6 +59,17 @@ class Hook(NamedTuple):
     why: str = ""
 
 
+class EndedInstance(NamedTuple):
+    """One run of a container that has ended."""
+
+    id: str
+    exit_code: int
+    reason: str
+    started_at: Instant
+    finished_at: Instant
+    termination_message: str
+
+
 @dataclass(slots=True)
 class ContainerWorker:
     """The state of one container. `attempt`: the number of its current or last instance; -1 before the
@@ -80,9 +91,8 @@ class ContainerWorker:
     must_restart: bool = False  # the kubelet stopped it in order to start it again
     shows_back_off: bool = False  # its status says CrashLoopBackOff, and no longer how it ended
     retry_at: Instant = 0  # when a failed image pull or start is repeated
-    termination_message: str = ""  # its termination message, or the runtime's error
-    # (id, exit code, reason, started, finished, last words) of the previous instance
-    previous: tuple[str, int, str, Instant, Instant, str] | None = None
+    termination_message: str = ""  # written by the container, or the runtime's error
+    previous: EndedInstance | None = None
     crash_back_off: BackOff = field(default_factory=BackOff)
     pull_back_off: BackOff = field(default_factory=BackOff)
     probes: dict[str, ProbeState] = field(default_factory=dict)
@@ -95,14 +105,14 @@ class ContainerWorker:
     probe_changes: tuple[tuple[str, int, Instant, bool], ...] = ()
     probe_failure: str = ""  # the message of the last probe that failed; only for the Node scene
 
-    def apply(self, move: str) -> None:
+    def apply(self, event: str) -> None:
         """Apply an event. It must be valid in the current stage."""
-        assert move in MOVES[self.stage], f"a container that is {self.stage} cannot: {move}"
-        self.stage = MOVES[self.stage][move]
+        assert event in MOVES[self.stage], f"a container that is {self.stage} cannot: {event}"
+        self.stage = MOVES[self.stage][event]
 
-    def allows(self, move: str) -> bool:
+    def allows(self, event: str) -> bool:
         """Return whether the event is valid in the current stage."""
-        return move in MOVES[self.stage]
+        return event in MOVES[self.stage]
 
     @property
     def has_process(self) -> bool:
@@ -114,7 +124,7 @@ class ContainerWorker:
         """When its back-off ends. If the kubelet has stopped it, the time that it ran may already cover the
         back-off: a real kubelet first compares it with the end of the previous instance (doBackOff)."""
         allowed_at = self.crash_back_off.allowed_at
-        if self.must_restart and self.previous and allowed_at(self.previous[4]) <= self.finished_at:
+        if self.must_restart and self.previous and allowed_at(self.previous.finished_at) <= self.finished_at:
             return self.finished_at
         return allowed_at(self.finished_at)
 
@@ -208,7 +218,7 @@ class PodWorker:
             if (container.exit_code in (codes.get("values") or ())) == (codes.get("operator") == "In"):
                 return True
         policy = self.restart_policy_of(container)
-        return policy == "Always" or policy == "OnFailure" and container.exit_code != 0
+        return policy == "Always" or (policy == "OnFailure" and container.exit_code != 0)
 
     def containers_with_role(self, *roles: str) -> list[ContainerWorker]:
         """Return the containers with one of these roles."""
@@ -227,7 +237,7 @@ class PodWorker:
     @property
     def has_failed(self) -> bool:
         """Whether the whole pod has failed and all its containers have ended."""
-        return bool(self.failure) and not any(each.has_process for each in self.containers.values())
+        return bool(self.failure) and not any(container.has_process for container in self.containers.values())
 
     @property
     def has_failed_to_initialize(self) -> bool:
@@ -247,14 +257,15 @@ class PodWorker:
 
     @property
     def phase(self) -> str:
+        """The phase for the status of the pod: Pending, Running, Succeeded or Failed."""
         mains = self.containers_with_role(MAIN)
         if self.has_failed or self.has_failed_to_initialize:
             return "Failed"
         is_over = self.is_finished and not self.failure
         if is_over and not any(sidecar.has_process for sidecar in self.containers_with_role(SIDECAR)):
             return "Succeeded" if all(container.exit_code == 0 for container in mains) else "Failed"
-        is_new = any(each.attempt < 0 or (each.is_starting_up and not each.attempt) for each in mains)
-        if is_new or not self.is_initialized and self.incomplete:
+        is_new = any(main.attempt < 0 or (main.is_starting_up and not main.attempt) for main in mains)
+        if is_new or (not self.is_initialized and self.incomplete):
             return "Pending"
         return "Running"
 
@@ -274,8 +285,11 @@ class PodWorker:
         incomplete = [] if self.is_initialized else self.incomplete
         if not incomplete:
             return list(self.containers.values())
-        first = self.containers_with_role(INIT, SIDECAR)
-        return [*first[: first.index(incomplete[0]) + 1], *self.containers_with_role(EPHEMERAL)]
+        init_containers = self.containers_with_role(INIT, SIDECAR)
+        return [
+            *init_containers[: init_containers.index(incomplete[0]) + 1],
+            *self.containers_with_role(EPHEMERAL),
+        ]
 
 
 class MountVolumes(NamedTuple):

@@ -23,6 +23,7 @@ from .pod_actions import (
     SIDECAR,
     WAITING,
     ContainerWorker,
+    EndedInstance,
     PodWorker,
 )
 from .sources import is_sample
@@ -242,9 +243,9 @@ def duration_text(duration: Duration) -> str:
     return (f"{minutes}m" if minutes else "") + f"{rest / 1_000:g}s"
 
 
-def instance(container: ContainerWorker) -> tuple[str, int, str, Instant, Instant, str]:
-    """Return (id, exit code, reason, started, finished, last words) of the last instance that ended."""
-    return (
+def instance(container: ContainerWorker) -> EndedInstance:
+    """Return the last instance of a container that ended, with times by the clock of its machine."""
+    return EndedInstance(
         container.id,
         container.exit_code,
         container.reason,

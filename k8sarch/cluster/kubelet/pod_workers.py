@@ -54,6 +54,7 @@ from .pod_actions import (
     SIDECAR,
     STOPPING,
     ContainerWorker,
+    EndedInstance,
     Finish,
     MountVolumes,
     PodWorker,
@@ -336,9 +337,9 @@ class PodWorkers:
             ):
                 container.attempt = known.get("restartCount", 0)
                 old = (known.get("containerID") or "").removeprefix("containerd://")
-                container.previous = (old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
+                container.previous = EndedInstance(old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
                 if (started := instant_of(get(state, "running.startedAt"))) is not None:
-                    container.previous = (old, *LOST_WITH_POWER, started, self.kubelet.now, "")
+                    container.previous = EndedInstance(old, *LOST_WITH_POWER, started, self.kubelet.now, "")
 
     def end(self, worker: PodWorker, why: str, because: Causes, grace_seconds: int | None) -> None:
         """Stop the pod. A later call can only shorten the grace period."""

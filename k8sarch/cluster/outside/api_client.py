@@ -131,8 +131,8 @@ class ApiClient(Component):
         if request.subresource == "log" and is_true(request.options.get("follow")):
             self.streams[call] = LogStream(self, call, request)
             return
-        patience = COMMAND_PATIENCE if request.subresource == "exec" else PATIENCE
-        self.client.send(request, self.answered, (call, request.verb), None, patience)
+        timeout = COMMAND_PATIENCE if request.subresource == "exec" else PATIENCE
+        self.client.send(request, self.answered, (call, request.verb), None, timeout)
 
     def connect_anew(self) -> None:
         """Open another connection for another program, as each kubectl does. The old one may lead to an API

@@ -56,16 +56,10 @@ class LoadBalancer(Component):
 
     def start(self) -> None:
         """Distribute the first checks over the period."""
-        for place, backend in enumerate(self.backends, start=1):
-            delay = CHECK_PERIOD * place // len(self.backends)
-            self.arm(
-                f"check {backend.address}",
-                delay,
-                self.check,
-                backend,
-                (),
-                f"Then it asks whether {backend.address} is ready.",
-            )
+        for number, backend in enumerate(self.backends, start=1):
+            delay = CHECK_PERIOD * number // len(self.backends)
+            then = f"Then it asks whether {backend.address} is ready."
+            self.arm(f"check {backend.address}", delay, self.check, backend, then=then)
 
     def receive(self, message: object, sender: str) -> None:
         match message:
@@ -93,29 +87,24 @@ class LoadBalancer(Component):
         client wants to avoid. A client repeats its request while a server does not answer."""
         if client in self.silent:
             return
-        up = [
+        candidates = [
             backend
             for backend in self.backends_in_turn()
             if backend.is_up and not self.is_refused_by(backend)
         ]
-        chosen = next((backend for backend in up if backend.address != request.avoid), up[0] if up else None)
-        if chosen is None:
+        if not candidates:
             self.send(client, NoBackend(), ())
             return
+        chosen = next((backend for backend in candidates if backend.address != request.avoid), candidates[0])
         self.turn = (self.backends.index(chosen) + 1) % len(self.backends)
         if self.reaches(chosen):
             self.send(client, ConnectionOpened(chosen.address), ())
             return
         self.silent[client] = chosen.address
         because = merge(self.silence_causes(0, chosen.address.partition("/")[0]), self.world.because)
-        self.arm(
-            f"connect {client}",
-            CONNECT_TIMEOUT,
-            self.redispatch,
-            client,
-            (self.record(BackendSilent(chosen.address, client, 0), because),),
-            f"Then it sends {client} to another API server.",
-        )
+        number = self.record(BackendSilent(chosen.address, client, 0), because)
+        then = f"Then it sends {client} to another API server."
+        self.arm(f"connect {client}", CONNECT_TIMEOUT, self.redispatch, client, because=(number,), then=then)
 
     def redispatch(self, client: str) -> None:
         """A server has not answered in time: choose another one."""
@@ -132,7 +121,9 @@ class LoadBalancer(Component):
         no time."""
         machine = self.world.machines.get(backend.address.partition("/")[0])
         return (
-            machine is not None and machine.power and self.world.reaches(self.address, backend.address, None)
+            machine is not None
+            and machine.power
+            and self.world.reaches(self.address, backend.address, via=None)
         )
 
     def is_refused_by(self, backend: Backend) -> bool:
@@ -156,29 +147,23 @@ class LoadBalancer(Component):
         backend.pending_check = self.last_check_id
         self.send(backend.address, ReadyCheck(backend.pending_check), ())
         period = CHECK_PERIOD if backend.is_up else CHECK_PERIOD_DOWN
-        self.arm(
-            f"check {backend.address}",
-            period,
-            self.on_check_due,
-            backend,
-            (),
-            f"Then it asks whether {backend.address} is ready.",
-        )
+        then = f"Then it asks whether {backend.address} is ready."
+        self.arm(f"check {backend.address}", period, self.on_check_due, backend, then=then)
 
     def on_check_due(self, backend: Backend) -> None:
         """Start the next check. If the last one has no answer yet, it has failed."""
         if backend.pending_check:
-            self.count_result(backend, False, "no answer to the health check")
+            self.count_result(backend, has_passed=False, why="no answer to the health check")
         self.check(backend)
 
-    def handle_readiness(self, backend: Backend | None, answer: Readiness) -> None:
+    def handle_readiness(self, backend: Backend | None, readiness: Readiness) -> None:
         """Handle the answer to a check."""
-        if backend is not None and backend.pending_check == answer.id:
+        if backend is not None and backend.pending_check == readiness.id:
             backend.pending_check = 0
             self.count_result(
                 backend,
-                answer.code == 200,
-                f"{answer.failed} check failed" if answer.failed else "",
+                readiness.code == 200,
+                f"{readiness.failed} check failed" if readiness.failed else "",
                 self.world.because,
             )
 
@@ -187,31 +172,25 @@ class LoadBalancer(Component):
         backend = self.find_backend(address)
         if backend is not None and backend.pending_check:
             backend.pending_check = 0
-            self.count_result(backend, False, "connection refused")
+            self.count_result(backend, has_passed=False, why="connection refused")
 
-    def count_result(self, backend: Backend, is_good: bool, why: str, because: Causes = ()) -> None:
+    def count_result(self, backend: Backend, has_passed: bool, why: str, because: Causes = ()) -> None:
         """Count a check result, and change the state of the server after two contradicting results in a row.
 
         `because`: the causes of the result.
         """
-        if is_good == backend.is_up:
+        if has_passed == backend.is_up:
             backend.streak = 0
             return
         backend.streak += 1
-        if backend.streak < (RISE if is_good else FALL):
+        if backend.streak < (RISE if has_passed else FALL):
             return
-        backend.is_up, backend.streak = is_good, 0
-        last = self.world.last_state_change(backend.address.partition("/")[0])
-        if is_good:
-            because = (
-                (last,)
-                if last > backend.down_change
-                else (backend.down_change,)
-                if backend.down_change
-                else ()
-            )
-            self.record(BackendUp(backend.address), because)
+        backend.is_up, backend.streak = has_passed, 0
+        last_change = self.world.last_state_change(backend.address.partition("/")[0])
+        if has_passed:
+            cause = max(last_change, backend.down_change)
+            self.record(BackendUp(backend.address), (cause,) if cause else ())
         else:
             backend.down_change = self.record(
-                BackendDown(backend.address, why), because or ((last,) if last else ())
+                BackendDown(backend.address, why), because or ((last_change,) if last_change else ())
             )

@@ -336,7 +336,9 @@ class Programs:
             own.size = own.image_bytes = sum(len(text or "") for text in own.contents.values())
             places = [self.place(sandbox, mount) for mount in process.config.mounts]
             config = process.config
-            process.files = Files(own, places, self.space, config.user.id == 0, config.has_fixed_root)
+            process.files = Files(
+                own, places, self.space, runs_as_root=config.user.id == 0, is_read_only=config.has_fixed_root
+            )
         return process.files
 
     def update_control_group(self, process: Process) -> None:

@@ -392,7 +392,7 @@ class Surroundings:
         if server is None:
             return HttpResponse(error=TIMED_OUT)
         read = DirectRead(server, request.path, partial(self.api_answered, later, world.now))
-        if answer := read.send(request.token, request.method, request.patience):
+        if answer := read.send(request.token, request.method, request.client_timeout):
             return HttpResponse(*answer, address=API_SERVER, took=API_TIME)
         return HttpResponse(later=later)
 

@@ -108,8 +108,8 @@ class Scheduler(Component):
         self.election.release()
 
     def receive(self, message: object, sender: str) -> None:
-        taken = self.client.handle(message, sender)
-        assert taken, f"{self.address} cannot be sent {message!r}"
+        is_handled = self.client.handle(message, sender)
+        assert is_handled, f"{self.address} cannot be sent {message!r}"
 
     def failed_checks(self) -> tuple[str, ...]:
         """A scheduler is ready when it has read the cluster, which a real standby does, too."""
@@ -138,12 +138,12 @@ class Scheduler(Component):
                 self.client, resource, then=handler, then_synced=self.on_synced, begins_with=claims
             )
         self.volumes = Volumes(self.informers)
-        rare = {
+        rare_kinds = {
             BUDGETS: None,
             **dict.fromkeys((CSI_NODES, CSI_DRIVERS, CSI_CAPACITIES), self.on_class_event),
             **dict.fromkeys((DEVICE_CLAIMS, DEVICE_CLASSES), self.on_device_event),
         }
-        for resource, then in rare.items():
+        for resource, then in rare_kinds.items():
             self.informers[resource] = Informer(
                 self.client, resource, then=then, then_synced=self.on_synced, woken_by=self.informers["nodes"]
             )
@@ -222,13 +222,13 @@ class Scheduler(Component):
             return False
         before, after = self.unschedulable[key], PodInfo(new)
         self.unschedulable[key] = after
-        like = {  # the event to which a change of the pod amounts
+        is_equivalent_to = {  # the event to which a change of the pod amounts
             "node taints changed": before.tolerations != after.tolerations,
             "node room changed": before.requests != after.requests,
             "pod labels changed": before.labels != after.labels,
         }
         plugins = self.queue.pods[key].refused_by
-        return not any(like.get(event) for plugin in plugins for event in self.retry_on[plugin])
+        return not any(is_equivalent_to.get(event) for plugin in plugins for event in self.retry_on[plugin])
 
     def on_device_event(self, event: Event) -> None:
         """Retry the pods that wait for a ResourceClaim or a DeviceClass."""
@@ -239,8 +239,8 @@ class Scheduler(Component):
 
     def on_claim_event(self, event: Event) -> None:
         """Bind the pods whose claims are now all bound, and retry others."""
-        for decided in list(self.waiting_for_claims.values()):
-            self.bind_if_claims_are_bound(decided)
+        for assumed in list(self.waiting_for_claims.values()):
+            self.bind_if_claims_are_bound(assumed)
         self.retry_pods("claim changed", event.because)
 
     def on_volume_event(self, event: Event) -> None:
@@ -320,28 +320,30 @@ class Scheduler(Component):
         if document is not None and document["metadata"]["uid"] == queued.uid:
             pod = PodInfo(document)
             cycle = self.new_cycle()
-            held = self.reserve_nominated(pod) if self.nominated else []
+            reserved = self.reserve_nominated(pod) if self.nominated else []
             try:
                 with budget(EVENT_COST_MAX):
                     outcome = self.framework.choose(pod, cycle, self.nominated.get(pod.key, (pod, ""))[1])
             except TooExpensive:
                 outcome = NoFit(TOO_EXPENSIVE, ())
-            addition = "" if isinstance(outcome, Choice) else self.preempt(pod, queued, outcome, cycle)
-            for key in held:
+            preemption_message = (
+                "" if isinstance(outcome, Choice) else self.preempt(pod, queued, outcome, cycle)
+            )
+            for key in reserved:
                 self.snapshot.remove(key)
             if isinstance(outcome, Choice):
                 self.nominated.pop(pod.key, None)
                 self.assume(pod, queued, outcome, cycle.prepared.get("claims", []))
             else:
-                self.mark_unschedulable(pod, queued, outcome, addition)
+                self.mark_unschedulable(pod, queued, outcome, preemption_message)
         self.start_cycle()
 
     def assume(self, pod: PodInfo, queued: QueuedPod, choice: Choice, claims: list[Document]) -> None:
         """Count the pod on its node, and bind it when its claims are bound."""
         # A pod that is older than the election was waiting for a leader, so that is a cause as well.
-        able = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
-        waited = able if able > queued.because[:1] else ()
-        because = self.record(
+        able_since = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
+        wait_causes = able_since if able_since > queued.because[:1] else ()
+        number = self.record(
             PodScheduledTo(
                 pod.key,
                 choice.node,
@@ -350,70 +352,70 @@ class Scheduler(Component):
                 self.address,
                 queued.attempts,
             ),
-            merge(queued.because, waited),
+            merge(queued.because, wait_causes),
         )
         decisions = self.volumes.decide(claims, self.snapshot.nodes[choice.node]) if claims else None
         self.snapshot.place(pod, choice.node, is_assumed=True)
-        decided = AssumedPod(pod, queued, choice.node, (because,))
+        assumed = AssumedPod(pod, queued, choice.node, (number,))
         if decisions:
-            self.bind_claims(decided, decisions)
+            self.bind_claims(assumed, decisions)
         else:
-            self.bind(decided)
+            self.bind(assumed)
 
-    def bind_claims(self, decided: AssumedPod, decisions: list[Decision]) -> None:
+    def bind_claims(self, assumed: AssumedPod, decisions: list[Decision]) -> None:
         """Reserve volumes for the claims of a pod, or request their provisioning on its node."""
-        self.waiting_for_claims[decided.pod.key] = decided
+        self.waiting_for_claims[assumed.pod.key] = assumed
         for decision in decisions:
-            resource, document, changes = self.volumes.changes(decision, decided.node)
+            resource, document, changes = self.volumes.changes(decision, assumed.node)
             self.client.patch(
                 resource,
                 document["metadata"]["name"],
                 document["metadata"].get("namespace"),
                 changes,
                 then=self.on_claim_reply,
-                argument=decided,
-                because=decided.because,
+                argument=assumed,
+                because=assumed.because,
             )
         self.arm(
-            f"volumes: {decided.pod.key}",
+            f"volumes: {assumed.pod.key}",
             VOLUMES_TIMEOUT,
             self.on_volumes_timeout,
-            decided,
-            decided.because,
-            f"Then it stops waiting for the volumes of {decided.pod.key}.",
+            assumed,
+            assumed.because,
+            f"Then it stops waiting for the volumes of {assumed.pod.key}.",
         )
 
-    def on_claim_reply(self, reply: Reply, decided: AssumedPod) -> None:
+    def on_claim_reply(self, reply: Reply, assumed: AssumedPod) -> None:
         """Handle the reply to a decision about a claim."""
-        if not reply.ok and self.waiting_for_claims.pop(decided.pod.key, None) is not None:
-            self.disarm(f"volumes: {decided.pod.key}")
-            self.volumes.forget(decided.pod)
-            self.fail_binding(decided, reply.message or reply.reason)
+        if not reply.ok and self.waiting_for_claims.pop(assumed.pod.key, None) is not None:
+            self.disarm(f"volumes: {assumed.pod.key}")
+            self.volumes.forget(assumed.pod)
+            self.fail_binding(assumed, reply.message or reply.reason)
 
-    def on_volumes_timeout(self, decided: AssumedPod) -> None:
+    def on_volumes_timeout(self, assumed: AssumedPod) -> None:
         """Give up on a pod whose claims were not bound in time."""
-        if self.waiting_for_claims.pop(decided.pod.key, None) is not None:
-            self.volumes.forget(decided.pod)
-            self.fail_binding(decided, "binding volumes: context deadline exceeded")
+        if self.waiting_for_claims.pop(assumed.pod.key, None) is not None:
+            self.volumes.forget(assumed.pod)
+            self.fail_binding(assumed, "binding volumes: context deadline exceeded")
 
-    def bind_if_claims_are_bound(self, decided: AssumedPod) -> None:
+    def bind_if_claims_are_bound(self, assumed: AssumedPod) -> None:
         """Bind a pod if all its claims are bound."""
         claims = self.volumes.cached(CLAIMS)
-        keys = [f"{decided.pod.namespace}/{name}" for name in claim_names(decided.pod.document)]
+        keys = [f"{assumed.pod.namespace}/{name}" for name in claim_names(assumed.pod.document)]
         if all(key in claims and is_bound(claims[key]) for key in keys):
-            del self.waiting_for_claims[decided.pod.key]
-            self.disarm(f"volumes: {decided.pod.key}")
-            self.bind(decided)
+            del self.waiting_for_claims[assumed.pod.key]
+            self.disarm(f"volumes: {assumed.pod.key}")
+            self.bind(assumed)
 
-    def bind(self, decided: AssumedPod) -> None:
+    def bind(self, assumed: AssumedPod) -> None:
         """Send the binding of a pod to the API server."""
-        pod = decided.pod
+        pod = assumed.pod
         namespace, name = split_key(pod.key)
         binding = {
             "apiVersion": "v1",
             "kind": "Binding",
             "metadata": {"name": name, "namespace": namespace, "uid": pod.uid},
-            "target": {"apiVersion": "v1", "kind": "Node", "name": decided.node},
+            "target": {"apiVersion": "v1", "kind": "Node", "name": assumed.node},
         }
         self.client.create(
             "pods",
@@ -422,13 +424,13 @@ class Scheduler(Component):
             name,
             "binding",
             then=self.on_binding_reply,
-            argument=decided,
-            because=decided.because,
+            argument=assumed,
+            because=assumed.because,
         )
 
-    def on_binding_reply(self, reply: Reply, decided: AssumedPod) -> None:
+    def on_binding_reply(self, reply: Reply, assumed: AssumedPod) -> None:
         """Handle the reply to a binding."""
-        pod, _, node, because = decided
+        pod, _, node, because = assumed
         if reply.ok:
             self.events.record(
                 with_kind(pod.document),
@@ -438,11 +440,11 @@ class Scheduler(Component):
                 merge(reply.because, because),
             )
         else:
-            self.fail_binding(decided, reply.message or reply.reason)
+            self.fail_binding(assumed, reply.message or reply.reason)
 
-    def fail_binding(self, decided: AssumedPod, why: str) -> None:
+    def fail_binding(self, assumed: AssumedPod, why: str) -> None:
         """Remove a pod from its node, and schedule it again after a back-off."""
-        pod, queued, node, because = decided
+        pod, queued, node, because = assumed
         if pod.key not in self.snapshot.assumed:
             # meanwhile the informer saw the binding or the deletion of the pod
             return
@@ -473,15 +475,15 @@ class Scheduler(Component):
     def reserve_nominated(self, pod: PodInfo) -> list[str]:
         """Count nominated pods on their nodes, so that `pod` does not take their room, except those of lower
         priority. Returns their keys."""
-        held = []
+        reserved = []
         for key, (other, node) in list(self.nominated.items()):
             if key not in self.informers["pods"].cache or key in self.snapshot.placed:
                 del self.nominated[key]
             elif key != pod.key and other.priority >= pod.priority and node in self.snapshot.nodes:
                 self.snapshot.forget_counts()
                 self.snapshot.place(other, node)
-                held.append(key)
-        return held
+                reserved.append(key)
+        return reserved
 
     def preempt(self, pod: PodInfo, queued: QueuedPod, outcome: NoFit, cycle: Cycle) -> str:
         """Delete pods of lower priority if this makes room for `pod`. Otherwise return the reason, which is
@@ -491,8 +493,8 @@ class Scheduler(Component):
         pods = self.informers["pods"].cache
         if pod.key in self.nominated:
             node = self.snapshot.nodes.get(self.nominated[pod.key][1])
-            there = node.pods.values() if node is not None else ()
-            if any(each.is_terminating and each.priority < pod.priority for each in there):
+            neighbours = node.pods.values() if node is not None else ()
+            if any(other.is_terminating and other.priority < pod.priority for other in neighbours):
                 return f" preemption: {WAITING}"
             del self.nominated[pod.key]
         budgets = list(self.informers[BUDGETS].cache.values())
@@ -507,7 +509,7 @@ class Scheduler(Component):
                 self.evict(pods[key], f"Preempted by pod {pod.uid} on node {candidate.node}", number)
         return ""
 
-    def evict(self, victim: Document, why: str, number: int) -> None:
+    def evict(self, victim: Document, why: str, cause: int) -> None:
         """Delete a pod to make room."""
         namespace, name = split_key(key_of(victim))
         condition = {
@@ -520,29 +522,30 @@ class Scheduler(Component):
             "lastTransitionTime": timestamp(self.clock),
         }
         changes = {"status": {"conditions": with_condition(victim, condition)}}
-        self.client.patch("pods", name, namespace, changes, "status", because=(number,))
+        self.client.patch("pods", name, namespace, changes, "status", because=(cause,))
         options = {"preconditions": {"uid": victim["metadata"]["uid"]}}
-        self.client.delete("pods", name, namespace, options, because=(number,))
-        self.events.record(with_kind(victim), "Normal", "Preempted", why, (number,))
+        self.client.delete("pods", name, namespace, options, because=(cause,))
+        self.events.record(with_kind(victim), "Normal", "Preempted", why, (cause,))
 
-    def mark_unschedulable(self, pod: PodInfo, queued: QueuedPod, outcome: NoFit, addition: str) -> None:
+    def mark_unschedulable(
+        self, pod: PodInfo, queued: QueuedPod, outcome: NoFit, preemption_message: str
+    ) -> None:
         """Put an unschedulable pod back into the queue and write the reason into its status.
 
-        `addition`: the message of preemption, if it is not possible.
+        `preemption_message`: the message of preemption, if it is not possible.
         """
-        message, nominated = outcome.message + addition, self.nominated.get(pod.key, (pod, None))[1]
+        message = outcome.message + preemption_message
+        _, nominated = self.nominated.get(pod.key, (pod, None))
         plugins = tuple(dict.fromkeys(verdict.plugin for verdict in outcome.verdicts)) or tuple(self.retry_on)
         self.unschedulable[pod.key] = pod
         self.queue.add_unschedulable(queued, plugins, self.world.now)
         if self.due("scheduler: flush") is None:
             self.arm("scheduler: flush", FLUSH_PERIOD, self.flush, then=THEN_FLUSH)
-        current, generation = (
-            find_condition(pod.document, "PodScheduled"),
-            get(pod.document, "metadata.generation"),
-        )
+        current = find_condition(pod.document, "PodScheduled") or {}
+        generation = get(pod.document, "metadata.generation")
+        was_unschedulable = current.get("status") == "False"
         if (
-            current is not None
-            and current.get("status") == "False"
+            was_unschedulable
             and (current.get("message"), current.get("observedGeneration")) == (message, generation)
             and nominated == pod.document["status"].get("nominatedNodeName")
         ):
@@ -562,22 +565,13 @@ class Scheduler(Component):
             "observedGeneration": generation,
             "message": message,
             "lastProbeTime": None,
-            "lastTransitionTime": current.get("lastTransitionTime", now)
-            if current and current.get("status") == "False"
-            else now,
+            "lastTransitionTime": current.get("lastTransitionTime", now) if was_unschedulable else now,
         }
         changes: Document = {"conditions": with_condition(pod.document, condition)}
         if nominated != pod.document["status"].get("nominatedNodeName"):
             changes["nominatedNodeName"] = nominated
         namespace, name = split_key(pod.key)
-        self.client.patch(
-            "pods",
-            name,
-            namespace,
-            {"status": changes},
-            "status",
-            because=(number,),
-        )
+        self.client.patch("pods", name, namespace, {"status": changes}, "status", because=(number,))
 
     def flush(self, _: None) -> None:
         """Retry the pods that have been unschedulable for five minutes."""

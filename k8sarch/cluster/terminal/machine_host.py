@@ -19,8 +19,8 @@ from ..client.dialing import BALANCER, PORT, look_up
 from ..cni.address_plan import node_address
 from ..cni.connections import REFUSED, TIMED_OUT
 from ..etcd.member import EtcdMember
-from ..etcd.urls import ANY, LOOPBACK
 from ..installation.downloads import download
+from ..kernel.addresses import ANY_ADDRESS, LOOPBACK
 from ..kernel.clock import days
 from ..kernel.component import FROZEN, Component
 from ..kernel.cost import charge
@@ -113,7 +113,7 @@ class MachineHost(Host):
                 continue
             if not self.reaches(machine, process):
                 return HttpResponse(error=TIMED_OUT)
-            if not any(each in ((ANY, port), (address, port)) for each in sockets_of(invocation)):
+            if not any(each in ((ANY_ADDRESS, port), (address, port)) for each in sockets_of(invocation)):
                 return HttpResponse(error=REFUSED)
             return self.ask_component(machine.components[process], request)
         return None
@@ -128,7 +128,7 @@ class MachineHost(Host):
         if balancer.alive == FROZEN:
             return NO_ANSWER
         server = next_server(world, BALANCER)
-        if server and not world.has_other_port(server.address, PORT):
+        if server and server.machine.invocations[server.name].main_port == PORT:
             return self.ask_component(server, request)
         return HttpResponse(error=EMPTY)
 
@@ -142,7 +142,7 @@ class MachineHost(Host):
             answer = DirectRead(component, request.path, lambda *_: None).send(
                 request.token, request.method, 0
             )
-            assert answer is not None, "a request without patience is answered at once"
+            assert answer is not None, "a request without a timeout is answered at once"
             return HttpResponse(*answer)
         if request.port == KUBELET_PORT:
             return HttpResponse(401, "Unauthorized")

@@ -65,9 +65,10 @@ def split_commands(script: str) -> list[str]:
 
 
 def unwrap(line: str) -> tuple[str, str]:
-    """Return the machine and what was typed there, for a line of a session. For another: "" and the line."""
-    found = IN_SESSION.fullmatch(line)
-    if found is None:
+    """Split a line of an ssh session into the machine and what was typed there. For any other line, the
+    machine is ""."""
+    match = IN_SESSION.fullmatch(line)
+    if match is None:
         return "", line
-    machine, typed = found.groups()
+    machine, typed = match.groups()
     return machine, typed[1:-1].replace("'\\''", "'") if typed[0] == typed[-1] == "'" else typed

@@ -85,24 +85,24 @@ def plugins_for(phase: str, verb: str, plural: str, subresource: str | None) -> 
 
 
 def chosen(phase: str, attempt: Attempt, objects: Objects) -> tuple[Plugin, ...]:
-    """The functions of a phase for a write. All custom kinds have the same ones."""
+    """Return the enabled plugins of a phase for a write. All custom kinds have the same ones."""
     plural = attempt.kind.plural
     plugins = plugins_for(phase, attempt.verb, plural if plural in BY_PLURAL else "", attempt.subresource)
-    off = objects.settings.plugins_off
-    return tuple(each for each in plugins if plugin_name(each) not in off) if off else plugins
+    disabled = objects.settings.plugins_off
+    return tuple(plugin for plugin in plugins if plugin_name(plugin) not in disabled) if disabled else plugins
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
     """Run the mutating phase, each plugin with the document that the previous one returned. If a policy or a
     webhook has changed the object, all plugins run a second time."""
-    is_changed = False
+    must_repeat = False
     for plugin in chosen("admit", attempt, objects):
         document = call(plugin, attempt, objects)
         if document is not attempt.document:
             objects.changes.append((plugin_name(plugin), attempt.document, document))
             attempt = attempt._replace(document=document)
-            is_changed = is_changed or plugin in REPEATING
-    if is_changed and not attempt.is_repeated:
+            must_repeat = must_repeat or plugin in REPEATING
+    if must_repeat and not attempt.is_repeated:
         return admit(attempt._replace(is_repeated=True), objects)
     return attempt.document
 

@@ -29,17 +29,18 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         key, before = f"policy {binding['metadata']['name']}", attempt.document
         if attempt.is_repeated and key not in attempt.reinvoked:
             continue
-        evaluation, matched = Evaluation(), matched._replace(document=before)
+        evaluation = Evaluation()
+        matched = matched._replace(document=before)
         try:
             with budget(COST_MAX):
-                for names in scopes(policy["spec"], binding["spec"], matched, objects, evaluation):
+                for variables in scopes(policy["spec"], binding["spec"], matched, objects, evaluation):
                     for mutation in policy["spec"].get("mutations") or ():
-                        matched = matched._replace(document=mutated(matched, mutation, names, evaluation))
-                        names["object"] = shown(matched)
+                        matched = matched._replace(document=mutated(matched, mutation, variables, evaluation))
+                        variables["object"] = shown(matched)
         except (Broken, StatusError) as error:
             if policy["spec"].get("failurePolicy") != "Ignore":
-                named = f"'{policy['metadata']['name']}' with binding '{binding['metadata']['name']}'"
-                why = f"policy {named} denied request: {error}"
+                subject = f"'{policy['metadata']['name']}' with binding '{binding['metadata']['name']}'"
+                why = f"policy {subject} denied request: {error}"
                 raise DeniedByPolicy(attempt.kind.qualified(), attempt.name, why, "Invalid") from error
         attempt.record_call(key, policy["spec"], matched.document != before)
         if matched.document != before:
@@ -47,15 +48,17 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     return attempt.document
 
 
-def mutated(attempt: Attempt, mutation: Document, names: dict[str, Any], evaluation: Evaluation) -> Document:
+def mutated(
+    attempt: Attempt, mutation: Document, variables: dict[str, Any], evaluation: Evaluation
+) -> Document:
     """The object after one mutation. Raises Broken and StatusError."""
     document = shown(attempt)
     if mutation.get("patchType") == "JSONPatch":
-        operations = computed(mutation["jsonPatch"]["expression"], names, evaluation)
+        operations = computed(mutation["jsonPatch"]["expression"], variables, evaluation)
         new = json_patched(document["kind"], document, operations)
     else:
-        part = computed(mutation["applyConfiguration"]["expression"], names, evaluation)
-        if not isinstance(part, dict):
+        partial_object = computed(mutation["applyConfiguration"]["expression"], variables, evaluation)
+        if not isinstance(partial_object, dict):
             raise Broken("type mismatch: the expression must evaluate to an Object")
-        new = merge(shape_for(attempt.kind), document, part)
+        new = merge(shape_for(attempt.kind), document, partial_object)
     return accepted(attempt, new)

@@ -9,20 +9,29 @@ from ..managed_fields import UNOWNED, UNOWNED_METADATA
 from .attempt import Attempt
 
 
-def accepted(attempt: Attempt, new: Document) -> Document:
-    """The changed object with its default values. Fields that the server controls do not change. A removed
-    struct becomes empty. Raises StatusError, TooExpensive."""
-    kind, document = attempt.kind, attempt.document
-    if other := converters(kind, attempt.matched_version):
-        new = other.converted(new)
-    kept = ("apiVersion", "kind") if attempt.subresource == "status" else UNOWNED
-    new = {**new, **{field: document[field] for field in kept if field in document}}
-    charge_document(new, 3)
-    if document["kind"] != kind.kind:  # what a subresource receives, such as a Scale
-        return {**conformed(document["kind"], new)[0], "metadata": document["metadata"]}
-    decoded = kind.decoded(new) if issubclass(kind, CustomResource) else conformed(kind.kind, new, document)
-    kind.check_decoded(decoded[0])
-    emptied: Document = {field: {} for field, value in document.items() if isinstance(value, dict)}
-    old, metadata = document["metadata"], decoded[0].get("metadata") or {}
-    ours = {field: old[field] for field in UNOWNED_METADATA if field in old}
-    return kind.defaulted({**emptied, **decoded[0], "metadata": {**metadata, **ours}})
+def accepted(attempt: Attempt, mutated: Document) -> Document:
+    """Return the object of `attempt` as a policy or a webhook has changed it, with its default values.
+
+    Fields that the server controls do not change. A removed struct becomes empty.
+    Raises StatusError and TooExpensive.
+    """
+    kind, original = attempt.kind, attempt.document
+    if version := converters(kind, attempt.matched_version):
+        mutated = version.converted(mutated)
+    protected = ("apiVersion", "kind") if attempt.subresource == "status" else UNOWNED
+    mutated = {**mutated, **{field: original[field] for field in protected if field in original}}
+    charge_document(mutated, 3)
+    if original["kind"] != kind.kind:  # what a subresource receives, such as a Scale
+        decoded, _ = conformed(original["kind"], mutated)
+        return {**decoded, "metadata": original["metadata"]}
+    if issubclass(kind, CustomResource):
+        decoded, _ = kind.decoded(mutated)
+    else:
+        decoded, _ = conformed(kind.kind, mutated, original)
+    kind.check_decoded(decoded)
+    empty_structs: Document = {field: {} for field, value in original.items() if isinstance(value, dict)}
+    server_fields = {
+        name: original["metadata"][name] for name in UNOWNED_METADATA if name in original["metadata"]
+    }
+    metadata = {**(decoded.get("metadata") or {}), **server_fields}
+    return kind.defaulted({**empty_structs, **decoded, "metadata": metadata})

@@ -7,7 +7,7 @@ Source: `k8s.io/kubectl/pkg/cmd/apply` (apply.go, patcher.go, prune.go, apply_vi
 apply_set_last_applied.go), `pkg/util/prune/prune.go`.
 """
 
-from typing import ClassVar
+from typing import ClassVar, NamedTuple
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document, get, replaced, without
@@ -46,6 +46,15 @@ PRUNED = "cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv"  # wit
 APPLY_FLAGS = (*FILE_FLAGS, "selector", "server-side", "force-conflicts", "field-manager")
 
 
+class PendingWrite(NamedTuple):
+    """A request that applies one manifest."""
+
+    target: Reference
+    operation: str  # printed on success, such as "created"
+    live: Document | None = None  # the object before the request
+    error_context: str = ""  # printed before the error of the server
+
+
 class Apply(CreatingVerb):
     """Creates or updates objects from manifests."""
 
@@ -80,13 +89,14 @@ class Apply(CreatingVerb):
         self.check_flags()
         self.deletion = Deletion(self)
         self.wanted = self.manifests()
-        self.pruned_kinds = [allowed_kind(each) for each in arguments.values("prune-allowlist")]
+        self.pruned_kinds = [allowed_kind(text) for text in arguments.values("prune-allowlist")]
         if arguments.has("prune") and not self.pruned_kinds:
             self.pruned_kinds = [kind_named(word) for word in PRUNED.split()]
 
     def check_flags(self) -> None:
         """Raise UsageError for flags that contradict each other."""
-        has, is_server_side = self.arguments.has, self.arguments.has("server-side")
+        has = self.arguments.has
+        is_server_side = has("server-side")
         mistakes = {
             "--force-conflicts only works with --server-side": has("force-conflicts") and not is_server_side,
             "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)": (
@@ -102,8 +112,8 @@ class Apply(CreatingVerb):
             "--subresource can only be specified for --server-side": has("subresource")
             and not is_server_side,
         }
-        for text, is_made in mistakes.items():
-            if is_made:
+        for text, applies in mistakes.items():
+            if applies:
                 raise UsageError(f"error: {text}")
 
     def begin(self) -> None:
@@ -114,29 +124,23 @@ class Apply(CreatingVerb):
 
     def send(self, target: Reference) -> None:
         """Send the manifest, or get the object to find out whether it exists."""
-        prefix = get(target.manifest or {}, "metadata.generateName")
-        if not target.name and prefix:
-            self.print_error(f"error: from {prefix}: cannot use generate name with apply")
+        generate_name = get(target.manifest or {}, "metadata.generateName")
+        if not target.name and generate_name:
+            self.print_error(f"error: from {generate_name}: cannot use generate name with apply")
         elif not target.name:
             self.print_error(f"error: {when_retrieving(target)}resource name may not be empty")
         elif self.arguments.has("server-side"):
-            self.send_manifest(target, None)
+            self.send_manifest(target, live=None)
         else:
             self.fetch(target, self.on_get_reply)
 
     def send_manifest(self, target: Reference, live: Document | None) -> None:
         """Let the server apply the manifest."""
         options = {**self.write_options, "patchType": "apply", "force": self.arguments.has("force-conflicts")}
-        asked, manifest = (target, "serverside-applied", live, ""), self.recorded(target.manifest or {})
-        self.request(
-            "patch",
-            target,
-            self.on_write_reply,
-            asked,
-            manifest,
-            options,
-            self.arguments.flags.get("subresource"),
-        )
+        write = PendingWrite(target, "serverside-applied", live)
+        manifest = self.recorded(target.manifest or {})
+        subresource = self.arguments.flags.get("subresource")
+        self.request("patch", target, self.on_write_reply, write, manifest, options, subresource)
 
     def desired_object(self, target: Reference) -> Document:
         """Return what the object should become."""
@@ -159,10 +163,10 @@ class Apply(CreatingVerb):
         """Create an object."""
         document = self.desired_object(target)
         if self.dry_run == "client":
-            self.report_applied(target, operation, None, document)
+            self.report_applied(target, operation, live=None, result=document)
         else:
-            asked = (target, operation, None, when("creating", target.source))
-            self.request("create", target, self.on_write_reply, asked, document, self.write_options)
+            write = PendingWrite(target, operation, error_context=when("creating", target.source))
+            self.request("create", target, self.on_write_reply, write, document, self.write_options)
 
     def update(self, target: Reference, live: Document) -> None:
         """Patch an object that exists."""
@@ -180,18 +184,17 @@ class Apply(CreatingVerb):
             context = f"error when applying patch:\n{go_json(patch)}\nto:\n{identity_of(target)}\n"
             context += f'for: "{target.source}": {when("patching", target.source)}'
             options = {**self.write_options, "patchType": patch_type}
-            self.request(
-                "patch", target, self.on_write_reply, (target, "configured", live, context), patch, options
-            )
+            write = PendingWrite(target, "configured", live, context)
+            self.request("patch", target, self.on_write_reply, write, patch, options)
 
     def check_live(self, target: Reference, live: Document) -> None:
         """Warn about an object that was not applied before."""
         if get(live, ANNOTATION) is None:
             self.warn(f"resource {target.kind.plural.partition('.')[0]}/{target.name} {NO_ANNOTATION}")
 
-    def on_write_reply(self, reply: Reply, asked: tuple[Reference, str, Document | None, str]) -> None:
-        """Handle the reply for one object. `asked`: also the object before, and the context of an error."""
-        target, operation, live, context = asked
+    def on_write_reply(self, reply: Reply, write: PendingWrite) -> None:
+        """Report the result for one object. With --force, replace an object that cannot be patched."""
+        target, operation, live, context = write
         if reply.ok:
             self.report_applied(target, operation, live, reply.body)
         elif reply.reason == "Conflict" and self.arguments.has("server-side"):
@@ -231,7 +234,7 @@ class Apply(CreatingVerb):
 
     def prunable_collections(self) -> list[Reference]:
         """Return the collections to look through."""
-        namespaces = sorted({each.namespace for each in self.wanted if each.namespace})
+        namespaces = sorted({target.namespace for target in self.wanted if target.namespace})
         kinds = self.pruned_kinds
         return [
             *(Reference(kind, "", name) for name in namespaces for kind in kinds if kind.namespaced),
@@ -242,11 +245,13 @@ class Apply(CreatingVerb):
         self.request("list", target, self.on_list_reply, target.kind, options=self.selectors)
 
     def on_list_reply(self, reply: Reply, kind: type[Resource]) -> None:
-        kept = {get(each, "metadata.uid") for each in self.results}
+        """Delete the listed objects that were applied earlier, but not by this command."""
+        applied_uids = {get(result, "metadata.uid") for result in self.results}
         if not reply.ok:
             self.print_failure(reply, f"error pruning {kind.api_version}, Kind={kind.kind}: ")
-        for document in reply.body["items"] if reply.ok else ():
-            if get(document, ANNOTATION) is None or document["metadata"]["uid"] in kept:
+        documents = reply.body["items"] if reply.ok else ()
+        for document in documents:
+            if get(document, ANNOTATION) is None or document["metadata"]["uid"] in applied_uids:
                 continue
             if self.dry_run == "client":
                 self.show(kind, document, "pruned")
@@ -295,10 +300,8 @@ def allowed_kind(text: str) -> type[Resource]:
 def identity_of(target: Reference) -> str:
     """Return how the errors of apply name an object."""
     kind = target.kind
-    version, plural = (
-        kind.api_version if kind.group() else f"/{kind.api_version}",
-        kind.plural.partition(".")[0],
-    )
+    version = kind.api_version if kind.group() else f"/{kind.api_version}"
+    plural = kind.plural.partition(".")[0]
     return (
         f'Resource: "{version}, Resource={plural}", GroupVersionKind: "{version}, Kind={kind.kind}"\n'
         f'Name: "{target.name}", Namespace: "{target.namespace or ""}"'

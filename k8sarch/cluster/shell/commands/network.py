@@ -55,7 +55,7 @@ class HttpRequest(NamedTuple):
     method: str = "GET"
     content: str = ""
     media: str = "application/json"  # the type of the content
-    patience: Duration = 0  # of a client that can wait for an answer that comes later
+    client_timeout: Duration = 0  # of a client that can wait for an answer that comes later
     headers: Headers = ()
 
 

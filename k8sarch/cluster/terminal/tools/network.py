@@ -11,7 +11,7 @@ from functools import partial
 
 from ...cni.address_plan import NODE_PREFIX, node_address, pod_range
 from ...cni.dataplane import Dataplane
-from ...etcd.urls import ANY, LOOPBACK
+from ...kernel.addresses import ANY_ADDRESS, LOOPBACK
 from ...kernel.binary import Invocation
 from ...kubectl.printers import aligned
 from ...shell.call import Call, Pause
@@ -28,7 +28,7 @@ SSH_PORT = 22
 def sockets_of(invocation: Invocation) -> list[tuple[str, int]]:
     """Return the addresses and ports on which a component listens."""
     return list(invocation.sockets) or [
-        (LOOPBACK if port in LOOPBACK_PORTS else ANY, port) for port in invocation.ports
+        (LOOPBACK if port in LOOPBACK_PORTS else ANY_ADDRESS, port) for port in invocation.ports
     ]
 
 
@@ -48,11 +48,13 @@ def sockets(call: Call) -> int:
         "t" in options or "u" not in options
     )
     for each in processes_of(call) if shows else ():
-        bound = [(ANY, SSH_PORT)] if each.pid == 1 else []
+        bound = [(ANY_ADDRESS, SSH_PORT)] if each.pid == 1 else []
         if each.component:
             bound = sockets_of(invocations[each.component])
         elif each.container and (process := each.container.process).config.has_host_network:
-            bound = [(ANY, port) for port in process.ports or process.image.ports if process.is_serving]
+            bound = [
+                (ANY_ADDRESS, port) for port in process.ports or process.image.ports if process.is_serving
+            ]
         for address, port in bound:
             if not port or (wanted and port != int(wanted[1])):
                 continue

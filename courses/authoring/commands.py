@@ -9,7 +9,7 @@ from typing import Any
 
 from courses.authoring import texts
 from courses.authoring.objects import Objects, arguments_for, key_of, objects_in
-from k8sarch.cluster import Cluster, Document, NotYaml, documents_in_yaml
+from k8sarch.cluster import Cluster, Document, NotYaml, parse_yaml_documents
 
 HOME = "/root"
 APPLY = re.compile(r"(kubectl apply .*?)(\[\{.*\}\])")  # as the editor of manifests sends it
@@ -32,7 +32,7 @@ def portable(typed: str, cluster: Cluster) -> str:
         if found := APPLY.fullmatch(typed):
             return f"{found[1].strip()} <<'EOF'\n{texts.write(*json.loads(found[2]))}EOF"
         if found := EDITED_OBJECT.fullmatch(typed):
-            typed = _as_patch(documents_in_yaml(found["text"])[0], objects)
+            typed = _as_patch(parse_yaml_documents(found["text"])[0], objects)
     except (NotYaml, ValueError, LookupError, TypeError, AttributeError):  # no object of this cluster
         return typed
     generated = {each["metadata"]["name"]: each for each in objects.values() if _is_generated(each)}

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from courses.catalogue.variant import Variant
-from k8sarch.cluster import spec_from
+from k8sarch.cluster import parse_spec
 from k8sarch.sandbox import api as sandboxes
 
 WAITING = "run 6m"  # until the pods of a lost node are replaced
@@ -35,7 +35,7 @@ async def prove(variant: Variant, owner: str, *, all_ways: bool = False) -> Proo
     if all_ways and variant.number == 0:
         ways["waiting"] = (WAITING,)
     try:
-        found = await sandboxes.play_ways(spec_from(variant.spec), variant.criteria, ways, owner)
+        found = await sandboxes.play_ways(parse_spec(variant.spec), variant.criteria, ways, owner)
     except sandboxes.Unfinished as error:
         return Proof(_("The exercise could not be played."), str(error))
     for name, way in found.items():

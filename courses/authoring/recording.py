@@ -25,8 +25,8 @@ from k8sarch.cluster import (
     Tape,
     command_from,
     seconds,
+    split_session_line,
     typed_in,
-    unwrap,
 )
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks.detours import RUN
@@ -134,7 +134,7 @@ class Recorder:
     def _rewritten(self, line: str) -> str:
         """Return the line for an exercise, or "" if it needs none."""
         typed = typed_in(line)
-        session, inner = SESSION.match(typed), unwrap(typed)[1]
+        session, inner = SESSION.match(typed), split_session_line(typed)[1]
         if session and session["is_new"]:
             self.exports.pop(session["name"], None)
         if sandboxes.is_read_only(line) and not CHANGES_SHELL.search(inner):

@@ -32,7 +32,7 @@ from courses.catalogue.lesson_file import FILE_NAME
 from courses.catalogue.plans import Plan
 from courses.catalogue.what_next import WhatNext
 from courses.catalogue.yaml_text import Mapping
-from k8sarch.cluster import NotYaml, SpecError, documents_in_yaml, spec_from
+from k8sarch.cluster import NotYaml, SpecError, parse_spec, parse_yaml_documents
 
 CONTENT = Path(__file__).parent.parent / "content"
 MODULE_KEYS = {"folder", "title", "icon", "topics"}
@@ -212,8 +212,8 @@ def clusters_in(content: Path) -> dict[str, dict[str, Any]]:
 def _cluster(path: Path) -> dict[str, Any]:
     """Read a cluster file as Kubernetes reads YAML, because it can contain objects. Raises LessonError."""
     try:
-        [data] = documents_in_yaml(path.read_text(encoding="utf-8"))
-        spec_from(data)
+        [data] = parse_yaml_documents(path.read_text(encoding="utf-8"))
+        parse_spec(data)
     except (NotYaml, SpecError, ValueError) as error:
         raise LessonError(path, 1, str(error)) from error
     return data

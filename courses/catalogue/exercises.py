@@ -15,7 +15,7 @@ from courses.catalogue.lesson import LessonError
 from courses.catalogue.variant import VARIANTS, Variant
 from courses.catalogue.yaml_text import Mapping
 from courses.limits import EXERCISE_VALUES_MAX, LESSON_CHARACTERS_MAX
-from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_duration, seconds, spec_from
+from k8sarch.cluster import PAST_MAX, WARM_UP_MAX, parse_duration, parse_spec, seconds
 from k8sarch.sandbox.checks import CHECKS, Part
 from k8sarch.sandbox.checks.detours import RUN
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Criteria, Requirement, command_of
@@ -227,7 +227,7 @@ def _spec(data: Mapping, setup: tuple[str, ...], path: Path | str, line: int) ->
         raise LessonError(path, line + keys.line_of(data, "setup"), message)
     given = CLUSTER | _mapping(data, "cluster", path, line)
     try:
-        return spec_from({**given, "past": past, "warm_up": max(at, 30)}).plain()
+        return parse_spec({**given, "past": past, "warm_up": max(at, 30)}).plain()
     except ValueError as error:
         raise LessonError(path, line + keys.line_of(data, "cluster"), str(error)) from error
 

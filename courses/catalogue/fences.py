@@ -29,7 +29,7 @@ from courses.catalogue.lesson import (
     TaskPart,
 )
 from courses.catalogue.yaml_text import Mapping
-from k8sarch.cluster import NotYaml, documents_in_yaml
+from k8sarch.cluster import NotYaml, parse_yaml_documents
 from k8sarch.diagrams import FIGURES
 from k8sarch.sandbox.checks import (
     CHECKS,
@@ -495,7 +495,7 @@ def _file(name: str, content: str, path: Path | str, line: int) -> File:
     if not FILE_NAME.fullmatch(name):
         raise LessonError(path, line, "a file needs a name such as web.yaml after the word file")
     try:
-        documents_in_yaml(content)
+        parse_yaml_documents(content)
     except NotYaml as error:
         raise LessonError(path, line, f"{name} is not YAML: {error}") from error
     return File(name, content)

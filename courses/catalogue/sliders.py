@@ -9,7 +9,7 @@ from courses.catalogue import experiments, keys
 from courses.catalogue.lesson import Lesson, LessonError, Setting, Slider
 from courses.catalogue.yaml_text import Mapping
 from courses.limits import SLIDER_POSITIONS_MAX
-from k8sarch.cluster import ClusterSpec, SpecError, spec_from
+from k8sarch.cluster import ClusterSpec, SpecError, parse_spec
 from k8sarch.sandbox.checks.experiments import Experiment, Recording
 from k8sarch.sandbox.web.manifest import with_documents
 
@@ -77,7 +77,7 @@ def _filled(text: str, slider: Slider, position: tuple[str, ...]) -> str:
 
 
 def _spec(slider: Slider, position: tuple[str, ...]) -> ClusterSpec:
-    return spec_from(
+    return parse_spec(
         {
             key: _filled(value, slider, position) if isinstance(value, str) else value
             for key, value in slider.cluster.items()

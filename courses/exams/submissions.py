@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from courses.models import ClassExam, ExerciseAttempt, Sitting, Submission
 from courses.practice import attempts, verdicts
-from k8sarch.cluster import SpecError, Tape, spec_from
+from k8sarch.cluster import SpecError, Tape, parse_spec
 from k8sarch.sandbox import api as sandboxes
 
 log = logging.getLogger(__name__)
@@ -22,7 +22,7 @@ log = logging.getLogger(__name__)
 def tape_of(submission: Submission) -> Tape:
     """Raises SpecError if this release cannot build its machines."""
     data = submission.tape
-    return Tape(spec_from(data["spec"]), tuple(map(tuple, data["lines"])), data["release"], data["end"])
+    return Tape(parse_spec(data["spec"]), tuple(map(tuple, data["lines"])), data["release"], data["end"])
 
 
 async def _read(attempt: ExerciseAttempt) -> tuple[UUID, Tape] | None:

@@ -39,18 +39,18 @@ from .api.errors import (
     Unauthorized,
     UnsupportedMediaType,
 )
-from .api.json_problems import json_problem
+from .api.json_problems import find_json_error
 from .api.jsonpath import value_at
-from .api.other_versions import OtherVersion, other_version
+from .api.other_versions import OtherVersion, find_other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
-from .api.taints import tolerated_for
+from .api.taints import toleration_seconds
 from .api.times import EPOCH
-from .api.wall_time import listed_part, moved, moved_body, moved_time
-from .api.yaml_documents import NotYaml, documents_in_yaml
-from .apiserver.discovery import discovered
+from .api.wall_time import entries_field, shift_body_timestamps, shift_timestamp, shift_timestamps
+from .api.yaml_documents import NotYaml, parse_yaml_documents
+from .apiserver.discovery import discovery_document
 from .apiserver.facts import ObjectStored, OverloadBegan, OverloadEnded, RequestRefused, RequestsRejected
-from .apiserver.health import HEALTH
-from .apiserver.openapi import openapi
+from .apiserver.health import HEALTH_PATHS
+from .apiserver.openapi import openapi_document
 from .apiserver.proxied import PROXY_PATH
 from .client.facts import LeadershipAcquired, LeadershipLost
 from .cluster import Cluster
@@ -113,8 +113,8 @@ from .kernel.facts import (
     TerminalWrote,
 )
 from .kernel.journal import Change, Fact
-from .kubectl.parser import in_short
-from .kubelet.admission import requests_of
+from .kubectl.parser import abbreviate_line
+from .kubelet.admission import pod_requests
 from .kubelet.facts import (
     ContainerBackedOff,
     DiskRanShort,
@@ -139,9 +139,9 @@ from .proxy.facts import RulesSynced
 from .runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed, NameLookedUp
 from .scheduler.facts import PodUnschedulable
 from .snapshot import PackedSnapshot, WorldSnapshot
-from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, spec_from
-from .tape import Tape, TapeError, tape_from
-from .terminal.remote_lines import READS, unwrap
+from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, parse_spec
+from .tape import Tape, TapeError, parse_tape
+from .terminal.remote_lines import READ_ONLY_COMMANDS, split_session_line
 from .terminal.terminal import changes_nothing
 from .terminal.typed import needs_shell
 
@@ -153,7 +153,7 @@ __all__ = [
     "LATEST_PATCHES",
     "PROXY_PATH",
     "PAST_MAX",
-    "READS",
+    "READ_ONLY_COMMANDS",
     "WARM_UP_MAX",
     "RESOURCES",
     "AddMachine",
@@ -222,7 +222,7 @@ __all__ = [
     "PodAccepted",
     "PodKilled",
     "PodUnschedulable",
-    "HEALTH",
+    "HEALTH_PATHS",
     "KILLED",
     "ProbeFailed",
     "ProcessFailed",
@@ -257,31 +257,31 @@ __all__ = [
     "command_typed",
     "condition_status",
     "cost",
-    "discovered",
-    "documents_in_yaml",
+    "discovery_document",
+    "parse_yaml_documents",
     "find_condition",
     "format_instant",
-    "in_short",
-    "json_problem",
-    "listed_part",
+    "abbreviate_line",
+    "find_json_error",
+    "entries_field",
     "machine_of",
     "minutes",
-    "moved",
-    "moved_body",
-    "moved_time",
+    "shift_timestamps",
+    "shift_body_timestamps",
+    "shift_timestamp",
     "ms",
     "needs_shell",
-    "openapi",
-    "other_version",
+    "openapi_document",
+    "find_other_version",
     "load_release",
     "parse_duration",
     "release",
-    "requests_of",
+    "pod_requests",
     "seconds",
-    "spec_from",
-    "tape_from",
-    "tolerated_for",
+    "parse_spec",
+    "parse_tape",
+    "toleration_seconds",
     "typed_in",
-    "unwrap",
+    "split_session_line",
     "value_at",
 ]

@@ -51,7 +51,7 @@ from .roles.rounds import Rounds
 from .runtime.containers import Containers
 from .runtime.runtime import Runtime
 from .scheduler.scheduler import Scheduler
-from .spec import WORKERS_MAX, ClusterSpec, accidents_of, past_command
+from .spec import WORKERS_MAX, ClusterSpec, parse_past_command, shuffle_accidents
 from .systemd.systemd import Systemd
 from .terminal.host import login_shell
 from .terminal.in_pod import run_kubectl_in_pod
@@ -92,9 +92,9 @@ class Cluster:
         self.command_count = 0  # how many commands of the tape were executed
         # The commands to come, with their times. None stands for a call of `plan_accident`.
         self.planned_commands: tuple[tuple[Instant, Command | None], ...] = tuple(
-            map(past_command, spec.past)
+            map(parse_past_command, spec.past)
         )
-        self.accidents = accidents_of(spec)  # still to come
+        self.accidents = shuffle_accidents(spec)  # still to come
         self.accident: Fault | None = None  # the last one, which may be over
         self.world = World(spec.seed)
         self.world.prepared_until = PREPARED_UNTIL
@@ -268,10 +268,12 @@ class Cluster:
     def start_round(self, rounds: Rounds) -> None:
         """Begin the next round of the spec. A colleague gives its commands."""
         lines = self.spec.rounds[rounds.number]
-        placeholders = rounds.start(max((past_command(line)[0] for line in lines), default=0))
+        placeholders = rounds.start(max((parse_past_command(line)[0] for line in lines), default=0))
         for name, value in placeholders.items():
             lines = tuple(line.replace(f"{{{name}}}", value) for line in lines)
-        round_commands = [(self.now + 1 + delay, command) for delay, command in map(past_command, lines)]
+        round_commands = [
+            (self.now + 1 + delay, command) for delay, command in map(parse_past_command, lines)
+        ]
         self.planned_commands = tuple(
             sorted([*self.planned_commands, *round_commands], key=lambda entry: entry[0])
         )
@@ -334,7 +336,7 @@ class Cluster:
         """Continue as the cluster of a spec that differs only in a `past` that is still to come, and in its
         `warm_up`."""
         self.spec = spec
-        self.planned_commands = tuple(map(past_command, spec.past))
+        self.planned_commands = tuple(map(parse_past_command, spec.past))
 
     def served_version(self) -> Document:
         """The document at /version."""

@@ -24,9 +24,9 @@ from typing import TYPE_CHECKING, Any, ClassVar
 import orjson
 
 from .faults import Fault, FaultError, fault_from
-from .kubectl.parser import in_short
+from .kubectl.parser import abbreviate_line
 from .roles import SENTENCES
-from .terminal.remote_lines import unwrap
+from .terminal.remote_lines import split_session_line
 from .terminal.typed import begins_program
 
 if TYPE_CHECKING:
@@ -114,7 +114,7 @@ class Kubectl(Command):
         return self.typed
 
     def describe(self) -> str:
-        head, applied = in_short(self.typed)
+        head, applied = abbreviate_line(self.typed)
         return f"You applied {applied}" if applied else f"You typed: {head}"
 
     def execute(self, cluster: Cluster) -> None:
@@ -137,7 +137,7 @@ class Script(Command):
         return f"{self.verb} {orjson.dumps(written).decode()}"
 
     def describe(self) -> str:
-        machine, typed = unwrap(self.typed)
+        machine, typed = split_session_line(self.typed)
         first, _, more = typed.partition("\n")
         return f"You typed{machine and f' on {machine}'}: {first}{' …' if more else ''}"
 

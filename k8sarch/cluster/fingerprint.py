@@ -9,7 +9,7 @@ from types import CodeType
 from typing import Any
 
 LIBRARIES = ("kubernetes-validate", "orjson", "jsonpatch", "google-re2", "PyYAML", "cryptography")
-FACTS = "facts.py"  # in modules with this name, `describe` methods only put a fact into words
+FACTS_MODULE = "facts.py"  # in modules with this name, `describe` methods only put a fact into words
 
 _release = ""
 
@@ -44,7 +44,7 @@ def current_stamp(sources: Sequence[tuple[str, bytes]], earlier: bytes) -> bytes
         return digest + b" " + sha256(inputs.digest() + digest).hexdigest().encode()
 
     is_valid = earlier == make_stamp(earlier.partition(b" ")[0])
-    return earlier if is_valid else make_stamp(digest_of(sources).encode())
+    return earlier if is_valid else make_stamp(compute_digest(sources).encode())
 
 
 def versions() -> bytes:
@@ -64,7 +64,7 @@ def read_sources() -> list[tuple[str, bytes]]:
     return [sources[path] for path in sorted(sources)]
 
 
-def digest_of(sources: Iterable[tuple[str, bytes]]) -> str:
+def compute_digest(sources: Iterable[tuple[str, bytes]]) -> str:
     """Return a digest of the code in these (file name, content) pairs.
 
     Comments, docstrings and the texts of facts are not included, so that a corrected sentence does not
@@ -73,18 +73,24 @@ def digest_of(sources: Iterable[tuple[str, bytes]]) -> str:
     digest = blake2b(versions(), digest_size=8)
     for name, source in sources:
         code = compile(source, "", "exec", dont_inherit=True, optimize=2)  # 2: without docstrings
-        digest.update(repr(plain(code, skip="describe" if name == FACTS else "")).encode())
+        digest.update(repr(strip_positions(code, skip="describe" if name == FACTS_MODULE else "")).encode())
     return digest.hexdigest()
 
 
-def plain(value: Any, skip: str) -> Any:
+def strip_positions(value: Any, skip: str) -> Any:
     """Reduce compiled code, or a constant of it, to plain values without positions in the source.
     Functions named `skip` are left out."""
     if isinstance(value, CodeType):
         if value.co_name == skip:
             return None
         names = (value.co_name, value.co_names, value.co_varnames, value.co_freevars, value.co_cellvars)
-        return names, value.co_flags, value.co_code, value.co_exceptiontable, plain(value.co_consts, skip)
+        return (
+            names,
+            value.co_flags,
+            value.co_code,
+            value.co_exceptiontable,
+            strip_positions(value.co_consts, skip),
+        )
     if isinstance(value, frozenset):
         return sorted(map(repr, value))
-    return tuple(plain(item, skip) for item in value) if isinstance(value, tuple) else value
+    return tuple(strip_positions(item, skip) for item in value) if isinstance(value, tuple) else value

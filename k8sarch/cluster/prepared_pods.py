@@ -10,10 +10,10 @@ from .apiserver.admission.default_tolerations import DEFAULTS, tolerates
 from .apiserver.admission.service_account import with_token
 from .apiserver.first_objects import stored
 from .apiserver.names import generated_name
-from .apiserver.storage import decoded
+from .apiserver.storage import decode
 from .cni.address_plan import node_address
 from .controllers.daemonset import pod_for, pod_template
-from .controllers.deployment import DESIRED, HASH_LABEL, MAX, REVISION, template_hash
+from .controllers.deployment import DESIRED_REPLICAS, HASH_LABEL, MAX_REPLICAS, REVISION, template_hash
 from .controllers.ownership import new_pod, owner_reference
 from .installation.addons import system_object
 from .kernel.rng import Rng
@@ -35,7 +35,7 @@ def dns_pods(deployment: Document, nodes: tuple[str, ...]) -> list[Document]:
     spec = {"replicas": 2, "selector": {"matchLabels": labels}, "template": template}
     replica_set = system_object("ReplicaSet", f"coredns-{suffix}", labels, spec=spec)
     replica_set["metadata"] |= {
-        "annotations": {REVISION: "1", DESIRED: "2", MAX: "3"},
+        "annotations": {REVISION: "1", DESIRED_REPLICAS: "2", MAX_REPLICAS: "3"},
         "ownerReferences": [owner_reference(BY_KIND["Deployment"](deployment))],
     }
     pod = new_pod(ReplicaSet(as_stored(replica_set)), template)
@@ -63,7 +63,7 @@ def mirror_pods(node: Document, manifests: dict[str, str]) -> list[Document]:
 
 def as_stored(document: Document) -> Document:
     """Return an object with its uid and its defaults."""
-    return decoded(stored(document))
+    return decode(stored(document))
 
 
 def bound(pod: Document, node: str, rng: Rng) -> Document:

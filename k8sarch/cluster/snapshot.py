@@ -44,7 +44,7 @@ from .runtime.programs import VOLUMES
 from .scheduler.snapshot import PodInfo
 from .systemd.units import UnitFile
 
-UNCHANGING = (
+IMMUTABLE_TYPES = (
     KeyValue,
     Revision,
     Entry,
@@ -88,7 +88,7 @@ DEEP_CONTAINERS: dict[type, tuple[str, ...]] = {WatchCache: ("history", "objects
 
 # Classes by module and name. Without this cache, looking them up took an eighth of the time to clone a
 # cluster.
-NAMED: dict[tuple[str, str], Any] = {}
+CLASS_CACHE: dict[tuple[str, str], Any] = {}
 
 
 class Shared:
@@ -100,7 +100,7 @@ class Shared:
         self.value = value
 
 
-def shared(index: int) -> Any:
+def load_shared(index: int) -> Any:
     """Stand for a shared object in a pickle. `Reader` replaces this function by a lookup in the list of
     shared objects."""
     raise AssertionError(
@@ -108,7 +108,7 @@ def shared(index: int) -> Any:
     )
 
 
-def restored(instance: Any, state: dict[str, Any]) -> None:
+def restore_attributes(instance: Any, state: dict[str, Any]) -> None:
     """Set the attributes of a new object, with copies of its containers."""
     flat, deep = CONTAINERS.get(type(instance), ()), DEEP_CONTAINERS.get(type(instance), ())
     for name, value in state.items():
@@ -132,7 +132,7 @@ class Writer(pickle.Pickler):
         self.shared_objects: list[Any] = []
         self.dispatch_table = (
             copyreg.dispatch_table
-            | dict.fromkeys(UNCHANGING, self.share)
+            | dict.fromkeys(IMMUTABLE_TYPES, self.share)
             | dict.fromkeys((*DOCUMENTS, *CONTAINERS, *DEEP_CONTAINERS), self.write_in_part)
             | {Shared: self.share_container}
         )
@@ -140,7 +140,7 @@ class Writer(pickle.Pickler):
     def share(self, instance: Any) -> tuple[Any, ...]:
         """Share the object: write only its index in the list."""
         self.shared_objects.append(instance)
-        return shared, (len(self.shared_objects) - 1,)
+        return load_shared, (len(self.shared_objects) - 1,)
 
     def share_container(self, marker: Shared) -> tuple[Any, ...]:
         """Share a document, or a container that was copied for this snapshot."""
@@ -158,7 +158,7 @@ class Writer(pickle.Pickler):
         for name in DEEP_CONTAINERS.get(type(instance), ()):
             if name in state:
                 state[name] = Shared({key: inner.copy() for key, inner in state[name].items()})
-        return copyreg.__newobj__, (type(instance),), state, None, None, restored  # type: ignore[attr-defined]
+        return copyreg.__newobj__, (type(instance),), state, None, None, restore_attributes  # type: ignore[attr-defined]
 
 
 class Reader(pickle.Unpickler):
@@ -169,14 +169,14 @@ class Reader(pickle.Unpickler):
         self.shared_objects = shared_objects
 
     def find_class(self, module: str, name: str) -> Any:
-        if (module, name) == (__name__, shared.__name__):
+        if (module, name) == (__name__, load_shared.__name__):
             return self.shared_objects.__getitem__
-        if (module, name) not in NAMED:
-            NAMED[module, name] = super().find_class(module, name)
-        return NAMED[module, name]
+        if (module, name) not in CLASS_CACHE:
+            CLASS_CACHE[module, name] = super().find_class(module, name)
+        return CLASS_CACHE[module, name]
 
 
-class Compressing:
+class CompressingFile:
     """A file that compresses what is written. Other threads run between two parts, whereas `pickle.dumps`
     would hold the interpreter's lock to the end: 0.4 s for a cluster with 880 pods."""
 
@@ -216,7 +216,7 @@ class WorldSnapshot:
     def packed(self) -> "PackedSnapshot":
         """A compressed copy that shares nothing. It takes about 50 ms of computing and can run in any
         thread."""
-        file = Compressing()
+        file = CompressingFile()
         pickle.dump(self, file, pickle.HIGHEST_PROTOCOL)
         return PackedSnapshot(file.finish())
 

@@ -20,7 +20,7 @@ from .roles import ROLES
 
 CONTROL_PLANES = (1, 3, 5)
 WORKERS_MAX = 8
-WORKERS_MAX_AT_ALL = 200
+WORKERS_HARD_MAX = 200
 ZONES_MAX = 3
 APPS = ("shop", "none")
 HIDDEN = ("", "machines")
@@ -32,10 +32,10 @@ CERTIFICATES_MAX = 365 * 24 * 3600
 PAST_MAX = 40  # commands
 ACCIDENTS_MAX = 10
 ROUNDS_MAX = 10
-PAST_LETTERS_MAX = 8_000  # of one command
+PAST_LINE_LENGTH_MAX = 8_000  # of one command
 WARM_UP_MAX = 1800  # seconds
 ROLE = re.compile(rf"({'|'.join(ROLES)})( [a-z0-9/-]{{1,100}})?")
-PAST = re.compile(r"@(?P<at>\d{1,4}s) (?P<command>(kubectl|shell|fault|heal|machine) .+)", re.ASCII)
+PAST_LINE = re.compile(r"@(?P<at>\d{1,4}s) (?P<command>(kubectl|shell|fault|heal|machine) .+)", re.ASCII)
 
 
 class SpecError(ValueError):
@@ -112,12 +112,12 @@ class ClusterSpec:
         return "abc"[(number - 1) % self.zones]
 
     def plain(self) -> dict[str, Any]:
-        """Return the spec as data that JSON can hold. The inverse is `spec_from`."""
+        """Return the spec as data that JSON can hold. The inverse is `parse_spec`."""
         lists = {name: list(getattr(self, name)) for name in ("objects", "past", "accidents")}
         return {**asdict(self), **lists, "rounds": [list(lines) for lines in self.rounds]}
 
 
-def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
+def parse_spec(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     """Parse plain data into a spec. Missing keys get their default. Raises SpecError."""
     if not isinstance(data, dict):
         raise SpecError(
@@ -133,7 +133,7 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     fields: dict[str, Any] = defaults | data
     for key, default in defaults.items():
         if isinstance(default, int):
-            fields[key] = _number(key, fields[key])
+            fields[key] = _parse_number(key, fields[key])
     if fields["system_pods"] not in SYSTEM_PODS:
         raise SpecError("system_pods is dns or all, or it is left out.")
     if fields["control_planes"] not in CONTROL_PLANES:
@@ -163,7 +163,7 @@ def spec_from(data: Any, workers_max: int = WORKERS_MAX) -> ClusterSpec:
     fields["objects"] = _parse_objects(fields["objects"])
     fields["past"] = _parse_past(fields["past"], fields["warm_up"])
     fields["accidents"] = _parse_accidents(fields["accidents"])
-    fields["rounds"] = _rounds(fields["role"], fields["rounds"])
+    fields["rounds"] = _parse_rounds(fields["role"], fields["rounds"])
     return ClusterSpec(**fields)
 
 
@@ -183,7 +183,7 @@ def _parse_past(lines: Any, warm_up: int) -> tuple[str, ...]:
     if not isinstance(lines, list | tuple) or len(lines) > PAST_MAX:
         raise SpecError(f"past is a list of at most {PAST_MAX} commands.")
     for line in lines:
-        at, _command = past_command(str(line))
+        at, _command = parse_past_command(str(line))
         if at >= seconds(warm_up):
             raise SpecError(f"{line[:40]!r} comes too late: the learner arrives after {warm_up} s.")
     return tuple(lines)
@@ -193,11 +193,11 @@ def _parse_accidents(lines: Any) -> tuple[str, ...]:
     if not isinstance(lines, list | tuple) or len(lines) > ACCIDENTS_MAX:
         raise SpecError(f"accidents is a list of at most {ACCIDENTS_MAX} faults.")
     for line in lines:
-        fault_in(str(line))
+        parse_accident(str(line))
     return tuple(lines)
 
 
-def _rounds(role: Any, rounds: Any) -> tuple[tuple[str, ...], ...]:
+def _parse_rounds(role: Any, rounds: Any) -> tuple[tuple[str, ...], ...]:
     if role == "" and not rounds:
         return ()
     if not isinstance(role, str) or not ROLE.fullmatch(role):
@@ -208,14 +208,14 @@ def _rounds(role: Any, rounds: Any) -> tuple[tuple[str, ...], ...]:
         raise SpecError(f"Each round is a list of commands. Together they have at most {PAST_MAX}.")
     for lines in rounds:
         for line in lines:
-            past_command(str(line))
+            parse_past_command(str(line))
     return tuple(map(tuple, rounds))
 
 
-def past_command(line: str) -> tuple[Instant, ByColleague]:
+def parse_past_command(line: str) -> tuple[Instant, ByColleague]:
     """Parse a line of `past`. Raises SpecError."""
-    match = PAST.fullmatch(line)
-    if match is None or len(line) > PAST_LETTERS_MAX:
+    match = PAST_LINE.fullmatch(line)
+    if match is None or len(line) > PAST_LINE_LENGTH_MAX:
         raise SpecError(f"{line[:40]!r} is not valid in past. An example is '@12s kubectl cordon worker-3'.")
     try:
         return parse_duration(match["at"]), ByColleague(command_from(match["command"]))
@@ -223,7 +223,7 @@ def past_command(line: str) -> tuple[Instant, ByColleague]:
         raise SpecError(str(error)) from error
 
 
-def fault_in(line: str) -> Fault:
+def parse_accident(line: str) -> Fault:
     """Parse a line of `accidents`. Raises SpecError."""
     try:
         command = command_from(line)
@@ -236,14 +236,14 @@ def fault_in(line: str) -> Fault:
     return command.fault
 
 
-def accidents_of(spec: ClusterSpec) -> tuple[Fault, ...]:
+def shuffle_accidents(spec: ClusterSpec) -> tuple[Fault, ...]:
     """Return the accidents of a cluster in the order that its seed chooses."""
-    remaining = [fault_in(line) for line in spec.accidents]
+    remaining = [parse_accident(line) for line in spec.accidents]
     rng = Rng(spec.seed, "accidents")
     return tuple(remaining.pop(rng.below(len(remaining))) for _ in spec.accidents)
 
 
-def _number(key: str, value: object) -> int:
+def _parse_number(key: str, value: object) -> int:
     """Parse a whole number, which can be the text of a YAML scalar. Raises SpecError."""
     text = str(value)
     if isinstance(value, bool) or not (text.isascii() and text.isdigit() and len(text) <= 10):

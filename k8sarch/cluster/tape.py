@@ -21,7 +21,7 @@ import orjson
 from .cluster import Cluster
 from .commands import CommandError, command_from
 from .kernel.clock import Instant, format_instant, parse_duration
-from .spec import ClusterSpec, SpecError, spec_from
+from .spec import ClusterSpec, SpecError, parse_spec
 
 LINES_MAX = 10_000
 
@@ -63,7 +63,7 @@ class Tape:
         return cluster
 
     def text(self) -> str:
-        """Return the text form. The inverse is `tape_from`."""
+        """Return the text form. The inverse is `parse_tape`."""
         return "".join(self.text_lines())
 
     def text_lines(self) -> Iterator[str]:
@@ -78,7 +78,7 @@ class Tape:
             yield f"@{format_instant(at)} {line}\n"
 
 
-def tape_from(text: str) -> Tape:
+def parse_tape(text: str) -> Tape:
     """Parse the text form. Raises TapeError."""
     spec = ClusterSpec()
     release = digest = ""
@@ -88,7 +88,7 @@ def tape_from(text: str) -> Tape:
         try:
             keyword, _, rest = line.removesuffix("\r").partition(" ")
             if keyword == "cluster":
-                spec = spec_from(orjson.loads(rest))
+                spec = parse_spec(orjson.loads(rest))
             elif keyword == "release":
                 release = rest.strip()
             elif keyword == "end":

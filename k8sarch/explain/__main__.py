@@ -11,7 +11,7 @@ import orjson
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
 from k8sarch.cluster.kernel.clock import format_instant, minutes, parse_duration
-from k8sarch.cluster.spec import WORKERS_MAX_AT_ALL
+from k8sarch.cluster.spec import WORKERS_HARD_MAX
 from k8sarch.cluster.tape import Tape
 
 from .causes import UnknownReference, as_lines, because, named_by
@@ -53,7 +53,7 @@ def play(tape: Tape, until: int, as_json: bool, why: str | None = None) -> int:
     """Play a tape, and print its changes and a summary. With `why`, print the reasons for that thing instead
     of the changes, or after them as JSON."""
     wall, cpu = time.perf_counter(), time.process_time()
-    cluster = Cluster(tape.spec, WORKERS_MAX_AT_ALL)
+    cluster = Cluster(tape.spec, WORKERS_HARD_MAX)
     player = Player(cluster)
     put = sys.stdout.write
 

@@ -11,10 +11,10 @@ from collections.abc import Iterable, Mapping
 
 from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import RESOURCES
-from k8sarch.cluster.apiserver.storage import decoded, etcd_key, folder_of
+from k8sarch.cluster.apiserver.storage import decode, etcd_key, folder_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kubectl.flags import flags_of, subcommand, subcommands
-from k8sarch.cluster.kubectl.parser import EVERYWHERE
+from k8sarch.cluster.kubectl.parser import GLOBAL_FLAGS
 from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.terminal.typed import PROGRAMS
 
@@ -123,7 +123,7 @@ class Completion:
             flag, equals, _ = last.partition("=")
             if equals:
                 return (f"{flag}={value}" for value in self.values(self.long(flag)))
-            names = (f"--{name}" for name in (*VERBS[self.verb].flags, *EVERYWHERE))
+            names = (f"--{name}" for name in (*VERBS[self.verb].flags, *GLOBAL_FLAGS))
             return (name for name in names if name in flags_of(self.path))
         plain = list(self.plain)
         if self.verb == "kustomize":
@@ -200,5 +200,5 @@ class Completion:
         found = None if store is None else store.get(etcd_key(kind, self.namespace, pod))
         if found is None:
             return []
-        spec = decoded(found)["spec"]
+        spec = decode(found)["spec"]
         return [each["name"] for part in ("initContainers", "containers") for each in spec.get(part) or ()]

@@ -11,7 +11,7 @@ from k8sarch.cluster.api.custom_kinds import CustomResource
 from k8sarch.cluster.api.errors import BadRequest, shortened
 from k8sarch.cluster.api.resources import RESOURCES
 from k8sarch.cluster.api.schema import conformed
-from k8sarch.cluster.api.yaml_documents import NotYaml, documents_in_yaml
+from k8sarch.cluster.api.yaml_documents import NotYaml, parse_yaml_documents
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.cost import charge
 
@@ -23,7 +23,7 @@ SEPARATOR = re.compile(r"^---.*\n?", re.MULTILINE)
 def problems_in(cluster: Cluster, text: str) -> list[dict[str, Any]]:
     """Return rows of `message` and `start`, the number of lines above the document that it is about."""
     try:
-        documents_in_yaml(text)
+        parse_yaml_documents(text)
     except NotYaml as error:
         return [{"start": 0, "message": shortened(f"yaml: {error}")}]
     problems: list[dict[str, Any]] = []
@@ -38,7 +38,7 @@ def problems_in(cluster: Cluster, text: str) -> list[dict[str, Any]]:
 def _messages(cluster: Cluster, text: str) -> Iterator[str]:
     """Yield what is wrong with one document. An unknown kind is not: another document may define it."""
     try:
-        document = next(iter(documents_in_yaml(text)), None)
+        document = next(iter(parse_yaml_documents(text)), None)
     except NotYaml:  # part of it is on the same line as its separator
         return
     if not isinstance(document, dict):

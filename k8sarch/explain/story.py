@@ -39,8 +39,8 @@ from k8sarch.cluster.commands import CommandError, command_from
 from k8sarch.cluster.kernel.clock import Duration, Instant, parse_duration
 from k8sarch.cluster.kernel.facts import ProcessStarted, TerminalPrinted, TerminalWrote
 from k8sarch.cluster.kernel.journal import Change, Fact
-from k8sarch.cluster.spec import WORKERS_MAX_AT_ALL, ClusterSpec, SpecError, spec_from
-from k8sarch.cluster.tape import Tape, TapeError, tape_from
+from k8sarch.cluster.spec import WORKERS_HARD_MAX, ClusterSpec, SpecError, parse_spec
+from k8sarch.cluster.tape import Tape, TapeError, parse_tape
 
 from .causes import because, in_brief, named_by
 from .view import ClusterView
@@ -186,7 +186,7 @@ def player_of(story: Story) -> Player:
     """Create the cluster of a story's first line, and a player for it. Raises StoryError."""
     settings = dict(pair.split("=", 1) for pair in story.lines[0].text.split()[1:] if "=" in pair)
     try:
-        return Player(Cluster(spec_from(settings, WORKERS_MAX_AT_ALL), WORKERS_MAX_AT_ALL))
+        return Player(Cluster(parse_spec(settings, WORKERS_HARD_MAX), WORKERS_HARD_MAX))
     except SpecError as error:
         raise StoryError(f"line {story.lines[0].place}: {error}") from error
 
@@ -247,7 +247,7 @@ def scenario_from(text: str) -> tuple[Tape, Duration]:
     if not isinstance(data, dict) or set(data) - {"cluster", "commands", "until"}:
         raise StoryError("a scenario has the keys cluster, commands and until")
     try:
-        spec = spec_from(data.get("cluster") or {}, WORKERS_MAX_AT_ALL)
+        spec = parse_spec(data.get("cluster") or {}, WORKERS_HARD_MAX)
         tape = Tape(spec)
         for entry in data.get("commands") or []:
             at, _, line = str(entry).partition(" ")
@@ -270,7 +270,7 @@ def playable_from(text: str) -> tuple[Tape | Story, Duration | None]:
     first = next((line for line in text.splitlines() if line.strip() and not line.startswith("#")), "")
     try:
         if first.startswith("cluster {"):
-            tape = tape_from(text)
+            tape = parse_tape(text)
             return tape, tape.end or None
     except TapeError as error:
         raise StoryError(str(error)) from error

@@ -48,15 +48,15 @@ from k8sarch.cluster import (
     Timeout,
     UnsupportedMediaType,
     cost,
-    discovered,
-    documents_in_yaml,
-    json_problem,
-    listed_part,
-    moved,
-    moved_body,
-    moved_time,
-    openapi,
-    other_version,
+    discovery_document,
+    entries_field,
+    find_json_error,
+    find_other_version,
+    openapi_document,
+    parse_yaml_documents,
+    shift_body_timestamps,
+    shift_timestamp,
+    shift_timestamps,
 )
 from k8sarch.gateway import protobuf
 from k8sarch.gateway.container_sockets import Socket
@@ -210,7 +210,7 @@ class Gateway:
                 b"accept", b""
             )
             try:
-                document = discovered(path, "", aggregated, self.cluster.custom_kinds())
+                document = discovery_document(path, "", aggregated, self.cluster.custom_kinds())
             except NoSuchPath:
                 document = None
             if path.strip("/") == "version":
@@ -223,18 +223,18 @@ class Gateway:
                 return
             if path.startswith("/openapi/"):
                 async with self.computing():
-                    schemas = openapi(path, self.cluster.custom_kinds())
+                    schemas = openapi_document(path, self.cluster.custom_kinds())
                 await respond(send, 200, None, schemas, JSON)
                 return
         kind = _media_type(headers)
         document = await self.parsed(await whole_body(receive), method, kind)
         if kind == protobuf.MEDIA_TYPE:
             kind = "application/json"
-        other = other_version(path)
+        other = find_other_version(path)
         if other is not None:
             path, query = other.stored_place(path, query)
             document = other.converted(document) if isinstance(document, dict) else document
-        document = moved_body(path, document, -self.ahead)
+        document = shift_body_timestamps(path, document, -self.ahead)
         form = _asked_form(headers.get(b"accept", b"").decode("latin-1"))
         manager = _default_manager(headers) if method in WRITES and "fieldManager=" not in query else ""
         query = "&".join(filter(None, (query, form and f"as={form}", manager, *_identity(scope["headers"]))))
@@ -264,10 +264,10 @@ class Gateway:
         requests are served. Raises Timeout if it is too long."""
 
         def converted(document: Document) -> Document:
-            document = moved(document, self.ahead)
+            document = shift_timestamps(document, self.ahead)
             return other.served(document) if other else document
 
-        part = listed_part(answer)
+        part = entries_field(answer)
         if not part or len(answer[part]) <= ENTRIES_A_TURN:
             return converted(answer)
         encoded, size = [], 0
@@ -406,7 +406,7 @@ class Gateway:
                 if is_log:
                     body = _log_bytes(event["object"], self.ahead)
                 else:
-                    document = moved(event["object"], self.ahead)
+                    document = shift_timestamps(event["object"], self.ahead)
                     document = other.served(document) if other else document
                     body = orjson.dumps({**event, "object": document}) + b"\n"
                 await send({"type": "http.response.body", "body": body, "more_body": True})
@@ -483,13 +483,13 @@ class Gateway:
 
 def _log_bytes(document: Document, seconds: int) -> bytes:
     """The body of a response in plain text. The timestamps of a log are moved by `seconds`."""
-    text = STAMP.sub(lambda found: moved_time(found[0] + "Z", seconds)[:-1], document["text"])
+    text = STAMP.sub(lambda found: shift_timestamp(found[0] + "Z", seconds)[:-1], document["text"])
     return text.encode()
 
 
 def _since_moved(found: re.Match[str], seconds: int) -> str:
     """The parameter `sinceTime` of a query, moved."""
-    return found[1] + quote(moved_time(unquote(found[2]), seconds))
+    return found[1] + quote(shift_timestamp(unquote(found[2]), seconds))
 
 
 def too_large_status(bytes_max: int) -> bytes:
@@ -596,7 +596,7 @@ def _decoded(body: bytes) -> Any:
     try:
         return orjson.loads(body)
     except orjson.JSONDecodeError as error:
-        raise BadRequest(json_problem(body.decode(errors="replace")) or str(error)) from error
+        raise BadRequest(find_json_error(body.decode(errors="replace")) or str(error)) from error
 
 
 def _from_yaml(body: bytes, bytes_max: int) -> Any:
@@ -607,7 +607,7 @@ def _from_yaml(body: bytes, bytes_max: int) -> Any:
     if len(body) > bytes_max:
         raise RequestEntityTooLarge(f"limit is {bytes_max} for YAML; send JSON")
     try:
-        documents = documents_in_yaml(body.decode())
+        documents = parse_yaml_documents(body.decode())
     except (NotYaml, UnicodeDecodeError) as error:
         raise BadRequest(f"error decoding YAML: {error}") from error
     return documents[0] if documents else None

@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from k8sarch.cluster import (
-    HEALTH,
+    HEALTH_PATHS,
     BadRequest,
     Cluster,
     CommandError,
@@ -21,7 +21,7 @@ from k8sarch.gateway.kubernetes_api import Gateway, bearer_token, check_sender, 
 from k8sarch.site.asgi_types import Receive, Scope, Send
 
 FAULTS_PATH = "/k8sarch/faults"
-PUBLIC_PATHS = (*HEALTH, "/version")  # as in the ClusterRole system:public-info-viewer
+PUBLIC_PATHS = (*HEALTH_PATHS, "/version")  # as in the ClusterRole system:public-info-viewer
 
 
 class StandaloneGateway(Gateway):

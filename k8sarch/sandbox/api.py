@@ -24,8 +24,8 @@ from k8sarch.cluster import (
     Solved,
     Tape,
     command_from,
+    parse_spec,
     seconds,
-    spec_from,
 )
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.checks import Incident, Located, locate
@@ -80,12 +80,12 @@ def get_or_create_for_lesson(owner: str, lesson: str, name: str, spec: dict[str,
     A role or an incident works only in the cluster that was prepared for it. So a sandbox from an earlier
     version of such a lesson becomes an ordinary one, and the lesson gets a new one.
     """
-    wanted = spec_from(spec)
+    wanted = parse_spec(spec)
     get_or_create = partial(
         store.get_or_create, owner=owner, kind=SandboxRecord.LESSON, lesson=lesson, name=name, spec=wanted
     )
     record = get_or_create()
-    if (wanted.role or wanted.hidden) and spec_from(record.spec) != wanted:
+    if (wanted.role or wanted.hidden) and parse_spec(record.spec) != wanted:
         owners.change(record, kind=SandboxRecord.OWN, lesson="")
         return get_or_create()
     return record
@@ -94,7 +94,7 @@ def get_or_create_for_lesson(owner: str, lesson: str, name: str, spec: dict[str,
 def warming_up(spec: dict[str, Any]) -> Iterator[None]:
     """Prepare the cluster that every new sandbox of this spec is cloned from, so that nobody has to wait for
     it. That can take some seconds, in steps of some milliseconds."""
-    template = host.worker.template(spec_from(spec))
+    template = host.worker.template(parse_spec(spec))
     while not template.is_ready:
         template.warm_up()
         yield
@@ -126,7 +126,7 @@ def open_fresh_for_lesson(owner: str, lesson: str, name: str, spec: dict[str, An
     for earlier in found.values_list("id", flat=True):
         store.delete(earlier)
     return store.get_or_create(
-        owner=owner, kind=SandboxRecord.AGAIN, lesson=lesson, name=name, spec=spec_from(spec)
+        owner=owner, kind=SandboxRecord.AGAIN, lesson=lesson, name=name, spec=parse_spec(spec)
     )
 
 
@@ -157,7 +157,7 @@ def position_of(sandbox_id: UUID) -> Position | None:
     record = record_of(sandbox_id)
     if record is None:
         return None
-    return Position(record.attempt, record.branch, record.position or spec_from(record.spec).arrival)
+    return Position(record.attempt, record.branch, record.position or parse_spec(record.spec).arrival)
 
 
 def instructor_commands(owners: Sequence[str]) -> dict[str, list[Position]]:
@@ -443,7 +443,7 @@ def find_for_exercise(owner: str, key: str) -> UUID | None:
 def get_or_create_for_exercise(owner: str, key: str, name: str, spec: dict[str, Any]) -> UUID:
     """Return this person's sandbox for an exercise. Only those that were used last are kept."""
     kind = SandboxRecord.EXERCISE
-    record = store.get_or_create(owner=owner, kind=kind, lesson=key, name=name, spec=spec_from(spec))
+    record = store.get_or_create(owner=owner, kind=kind, lesson=key, name=name, spec=parse_spec(spec))
     others = SandboxRecord.objects.filter(owner=owner, kind=kind).exclude(id=record.id).order_by("-used_at")
     remove([each.id for each in others[limits.EXERCISES_KEPT - 1 :] if not get_policy().export_refusal(each)])
     return record.id

@@ -18,7 +18,7 @@ from courses.catalogue.lesson import Lesson as Written
 from courses.catalogue.point import points_in
 from courses.learning.consumers import questions_of
 from courses.models import MarkKind
-from k8sarch.cluster import parse_duration, spec_from, typed_in
+from k8sarch.cluster import parse_duration, parse_spec, typed_in
 from k8sarch.sandbox.web.trial import Trial
 from tests.browser.lessons import Reader, predict
 from tests.support.sampling import sampled
@@ -368,7 +368,7 @@ def pod_name(reader: Reader, placeholder: re.Match[str]) -> str:
 def show_cause(reader: Reader, lesson: Written) -> None:
     """After an incident, go back to its start and see the scene that was hidden."""
     reader.strip.get_by_role("button", name="Show the cause in the picture").click()
-    arrival = spec_from(dict(catalogue.current().clusters[lesson.cluster])).arrival
+    arrival = parse_spec(dict(catalogue.current().clusters[lesson.cluster])).arrival
     expect(reader.stage.root.locator("[data-clock]")).to_have_attribute("data-at", str(arrival))
     reader.stage.wait_for_scene(lesson.variant.shown_in[0])
 

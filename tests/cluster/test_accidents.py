@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, SpecError, command_from, seconds, spec_from
+from k8sarch.cluster import Cluster, ClusterSpec, SpecError, command_from, parse_spec, seconds
 
 FAULTS = ("fault isolate machine=worker-1", "fault power_off machine=worker-2")
 
@@ -46,4 +46,4 @@ def test_their_order_depends_on_the_seed():
 @pytest.mark.parametrize("accidents", ["fault", ["kubectl get pods"], ["fault burn machine=cp-1"], [5]])
 def test_accidents_that_are_no_faults_are_refused(accidents):
     with pytest.raises(SpecError):
-        spec_from({**ClusterSpec().plain(), "accidents": accidents})
+        parse_spec({**ClusterSpec().plain(), "accidents": accidents})

@@ -13,7 +13,7 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.clock import minutes, ms, seconds
 from k8sarch.cluster.kernel.journal import Change, Journal
 from k8sarch.cluster.spec import ClusterSpec
-from k8sarch.cluster.tape import Tape, tape_from
+from k8sarch.cluster.tape import Tape, parse_tape
 from tests.support.sampling import sampled
 
 ROOT = Path(__file__).parents[2]
@@ -41,9 +41,9 @@ CHECKPOINTS = (ms(930), seconds(50) + ms(1), seconds(100) + ms(3), seconds(125))
 MORE_CHECKPOINTS = (ms(1), seconds(4), seconds(31), seconds(101))
 IN_ANOTHER_PROCESS = """
 import sys
-from k8sarch.cluster.tape import tape_from
+from k8sarch.cluster.tape import parse_tape
 tape, until = sys.stdin.read(), int(sys.argv[1])
-print(tape_from(tape).play(until).digest)
+print(parse_tape(tape).play(until).digest)
 """
 
 
@@ -116,7 +116,7 @@ def test_running_in_steps_gives_the_same_digest(busy):
 
 
 def test_tape_round_trips_through_text():
-    assert tape_from(BUSY.text()) == BUSY
+    assert parse_tape(BUSY.text()) == BUSY
 
 
 @pytest.mark.slow

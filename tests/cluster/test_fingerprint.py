@@ -1,7 +1,7 @@
 """The release of the simulation names what a cluster does, not how it is described."""
 
 from k8sarch.cluster import fingerprint
-from k8sarch.cluster.fingerprint import current_stamp, digest_of
+from k8sarch.cluster.fingerprint import compute_digest, current_stamp
 
 SOURCE = '''
 """A module."""
@@ -21,7 +21,7 @@ class Fact:
 
 
 def digest(source: str, name: str = "facts.py") -> str:
-    return digest_of([(name, source.encode())])
+    return compute_digest([(name, source.encode())])
 
 
 def test_a_corrected_sentence_is_the_same_release():

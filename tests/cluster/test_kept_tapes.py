@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from k8sarch import __version__
-from k8sarch.cluster import release, tape_from
+from k8sarch.cluster import parse_tape, release
 from tests.tapes.record import FOLDER, SESSIONS, failures
 
 TAPES = sorted(FOLDER.glob("*/*.tape.txt"))
@@ -25,7 +25,7 @@ def test_the_tapes_of_this_version_are_kept():
 @pytest.mark.slow
 @pytest.mark.parametrize("path", TAPES, ids=lambda path: f"{path.parent.name}/{path.name}")
 def test_kept_tape_replays_and_finds_its_objects(path: Path):
-    tape = tape_from(path.read_text(encoding="utf-8"))
+    tape = parse_tape(path.read_text(encoding="utf-8"))
 
     cluster = tape.play(tape.end)
 

@@ -2,13 +2,13 @@
 
 import pytest
 
-from k8sarch.cluster import Cluster, ClusterSpec, SpecError, Tape, seconds, spec_from
+from k8sarch.cluster import Cluster, ClusterSpec, SpecError, Tape, parse_spec, seconds
 
 PAST = ['@5s shell "true && true"', "@12s kubectl cordon worker-2", "@13s fault power_off machine=worker-9"]
 
 
 def test_commands_of_the_past_are_a_colleagues_and_on_no_tape():
-    spec = spec_from({"control_planes": 1, "workers": 2, "zones": 1, "past": PAST})
+    spec = parse_spec({"control_planes": 1, "workers": 2, "zones": 1, "past": PAST})
     cluster = Cluster(spec)
 
     cluster.run(seconds(30), events_max=1)
@@ -30,4 +30,4 @@ def test_commands_of_the_past_are_a_colleagues_and_on_no_tape():
 )
 def test_a_past_that_is_no_list_of_early_commands_is_refused(past):
     with pytest.raises(SpecError):
-        spec_from({**ClusterSpec().plain(), "past": past})
+        parse_spec({**ClusterSpec().plain(), "past": past})

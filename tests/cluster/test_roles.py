@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from courses import catalogue
-from k8sarch.cluster import Cluster, ClusterSpec, CommandError, SpecError, command_from, seconds, spec_from
+from k8sarch.cluster import Cluster, ClusterSpec, CommandError, SpecError, command_from, parse_spec, seconds
 from k8sarch.explain import ClusterView
 from k8sarch.explain.scenes.role import role_tables
 from tests.support.sampling import sampled
@@ -37,7 +37,7 @@ def next_move(cluster: Cluster) -> str:
 @cache
 def turns(name: str) -> list[tuple[int, bytes]]:
     """Play as the component would. Returns the round and the cluster at each turn."""
-    cluster, found = Cluster(spec_from(dict(catalogue.current().clusters[name]))), []
+    cluster, found = Cluster(parse_spec(dict(catalogue.current().clusters[name]))), []
     cluster.run(cluster.spec.arrival)
     while cluster.rounds.state != "over":
         if cluster.rounds.turn():
@@ -137,7 +137,7 @@ def test_cluster_without_a_role_takes_no_move():
 )
 def test_invalid_rounds_are_refused(role, rounds):
     with pytest.raises(SpecError):
-        spec_from({"role": role, "rounds": rounds})
+        parse_spec({"role": role, "rounds": rounds})
 
 
 def test_every_lesson_has_the_rounds_of_its_cluster():

@@ -1,12 +1,12 @@
 """A snapshot can be taken at any instant, and what happens afterwards does not change it."""
 
-from k8sarch.cluster import Cluster, WorldSnapshot, seconds, spec_from
+from k8sarch.cluster import Cluster, WorldSnapshot, parse_spec, seconds
 from k8sarch.cluster.runtime.containers import Containers
 from k8sarch.cluster.runtime.programs import VOLUMES
 
 
 def started() -> Cluster:
-    cluster = Cluster(spec_from({"control_planes": 1, "workers": 1, "app": "none"}))
+    cluster = Cluster(parse_spec({"control_planes": 1, "workers": 1, "app": "none"}))
     cluster.run(seconds(2))
     return cluster
 

@@ -22,7 +22,7 @@ from django.utils.html import strip_tags
 from courses import catalogue
 from courses.catalogue.lesson import Lesson, Prose
 from courses.learning import progress
-from k8sarch.cluster import ClusterSpec, command_from, seconds, spec_from
+from k8sarch.cluster import ClusterSpec, command_from, parse_spec, seconds
 from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -52,7 +52,7 @@ def refusals_are_no_news(caplog):
 
 
 def spec_of(lesson: Lesson) -> ClusterSpec:
-    return spec_from(dict(catalogue.current().clusters[lesson.cluster]))
+    return parse_spec(dict(catalogue.current().clusters[lesson.cluster]))
 
 
 def hidden_lessons() -> list[Lesson]:

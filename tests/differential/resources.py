@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
-from k8sarch.cluster import Document, discovered
+from k8sarch.cluster import Document, discovery_document
 
 
 @dataclass(frozen=True)
@@ -16,7 +16,7 @@ class Resource:
 def _resources() -> dict[str, Resource]:
     found: dict[str, Resource] = {}
     for path in ("/api", "/apis"):
-        for group in discovered(path, "", True, ())["items"]:
+        for group in discovery_document(path, "", True, ())["items"]:
             for version in group["versions"]:
                 name = f"{group['metadata'].get('name', '')}/{version['version']}".lstrip("/")
                 for each in version["resources"]:

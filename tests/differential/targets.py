@@ -21,8 +21,8 @@ from k8sarch.cluster import (
     Script,
     TerminalPrinted,
     command_from,
+    parse_spec,
     seconds,
-    spec_from,
 )
 from k8sarch.cluster.apiserver.authentication import ADMINS, MASTERS
 from k8sarch.cluster.installation import pki
@@ -122,7 +122,7 @@ def sign_in_as_master(cluster: Cluster) -> None:
 @cache
 def _fresh_cluster(seed: int) -> bytes:
     """A checkpoint of the cluster that `runcluster` starts, without what the recorded one lacks."""
-    spec = spec_from(
+    spec = parse_spec(
         {
             "control_planes": 3,
             "workers": 3,

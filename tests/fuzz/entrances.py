@@ -10,7 +10,7 @@ from typing import Any
 import orjson
 import yaml
 
-from k8sarch.cluster import StatusError, Tape, TapeError, cost, spec_from, typed_in
+from k8sarch.cluster import StatusError, Tape, TapeError, cost, parse_spec, typed_in
 from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.api.schema import shapes
 from k8sarch.explain.completion import completions
@@ -219,7 +219,7 @@ def protobuf_bodies(target: Target, random: Random) -> None:
 def tapes(target: Target, random: Random) -> None:
     """Uploaded tapes. Their lines have not passed the checks of the socket."""
     lines = [line for line in random.choice(corpus.stories()) if not line.startswith("run ")][:5]
-    text = Tape(spec_from(SPEC), tuple(enumerate(lines))).text()
+    text = Tape(parse_spec(SPEC), tuple(enumerate(lines))).text()
     for _ in range(TRIES):
         changed = mutated_text(text, random, TAPE_FILE_BYTES_MAX)
         target.inputs.append(f"tape {orjson.dumps(changed).decode()}")

@@ -15,8 +15,8 @@ from k8sarch.cluster import (
     WorldSnapshot,
     command_from,
     cost,
+    parse_spec,
     seconds,
-    spec_from,
 )
 from k8sarch.cluster.kernel.files import FileFault
 from k8sarch.explain import ClusterView
@@ -62,7 +62,7 @@ class Target:
     def __init__(self) -> None:
         self.worker = Worker()
         self.worker.templates = templates
-        self.sandbox = self.worker.open(UUID(int=1), Tape(spec_from(SPEC)), 0)
+        self.sandbox = self.worker.open(UUID(int=1), Tape(parse_spec(SPEC)), 0)
         self.view = ClusterView(self.cluster)
         self.inputs: list[str] = []
         self.longest = self.costliest = Step("nothing", 0.0, 0)

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from k8sarch.cluster import command_from, cost, seconds, tolerated_for
+from k8sarch.cluster import command_from, cost, seconds, toleration_seconds
 from k8sarch.cluster.api.cron import schedule_from
 
 from .cases import create, workload
@@ -173,7 +173,7 @@ def test_eviction_reads_each_toleration_a_few_times():
             return super().get(*arguments)
 
     taints = [{"key": f"t{number}", "effect": "NoExecute"} for number in range(90)]
-    assert tolerated_for(list(map(Counted, TOLERATIONS)), taints) is None
+    assert toleration_seconds(list(map(Counted, TOLERATIONS)), taints) is None
     assert len(reads) < 10 * len(TOLERATIONS)
 
 

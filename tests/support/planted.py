@@ -224,11 +224,11 @@ def stale_endpoint_kept(monkeypatch):
 
 def evicted_at_once(monkeypatch):
     """Taint eviction does not wait for the toleration to end."""
-    tolerated_for = taint_eviction.tolerated_for
+    original = taint_eviction.toleration_seconds
     monkeypatch.setattr(
         taint_eviction,
-        "tolerated_for",
-        lambda tolerations, taints: min(tolerated_for(tolerations, taints) or 0, 30),
+        "toleration_seconds",
+        lambda tolerations, taints: min(original(tolerations, taints) or 0, 30),
     )
 
 

@@ -18,7 +18,7 @@ from courses.classroom.parts import part_response
 from courses.classroom.predictions.boards import lesson_of
 from courses.errors import Refused
 from courses.models import ClassFault
-from k8sarch.cluster import spec_from
+from k8sarch.cluster import parse_spec
 from k8sarch.site.htmx import HtmxRequest
 
 PART = ClassFaultPart()
@@ -34,7 +34,7 @@ def class_fault(request: HtmxRequest, class_id: int) -> HttpResponse:
     lesson = lesson_of(classroom)
     if lesson is None:
         return part_response(request, classroom, PART, refusal=_("Choose the lesson of the class first."))
-    spec = spec_from(dict(catalogue.current().clusters[lesson.cluster]))
+    spec = parse_spec(dict(catalogue.current().clusters[lesson.cluster]))
     button = next((each for each in fault_buttons(lesson) if each.name == request.POST.get("ready")), None)
     data = button.settings if button else request.POST
     form = ClassFaultForm(data, spec=spec)
@@ -93,7 +93,7 @@ def class_fault_form(request: HtmxRequest, class_id: int) -> HttpResponse:
     lesson = lesson_of(classroom)
     if lesson is None:
         return part_response(request, classroom, PART, refusal=_("Choose the lesson of the class first."))
-    form = ClassFaultForm(spec=spec_from(dict(catalogue.current().clusters[lesson.cluster])))
+    form = ClassFaultForm(spec=parse_spec(dict(catalogue.current().clusters[lesson.cluster])))
     name = "_class_fault_form" if request.htmx else "class_fault_form"
     return render(request, f"courses/console/{name}.html", {"classroom": classroom, "class_fault_form": form})
 

@@ -15,7 +15,7 @@ PLACES = {  # Python's message → the end of Go's message
 }
 
 
-def json_problem(text: str) -> str:
+def find_json_error(text: str) -> str:
     """Return what is wrong with a JSON text, or ""."""
     try:
         json.loads(text)

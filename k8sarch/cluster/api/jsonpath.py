@@ -51,7 +51,7 @@ class Node(NamedTuple):
     body: tuple["Node", ...] = ()
 
 
-def parsed(template: str) -> list[Node]:
+def parse_template(template: str) -> list[Node]:
     """Parse a template. Raises Invalid."""
     open_nodes: list[tuple[Any, list[Node]]] = [(None, [])]
     check_length(template)

@@ -62,7 +62,7 @@ OTHER_VERSIONS = (
 )
 
 
-def other_version(path: str) -> OtherVersion | None:
+def find_other_version(path: str) -> OtherVersion | None:
     """The version that a path belongs to, or None if it is the stored one."""
     return next((version for version in OTHER_VERSIONS if version.path.match(path)), None)
 

@@ -43,7 +43,7 @@ def is_tolerated(tolerations: Sequence[Document], taint: Taint) -> bool:
     return any(tolerates(toleration, taint) for toleration in tolerations)
 
 
-def tolerated_for(tolerations: Sequence[Document], taints: Sequence[Document]) -> int | None:
+def toleration_seconds(tolerations: Sequence[Document], taints: Sequence[Document]) -> int | None:
     """Return for how many seconds all taints are tolerated: 0 if one is not tolerated, None for no limit.
 
     If several tolerations match a taint, the first one counts (`GetMatchingTolerations`).

@@ -19,22 +19,22 @@ from .times import is_timestamp
 RESOURCE = re.compile(r"/apis?/((?:[^/]+/)??v\d[^/]*)/(?:namespaces/[^/]+/(?!status$|finalize$))?([^/]+)")
 
 
-def moved(document: Document, seconds: int) -> Document:
+def shift_timestamps(document: Document, seconds: int) -> Document:
     """Return an object, list, Table or metadata with all timestamps shifted by whole seconds. Other documents
     stay as they are."""
-    field = listed_part(document)
+    field = entries_field(document)
     if field == "rows":
         rows = [
-            {**row, "object": moved_object(row["object"], seconds)} if "object" in row else row
-            for row in with_moved_cells(document, seconds)
+            {**row, "object": shift_object(row["object"], seconds)} if "object" in row else row
+            for row in shift_table_cells(document, seconds)
         ]
         return {**document, "rows": rows}
     if field == "items":
-        return {**document, "items": [moved_object(item, seconds) for item in document["items"]]}
-    return moved_object(document, seconds)
+        return {**document, "items": [shift_object(item, seconds) for item in document["items"]]}
+    return shift_object(document, seconds)
 
 
-def listed_part(response: Document) -> str:
+def entries_field(response: Document) -> str:
     """The field with the entries of a Table or a list, or "" for other answers. A custom object can have
     fields with the same names, but unlike a list it has a name."""
     if "name" in response.get("metadata", ()):
@@ -42,19 +42,19 @@ def listed_part(response: Document) -> str:
     return next((field for field in ("rows", "items") if field in response), "")
 
 
-def moved_object(document: Document, seconds: int) -> Document:
+def shift_object(document: Document, seconds: int) -> Document:
     """An object with all timestamps shifted. It may come from a client and be malformed."""
     kind = document.get("kind")
     if isinstance(kind, str) and kind in shapes():
-        return moved_value(shapes()[kind], document, seconds)
+        return shift_value(shapes()[kind], document, seconds)
     if "metadata" in document:  # a custom kind, or PartialObjectMetadata
-        document = {**document, "metadata": moved_value(metadata_shape(), document["metadata"], seconds)}
+        document = {**document, "metadata": shift_value(metadata_shape(), document["metadata"], seconds)}
     if isinstance(document.get("timestamp"), str):  # of metrics
-        document = {**document, "timestamp": moved_time(document["timestamp"], seconds)}
+        document = {**document, "timestamp": shift_timestamp(document["timestamp"], seconds)}
     return document
 
 
-def moved_body(path: str, body: Any, seconds: int) -> Any:
+def shift_body_timestamps(path: str, body: Any, seconds: int) -> Any:
     """The body of a request to `path` with all timestamps shifted: an object, a patch of one, or the
     operations of a JSON patch. It may be malformed."""
     match = RESOURCE.match(path)
@@ -62,10 +62,10 @@ def moved_body(path: str, body: Any, seconds: int) -> Any:
     is_built_in = match and kind and kind.api_version == match[1]
     shape = shapes()[kind.kind] if kind and is_built_in else custom_shape()
     if isinstance(body, list):
-        return [moved_operation(shape, operation, seconds) for operation in body]
+        return [shift_operation(shape, operation, seconds) for operation in body]
     if isinstance(body, dict) and "kind" in body:
-        return moved_object(body, seconds)
-    return moved_value(shape, body, seconds)
+        return shift_object(body, seconds)
+    return shift_value(shape, body, seconds)
 
 
 @cache
@@ -76,16 +76,16 @@ def custom_shape() -> Shape:
     return shape
 
 
-def moved_operation(shape: Shape, operation: Any, seconds: int) -> Any:
+def shift_operation(shape: Shape, operation: Any, seconds: int) -> Any:
     """An operation of a JSON patch, with the timestamps in its value shifted."""
     if not isinstance(operation, dict) or "value" not in operation:
         return operation
     for key in str(operation.get("path", "")).split("/")[1:]:
         shape = shape.item or shape.fields.get(key, ANY)
-    return {**operation, "value": moved_value(shape, operation["value"], seconds)}
+    return {**operation, "value": shift_value(shape, operation["value"], seconds)}
 
 
-def with_moved_cells(table: Document, seconds: int) -> list[Document]:
+def shift_table_cells(table: Document, seconds: int) -> list[Document]:
     """The rows of a Table, with the timestamps in its date columns shifted."""
     are_dates = [column["type"] == "date" for column in table["columnDefinitions"]]
     if not any(are_dates):
@@ -94,7 +94,7 @@ def with_moved_cells(table: Document, seconds: int) -> list[Document]:
         {
             **row,
             "cells": [
-                moved_time(cell, seconds) if is_date and isinstance(cell, str) else cell
+                shift_timestamp(cell, seconds) if is_date and isinstance(cell, str) else cell
                 for cell, is_date in zip(row["cells"], are_dates, strict=True)
             ],
         }
@@ -115,31 +115,31 @@ def has_times(shape: Shape) -> bool:
     return any(part.kind == "time" for part in reached)
 
 
-def moved_value(shape: Shape, value: Any, seconds: int) -> Any:
+def shift_value(shape: Shape, value: Any, seconds: int) -> Any:
     """A value with all timestamps shifted."""
     if value is None or not has_times(shape):
         return value
     if shape.kind == "time":
-        return moved_time(value, seconds) if isinstance(value, str) else value
+        return shift_timestamp(value, seconds) if isinstance(value, str) else value
     if isinstance(value, list) and shape.item:
-        return [moved_value(shape.item, item, seconds) for item in value]
+        return [shift_value(shape.item, item, seconds) for item in value]
     if not isinstance(value, dict):
         return value
     if shape.item:
-        return {key: moved_value(shape.item, item, seconds) for key, item in value.items()}
+        return {key: shift_value(shape.item, item, seconds) for key, item in value.items()}
     fields = shape.fields
     return {
-        key: moved_value(fields[key], item, seconds) if key in fields else item for key, item in value.items()
+        key: shift_value(fields[key], item, seconds) if key in fields else item for key, item in value.items()
     }
 
 
-def moved_time(text: str, seconds: int) -> str:
+def shift_timestamp(text: str, seconds: int) -> str:
     """A timestamp shifted by whole seconds, in the same form. Other text stays, and is refused later."""
-    return moved_timestamp(text, seconds) if is_timestamp(text) else text
+    return shift_valid_timestamp(text, seconds) if is_timestamp(text) else text
 
 
 @lru_cache(maxsize=4_096)
-def moved_timestamp(text: str, seconds: int) -> str:
-    """Like `moved_time`, for a valid timestamp."""
+def shift_valid_timestamp(text: str, seconds: int) -> str:
+    """Like `shift_timestamp`, for a valid timestamp."""
     shifted = datetime.fromisoformat(text) + timedelta(seconds=seconds)
     return shifted.isoformat(timespec="microseconds" if "." in text else "seconds").replace("+00:00", "Z")

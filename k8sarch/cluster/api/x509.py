@@ -18,7 +18,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 
 from ..kernel.clock import Duration, Instant, days, minutes
 from ..kernel.cost import charge, charge_bytes
-from ..kernel.tls import MALFORMED, Certificate, TLSError, is_address, key_from_seed, moment
+from ..kernel.tls import MALFORMED, Certificate, TLSError, is_address, key_from_seed, to_datetime
 from .times import EPOCH
 
 
@@ -120,7 +120,7 @@ def builder(
     subject: x509.Name, public_key: Any, uid: str, start: Instant, end: Instant, issuer: x509.Name = ISSUER
 ) -> x509.CertificateBuilder:
     serial = int.from_bytes(blake2b(uid.encode(), digest_size=16).digest())
-    return x509.CertificateBuilder(issuer, subject, public_key, serial, moment(start), moment(end))
+    return x509.CertificateBuilder(issuer, subject, public_key, serial, to_datetime(start), to_datetime(end))
 
 
 def key_usage(usages: list[str]) -> x509.KeyUsage:

@@ -29,7 +29,7 @@ class NotYaml(ValueError):
     """The text cannot be read as YAML. The message is that of Kubernetes, with the line."""
 
 
-def documents_in_yaml(text: str, is_strict: bool = True) -> list[Any]:
+def parse_yaml_documents(text: str, is_strict: bool = True) -> list[Any]:
     """Return the documents as plain data, which JSON can hold. Raises NotYaml, TooExpensive.
 
     Unless `is_strict`, a key may be repeated, and its last value counts.

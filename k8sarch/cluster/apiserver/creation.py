@@ -167,7 +167,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     if kind is CertificateSigningRequest:
         document = CertificateSigningRequest.requested_by(document, *context.user)
     problems = first_problems(object_metadata_problems(kind, document, None))
-    if known is None or not is_as_known(document, known):
+    if known is None or not has_known_containers(document, known):
         problems += field_problems(kind, document)
         problems += first_problems(kind(document).problems_of_creation())
     if problems:
@@ -210,7 +210,7 @@ class KnownSpec(NamedTuple):
 
 
 KNOWN_SPECS_MAX = 64
-COMES_WITH_A_POD = frozenset(("apiVersion", "kind", "metadata", "spec"))
+POD_FIELDS = frozenset(("apiVersion", "kind", "metadata", "spec"))
 # The pods of a ReplicaSet share the same spec object, which is never modified, so it needs to be checked only
 # once. The cache belongs to the process and not to a world, and does not change any result.
 KNOWN_SPECS: dict[int, KnownSpec] = {}
@@ -218,20 +218,20 @@ KNOWN_SPECS: dict[int, KnownSpec] = {}
 
 def known_spec(body: Any) -> KnownSpec | None:
     """The cached result for this pod's spec, or None."""
-    if not isinstance(body, dict) or body.keys() - COMES_WITH_A_POD:
+    if not isinstance(body, dict) or body.keys() - POD_FIELDS:
         return None
     known = KNOWN_SPECS.get(id(body.get("spec")))
     return known if known is not None and known.as_sent["spec"] is body.get("spec") else None
 
 
-def is_as_known(document: Document, known: KnownSpec) -> bool:
+def has_known_containers(document: Document, known: KnownSpec) -> bool:
     """Whether admission returned the same containers as for the first pod with this spec, which was valid."""
     return document["spec"]["containers"] is known.containers
 
 
 def remember_spec(body: Document, defaulted: Document, admitted: Document) -> None:
     """Cache that this pod's spec is valid."""
-    if body.get("spec") is not None and not body.keys() - COMES_WITH_A_POD:
+    if body.get("spec") is not None and not body.keys() - POD_FIELDS:
         if len(KNOWN_SPECS) >= KNOWN_SPECS_MAX:
             KNOWN_SPECS.clear()
         spec = body["spec"]

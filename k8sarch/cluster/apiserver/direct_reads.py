@@ -20,7 +20,7 @@ from ..kernel.world import World
 from . import routes
 from .authentication import ANONYMOUS, User
 from .authorization import authorize, demand
-from .discovery import discovered, served_version
+from .discovery import discovery_document, served_version
 from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
 from .flow_control.levels import Ticket
 from .flow_control.reports import REPORTS, report
@@ -86,7 +86,7 @@ class DirectRead:
                     return 200, report(server.flow_control, path)
             if is_health_path(path):
                 return answer_health(server, self.target)
-            return 200, indented(discovered(path))
+            return 200, indented(discovery_document(path))
         except StatusError as error:
             return error.code, indented(error.status())
 

@@ -57,7 +57,7 @@ def served_version(world: World, server: str | None = None) -> Document:
     return VERSION
 
 
-def discovered(
+def discovery_document(
     path: str, server_address: str = "", is_aggregated: bool = False, custom: Kinds = ()
 ) -> Document:
     """The document at a discovery path. `custom`: the custom kinds of the cluster. Raises NoSuchPath."""

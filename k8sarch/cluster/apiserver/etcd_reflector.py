@@ -53,7 +53,7 @@ Objects = list[tuple[str, str, Document, Causes]]  # each with the plural of its
 
 def is_deletion_of_several(events: tuple[Event, ...]) -> bool:
     """Whether a revision concerns several objects. The API server writes one at a time, with its claims."""
-    return len(events) > 1 and sum(bool(storage.place_of(event.key_value.key)) for event in events) > 1
+    return len(events) > 1 and sum(bool(storage.parse_key(event.key_value.key)) for event in events) > 1
 
 
 class EtcdReflector(Part):
@@ -92,13 +92,13 @@ class EtcdReflector(Part):
         world, self.era = self.server.world, reply.era
         objects: Objects = []
         for key_value in reply.key_values:
-            location = storage.place_of(key_value.key)
+            location = storage.parse_key(key_value.key)
             if location is not None:
                 number = self.find_change_number(key_value.mod_revision)
                 objects.append(
                     (
                         *location,
-                        self.freeze_if_guarded(storage.decoded(key_value)),
+                        self.freeze_if_guarded(storage.decode(key_value)),
                         (number,) if number else (),
                     )
                 )
@@ -204,7 +204,7 @@ class EtcdReflector(Part):
         if not is_new and is_deletion_of_several(message.events):
             number = 0  # etcdctl deleted several objects, and the recorded change names only one
         for event in message.events:
-            location = storage.place_of(event.key_value.key)
+            location = storage.parse_key(event.key_value.key)
             if location is None:
                 continue
             plural, key = location
@@ -237,8 +237,8 @@ class EtcdReflector(Part):
         """The object of an event. For a deletion: its last state, with the revision of the deletion."""
         if event.kind == DELETE:
             assert event.previous is not None, "only what was there can be deleted"
-            return self.freeze_if_guarded(storage.decoded(event.previous, event.key_value.mod_revision))
-        return self.freeze_if_guarded(storage.decoded(event.key_value))
+            return self.freeze_if_guarded(storage.decode(event.previous, event.key_value.mod_revision))
+        return self.freeze_if_guarded(storage.decode(event.key_value))
 
     def freeze_if_guarded(self, document: Document) -> Document:
         """The document, frozen if this world guards its documents."""

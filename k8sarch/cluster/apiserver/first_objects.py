@@ -24,7 +24,7 @@ from .bootstrap_policy import CONTROLLER_ACCOUNTS, SYSTEM, policy_objects
 from .etcd_reflector import SYSTEM_NAMESPACES
 from .flow_control.configuration import default_objects
 from .shared_objects import FIRST_REVISION, share
-from .storage import decoded, encoded, etcd_key
+from .storage import decode, encode, etcd_key
 
 DEFAULT_STORAGE = {
     "apiVersion": "storage.k8s.io/v1",
@@ -125,14 +125,14 @@ def stored(document: Document) -> KeyValue:
     if "selector" in document.get("spec", ()) or kind.kind == "Pod":  # these get a status from a controller
         known |= {"generation": 1} if kind.counts_generation else {}
         document = merged(kind.prepare_for_create(document), {"status": document.get("status", {})})
-    value = encoded(kind.defaulted(document), APISERVER)
+    value = encode(kind.defaulted(document), APISERVER)
     return KeyValue(key, value, FIRST_REVISION, FIRST_REVISION, 1)
 
 
 def shared(document: Document) -> KeyValue:
     """The entry in etcd for an object that is the same in all clusters."""
     entry = stored(document)
-    return replace(entry, value=share(entry.key, entry.value, decoded(entry)))
+    return replace(entry, value=share(entry.key, entry.value, decode(entry)))
 
 
 POLICY = tuple(map(shared, policy_objects()))

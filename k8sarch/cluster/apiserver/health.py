@@ -10,13 +10,13 @@ from urllib.parse import parse_qs
 
 from ..kernel.component import Component
 
-HEALTH = ("/healthz", "/livez", "/readyz")
+HEALTH_PATHS = ("/healthz", "/livez", "/readyz")
 QUERY_MAX = 1_000  # characters
 
 
 def is_health_path(path: str) -> bool:
     """Whether a path is a health endpoint, or one check of it such as /readyz/etcd."""
-    return f"{path}/".startswith(tuple(f"{endpoint}/" for endpoint in HEALTH))
+    return f"{path}/".startswith(tuple(f"{endpoint}/" for endpoint in HEALTH_PATHS))
 
 
 def answer_health(component: Component, target: str) -> tuple[int, str]:

@@ -74,7 +74,7 @@ class Kubelets:
         request, server = operation.request, self.server
         if not answer.key_values:
             raise NotFound("pods", request.name or "")
-        pod = storage.decoded(answer.key_values[0])
+        pod = storage.decode(answer.key_values[0])
         container = ""
         if request.subresource != "portforward":
             container = container_of(pod, str(request.options.get("container") or ""))

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from .server import APIServer
 
 
-PATIENCE = seconds(1)
+SCRAPE_TIMEOUT = seconds(1)
 PERIOD = seconds(15)  # --metric-resolution
 
 
@@ -82,7 +82,7 @@ class Metrics:
         self.gathering[number] = gathering
         for node in gathering.nodes:
             server.send(f"{node}/kubelet", Measure(number), operation.because)
-        server.after(PATIENCE if gathering.nodes else 0, self.finish, number, operation.because)
+        server.after(SCRAPE_TIMEOUT if gathering.nodes else 0, self.finish, number, operation.because)
 
     def selected(self, operation: Operation) -> list[Document]:
         """The nodes or pods that the request selects, in the order of their keys."""

@@ -65,7 +65,7 @@ TYPES = {
 }
 
 
-def openapi(path: str, custom: Customs = ()) -> bytes:
+def openapi_document(path: str, custom: Customs = ()) -> bytes:
     """The document at a path below /openapi, as JSON. `custom`: the custom kinds of the cluster. Raises
     NoSuchPath."""
     match path.strip("/").split("/"):

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from .server import APIServer
 
 
-FRESH_PATIENCE = seconds(3)  # blockTimeout of the watch cache
+FRESHNESS_TIMEOUT = seconds(3)  # blockTimeout of the watch cache
 
 
 class Reads(Part):
@@ -53,7 +53,7 @@ class Reads(Part):
 
     def object_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned the object."""
-        operation.current = storage.decoded(answer.key_values[0]) if answer.key_values else None
+        operation.current = storage.decode(answer.key_values[0]) if answer.key_values else None
         self.send_object(operation)
 
     def send_object(self, operation: Operation) -> None:
@@ -85,7 +85,7 @@ class Reads(Part):
         """etcd returned a page."""
         request, kind = operation.request, operation.kind
         selection = selection_of(request, kind)
-        documents = [storage.decoded(key_value) for key_value in answer.key_values]
+        documents = [storage.decode(key_value) for key_value in answer.key_values]
         body = list_document(
             kind, [document for document in documents if selection.takes(document)], answer.revision
         )
@@ -120,7 +120,7 @@ class Reads(Part):
             return
         operation.waits_for, operation.step = revision, step
         self.waiting.append(operation)
-        self.server.after(FRESH_PATIENCE, self.wait_timed_out, operation, ())
+        self.server.after(FRESHNESS_TIMEOUT, self.wait_timed_out, operation, ())
 
     def wait_timed_out(self, operation: Operation) -> None:
         """The cache did not reach the revision in time."""

@@ -29,7 +29,7 @@ from .bootstrap_policy import AUTOUPDATE
 from .escalation import PROTECTED, uncovered
 from .flow_control.configuration import restore_defaults
 from .messages import Request
-from .storage import decoded, place_of
+from .storage import decode, parse_key
 
 if TYPE_CHECKING:
     from .server import APIServer
@@ -56,7 +56,7 @@ class Restoration(Part):
     def __init__(self, server: APIServer, originals: tuple[KeyValue, ...]) -> None:
         self.server = server
         self.originals = originals
-        self.checked = tuple(entry for entry in originals if place_of(entry.key) in ALWAYS)
+        self.checked = tuple(entry for entry in originals if parse_key(entry.key) in ALWAYS)
         self.revision = 0  # of the cache at the last check
 
     def start(self) -> None:
@@ -75,10 +75,10 @@ class Restoration(Part):
         world = self.server.world
         because = world.because
         for entry in self.originals:
-            place = place_of(entry.key)
+            place = parse_key(entry.key)
             if place is not None and place[0] in resources:
                 world.because = because
-                self.restore_bounded(decoded(entry), place)
+                self.restore_bounded(decode(entry), place)
 
     def renew_lease(self) -> None:
         world = self.server.world
@@ -103,9 +103,9 @@ class Restoration(Part):
             api_server_address(number) for number, name in enumerate(machines, 1) if not self.has_lease(name)
         ]
         for entry in self.checked:
-            place = place_of(entry.key)
+            place = parse_key(entry.key)
             assert place is not None, "it is in ALWAYS"
-            wanted, current = without_addresses(decoded(entry), absent), cache.of_kind(place[0]).get(place[1])
+            wanted, current = without_addresses(decode(entry), absent), cache.of_kind(place[0]).get(place[1])
             if current is None or any(
                 current.document.get(field) != wanted[field] for field in ALWAYS[place]
             ):

@@ -474,7 +474,7 @@ class APIServer(Component):
         if operation is not None and refusal.reason == TIMED_OUT and is_repeatable(operation):
             self.send(self.etcd, operation.question, operation.because)
         else:
-            self.fail_pending(refusal.id, error_of(refusal), self.etcd_trouble)
+            self.fail_pending(refusal.id, to_status_error(refusal), self.etcd_trouble)
 
     def fail_pending(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
         """Fail the operation that waits for etcd's request `number`, which was refused or got no answer."""
@@ -492,7 +492,9 @@ class APIServer(Component):
         for number, operation in list(self.pending.items()):
             if deadline_of(operation) <= self.now:
                 error = (
-                    Timeout(WRITE_TOO_LATE) if operation.request.verb in WRITES else read_timeout(operation)
+                    Timeout(WRITE_TOO_LATE)
+                    if operation.request.verb in WRITES
+                    else read_timeout_error(operation)
                 )
                 self.fail_pending(
                     number, error, self.health_causes() or self.silence_causes(0, of=self.machine.name)
@@ -603,7 +605,7 @@ def deadline_of(operation: Operation) -> Instant:
     return operation.asked + (WRITE_TIMEOUT if operation.request.verb in WRITES else REQUEST_TIMEOUT)
 
 
-def read_timeout(operation: Operation) -> StatusError:
+def read_timeout_error(operation: Operation) -> StatusError:
     """Return the error as kubectl prints it."""
     request = operation.request
     subject = " ".join(filter(None, (request.resource, request.name)))
@@ -612,7 +614,7 @@ def read_timeout(operation: Operation) -> StatusError:
     return error
 
 
-def error_of(refusal: Refused) -> StatusError:
+def to_status_error(refusal: Refused) -> StatusError:
     """The error that tells a client why etcd refused a request.
 
     Source: apiserver `pkg/storage/etcd3/errors.go` (interpretListError).

@@ -48,7 +48,7 @@ def folder_named(resource: str, namespace: str | None = None) -> str:
 
 
 @lru_cache(maxsize=1_024)
-def place_of(key: str) -> tuple[str, str] | None:
+def parse_key(key: str) -> tuple[str, str] | None:
     """Return the plural of the kind and the object key ("shop/web-1") for an etcd key, or None if it is not
     the key of an object. Cached, because every API server asks at each revision."""
     if not key.startswith(ROOT):
@@ -64,7 +64,7 @@ def place_of(key: str) -> tuple[str, str] | None:
     return f"{plural}.{group_or_kind}", rest
 
 
-def encoded(document: Document, user: str, before: Cached | None = None) -> Document:
+def encode(document: Document, user: str, before: Cached | None = None) -> Document:
     """Return the value to store in etcd. It shares unchanged metadata with the value of `before`, because
     etcd keeps hundreds of revisions, and most of them only renew a Lease or change a status."""
     metadata = document["metadata"]
@@ -91,7 +91,7 @@ DECODED_MAX = 256
 DECODED: dict[tuple[int, int], Decoded] = {}
 
 
-def decoded(key_value: KeyValue, revision: int = 0) -> Document:
+def decode(key_value: KeyValue, revision: int = 0) -> Document:
     """Return the document in a value from etcd. For a deleted object, `revision` is the revision of its
     deletion."""
     value, version = key_value.value, revision or key_value.mod_revision

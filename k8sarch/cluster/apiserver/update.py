@@ -48,7 +48,7 @@ CREATED_ON_UPDATE = (
     *("clusterrolebindings", "clusterroles", "rolebindings", "roles"),
 )
 EPHEMERAL = "spec.ephemeralContainers"
-NOT_WANTED = ("kind", "apiVersion", "metadata", "status")
+NON_SPEC_FIELDS = ("kind", "apiVersion", "metadata", "status")
 KEPT_BY_STATUS = {"deployments": ("labels",), "pods": ("ownerReferences",)}
 KEPT_METADATA = (
     "name",
@@ -101,16 +101,16 @@ def update_outcome(
         if context.is_from_outside:
             check_name(new, current)
 
-    new = merged_metadata(request, kind, new, current)
+    new = merge_metadata(request, kind, new, current)
     new = with_kept_parts(request, kind, new, current)
     if request.subresource in (None, "status", "approval", "ephemeralcontainers", "resize"):
         new = kind.defaulted(new)
     attempt = context.attempt("update", request, kind, new, current)
     new = admission.admit(attempt, context.objects)
     if request.subresource in (None, "ephemeralcontainers", "resize"):
-        new = validated_update(kind, new, current, request.subresource)
+        new = validate_update(kind, new, current, request.subresource)
     elif kind is CertificateSigningRequest:
-        new = validated_decision(new, current, request.subresource or "", context)
+        new = validate_csr_decision(new, current, request.subresource or "", context)
     elif issubclass(kind, CustomResource):
         problems = kind(new).problems_of_update(kind(current))
         if status_errors := [problem for problem in problems if problem.field.startswith("status")]:
@@ -118,7 +118,7 @@ def update_outcome(
     elif context.is_from_outside and (status_errors := status_problems(kind, new, current)):
         raise Invalid(kind.qualified_kind(), new["metadata"]["name"], status_errors)
     elif new["metadata"] is not current["metadata"]:
-        validated_update(kind, new, current)
+        validate_update(kind, new, current)
     if kind.plural == DEFINITIONS:
         new = with_accepted_names(new, context.objects.newest(DEFINITIONS), timestamp(context.now))
     admission.validate(attempt._replace(document=new), context.objects)
@@ -138,7 +138,7 @@ def update_outcome(
             ignored_warnings(kind.plural, new) if kind.plural == "pods" else object_warnings(kind, new)
         )
         warnings = (*warnings, *new_warnings)
-    if issubclass(kind, CustomResource) and without_meta(new) != without_meta(current):
+    if issubclass(kind, CustomResource) and desired_state(new) != desired_state(current):
         warnings = (*warnings, *kind(new).ratcheting_warnings(current))
     new = with_writer(request, kind, new, current, timestamp(context.now))
     if not kind.needs_addresses or new["spec"] is current["spec"]:
@@ -165,12 +165,12 @@ def renewal_outcome(
     attempt = context.attempt("update", request, kind, new, current)
     admitted = admission.admit(attempt, context.objects)
     if admitted is not new:
-        attempt = attempt._replace(document=validated_update(kind, admitted, current))
+        attempt = attempt._replace(document=validate_update(kind, admitted, current))
     admission.validate(attempt, context.objects)
     return Write(attempt.document)
 
 
-def validated_decision(new: Document, current: Document, subresource: str, context: Context) -> Document:
+def validate_csr_decision(new: Document, current: Document, subresource: str, context: Context) -> Document:
     """A certificate request after a write of its approval or its status. Raises Invalid."""
     old = CertificateSigningRequest(current)
     view = CertificateSigningRequest(
@@ -178,7 +178,7 @@ def validated_decision(new: Document, current: Document, subresource: str, conte
     )
     if problems := first_problems(view.problems_of_status(subresource, old)):
         raise Invalid(view.qualified_kind(), view.name, problems)
-    return validated_update(CertificateSigningRequest, view.document, current)
+    return validate_update(CertificateSigningRequest, view.document, current)
 
 
 def check_name(new: Document, current: Document) -> None:
@@ -207,7 +207,7 @@ def check_patched_metadata(kind: type[Resource], new: Document, current: Documen
                 )
 
 
-def merged_metadata(request: Request, kind: type[Resource], new: Document, current: Document) -> Document:
+def merge_metadata(request: Request, kind: type[Resource], new: Document, current: Document) -> Document:
     """The new object with the metadata that the server controls. Raises Conflict when the request is based on
     an older object."""
     if new.get("metadata") is current["metadata"]:
@@ -284,7 +284,7 @@ def with_resources(new: Document, current: Document) -> Document:
     return {**current, "spec": {**current["spec"], "containers": containers}}
 
 
-def validated_update(
+def validate_update(
     kind: type[Resource], new: Document, current: Document, subresource: str | None = None
 ) -> Document:
     """The new object with its generation. Raises Invalid when it breaks a rule or changes an
@@ -293,7 +293,7 @@ def validated_update(
     if new["metadata"] is not current["metadata"]:
         problems += metadata_update_problems(new["metadata"], current["metadata"])
         problems += first_problems(object_metadata_problems(kind, new, current))
-    is_changed = without_meta(new) != without_meta(current)
+    is_changed = desired_state(new) != desired_state(current)
     if is_changed:
         view = kind(new)
         old = kind(current)
@@ -321,9 +321,9 @@ def validated_update(
     return new
 
 
-def without_meta(document: Document) -> Document:
+def desired_state(document: Document) -> Document:
     """The parts with the desired state: the spec, or what the kind has instead."""
-    return {key: value for key, value in document.items() if key not in NOT_WANTED}
+    return {key: value for key, value in document.items() if key not in NON_SPEC_FIELDS}
 
 
 def is_removable(kind: type[Resource], document: Document) -> bool:
@@ -363,7 +363,7 @@ def scale_outcome(request: Request, kind: type[Resource], current: Document, con
         new = applied(
             request, kind, replaced({}, kind.scale_paths[0], get(new, kind.scale_paths[0])), current, now
         )
-    new = validated_update(kind, new, current)
+    new = validate_update(kind, new, current)
     admission.validate(attempt._replace(document=scale), context.objects)
     if new == current:
         return Keep(current, tuple(attempt.warnings))

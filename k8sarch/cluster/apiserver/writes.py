@@ -105,7 +105,7 @@ class Writes(Part):
         operation.key = storage.etcd_key(kind, request.namespace, request.name or "")
         key = f"{request.namespace}/{request.name}" if kind.namespaced else request.name or ""
         operation.cached = cached = self.server.cache.of_kind(kind.plural).get(key)
-        operation.current = None if cached is None else served(kind, cached.document)
+        operation.current = None if cached is None else to_served_version(kind, cached.document)
 
     def attempt(self, operation: Operation, answers: dict[str, str] | None = None) -> None:
         """Compute the outcome and send the transaction. If it fails because the cached object may be old,
@@ -120,7 +120,7 @@ class Writes(Part):
         objects = self.objects
         objects.answers, objects.waited, objects.changes = answers or {}, 0, []
         try:
-            outcome = outcome_of(operation, context)
+            outcome = compute_outcome(operation, context)
             if operation.kind.plural in PROTECTED and request.verb != "delete":
                 check_escalation(request, operation.user, outcome.document, operation.current, objects)
         except StatusError as error:
@@ -166,7 +166,7 @@ class Writes(Part):
             return
         key = storage.etcd_key(reservation.kind, metadata["namespace"], metadata["name"])
         compare = Compare(key, "mod", int(metadata["resourceVersion"]))
-        put = self.make_put(key, storage.encoded(reservation.document, request.user))
+        put = self.make_put(key, storage.encode(reservation.document, request.user))
         message = Txn(self.server.next_id(), (compare,), (put,), (), self.make_journal_note(operation))
         self.server.ask_etcd(operation, message, self.on_reserve_reply)
 
@@ -258,8 +258,8 @@ class Writes(Part):
 
     def on_newest_read(self, operation: Operation, reply: RangeReply) -> None:
         """The newest version of the object has arrived."""
-        newest = storage.decoded(reply.key_values[0]) if reply.key_values else None
-        operation.current = served(operation.kind, newest)
+        newest = storage.decode(reply.key_values[0]) if reply.key_values else None
+        operation.current = to_served_version(operation.kind, newest)
         operation.is_fresh = True
         self.attempt(operation)
 
@@ -295,7 +295,7 @@ class Writes(Part):
         if isinstance(outcome, Remove):
             writes = [Delete(key), *map(Delete, outcome.claims)]
         else:
-            value = storage.encoded(kind.stored(outcome.document), operation.request.user, operation.cached)
+            value = storage.encode(kind.stored(outcome.document), operation.request.user, operation.cached)
             writes = [self.make_put(key, value)]
             for claim in outcome.claims:
                 compares.append(Compare(claim, "mod", 0))
@@ -309,7 +309,7 @@ class Writes(Part):
         """The transaction was committed, or another write came first."""
         if reply.succeeded:
             if isinstance(operation.outcome, Write):
-                operation.current = served(operation.kind, storage.decoded(reply.results[0][0]))
+                operation.current = to_served_version(operation.kind, storage.decode(reply.results[0][0]))
             if self.server.cache.revision >= reply.revision or not self.server.reflector.is_following:
                 self.finish(operation, operation.because)
             else:
@@ -324,7 +324,9 @@ class Writes(Part):
             return
         if operation.attempts >= ATTEMPTS_MAX:
             raise Conflict(operation.kind.qualified(), operation.request.name or "")
-        operation.current = served(operation.kind, storage.decoded(existing[0]) if existing else None)
+        operation.current = to_served_version(
+            operation.kind, storage.decode(existing[0]) if existing else None
+        )
         self.attempt(operation)
 
     def retry_create(self, operation: Operation, is_taken: bool) -> None:
@@ -424,7 +426,7 @@ class Writes(Part):
             )
 
 
-def served(kind: type[Resource], document: Document | None) -> Document | None:
+def to_served_version(kind: type[Resource], document: Document | None) -> Document | None:
     """A stored object in the version of the request."""
     return kind.served(document) if kind.converts and document is not None else document
 
@@ -497,7 +499,7 @@ class Lookup:
         return None if took >= timeout else reply
 
 
-def outcome_of(operation: Operation, context: Context) -> Outcome | Reserve:
+def compute_outcome(operation: Operation, context: Context) -> Outcome | Reserve:
     """Compute the outcome of a write."""
     request, kind, current = operation.request, operation.kind, operation.current
     if request.subresource in CONNECTIONS:

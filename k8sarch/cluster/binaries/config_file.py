@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
-from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..api.yaml_documents import NotYaml, parse_yaml_documents
 from ..kernel.binary import StartError
 from ..kernel.cost import charge, unmetered
 from .flags import to_duration
@@ -21,7 +21,7 @@ CACHED_MAX = 4_000  # characters
 def parse_config(text: str) -> Any:
     """Return the first document. The caller pays for the length of the text. Raises NotYaml."""
     with unmetered():
-        return next(iter(documents_in_yaml(text, is_strict=False)), None)
+        return next(iter(parse_yaml_documents(text, is_strict=False)), None)
 
 
 cached_config = lru_cache(maxsize=16)(parse_config)

@@ -21,7 +21,7 @@ from ..kernel.binary import Invocation, StartError
 from ..kernel.clock import FOREVER
 from ..kernel.files import FULL_DISK, FileFault
 from ..kernel.machine import Machine
-from ..kernel.tls import moment
+from ..kernel.tls import to_datetime
 from ..kubelet.node_status import CAPACITY
 from ..kubelet.settings import DEFAULTS, KubeletSettings
 from ..runtime.runtime import Runtime, cri_error
@@ -255,7 +255,7 @@ def load_kubeconfig(start: Startup) -> str:
         if not bootstrap or end > start.machine.world.now + start.machine.clock_skew:
             return ""
         error = f"part of the existing bootstrap client certificate in {path} is expired: "
-        start.log("E", "bootstrap.go:266", f"{error}{moment(end):%Y-%m-%d %H:%M:%S} +0000 UTC")
+        start.log("E", "bootstrap.go:266", f"{error}{to_datetime(end):%Y-%m-%d %H:%M:%S} +0000 UTC")
     use_kubeconfig(invocation, bootstrap, f"{FAILED}unable to load bootstrap kubeconfig: ")
     return absolute
 

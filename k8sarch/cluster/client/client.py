@@ -40,7 +40,7 @@ from ..kernel.impairments import SILENCING, SKEWS
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
 from ..kernel.tls import Certificate, Endpoint
-from .dialing import BALANCER, NO_HANDSHAKE, connection_refused, default_server, distrust, resolve
+from .dialing import BALANCER, NO_HANDSHAKE, certificate_error, connection_refused, default_server, resolve
 from .facts import ConnectionFailed, ConnectionLost, RequestFailed
 
 CALL_TIMEOUT = seconds(10)
@@ -48,14 +48,14 @@ READ_IDLE_TIMEOUT = seconds(30)
 PING_TIMEOUT = seconds(15)
 THEN_PING = "Then it asks whether its API server still answers."
 THEN_EXPIRE = "Then the call that waits longest is given up."
-DIAL_PATIENCE_FIRST = seconds(1)
-DIAL_PATIENCE_MAX = seconds(8)
+DIAL_TIMEOUT_FIRST = seconds(1)
+DIAL_TIMEOUT_MAX = seconds(8)
 HANDSHAKE_TIMEOUT = seconds(10)
 REDIAL_FIRST = ms(100)
 REDIAL_MAX = seconds(5)
 RETRIES_MAX = 10
-EXPECTED = (404, 409, 410)  # errors that are not logged
-TOO_LATE = "the API server did not answer in time"
+EXPECTED_CODES = (404, 409, 410)  # errors that are not logged
+TIMEOUT_MESSAGE = "the API server did not answer in time"
 
 
 @struct
@@ -106,7 +106,7 @@ class Call:
     retries: int = 0
 
 
-def failure(code: int, reason: str, message: str, because: Causes) -> Reply:
+def failure_reply(code: int, reason: str, message: str, because: Causes) -> Reply:
     """Return the reply for a call that got no response."""
     body = {
         "kind": "Status",
@@ -172,7 +172,7 @@ class Client(Part):
         self.last_id = component.machine.starts << 24
         self.heard_at: Instant = 0
         self.pinged_at: Instant | None = None
-        self.dial_timeout = DIAL_PATIENCE_FIRST
+        self.dial_timeout = DIAL_TIMEOUT_FIRST
         self.redial_delay = REDIAL_FIRST
         self.has_deadline_timer = False
 
@@ -199,7 +199,7 @@ class Client(Part):
             server, self.server = self.server, None
             component.close_connection(server)
         self.previous_server = ""
-        self.dial_timeout = DIAL_PATIENCE_FIRST
+        self.dial_timeout = DIAL_TIMEOUT_FIRST
         self.redial_delay = REDIAL_FIRST
 
     def dial(self, _: None) -> None:
@@ -237,7 +237,7 @@ class Client(Part):
     def dial_again(self, _: None) -> None:
         """Repeat a request for a connection that nobody answered, with twice the timeout."""
         self.log_failure(None, "it does not answer")
-        self.dial_timeout = min(self.dial_timeout * 2, DIAL_PATIENCE_MAX)
+        self.dial_timeout = min(self.dial_timeout * 2, DIAL_TIMEOUT_MAX)
         self.dial(None)
 
     def on_dial_failed(self, error: str) -> None:
@@ -273,14 +273,14 @@ class Client(Part):
         component.disarm("client: dial")
         if self.server is not None or self.is_stopped or self.waits_for_handshake(server):
             return
-        if error := distrust(self.origin, self.endpoint, server):
+        if error := certificate_error(self.origin, self.endpoint, server):
             self.previous_server = server
             self.on_dial_failed(error)
             return
         self.server = server
         self.redial_delay = REDIAL_FIRST
         self.failure_causes = ()
-        self.dial_timeout = DIAL_PATIENCE_FIRST
+        self.dial_timeout = DIAL_TIMEOUT_FIRST
         self.pinged_at = None
         self.heard_at = component.world.now
         component.open_connection(server, via=self.via)
@@ -317,7 +317,7 @@ class Client(Part):
             because = self.component.world.because = merge(path_causes, call.because)
             self.log_failure(call.request, why)
             note_unanswered(self.component.world, call.request, self.component.address, why)
-            call.then(failure(503, "ServiceUnavailable", why, because), call.argument)
+            call.then(failure_reply(503, "ServiceUnavailable", why, because), call.argument)
 
     def log_failure(self, request: Request | None, why: str, is_answered: bool = False) -> None:
         """Log the error of a request. None stands for the one that the first informer cannot send."""
@@ -410,7 +410,7 @@ class Client(Part):
         if informer is not None:
             if code >= 400:
                 del self.watches[response.id]
-                if code not in EXPECTED:
+                if code not in EXPECTED_CODES:
                     self.component.note(
                         RequestFailed(body.get("message", ""), True, "watch", informer.resource)
                     )
@@ -425,7 +425,7 @@ class Client(Part):
             self.calls[response.id] = replace(call, retries=call.retries + 1)
             self.component.after(seconds(response.retry_after), self.retry, response.id)
         elif code >= 400:
-            if code not in EXPECTED:
+            if code not in EXPECTED_CODES:
                 self.log_failure(call.request, body.get("message", ""), is_answered=True)
             reply = Reply(False, code, body, body.get("reason", ""), because, {}, response.warnings)
             call.then(reply, call.argument)
@@ -687,10 +687,10 @@ class Client(Part):
             path_causes = merge(server.overload.began, path_causes)
         for call in expired_calls:
             because = component.world.because = merge(path_causes, call.because)
-            self.log_failure(call.request, TOO_LATE)
+            self.log_failure(call.request, TIMEOUT_MESSAGE)
             if self.server is not None:
                 component.send(self.server, StopWatch(call.request.id), (), self.via)
-            call.then(failure(0, "Timeout", TOO_LATE, because), call.argument)
+            call.then(failure_reply(0, "Timeout", TIMEOUT_MESSAGE, because), call.argument)
 
     # Watches, for informers
 

@@ -29,7 +29,7 @@ def connection_refused(endpoint: Endpoint) -> str:
     return f"{DIAL} {endpoint.server}{REFUSED}"
 
 
-def look_up(origin: Machine, host: str) -> str:
+def look_up_host(origin: Machine, host: str) -> str:
     """Return the address that /etc/hosts has for a name, or else the name."""
     for line in (origin.files.content("/etc/hosts") or "")[:HOSTS_MAX].splitlines():
         words = line.partition("#")[0].split()
@@ -41,7 +41,7 @@ def look_up(origin: Machine, host: str) -> str:
 def resolve(origin: Machine, endpoint: Endpoint) -> tuple[str, str]:
     """Return the address of the load balancer or of an API server, and an error. One of them is empty."""
     machines = origin.world.machines
-    host = endpoint.host if endpoint.host in machines else look_up(origin, endpoint.host)
+    host = endpoint.host if endpoint.host in machines else look_up_host(origin, endpoint.host)
     is_local = host in ("localhost", LOOPBACK)
     machine = origin if is_local else machines.get(host)
     if machine is None:
@@ -62,7 +62,7 @@ def resolve(origin: Machine, endpoint: Endpoint) -> tuple[str, str]:
     return f"{machine.name}/{process}", ""
 
 
-def distrust(origin: Machine, endpoint: Endpoint | None, server: str) -> str:
+def certificate_error(origin: Machine, endpoint: Endpoint | None, server: str) -> str:
     """Return why a client refuses the certificate of an API server, or "". A client without a kubeconfig
     checks only the dates."""
     world = origin.world

@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from ..api.document import Document
-from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..api.yaml_documents import NotYaml, parse_yaml_documents
 from ..kernel.cost import charge, unmetered
 from ..kernel.files import Files
 from ..kernel.tls import Endpoint, TLSError, parse_certificates, parse_key_pair, read_file
@@ -84,7 +84,7 @@ def parse_kubeconfig(text: str) -> Kubeconfig:
 @unmetered()
 def parse_text(text: str) -> Kubeconfig:
     try:
-        document = checked(next(iter(documents_in_yaml(text)), None), dict, "")
+        document = checked(next(iter(parse_yaml_documents(text)), None), dict, "")
     except NotYaml as error:
         raise TLSError(f"yaml: {error}") from None
     config = Kubeconfig(current=checked(document.get("current-context"), str, ".current-context"))

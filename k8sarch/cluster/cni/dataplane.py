@@ -16,7 +16,7 @@ from ..api.document import Document
 from ..kernel.clock import Duration, Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes
-from ..kernel.machine import BEGINNING, Machine
+from ..kernel.machine import FIRST_CHANGE, Machine
 from ..kernel.proc import FORWARDING, read_value
 from .address_plan import machine_of, node_address
 from .facts import RouteChanged
@@ -79,7 +79,7 @@ class Dataplane(Component):
             return
         machine, nodes = self.machine, self.world.links.not_forwarding
         if read_value(machine.files, FORWARDING) == "0":
-            nodes[machine.name] = machine.last_file_change(FORWARDING) or BEGINNING
+            nodes[machine.name] = machine.last_file_change(FORWARDING) or FIRST_CHANGE
         else:
             nodes.pop(machine.name, None)
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from functools import cache
 
-from ..api.cel import COST_MAX, CelError, parsed
+from ..api.cel import COST_MAX, CelError, parse_expression
 from ..api.cel.checker import BOOL, DYN, INT, STRING, Type, checked
 from ..api.document import Document, get
 from ..api.errors import shortened
@@ -55,7 +55,9 @@ def type_errors(expression: str, kinds: list[type[Resource]]) -> Iterator[str]:
     for kind in kinds:
         objects = dict.fromkeys(("object", "oldObject"), type_of_shape(shapes()[kind.kind]))
         try:
-            checked(parsed(expression).root, {**VARIABLES, **objects, "params": DYN, "variables": DYN})
+            checked(
+                parse_expression(expression).root, {**VARIABLES, **objects, "params": DYN, "variables": DYN}
+            )
         except CelError as error:
             version = kind.api_version if kind.group() else f"/{kind.api_version}"
             yield f"{version}, Kind={kind.kind}: {shortened(error.shown(expression))}\n"

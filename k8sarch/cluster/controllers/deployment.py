@@ -29,16 +29,23 @@ from .plan import AGAIN, Create, Delete, Patch, Requeue, Step, Update, Why, Writ
 from .rolling_update import Size, new_size, old_sizes, proportional_sizes, resolved_limits
 
 HASH_LABEL = "pod-template-hash"
-HISTORY = "deployment.kubernetes.io/revision-history"
-DESIRED = "deployment.kubernetes.io/desired-replicas"
-MAX = "deployment.kubernetes.io/max-replicas"
+REVISION_HISTORY = "deployment.kubernetes.io/revision-history"
+DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas"
+MAX_REPLICAS = "deployment.kubernetes.io/max-replicas"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-NOT_COPIED = (LAST_APPLIED, REVISION, HISTORY, DESIRED, MAX, "deprecated.deployment.rollback.to")
+NOT_COPIED = (
+    LAST_APPLIED,
+    REVISION,
+    REVISION_HISTORY,
+    DESIRED_REPLICAS,
+    MAX_REPLICAS,
+    "deprecated.deployment.rollback.to",
+)
 ALPHABET = "bcdfghjklmnpqrstvwxz2456789"
 NO_DEADLINE = 2**31 - 1  # as progressDeadlineSeconds
 
 
-def owner_of_ended_pod(event: Event, cache: Cache) -> Iterable[str]:
+def keys_for_pod_event(event: Event, cache: Cache) -> Iterable[str]:
     """Return the Deployment of a pod that has ended if its strategy is Recreate: it waits for the last old
     pod."""
     if event.old is None or (event.new is not None and not is_finished(event.new)):
@@ -81,7 +88,7 @@ def size_of(replica_set: Document) -> Size:
         view.replicas,
         view.available_replicas,
         view.created,
-        annotated_number(replica_set, MAX, None),
+        annotated_number(replica_set, MAX_REPLICAS, None),
     )
 
 
@@ -93,7 +100,7 @@ class Rollout:
     def __init__(self, deployment: Document, replica_sets: list[Document]) -> None:
         self.deployment = deployment
         self.view = Deployment(deployment)
-        self.replica_sets = sorted(replica_sets, key=order_of)
+        self.replica_sets = sorted(replica_sets, key=creation_order)
         matching = [
             replica_set
             for replica_set in self.replica_sets
@@ -112,7 +119,7 @@ class Rollout:
         return sum(ReplicaSet(replica_set).replicas for replica_set in self.replica_sets)
 
 
-def order_of(replica_set: Document) -> tuple[str, str]:
+def creation_order(replica_set: Document) -> tuple[str, str]:
     """Sort key: oldest first."""
     return replica_set["metadata"].get("creationTimestamp", ""), replica_set["metadata"]["name"]
 
@@ -125,7 +132,7 @@ class DeploymentController(Controller):
     watches = (
         Watch("deployments", itself),
         Watch("replicasets", OwnerOf("deployments")),
-        Watch("pods", owner_of_ended_pod),
+        Watch("pods", keys_for_pod_event),
     )
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
@@ -220,7 +227,7 @@ class DeploymentController(Controller):
             yield WriteEvent(deployment, "Normal", "ScalingReplicaSet", message)
         condition = progressing_condition("True", "NewReplicaSetCreated", f'Created new replica set "{name}"')
         if view.progress_deadline_seconds != NO_DEADLINE:
-            conditions = updated_conditions(deployment, condition, cache.now, renew_times=True)
+            conditions = merge_condition(deployment, condition, cache.now, renew_times=True)
             deployment = replaced(deployment, "status.conditions", conditions)
         yield Update("deployments", with_revision(deployment, revision), "status")
 
@@ -229,7 +236,7 @@ class DeploymentController(Controller):
         if deployment is None or not isinstance(step, Create):
             return planned
         condition = progressing_condition("False", "ReplicaSetCreateError", creation_error(step, message))
-        conditions = updated_conditions(deployment, condition, cache.now)
+        conditions = merge_condition(deployment, condition, cache.now)
         return Update("deployments", replaced(deployment, "status.conditions", conditions), "status")
 
     def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
@@ -261,8 +268,8 @@ class DeploymentController(Controller):
         elif current != revision:
             annotations = {**changed, REVISION: str(revision)}
             if current:
-                history = existing.get(HISTORY)
-                annotations[HISTORY] = f"{history},{current}" if history else str(current)
+                history = existing.get(REVISION_HISTORY)
+                annotations[REVISION_HISTORY] = f"{history},{current}" if history else str(current)
             yield Why(
                 f"{view.key} goes back to {newest['metadata']['name']}, which becomes revision {revision}"
             )
@@ -377,7 +384,7 @@ class DeploymentController(Controller):
         `is_rolling`: false while it is paused, scaled or deleted. Its progress is not judged then.
         """
         view, deployment = rollout.view, rollout.deployment
-        status = status_of(rollout, now, is_rolling)
+        status = compute_status(rollout, now, is_rolling)
         if status != (deployment.get("status") or {}):
             yield Update("deployments", {**deployment, "status": status}, "status")
         for condition in status["conditions"]:
@@ -389,14 +396,19 @@ class DeploymentController(Controller):
 
 def is_resized(replica_set: Document, replicas: int) -> bool:
     """Return whether the Deployment had another number of replicas when it last scaled this ReplicaSet."""
-    desired = (replica_set["metadata"].get("annotations") or {}).get(DESIRED)
+    desired = (replica_set["metadata"].get("annotations") or {}).get(DESIRED_REPLICAS)
     return ReplicaSet(replica_set).replicas > 0 and desired is not None and desired != str(replicas)
 
 
 def is_saturated(replica_set: Document, replicas: int) -> bool:
     """Return whether the ReplicaSet was scaled to all replicas of the Deployment, and all are available."""
     view = ReplicaSet(replica_set)
-    return view.available_replicas == view.replicas == annotated_number(replica_set, DESIRED, -1) == replicas
+    return (
+        view.available_replicas
+        == view.replicas
+        == annotated_number(replica_set, DESIRED_REPLICAS, -1)
+        == replicas
+    )
 
 
 def with_revision(deployment: Document, revision: int) -> Document:
@@ -417,7 +429,10 @@ def copied_annotations(deployment: Deployment) -> dict[str, str]:
 
 def size_annotations(rollout: Rollout) -> dict[str, str]:
     """Return the annotations that record the size of the Deployment, to detect later that it was scaled."""
-    return {DESIRED: str(rollout.view.replicas), MAX: str(rollout.view.replicas + rollout.surge)}
+    return {
+        DESIRED_REPLICAS: str(rollout.view.replicas),
+        MAX_REPLICAS: str(rollout.view.replicas + rollout.surge),
+    }
 
 
 def has_pods(replica_sets: list[Document], cache: Cache) -> bool:
@@ -439,7 +454,7 @@ def is_complete(view: Deployment) -> bool:
     )
 
 
-def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
+def compute_status(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
     """Return the status that the Deployment should have."""
     view, old = rollout.view, rollout.deployment.get("status") or {}
     views = [ReplicaSet(replica_set) for replica_set in rollout.replica_sets]
@@ -470,12 +485,12 @@ def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
         )
     document = {
         **rollout.deployment,
-        "status": {**old, "conditions": updated_conditions(rollout.deployment, availability, now)},
+        "status": {**old, "conditions": merge_condition(rollout.deployment, availability, now)},
     }
-    progress = progress_of(rollout, counts, now, is_rolling)
+    progress = compute_progress(rollout, counts, now, is_rolling)
     if progress is not None:
         condition, renew_times = progress
-        document["status"]["conditions"] = updated_conditions(document, condition, now, renew_times)
+        document["status"]["conditions"] = merge_condition(document, condition, now, renew_times)
     failures = [
         find_condition(replica_set, "ReplicaFailure")
         for replica_set in (rollout.newest, *rollout.old)
@@ -484,7 +499,7 @@ def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
     failure = next((condition for condition in failures if condition is not None), None)
     if failure is not None:
         copied = {key: failure[key] for key in ("type", "status", "reason", "message")}
-        document["status"]["conditions"] = updated_conditions(document, copied, now)
+        document["status"]["conditions"] = merge_condition(document, copied, now)
     dropped = {
         "ReplicaFailure": failure is None,
         "Progressing": view.progress_deadline_seconds == NO_DEADLINE,
@@ -500,7 +515,7 @@ def can_time_out(progressing: Document) -> bool:
     return progressing.get("reason") not in ("NewReplicaSetAvailable", "ProgressDeadlineExceeded")
 
 
-def progress_of(
+def compute_progress(
     rollout: Rollout, counts: dict[str, int], now: Instant, is_rolling: bool
 ) -> tuple[Document, bool] | None:
     """Return the Progressing condition, and whether its times must be renewed even if it is otherwise
@@ -547,7 +562,7 @@ def progressing_condition(status: str, reason: str, message: str) -> Document:
     return new_condition("Progressing", status, reason, message)
 
 
-def updated_conditions(
+def merge_condition(
     deployment: Document, condition: Document, now: Instant, renew_times: bool = False
 ) -> list[Document]:
     """Return the conditions with `condition` in place of the one of the same type.

@@ -59,7 +59,7 @@ def is_available(pod: Document, min_ready: Duration, now: Instant) -> bool:
     return since is not None and (not min_ready or since + min_ready <= now)
 
 
-def whole_log2(age: int) -> int:
+def age_bucket(age: int) -> int:
     """Return the age, in powers of two of nanoseconds. As upstream, small differences do not count."""
     return max(age * 1000, 0).bit_length()
 
@@ -76,14 +76,14 @@ def deletion_rank(
         since is not None,
         annotated_number(pod, DELETION_COST, 0),
         -neighbours,
-        0 if since is None else whole_log2(now - since),
+        0 if since is None else age_bucket(now - since),
         -max((status.get("restartCount", 0) for status in view.container_statuses), default=0),
-        whole_log2(now - view.created),
+        age_bucket(now - view.created),
         view.uid,
     )
 
 
-def pods_of(replica_set: Document, cache: Cache) -> list[Document]:
+def active_pods(replica_set: Document, cache: Cache) -> list[Document]:
     """Return the active pods that belong to the ReplicaSet and match its selector."""
     return [
         pod
@@ -98,7 +98,7 @@ def related_pods_by_node(resource: str, replica_set: Document, cache: Cache) -> 
         pod["spec"].get("nodeName", "")
         for uid in controller_uid(replica_set)
         for sibling in controlled(resource, uid, cache)
-        for pod in pods_of(sibling, cache)
+        for pod in active_pods(sibling, cache)
     )
 
 
@@ -195,7 +195,7 @@ class ReplicaSetController(Controller):
             )
             yield InParallel((Create("pods", new_pod(view, view.template)),) * count)
         elif missing < 0:
-            pods = pods_of(replica_set, cache)
+            pods = active_pods(replica_set, cache)
             related = related_pods_by_node(self.resource, replica_set, cache)
             pods.sort(key=lambda pod: deletion_rank(pod, now, related[pod["spec"].get("nodeName", "")]))
             chosen = pods[: min(-missing, BURST_MAX)]
@@ -212,7 +212,7 @@ class ReplicaSetController(Controller):
         available, recheck_after = counts.ready, None
         if view.min_ready_seconds:
             available, recheck_after = count_available(
-                pods_of(replica_set, cache), seconds(view.min_ready_seconds), cache.now
+                active_pods(replica_set, cache), seconds(view.min_ready_seconds), cache.now
             )
         status: dict[str, Any] = {"replicas": counts.active}
         for field, count in (

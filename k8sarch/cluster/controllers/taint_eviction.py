@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from ..api.conditions import with_condition
 from ..api.document import Document, get
-from ..api.taints import tolerated_for
+from ..api.taints import toleration_seconds
 from ..api.times import timestamp
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
@@ -44,12 +44,12 @@ def no_execute_taints(node: Document | None) -> list[Document]:
     )
 
 
-def taints_of_node(event: Event, cache: Cache) -> Iterable[str]:
+def keys_for_node_event(event: Event, cache: Cache) -> Iterable[str]:
     """Return the node if its NoExecute taints changed."""
     return (event.key,) if no_execute_taints(event.old) != no_execute_taints(event.new) else ()
 
 
-def node_of_pod(event: Event, cache: Cache) -> Iterable[str]:
+def keys_for_pod_event(event: Event, cache: Cache) -> Iterable[str]:
     """Return the node if it is tainted and the pod is new there, changed its tolerations, or is gone."""
     pod = event.document
     name = pod["spec"].get("nodeName")
@@ -71,7 +71,7 @@ class TaintEvictionController(Controller):
     name = "taint-eviction"
     source = "taint-eviction-controller"
     workers = 8
-    watches = Watch("nodes", taints_of_node), Watch("pods", node_of_pod)
+    watches = Watch("nodes", keys_for_node_event), Watch("pods", keys_for_pod_event)
 
     def __init__(self) -> None:
         self.memory = Memory()
@@ -119,7 +119,7 @@ class TaintEvictionController(Controller):
     ) -> Iterator[Step]:
         """Plan or cancel the eviction of one pod on a tainted node."""
         now, known = cache.monotonic, planned.get(pod_key)
-        wait = tolerated_for(pod["spec"].get("tolerations") or (), taints)
+        wait = toleration_seconds(pod["spec"].get("tolerations") or (), taints)
         if wait is None:
             if known is not None:
                 del planned[pod_key]

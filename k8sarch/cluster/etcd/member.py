@@ -438,7 +438,9 @@ class EtcdMember(Component):
             self.serve(message, sender)
         elif not self.knows(sender):
             return
-        elif "data replaced" in self.world.milestones and (panic := raft.contradiction(self.state, message)):
+        elif "data replaced" in self.world.milestones and (
+            panic := raft.find_contradiction(self.state, message)
+        ):
             self.world.because = (self.world.milestones["data replaced"],)
             self.fail(f"panic: {panic}")
         elif kind in FROM_PEERS:

@@ -211,7 +211,7 @@ def set_members(state: RaftState, members: tuple[str, ...], learners: tuple[str,
     return plan
 
 
-def contradiction(state: RaftState, message: object) -> str:
+def find_contradiction(state: RaftState, message: object) -> str:
     """Return the panic for a message that is impossible unless a member has lost data, or ""."""
     last = state.log.last_index
     match message:
@@ -634,7 +634,7 @@ def on_heartbeat_due(state: RaftState, _: HeartbeatDue, sender: str, now: Instan
         stepping_down = check_quorum(state, now)
         if stepping_down:
             return stepping_down
-    return [BEAT, *heartbeats(state)]
+    return [BEAT, *plan_heartbeats(state)]
 
 
 def check_quorum(state: RaftState, now: Instant) -> Plan:
@@ -651,7 +651,7 @@ def check_quorum(state: RaftState, now: Instant) -> Plan:
     return NOTHING
 
 
-def heartbeats(state: RaftState) -> list[Step]:
+def plan_heartbeats(state: RaftState) -> list[Step]:
     return [Send(peer, heartbeat_for(state, progress)) for peer, progress in state.progress.items()]
 
 
@@ -739,7 +739,7 @@ def read_index(state: RaftState, asked_by: str, number: int) -> list[Step]:
         state.postponed.append((asked_by, number))
         return []
     begin_round(state, asked_by, number)
-    plan = heartbeats(state)
+    plan = plan_heartbeats(state)
     confirm_reads(state, plan)
     return plan
 

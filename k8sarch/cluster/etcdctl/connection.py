@@ -46,7 +46,7 @@ Request = Callable[[int], object]  # makes a message with the given number
 Header = tuple[int, int, int]  # ID of the cluster, ID of the member, term
 
 
-class Place(Protocol):
+class EtcdToolHost(Protocol):
     """The host of a shell that has the tools of etcd."""
 
     @property
@@ -102,7 +102,7 @@ class Session(Later):
 
     def __init__(self, call: Call) -> None:
         super().__init__()
-        self.value, self.task, self.host = self, call.task, cast(Place, call.host)
+        self.value, self.task, self.host = self, call.task, cast(EtcdToolHost, call.host)
         self.rounds: list[list[Exchange]] = []
         self.input: str | None = None
         self.stream: Stream | None = None
@@ -174,7 +174,7 @@ def header_of(member: EtcdMember) -> Header:
 
 
 def machine_running(call: Call) -> Machine:
-    return cast(Place, call.host).machine
+    return cast(EtcdToolHost, call.host).machine
 
 
 class Connection:

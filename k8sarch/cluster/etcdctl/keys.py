@@ -11,7 +11,7 @@ from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 
 from ..apiserver.direct_reads import indented
-from ..apiserver.storage import ROOT, decoded
+from ..apiserver.storage import ROOT, decode
 from ..etcd.messages import (
     DELETE,
     ETCDCTL,
@@ -213,7 +213,7 @@ def is_output_full(etcd: Connection, size: int, keys_left: int) -> bool:
 
 
 def value_text(found: KeyValue) -> str:
-    text = indented(decoded(found)) if isinstance(found.value, dict) else found.value or ""
+    text = indented(decode(found)) if isinstance(found.value, dict) else found.value or ""
     charge_bytes(len(text))
     return text
 

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 from ..cni.address_plan import DNS_SERVER, UPSTREAM_DNS
 from ..kernel import proc
-from ..kernel.binary import executable
+from ..kernel.binary import executable_content
 from ..kernel.files import Files
 from ..systemd.units import FOLDERS, WANTS
 from .configuration import KUBERNETES, MANIFESTS, PKI, dump_yaml
@@ -60,7 +60,7 @@ disabled_plugins = []
 """
 CODENAME = "noble"  # of the release of Ubuntu whose packages the machines use
 CNI_PLUGINS = {
-    f"/opt/cni/bin/{name}": executable(name, "v1.7.1")
+    f"/opt/cni/bin/{name}": executable_content(name, "v1.7.1")
     for name in ("host-local", "loopback", "portmap", "ptp")
 }
 EMPTY_FOLDERS = (
@@ -115,7 +115,7 @@ def system_files(machine: str) -> Tree:
         proc.HOSTNAME: f"{machine}\n",
         proc.SWAPS: proc.NO_SWAP,
         "/etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n",
-        "/usr/bin/containerd": executable("containerd", "v2.1.0"),
+        "/usr/bin/containerd": executable_content("containerd", "v2.1.0"),
         **CNI_PLUGINS,
         CONTAINERD_CONFIG: CONTAINERD_DEFAULTS,
         **service_files("containerd", "containerd container runtime", "https://containerd.io", 5),
@@ -124,7 +124,7 @@ def system_files(machine: str) -> Tree:
 
 def package_files(package: str, version: str) -> Tree:
     """Return the files of the package kubelet, kubeadm or kubectl."""
-    files: Tree = {f"/usr/bin/{package}": executable(package, version)}
+    files: Tree = {f"/usr/bin/{package}": executable_content(package, version)}
     if package == "kubelet":
         files |= service_files(
             "kubelet", "kubelet: The Kubernetes Node Agent", "https://kubernetes.io/docs/", 10

@@ -111,7 +111,7 @@ class Binary(NamedTuple):
     log: Callable[[Component, Fact | Notice], None] | None = None
 
 
-def executable(name: str, version: str) -> str:
+def executable_content(name: str, version: str) -> str:
     """Return the content of the file of a binary."""
     return f"{EXECUTABLE}{name} {version}\n"
 

@@ -118,7 +118,7 @@ class Space:
         self.has_large = False
 
 
-class Place(NamedTuple):
+class MountedVolume(NamedTuple):
     """A mounted volume. `folder`: the mounted part of the volume (subPath), which may be a single file."""
 
     path: str
@@ -137,7 +137,7 @@ class Files:
     def __init__(
         self,
         root: Volume,
-        mounts: list[Place],
+        mounts: list[MountedVolume],
         space: Space,
         *,
         runs_as_root: bool = True,
@@ -149,9 +149,9 @@ class Files:
         self.misses = 0  # how often a file was looked for in vain
         self.removals = 0
         self.mounts = sorted(mounts, key=lambda mount: -len(mount.path))
-        self.mounts.append(Place("", root, is_read_only=is_read_only))
+        self.mounts.append(MountedVolume("", root, is_read_only=is_read_only))
 
-    def find(self, path: str) -> tuple[Place, str]:
+    def find(self, path: str) -> tuple[MountedVolume, str]:
         """Return the mount of an absolute path, and the path within its volume."""
         charge(4 + len(self.mounts) // 2 + len(path) // 100)
         path = path.rstrip("/")

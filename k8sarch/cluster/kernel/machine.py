@@ -45,10 +45,19 @@ if TYPE_CHECKING:
 
 C = TypeVar("C", bound=Component)
 
-BEGINNING = 1  # the number of a cluster's first change
+FIRST_CHANGE = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
 # Changes of these files are facts.
-CONFIGURATION = ("/etc", "/usr", "/opt/cni", "/var/lib/kubelet", "/var/lib/etcd", FORWARDING, HOSTNAME, SWAPS)
+CONFIGURATION_PATHS = (
+    "/etc",
+    "/usr",
+    "/opt/cni",
+    "/var/lib/kubelet",
+    "/var/lib/etcd",
+    FORWARDING,
+    HOSTNAME,
+    SWAPS,
+)
 FILE_CHANGES_MAX = 100
 EXPIRIES_MAX = 20
 MESSAGE_MAX = 400
@@ -202,7 +211,7 @@ class Machine:
         started = ProcessStarted(self.name, process)
         if self.runs[process] == 1 and world.now < world.prepared_until:  # explains nothing that follows
             world.newest_state_change = world.journal.append(world.now, world.because, started)
-            world.because = (BEGINNING,)
+            world.because = (FIRST_CHANGE,)
         else:
             world.record_state_change(component.address, started)
         self.log(process, started)
@@ -410,7 +419,7 @@ class Machine:
         self.reload_certificates()
         for index, path in enumerate(paths):
             world.because = because
-            if path.startswith(CONFIGURATION) and index < FILE_CHANGES_MAX:
+            if path.startswith(CONFIGURATION_PATHS) and index < FILE_CHANGES_MAX:
                 number = world.journal.append(
                     world.now, because, FileChanged(self.name, path, self.files.exists(path))
                 )

@@ -61,7 +61,7 @@ class Certificate(NamedTuple):
         return x509.load_pem_x509_certificate(self.pem.encode())
 
 
-def moment(instant: Instant) -> datetime:
+def to_datetime(instant: Instant) -> datetime:
     """Return the date and time of an instant, in UTC."""
     return EPOCH + timedelta(microseconds=instant)
 
@@ -179,7 +179,7 @@ def verify_client(certificate: Certificate, authorities: tuple[Certificate, ...]
 
 def validity_error(certificate: Certificate, now: Instant) -> str:
     side, limit = ("before", certificate.start) if now < certificate.start else ("after", certificate.end)
-    times = f"{moment(now):%Y-%m-%dT%H:%M:%SZ} is {side} {moment(limit):%Y-%m-%dT%H:%M:%SZ}"
+    times = f"{to_datetime(now):%Y-%m-%dT%H:%M:%SZ} is {side} {to_datetime(limit):%Y-%m-%dT%H:%M:%SZ}"
     return f"x509: certificate has expired or is not yet valid: current time {times}"
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ..apiserver.messages import Options, Request
-from ..client.client import Client, OnReply, Reply, Watcher, failure
+from ..client.client import Client, OnReply, Reply, Watcher, failure_reply
 from ..kernel.clock import Duration
 from ..kernel.journal import Causes
 from ..kernel.tls import Endpoint
@@ -74,7 +74,7 @@ class CommandClient(Client):
         )
 
     def fail_call(self, asked: tuple[OnReply, object, LoggedRequest]) -> None:
-        self.replied(failure(503, "ServiceUnavailable", self.error, self.verb.because), asked)
+        self.replied(failure_reply(503, "ServiceUnavailable", self.error, self.verb.because), asked)
 
     def replied(self, reply: Reply, asked: tuple[OnReply, object, LoggedRequest]) -> None:
         """Print the warnings, and pass the reply on."""

@@ -15,7 +15,7 @@ from ..api.resource import Resource
 from ..apiserver.messages import Options
 from ..client.client import OnReply
 from .last_applied import with_last_applied
-from .parser import BOOLEANS, UsageError, json_of, objects_in
+from .parser import BOOLEANS, UsageError, extract_objects, parse_json
 from .printers import charge_values
 from .verb import WRITE_FLAGS, Reference, Verb
 
@@ -75,12 +75,12 @@ class CreatingVerb(Verb):
         if not flags.get("overrides"):
             return document
         try:
-            result = patched(kind, document, json_of(flags["overrides"]), patch_type)
+            result = patched(kind, document, parse_json(flags["overrides"]), patch_type)
         except (UsageError, StatusError) as error:
             raise UsageError("error: Invalid JSON Patch") from error
         if not isinstance(result.get("metadata"), dict):
             raise UsageError("error: Invalid JSON Patch")
-        return objects_in([{**result, "kind": kind}])[0]
+        return extract_objects([{**result, "kind": kind}])[0]
 
     def make(
         self, kind: type[Resource], document: Document, operation: str, then: OnReply | None = None

@@ -51,7 +51,7 @@ class Node(NamedTuple):
     otherwise: list["Node"]
 
 
-def parsed(template: str) -> list[Node]:
+def parse_template(template: str) -> list[Node]:
     """Parse a template. Raises Invalid."""
     if len(template) > TEMPLATE_MAX:
         raise Invalid(f"more than {TEMPLATE_MAX} characters")

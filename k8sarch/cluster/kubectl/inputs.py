@@ -8,14 +8,14 @@ import posixpath
 from collections.abc import Iterator
 
 from ..api.gateway_definitions import INSTALL_URLS, definitions
-from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..api.yaml_documents import NotYaml, parse_yaml_documents
 from ..installation.downloads import OTHER_PLUGINS, PLUGIN_ADVICE, download
 from ..kernel.cost import charge
 from ..shell.call import Call
 from .key_values import env_pairs
 from .kustomize import KustomizeError, build
 from .output import template_file
-from .parser import Arguments, UsageError, check_number, objects_in
+from .parser import Arguments, UsageError, check_document_count, extract_objects
 
 MANIFESTS = (".json", ".yaml", ".yml")
 MANIFESTS_MAX = 1_048_576  # characters
@@ -50,7 +50,7 @@ def read_kustomization(call: Call, arguments: Arguments) -> None:
         found = build(call.files, call.task.folder, folder, arguments.notices, is_restricted)
     except KustomizeError as error:
         raise UsageError("\n".join((*arguments.notices, f"error: {error}"))) from error
-    arguments.documents = found if arguments.verb == "kustomize" else objects_in(found)
+    arguments.documents = found if arguments.verb == "kustomize" else extract_objects(found)
     arguments.sources = [folder] * len(arguments.documents)
 
 
@@ -63,13 +63,13 @@ def read_manifests(call: Call, arguments: Arguments) -> None:
             if letters > MANIFESTS_MAX:
                 raise UsageError(f"error: a command takes manifests with at most {MANIFESTS_MAX} characters")
             try:
-                found = objects_in([each for each in documents_in_yaml(text) if each is not None])
+                found = extract_objects([each for each in parse_yaml_documents(text) if each is not None])
             except NotYaml as error:
                 message = f"error: error parsing {title}: error converting YAML to JSON: yaml: {error}"
                 raise UsageError(message) from error
             arguments.documents += found
             arguments.sources += [title] * len(found)
-            check_number(arguments.documents)
+            check_document_count(arguments.documents)
 
 
 def manifest_texts(call: Call, name: str, is_recursive: bool) -> list[tuple[str, str]]:

@@ -68,9 +68,9 @@ class OutputFormat:
         charge(len(self.text))
         try:
             if self.name in GO_TEMPLATES:
-                self.go_template = go_template.parsed(self.text)
+                self.go_template = go_template.parse_template(self.text)
             else:
-                self.jsonpath = jsonpath.parsed(self.text)
+                self.jsonpath = jsonpath.parse_template(self.text)
         except jsonpath.Invalid as error:
             raise UsageError(f"error: error parsing jsonpath {self.text}, {error}") from error
         except go_template.Invalid as error:

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 DOCUMENTS_MAX = 100
 WORDS_MAX = 2_000  # of a command, without the command for a container
-LETTERS_MAX = 65_536  # of a line, without its objects
+LINE_LENGTH_MAX = 65_536  # of a line, without its objects
 TARGETS_MAX = 1_000  # objects that a command names
 TOO_LONG = "bash: kubectl: Argument list too long"
 QUOTES = "\"'"
@@ -49,7 +49,7 @@ BOOLEANS = {
     **dict.fromkeys(("1", "t", "T", "TRUE", "true", "True"), "true"),
     **dict.fromkeys(("0", "f", "F", "FALSE", "false", "False"), "false"),
 }
-EVERYWHERE = (
+GLOBAL_FLAGS = (
     *("namespace", "as", "as-group", "token", "context", "user", "insecure-skip-tls-verify"),
     *("kubeconfig", "cluster", "server", "certificate-authority", "client-certificate", "client-key"),
     *("request-timeout", "warnings-as-errors", "v", "help"),
@@ -128,7 +128,7 @@ class Arguments:
         """Return the value of a flag such as `--timeout=1m30s`. Raises UsageError."""
         text = self.flags.get(flag, default)
         try:
-            return 0 if text == "0" else duration_of(text)
+            return 0 if text == "0" else parse_go_duration(text)
         except ValueError as error:
             raise UsageError(
                 f'error: invalid argument "{text}" for "--{flag}" flag: {error}\n{usage_hint(self.path)}'
@@ -140,7 +140,7 @@ def int_or_string(text: str) -> int | str:
     return int(text) if text.isdecimal() and len(text) < 10 else text
 
 
-def duration_of(text: str) -> Duration:
+def parse_go_duration(text: str) -> Duration:
     """Parse a duration as Go does: `90s`, `1h30m`. Raises ValueError."""
     parts = DURATION.findall(text)
     if not parts or "".join(parts) != text:
@@ -151,12 +151,12 @@ def duration_of(text: str) -> Duration:
 def parse(line: str, verbs: Verbs) -> Arguments:
     """Parse a line. `verbs`: by name, each with `flags` and `usage`. Raises UsageError."""
     words, documents = split(line)
-    arguments = arguments_of(line, words, verbs)
+    arguments = parse_words(line, words, verbs)
     arguments.documents = documents
     return arguments
 
 
-def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
+def parse_words(line: str, words: list[str], verbs: Verbs) -> Arguments:
     """Parse the words of a line. Raises UsageError."""
     if words[:1] == ["kubectl"]:
         words = words[1:]
@@ -170,10 +170,10 @@ def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
     verb, *subcommand_words = path.split(" ")
     if verb in UNSUPPORTED:
         raise UsageError(f"error: kubectl {verb} is not possible in this terminal: {UNSUPPORTED[verb]}")
-    first_operand = next((words[index] for index in places_of_operands(path, words)), "help")
+    first_operand = next((words[index] for index in operand_indexes(path, words)), "help")
     if not verb and first_operand != "help":
         raise UsageError(
-            f'error: unknown command "{first_operand}" for "kubectl"{suggestion(first_operand, verbs)}'
+            f'error: unknown command "{first_operand}" for "kubectl"{suggest_verbs(first_operand, verbs)}'
         )
     operands, repeated = read_flags(path, words)
     if not verb:
@@ -187,8 +187,8 @@ def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
     if flags.get("help") == "true":
         raise UsageError(verb_help(path, verbs[verb]), exit_code=0)
     for name in flags:
-        if name not in (*verbs[verb].flags, *EVERYWHERE, *WITHOUT_EFFECT):
-            raise lacking(f"the flag --{name} of kubectl {path}")
+        if name not in (*verbs[verb].flags, *GLOBAL_FLAGS, *WITHOUT_EFFECT):
+            raise unsupported_error(f"the flag --{name} of kubectl {path}")
     if not verbs[verb].takes_command:
         operands, command = operands + command, []
     if "as-group" in flags and not flags.get("as"):
@@ -201,7 +201,7 @@ def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
 def find_command(words: list[str]) -> tuple[str, list[str]]:
     """Return the command with its subcommands, and the other words."""
     path = ""
-    while (index := next(places_of_operands(path, words), None)) is not None:
+    while (index := next(operand_indexes(path, words), None)) is not None:
         longer_path = subcommand(path, words[index])
         if longer_path is None:
             break
@@ -209,7 +209,7 @@ def find_command(words: list[str]) -> tuple[str, list[str]]:
     return path, words
 
 
-def places_of_operands(path: str, words: list[str]) -> Iterator[int]:
+def operand_indexes(path: str, words: list[str]) -> Iterator[int]:
     """Yield the indexes of the words that are not flags. As in cobra, an unknown flag has a value."""
     is_value = False
     for index, word in enumerate(words):
@@ -233,12 +233,12 @@ def read_flags(path: str, words: list[str]) -> tuple[list[str], dict[str, list[s
         if word == "-" or not word.startswith("-"):
             operands.append(word)
         else:
-            name, value = flag_of(word, remaining, path)
+            name, value = parse_flag(word, remaining, path)
             values.setdefault(name, []).append(value)
     raise UsageError(TOO_LONG, exit_code=126)
 
 
-def lacking(what: str) -> UsageError:
+def unsupported_error(what: str) -> UsageError:
     """Return the error for something that the real kubectl has, and this terminal has not."""
     return UsageError(
         f'error: this terminal lacks {what}. Your own kubectl has it: click "Connect kubectl" to use that.'
@@ -248,13 +248,13 @@ def lacking(what: str) -> UsageError:
 def split(line: str) -> tuple[list[str], list[Document]]:
     """Return the words of a line, and the JSON objects in it."""
     start = start_of_documents(line)
-    documents = [] if start is None else documents_of(line[start:])
-    return words_of(line[:start]), documents
+    documents = [] if start is None else parse_documents(line[start:])
+    return split_words(line[:start]), documents
 
 
-def words_of(text: str) -> list[str]:
+def split_words(text: str) -> list[str]:
     """Split a text as `shlex.split` does, which takes quadratic time. Raises UsageError."""
-    if len(text) > LETTERS_MAX:
+    if len(text) > LINE_LENGTH_MAX:
         raise UsageError(TOO_LONG, exit_code=126)
     words: list[list[str]] = [[]]
     for count, piece in enumerate(PIECE.finditer(text)):
@@ -280,7 +280,7 @@ def start_of_documents(line: str) -> int | None:
     return None if " -- " in line[:start] else start  # what follows is a command for a container
 
 
-def in_short(line: str) -> tuple[str, str]:
+def abbreviate_line(line: str) -> tuple[str, str]:
     """Return the line without its JSON objects, and the names of the objects that it applies, such as "Pod
     web, Service web". The names are empty for other verbs."""
     start = start_of_documents(line)
@@ -300,13 +300,13 @@ def in_short(line: str) -> tuple[str, str]:
     return head, ", ".join(names[:NAMES_SHOWN]) + (f" and {hidden_count} more" if hidden_count > 0 else "")
 
 
-def documents_of(text: str) -> list[Document]:
+def parse_documents(text: str) -> list[Document]:
     """Return the objects in a JSON text: a single one or an array. Raises UsageError."""
-    value = json_of(text)
-    return objects_in(value if isinstance(value, list) else [value])
+    value = parse_json(text)
+    return extract_objects(value if isinstance(value, list) else [value])
 
 
-def objects_in(manifests: list[Any]) -> list[Document]:
+def extract_objects(manifests: list[Any]) -> list[Document]:
     """Return the objects of manifests. A List stands for its items. Raises UsageError."""
     documents = []
     for manifest in manifests:
@@ -314,7 +314,7 @@ def objects_in(manifests: list[Any]) -> list[Document]:
             documents += items_of(manifest)
         else:
             documents.append(manifest)
-    check_number(documents)
+    check_document_count(documents)
     for document in documents:
         if not isinstance(document, dict) or not isinstance(document.get("metadata", {}), dict):
             raise UsageError(
@@ -327,7 +327,7 @@ def objects_in(manifests: list[Any]) -> list[Document]:
     return documents
 
 
-def check_number(documents: list[Any]) -> None:
+def check_document_count(documents: list[Any]) -> None:
     """Raise UsageError if a command has too many objects."""
     if len(documents) > DOCUMENTS_MAX:
         raise UsageError(f"error: a command takes at most {DOCUMENTS_MAX} objects")
@@ -339,7 +339,7 @@ def items_of(document: Document) -> list[Any]:
     return items if isinstance(items, list) else []
 
 
-def json_of(text: str) -> Any:
+def parse_json(text: str) -> Any:
     """Parse a JSON text. Raises UsageError if it is invalid or nested too deeply."""
     try:
         parsed = orjson.loads(text.strip())
@@ -360,7 +360,7 @@ def inner_values(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def flag_of(word: str, remaining: list[str], path: str) -> tuple[str, str]:
+def parse_flag(word: str, remaining: list[str], path: str) -> tuple[str, str]:
     """Return name and value of a flag of the command `path`. A separate value is removed from `remaining`."""
     is_long = word.startswith("--")
     spelling = word.partition("=")[0] if is_long else word[:2]
@@ -370,7 +370,7 @@ def flag_of(word: str, remaining: list[str], path: str) -> tuple[str, str]:
     if flag is None:
         raise UsageError(f"error: unknown {'' if is_long else 'shorthand '}flag: {shown}\n{usage_hint(path)}")
     if attached.startswith("="):
-        return flag.name, switch_value(flag, attached[1:], path) if flag.is_switch else attached[1:]
+        return flag.name, parse_switch(flag, attached[1:], path) if flag.is_switch else attached[1:]
     if flag.implied is not None:
         if len(attached) > WORDS_MAX:
             raise UsageError(TOO_LONG, exit_code=126)
@@ -382,7 +382,7 @@ def flag_of(word: str, remaining: list[str], path: str) -> tuple[str, str]:
     return flag.name, attached or remaining.pop()
 
 
-def switch_value(flag: Flag, text: str, path: str) -> str:
+def parse_switch(flag: Flag, text: str, path: str) -> str:
     """Return "true" or "false". Raises UsageError."""
     if text not in BOOLEANS:
         raise UsageError(
@@ -409,18 +409,20 @@ def verb_help(path: str, verb: type[Verb]) -> str:
     own_lines = [line for line in lines if path.split()[-1] in re.split("[ |]", line)] or lines
     parts = ["\n  ".join(("Usage:", *own_lines))]
     if subcommands(path):
-        parts.append(listed("Available Commands:", subcommands(path)))
-    if flags := spelled(path, verb.flags):
-        parts.append(listed("Options in this terminal:", flags))
+        parts.append(format_section("Available Commands:", subcommands(path)))
+    if flags := format_flags(path, verb.flags):
+        parts.append(format_section("Options in this terminal:", flags))
     return "\n\n".join(parts)
 
 
 def options_help() -> str:
     """Return the output of `kubectl options`."""
-    return listed("The following options can be passed to any command:", spelled("", EVERYWHERE))
+    return format_section(
+        "The following options can be passed to any command:", format_flags("", GLOBAL_FLAGS)
+    )
 
 
-def spelled(path: str, names: tuple[str, ...]) -> list[str]:
+def format_flags(path: str, names: tuple[str, ...]) -> list[str]:
     """Return those of the flags that a command has, as its help shows them: "-o, --output=…"."""
     known = flags_of(path)
     shorthands = {flag.name: f"{spelling}, " for spelling, flag in known.items() if len(spelling) == 2}
@@ -428,22 +430,22 @@ def spelled(path: str, names: tuple[str, ...]) -> list[str]:
     return [f"{shorthands.get(flag.name, '')}--{flag.name}{'' if flag.is_switch else '=…'}" for flag in flags]
 
 
-def listed(title: str, entries: list[str]) -> str:
+def format_section(title: str, entries: list[str]) -> str:
     return "\n  ".join((title, *entries))
 
 
-def suggestion(word: str, verbs: Verbs) -> str:
+def suggest_verbs(word: str, verbs: Verbs) -> str:
     """Return cobra's suggestion of similar verbs, with an edit distance of at most two."""
     word = word.lower()
     similar = [
         verb
         for verb in verbs
-        if verb.startswith(word) or (abs(len(word) - len(verb)) <= 2 and distance(word, verb) <= 2)
+        if verb.startswith(word) or (abs(len(word) - len(verb)) <= 2 and edit_distance(word, verb) <= 2)
     ]
     return "".join(["\n\nDid you mean this?", *(f"\n\t{verb}" for verb in similar)]) if similar else ""
 
 
-def distance(first: str, second: str) -> int:
+def edit_distance(first: str, second: str) -> int:
     """Return the Levenshtein distance of two words."""
     row = list(range(len(second) + 1))
     for number, letter in enumerate(first, start=1):
@@ -513,7 +515,7 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
     )
 
 
-def category(name: str) -> list[type[Resource]]:
+def kinds_in_category(name: str) -> list[type[Resource]]:
     """Return the kinds of a category such as `all`, ordered by their groups."""
     charge(len(RESOURCES) + len(DISCOVERED.get()))
     preferred = {kind.plural: kind for kind in reversed(DISCOVERED.get())}
@@ -523,11 +525,13 @@ def category(name: str) -> list[type[Resource]]:
 
 def kinds_named(word: str) -> list[type[Resource]]:
     """Return the kinds for a word such as `pods`, `pods,svc` or `all`."""
-    kinds = [kind for part in word.split(",") for kind in category(part.lower()) or (kind_named(part),)]
+    kinds = [
+        kind for part in word.split(",") for kind in kinds_in_category(part.lower()) or (kind_named(part),)
+    ]
     return list(dict.fromkeys(kinds))
 
 
-def targets(words: list[str]) -> list[Target]:
+def parse_targets(words: list[str]) -> list[Target]:
     """Return the objects for TYPE NAME…, TYPE/NAME…, or TYPE alone (all objects: the name is None)."""
     if not words:
         raise UsageError(
@@ -540,7 +544,7 @@ def targets(words: list[str]) -> list[Target]:
     if max(len(kinds), 1) * len(words) > TARGETS_MAX:
         raise UsageError(f"error: a command names at most {TARGETS_MAX} objects")
     if has_types:
-        return [target_of(word) for word in words]
+        return [parse_target(word) for word in words]
     if len(words) == 1:
         return [(kind, None) for kind in kinds]
     return [(kind, name) for kind in kinds for name in words[1:]]
@@ -551,7 +555,7 @@ def go_type_of(kind: type[Resource]) -> str:
     return f"*{kind.api_version.rpartition('/')[2]}.{kind.kind}"
 
 
-def target_of(word: str) -> Target:
+def parse_target(word: str) -> Target:
     """Return the object for TYPE/NAME."""
     kind, slash, name = word.partition("/")
     if not slash:

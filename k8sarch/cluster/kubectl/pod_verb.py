@@ -11,7 +11,7 @@ from ..api.resource import Resource
 from ..api.resources import Pod, Service
 from ..api.selectors import format_selector, from_label_selector, from_map
 from ..client.client import OnReply, Reply
-from .parser import Target, go_type_of, target_of
+from .parser import Target, go_type_of, parse_target
 from .verb import REQUEST_TIMEOUT, Reference, Verb
 
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
@@ -23,7 +23,7 @@ class PodVerb(Verb):
 
     def set_pod(self, word: str) -> None:
         """Set the pod to work on: NAME or TYPE/NAME. Raises UsageError."""
-        self.target: Target = target_of(word) if "/" in word else (Pod, word)
+        self.target: Target = parse_target(word) if "/" in word else (Pod, word)
 
     def begin(self) -> None:
         self.read(*self.target, self.target_read)

@@ -9,18 +9,18 @@ import orjson
 from ..api.errors import BadRequest, NoSuchPath, StatusError
 from ..apiserver import routes
 from ..apiserver.definitions import kinds_defined_in
-from ..apiserver.discovery import VERSION, discovered, served_version
+from ..apiserver.discovery import VERSION, discovery_document, served_version
 from ..apiserver.flow_control.reports import REPORTS
-from ..apiserver.health import HEALTH, is_health_path
+from ..apiserver.health import HEALTH_PATHS, is_health_path
 from ..apiserver.messages import Request
 from ..apiserver.proxied import PROXY_PATH
 from ..client.client import Reply
 from .local_port import reply_from
-from .parser import UsageError, json_of
+from .parser import UsageError, parse_json
 from .verb import REQUEST_TIMEOUT, Verb
 
 METHODS = {"get": "GET", "create": "POST", "replace": "PUT", "delete": "DELETE"}  # by verb
-ROOT = ("/api", "/api/v1", "/apis", *HEALTH, "/openapi/v2", "/openapi/v3", "/version")
+ROOT = ("/api", "/api/v1", "/apis", *HEALTH_PATHS, "/openapi/v2", "/openapi/v3", "/version")
 
 
 @dataclass(eq=False, slots=True)
@@ -52,7 +52,7 @@ class RawRequest:
             method, target = "GET", through[1]
         elif text:
             try:
-                content = json_of(text)
+                content = parse_json(text)
             except UsageError as error:
                 why = error.__cause__ or "exceeded max depth"
                 raise BadRequest(f"couldn't get version/kind; json parse error: {why}") from error
@@ -66,7 +66,7 @@ class RawRequest:
         if path == "/":
             return {"paths": list(ROOT)}
         try:
-            return discovered(path, custom=kinds_defined_in(self.verb.kubectl.world))
+            return discovery_document(path, custom=kinds_defined_in(self.verb.kubectl.world))
         except NoSuchPath:
             return None
 

@@ -30,7 +30,7 @@ from .command_client import CommandClient, HungUp
 from .kubeconfig import ConfigFiles, identity
 from .local_port import LocalRequest
 from .output import OUTPUT_FLAGS, Notice, OutputFormat, joined
-from .parser import Arguments, UsageError, duration_of, kind_of, targets
+from .parser import Arguments, UsageError, kind_of, parse_go_duration, parse_targets
 from .printers import OUTPUT_MAX, full_name
 from .refusals import is_from_server, is_unreachable, refusal, sole_refusal
 
@@ -179,7 +179,7 @@ class Verb:
         everywhere = self.arguments.has("all-namespaces")
         self.wanted = [
             Reference(kind, name or "", None if everywhere else self.namespace_for(kind))
-            for kind, name in targets(words)
+            for kind, name in parse_targets(words)
         ]
         named = [each for each in self.wanted if each.name]
         if self.selectors and self.arguments.has("all"):
@@ -512,7 +512,7 @@ def in_version(kind: type[Resource], options: Options | None) -> Options:
 def request_timeout(text: str) -> Duration:
     """Parse --request-timeout, where a number means seconds. Raises UsageError."""
     try:
-        return duration_of(f"{text}s" if text.isdecimal() else text)
+        return parse_go_duration(f"{text}s" if text.isdecimal() else text)
     except ValueError as error:
         raise UsageError(
             "error: Invalid timeout value. Timeout must be a single integer in seconds, or an integer "

@@ -33,7 +33,7 @@ PREDICATES = {
 Refusal = tuple[str, str]  # reason and message
 
 
-def requests_of(pod: Document) -> dict[str, int]:
+def pod_requests(pod: Document) -> dict[str, int]:
     """Return the requests of a pod in thousandths: of cores, bytes, pods and extended resources."""
     requests = pod_amounts(pod["spec"], "requests")
     names = (CPU, MEMORY, STORAGE, *(name for name in requests if "/" in name))
@@ -49,7 +49,7 @@ def refusal(
     if not is_critical(pod):
         capacities |= {name: thousandths(amount) for name, amount in settings.allocatable}
     capacities[PODS] = max(settings.max_pods * 1000, CAPACITIES[PODS] if is_critical(pod) else 0)
-    if found := unsupported(pod) or shortage(requests_of(pod), used, capacities):
+    if found := unsupported(pod) or shortage(pod_requests(pod), used, capacities):
         return found
     if not is_selected(pod, node):
         failed = "NodeAffinity"

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from ..kernel.journal import merge
 from ..runtime.container_states import RUNNING as SEEN_RUNNING
 from ..runtime.messages import ContainerSeen, PodList, SandboxSeen
-from .admission import requests_of
+from .admission import pod_requests
 from .pod_actions import (
     CREATING,
     NO_SANDBOX,
@@ -130,7 +130,7 @@ class Adoption:
             worker = self.pods.workers[uid] = PodWorker(
                 seen.pod, uid, document, (), self.kubelet.world.now, containers
             )
-            self.pods.reserve(worker, requests_of(document))
+            self.pods.reserve(worker, pod_requests(document))
             worker.is_gone = True
             self.adopt(worker, seen)
             self.pods.end(

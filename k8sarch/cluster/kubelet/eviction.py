@@ -29,7 +29,7 @@ from typing import TYPE_CHECKING
 from ..api.amounts import ZERO, Amount, amounts_of, pod_amounts
 from ..api.document import Document, get
 from ..api.pod_spec import is_critical, quality_of_service
-from ..api.taints import tolerated_for
+from ..api.taints import toleration_seconds
 from ..kernel.clock import Instant, seconds
 from ..kernel.impairments import DISK_FULL, MEMORY_PRESSURE
 from ..kernel.journal import Causes, merge
@@ -94,7 +94,7 @@ class Eviction:
         has_only_memory_pressure = conditions == [CONDITIONS[MEMORY]]
         if has_only_memory_pressure and (
             quality_of_service(pod["spec"]) != "BestEffort"
-            or tolerated_for(pod["spec"].get("tolerations") or (), (TAINT,)) != 0
+            or toleration_seconds(pod["spec"].get("tolerations") or (), (TAINT,)) != 0
         ):
             return None
         return EVICTED, f"The node had condition: [{' '.join(conditions)}]. "

@@ -25,7 +25,7 @@ WAITING, PULLING, STARTING, RUNNING, STOPPING, EXITED = (
     "exited",
 )
 
-MOVES = {  # stage of a container → event → next stage
+TRANSITIONS = {  # stage of a container → event → next stage
     WAITING: {"pull": PULLING, "start": STARTING, "found running": RUNNING, "found exited": EXITED},
     PULLING: {"pulled": WAITING, "pull failed": WAITING, "lost": WAITING},
     STARTING: {
@@ -107,12 +107,12 @@ class ContainerWorker:
 
     def apply(self, event: str) -> None:
         """Apply an event. It must be valid in the current stage."""
-        assert event in MOVES[self.stage], f"a container that is {self.stage} cannot: {event}"
-        self.stage = MOVES[self.stage][event]
+        assert event in TRANSITIONS[self.stage], f"a container that is {self.stage} cannot: {event}"
+        self.stage = TRANSITIONS[self.stage][event]
 
     def allows(self, event: str) -> bool:
         """Return whether the event is valid in the current stage."""
-        return event in MOVES[self.stage]
+        return event in TRANSITIONS[self.stage]
 
     @property
     def has_process(self) -> bool:

@@ -35,7 +35,7 @@ from ..runtime.messages import (
     StartContainer,
     StopContainer,
 )
-from .admission import infeasibility, is_selected, refusal, requests_of, shortage, tolerates_node
+from .admission import infeasibility, is_selected, pod_requests, refusal, shortage, tolerates_node
 from .back_off import BackOff
 from .container_configs import config_of, limits_of
 from .eviction import has_storage_limit
@@ -265,7 +265,7 @@ class PodWorkers:
         kubelet.disks.find(worker)
         worker.grace = seconds(document["spec"].get("terminationGracePeriodSeconds", 30))
         worker.has_storage_limit = has_storage_limit(document["spec"])
-        requests = requests_of(document)
+        requests = pod_requests(document)
         if seen is None and not is_ended and "deletionTimestamp" not in document["metadata"]:
             change = kubelet.record(PodAccepted(kubelet.machine.name, key, uid), because)
             others = (each.pod for each in self.workers.values() if each.requests and not is_static)
@@ -402,7 +402,7 @@ class PodWorkers:
         """
         if worker.is_ending or worker.is_finished:
             return
-        wanted = requests_of(worker.pod)
+        wanted = pod_requests(worker.pod)
         others = {name: amount - worker.requests.get(name, 0) for name, amount in self.used.items()}
         worker.resize = infeasibility(wanted)
         refused = shortage({**wanted, "pods": 0}, others)

@@ -26,7 +26,7 @@ from ..api.pod_spec import MIRROR
 from ..api.resources.pod import Pod
 from ..api.schema import conformed
 from ..api.times import timestamp
-from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..api.yaml_documents import NotYaml, parse_yaml_documents
 from ..apiserver.shared_objects import is_original
 from ..client.client import Reply
 from ..client.informer import Event
@@ -217,7 +217,7 @@ def parse_manifest(text: str, path: str, node: str) -> Document | str:
     """Return the pod in a manifest, or the kubelet's error. The caller pays for the length of the text."""
     try:
         with unmetered(), budget(PARSE_COST_MAX):
-            return decode_pod(next(iter(documents_in_yaml(text)), None), path, node)
+            return decode_pod(next(iter(parse_yaml_documents(text)), None), path, node)
     except NotYaml as error:
         why = f"yaml: {error}"
     except (StatusError, ValueError, TooExpensive) as error:

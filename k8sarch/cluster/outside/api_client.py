@@ -20,8 +20,8 @@ from .facts import ApiAnswered, ApiStreamed, ApiStreamEnded
 
 USER = "kubernetes-admin"
 PROGRAM_ENDED_AFTER = seconds(1)  # without a request; the next one comes from another kubectl
-PATIENCE = seconds(70)  # slightly longer than the API server's own request time-out
-COMMAND_PATIENCE = seconds(3_670)  # time-out for commands, which can run for an hour
+REQUEST_TIMEOUT = seconds(70)  # slightly longer than the API server's own request time-out
+COMMAND_TIMEOUT = seconds(3_670)  # time-out for commands, which can run for an hour
 OK = 200
 
 
@@ -131,7 +131,7 @@ class ApiClient(Component):
         if request.subresource == "log" and is_true(request.options.get("follow")):
             self.streams[call] = LogStream(self, call, request)
             return
-        timeout = COMMAND_PATIENCE if request.subresource == "exec" else PATIENCE
+        timeout = COMMAND_TIMEOUT if request.subresource == "exec" else REQUEST_TIMEOUT
         self.client.send(request, self.answered, (call, request.verb), None, timeout)
 
     def connect_anew(self) -> None:

@@ -14,7 +14,7 @@ from ..kernel.machine import Machine
 from .shop import shop_objects
 
 BEGINS = seconds(3)
-PATIENCE = seconds(1)
+RETRY_DELAY = seconds(1)
 DONE = ("AlreadyExists",)
 
 # the kinds that the `objects` of a spec can have
@@ -68,4 +68,4 @@ class Installer(Component):
             del self.waiting[0]
             self.create_next(because)
         else:
-            self.after(PATIENCE, self.create_next, because, because=because)
+            self.after(RETRY_DELAY, self.create_next, because, because=because)

@@ -23,7 +23,7 @@ BEGINS = seconds(20)  # by then, a cluster started at 0 has installed the sample
 THEN_CHECK = "Then the external load balancer checks each node."
 CHECK_PERIOD = seconds(5)
 CHECKS_FAILED_MAX = 2
-PATIENCE = seconds(10)  # time after which a user gives up
+REQUEST_TIMEOUT = seconds(10)  # time after which a user gives up
 APP = "users"
 
 
@@ -78,7 +78,7 @@ class Users(Component):
         while self.pending:
             oldest = next(iter(self.pending))
             sent, entry = self.pending[oldest]
-            if self.world.now - sent < PATIENCE:
+            if self.world.now - sent < REQUEST_TIMEOUT:
                 break
             self.fail(oldest, "no answer in 10 s", "", cause_of_silence(self, entry))
         self.count = number = self.count + 1

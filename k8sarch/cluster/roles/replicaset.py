@@ -7,7 +7,7 @@ from ..controllers.facts import counted_in_words
 from ..controllers.manager import ControllerManager
 from ..controllers.ownership import controlled, is_selected, new_pod, ownership_patch
 from ..controllers.plan import Create, Delete, InParallel, Patch
-from ..controllers.replicaset import ReplicaSetController, pods_of, ready_since, view_of
+from ..controllers.replicaset import ReplicaSetController, active_pods, ready_since, view_of
 from ..controllers.runner import Runner
 from ..kernel.clock import seconds
 from ..kernel.component import RUNNING
@@ -112,7 +112,7 @@ class ReplicaSetRole(Role):
         return self.planned()[0]
 
     def make(self, verb: str, name: str) -> Judgement:
-        planned, counted = self.planned(), pods_of(self.replica_set, self.runner.cache)
+        planned, counted = self.planned(), active_pods(self.replica_set, self.runner.cache)
         own_verb, _, own_name = planned[0].partition(" ")
         wanted = view_of(self.replica_set).replicas
         count = f"The controller counts {len(counted)} of {wanted}"

@@ -7,7 +7,7 @@ from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.journal import Change, merge
 from ..scheduler.facts import PodScheduledTo
 from ..scheduler.framework import Choice, NoFit
-from ..scheduler.scheduler import TOO_EXPENSIVE, AssumedPod, Scheduler, refusals
+from ..scheduler.scheduler import TOO_EXPENSIVE, AssumedPod, Scheduler, summarize_verdicts
 from ..scheduler.snapshot import PodInfo
 from .role import ALLOWED, SAME, WRONG, Judgement, Option, Role, Turn
 
@@ -92,7 +92,9 @@ class SchedulerRole(Role):
         scheduler.snapshot.place(pod, name, is_assumed=True)
         scheduler.bind(AssumedPod(pod, queued, name, queued.because))
         table = outcome.table if isinstance(outcome, Choice) else ()
-        fact = PodScheduledTo(pod.key, name, table, refusals(outcome.verdicts), scheduler.address, 1)
+        fact = PodScheduledTo(
+            pod.key, name, table, summarize_verdicts(outcome.verdicts), scheduler.address, 1
+        )
         self.decision = Change(0, self.world.now, (), fact)
         grade, reason = compare(name, outcome)
         return Judgement(grade, f'POST {path}/binding\n{{"target": {{"name": "{name}"}}}}', reason)
@@ -119,7 +121,7 @@ class SchedulerRole(Role):
 
 def compare(node: str, outcome: Choice | NoFit) -> tuple[str, str]:
     """Return the grade of a binding, and the reason."""
-    for name, plugin, why in refusals(outcome.verdicts):
+    for name, plugin, why in summarize_verdicts(outcome.verdicts):
         if name == node:
             return WRONG, f"The filter `{plugin}` rules out {node}: {why}."
     if isinstance(outcome, NoFit):

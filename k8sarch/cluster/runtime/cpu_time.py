@@ -16,7 +16,7 @@ from ..kernel.clock import Duration, Instant, ms, seconds
 
 PERIOD = ms(100)
 BUDGET_MIN = ms(1)
-PATIENCE = seconds(30)
+BACKLOG_MAX = seconds(30)
 WINDOW = seconds(15)  # in which CPU use is measured, as by metrics-server
 
 
@@ -42,7 +42,7 @@ class CpuTime:
 
     def is_overloaded(self, now: Instant) -> bool:
         """Whether new work would have to wait for more than 30 s."""
-        return self.period * PERIOD - now > PATIENCE
+        return self.period * PERIOD - now > BACKLOG_MAX
 
     def work(self, now: Instant, needed: Duration) -> Duration:
         """Use CPU time. Returns how long that takes, with the pauses that the limit demands."""

@@ -21,7 +21,7 @@ import orjson
 
 from ..api.cel import COST_MAX, CelError, Evaluation, Failure
 from ..api.document import get
-from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..api.yaml_documents import NotYaml, parse_yaml_documents
 from ..kernel.cost import TooExpensive, budget, charge
 
 VERSION = "admission.k8s.io/v1"
@@ -74,7 +74,7 @@ def request_in(content: str) -> dict[str, Any]:
 def rules_in(text: str) -> tuple[dict[str, Any], ...]:
     """Parse the rules. Raises Unusable."""
     try:
-        documents = documents_in_yaml(text)
+        documents = parse_yaml_documents(text)
     except NotYaml as error:
         raise Unusable(f"the rules are invalid: {error}") from error
     rules = documents[0] if documents else []

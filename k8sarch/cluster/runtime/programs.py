@@ -23,7 +23,7 @@ from ..cni.http_routes import PROXY_IMAGE
 from ..cni.names import LOOKUP_TIMEOUT
 from ..kernel.clock import FOREVER, Instant, ms, seconds
 from ..kernel.cost import Cost, charge, meter
-from ..kernel.files import VOLUME_BYTES_MAX, Files, Place, Volume
+from ..kernel.files import VOLUME_BYTES_MAX, Files, MountedVolume, Volume
 from ..shell.call import Call
 from ..shell.code import Compiled
 from ..shell.commands import find_program, not_executable
@@ -355,7 +355,7 @@ class Programs:
             }
         )
 
-    def place(self, sandbox: Sandbox, mount: Mount) -> Place:
+    def place(self, sandbox: Sandbox, mount: Mount) -> MountedVolume:
         """Return where the files of a mount are."""
         if mount.volume.startswith(HOST):
             volume = self.containers.machine.root
@@ -363,7 +363,7 @@ class Programs:
         else:
             volume, folder = self.volume(sandbox, mount), ""
         folder = "/".join(filter(None, (folder, mount.sub_path.strip("/"))))
-        return Place(mount.path.rstrip("/"), volume, folder, mount.is_read_only, mount.is_executable)
+        return MountedVolume(mount.path.rstrip("/"), volume, folder, mount.is_read_only, mount.is_executable)
 
     def volume(self, sandbox: Sandbox, mount: Mount) -> Volume:
         """Return a volume of the pod, of this machine, or of the storage shared by all machines."""

@@ -195,7 +195,9 @@ class Scheduler(Component):
         elif pod["spec"].get("nodeName"):
             self.queue.remove(event.key)
             self.on_bound_pod_event(event.key, pod, event)
-        elif self.is_responsible_for(pod) and (event.old is None or was_gated or differs(event.old, pod)):
+        elif self.is_responsible_for(pod) and (
+            event.old is None or was_gated or differs_for_scheduling(event.old, pod)
+        ):
             if event.old is None or not self.stays_refused(event.old, pod):
                 self.enqueue(pod, event.because)
         elif pod["metadata"].get("deletionTimestamp"):
@@ -257,7 +259,7 @@ class Scheduler(Component):
         """Handle a new or changed pod that has a node."""
         snapshot, node = self.snapshot, pod["spec"]["nodeName"]
         is_new = snapshot.placed.get(key) != node or key in snapshot.assumed
-        if not is_new and event.old is not None and not differs(event.old, pod):
+        if not is_new and event.old is not None and not differs_for_scheduling(event.old, pod):
             snapshot.nodes[node].pods[key].document = pod  # only the status changed
             return
         before, placed = snapshot.find(key), PodInfo(pod)
@@ -348,7 +350,7 @@ class Scheduler(Component):
                 pod.key,
                 choice.node,
                 choice.table,
-                refusals(choice.verdicts),
+                summarize_verdicts(choice.verdicts),
                 self.address,
                 queued.attempts,
             ),
@@ -552,7 +554,7 @@ class Scheduler(Component):
             return
         number = self.record(
             PodUnschedulable(
-                pod.key, outcome.message, refusals(outcome.verdicts), self.address, queued.attempts
+                pod.key, outcome.message, summarize_verdicts(outcome.verdicts), self.address, queued.attempts
             ),
             queued.because,
         )
@@ -581,7 +583,7 @@ class Scheduler(Component):
             self.arm("scheduler: flush", FLUSH_PERIOD, self.flush, then=THEN_FLUSH)
 
 
-def refusals(verdicts: tuple[Verdict, ...]) -> tuple[tuple[str, str, str], ...]:
+def summarize_verdicts(verdicts: tuple[Verdict, ...]) -> tuple[tuple[str, str, str], ...]:
     """Return (node, plugin, reasons) for each verdict, as the facts store them."""
     return tuple(
         (verdict.node, verdict.plugin, shortened(", ".join(verdict.reasons), REASONS_MAX))
@@ -589,7 +591,7 @@ def refusals(verdicts: tuple[Verdict, ...]) -> tuple[tuple[str, str, str], ...]:
     )
 
 
-def differs(old: Document, new: Document) -> bool:
+def differs_for_scheduling(old: Document, new: Document) -> bool:
     """Return whether two versions of a pod differ in a field that the scheduler reads."""
     if old["metadata"]["uid"] != new["metadata"]["uid"]:
         return True

@@ -15,7 +15,7 @@ from ..api.resources.service import API_ADDRESS
 from ..apiserver.direct_reads import DirectRead, next_server
 from ..apiserver.health import answer_health, is_health_path
 from ..apiserver.server import APIServer
-from ..client.dialing import BALANCER, PORT, look_up
+from ..client.dialing import BALANCER, PORT, look_up_host
 from ..cni.address_plan import node_address
 from ..cni.connections import REFUSED, TIMED_OUT
 from ..etcd.member import EtcdMember
@@ -76,7 +76,7 @@ class MachineHost(Host):
         """Send an HTTP request to a component, a Service, a pod or the internet."""
         charge(REQUEST_COST + len(request.content) // 10)
         world, host, port = self.machine.world, request.host, request.port
-        host = host if host in world.machines else look_up(self.machine, host)
+        host = host if host in world.machines else look_up_host(self.machine, host)
         if text := download(f"https://{request.host}{request.path}"):
             return HttpResponse(200, text)
         if PUBLIC.search(host[:253]):

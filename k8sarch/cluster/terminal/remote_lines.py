@@ -9,7 +9,7 @@ from collections.abc import Callable
 from itertools import groupby
 
 # How the commands begin that change nothing on a machine. Pages use this expression, too.
-READS = (
+READ_ONLY_COMMANDS = (
     r"(awk|base64|cat|cd|cut|date|df|diff|du|echo|e?grep|export|free|head|hostname(?! \w)|id|iptables(-save)?"
     r"|ip(?!.* (add|del|delete) )"
     r"|journalctl|less|ls|more|netstat|pgrep|pidof|printenv|ps|pwd|sleep|sort|ss|stat|tail|test|tr|uname|uniq"
@@ -20,7 +20,7 @@ READS = (
     r"|kubeadm (version|config (print|images list)|certs check-expiration|upgrade plan|token list)"
     r"|etcd[cu]tl( --\S+)* (get|watch|endpoint|version|(member|alarm) list|snapshot status))"
 )
-READING = re.compile(rf"({READS}|\[|for|done|fi)( |$)")
+READING = re.compile(rf"({READ_ONLY_COMMANDS}|\[|for|done|fi)( |$)")
 REMOTE = re.compile(r"\b(ssh|scp)\s")
 CHANGES_ETCD = re.compile(
     r"\s(compact(ion)?|defrag|del|disarm|move-leader|put|member (add|promote|remove))\b"
@@ -64,7 +64,7 @@ def split_commands(script: str) -> list[str]:
     return list(filter(None, commands))
 
 
-def unwrap(line: str) -> tuple[str, str]:
+def split_session_line(line: str) -> tuple[str, str]:
     """Split a line of an ssh session into the machine and what was typed there. For any other line, the
     machine is ""."""
     match = IN_SESSION.fullmatch(line)

@@ -13,7 +13,7 @@ from hashlib import blake2b
 from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import rank
 from ..client.client import Client
-from ..client.dialing import DIAL, distrust, resolve
+from ..client.dialing import DIAL, certificate_error, resolve
 from ..client.kubeconfig import Kubeconfig
 from ..installation.pki import HOME_CONFIG
 from ..kernel.clock import seconds
@@ -31,7 +31,7 @@ from ..kubectl.printers import PRINTED_MAX
 from ..kubectl.raw_request import Raw
 from ..kubectl.verb import TOO_LARGE, Verb
 from ..kubectl.verbs import VERBS
-from .remote_lines import leaves_machines_unchanged, unwrap
+from .remote_lines import leaves_machines_unchanged, split_session_line
 from .script import SCRIPTS_MAX, Script, Shell
 from .tools.kubectl import Run
 from .typed import kubectl_in, needs_shell
@@ -62,7 +62,7 @@ def changes_nothing(line: str) -> bool:
 
 def only_reads(line: str) -> bool:
     if needs_shell(line) or not line.startswith("kubectl"):
-        inside = kubectl_in(unwrap(line)[1])
+        inside = kubectl_in(split_session_line(line)[1])
         return inside is not None and all(map(reads, inside)) and leaves_machines_unchanged(line, reads)
     return reads(line)
 
@@ -158,7 +158,7 @@ class Kubectl(Component):
         if client.is_stopped:
             client.origin, client.endpoint = origin, endpoint
             client.start()
-        return distrust(origin, endpoint._replace(host=""), client.server) if client.server else ""
+        return certificate_error(origin, endpoint._replace(host=""), client.server) if client.server else ""
 
     def dial_timed_out(self, number: int) -> None:
         """Fail all waiting requests if a command has no connection after the dial time-out."""

@@ -6,7 +6,7 @@ etcd only knows keys and opaque values, so this module decodes the Kubernetes ob
 from typing import Any
 
 from k8sarch.cluster.api.resources import BY_PLURAL
-from k8sarch.cluster.apiserver.storage import ROOT, place_of, writer_of
+from k8sarch.cluster.apiserver.storage import ROOT, parse_key, writer_of
 from k8sarch.cluster.etcd.messages import (
     Alarm,
     Command,
@@ -66,7 +66,7 @@ def main_operation(request: Txn) -> Any:
     """Return the operation on the object itself, without the other operations of a transaction."""
     operations: list[Put | Delete | Get] = list(request.success)
     writing = [each for each in operations if not isinstance(each, Get)] or operations
-    objects = [each for each in writing if place_of(each.key) is not None]
+    objects = [each for each in writing if parse_key(each.key) is not None]
     return (objects or writing)[0]
 
 
@@ -80,7 +80,7 @@ def condition(request: Txn) -> str:
 
 def called(key: str) -> str:
     """Return a short name for a key: "/registry/leases/kube-node-lease/worker-1" → "lease worker-1"."""
-    place = place_of(key)
+    place = parse_key(key)
     if place is None:
         return key.removeprefix(ROOT)
     plural, name = place
@@ -103,7 +103,7 @@ def lease_name(name: str) -> str:
 
 def put_words(key: str, value: Any, verb: str) -> str:
     """Describe the purpose of a write, which depends on its author."""
-    place = place_of(key)
+    place = parse_key(key)
     if place is None or not isinstance(value, dict):
         return f"{verb} {called(key)}"
     plural, writer = place[0], writer_of(value)

@@ -4,7 +4,7 @@ a request."""
 from typing import Any
 
 from k8sarch.cluster.api.document import without
-from k8sarch.cluster.apiserver.storage import decoded
+from k8sarch.cluster.apiserver.storage import decode
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kubectl.output import MANAGED_FIELDS
 from k8sarch.cluster.kubectl.printers import document_text
@@ -30,6 +30,6 @@ def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     return {
         "title": place.title,
         "note": place.note,
-        "text": document_text([without(decoded(found), MANAGED_FIELDS)], is_single=True, format="yaml"),
+        "text": document_text([without(decode(found), MANAGED_FIELDS)], is_single=True, format="yaml"),
         "revision": found.mod_revision,
     }

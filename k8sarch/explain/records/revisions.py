@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from k8sarch.cluster.apiserver.facts import ObjectStored
-from k8sarch.cluster.apiserver.storage import decoded, writer_of
+from k8sarch.cluster.apiserver.storage import decode, writer_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.mvcc import Store
 
@@ -97,7 +97,7 @@ def from_history(cluster: Cluster, place: Place, store: Store) -> dict[int, Writ
                     revision.number,
                     verb,
                     "" if event.key_value.value is None else writer_of(event.key_value.value),
-                    decoded(shown, revision.number),
+                    decode(shown, revision.number),
                     None,
                     None,
                 )

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from itertools import islice
 
 from k8sarch.cluster.api.resources import BY_PLURAL
-from k8sarch.cluster.apiserver.storage import FOLDERS, ROOT, place_of, writer_of
+from k8sarch.cluster.apiserver.storage import FOLDERS, ROOT, parse_key, writer_of
 from k8sarch.cluster.etcd.data_directory import LOG_FILE, log_in
 from k8sarch.cluster.etcd.messages import (
     Alarm,
@@ -67,14 +67,14 @@ def is_routine(entry: Entry) -> bool:
 def main_operation(request: Txn) -> Put | Delete | Get:
     """Return the operation on the object itself, ignoring the allocation of addresses and ports."""
     for operation in request.success:
-        if not isinstance(operation, Get) and place_of(operation.key):
+        if not isinstance(operation, Get) and parse_key(operation.key):
             return operation
     return (request.success or request.failure)[0]
 
 
 def object_of(key: str) -> Row:
     """Return {kind, name, key} for a key of etcd. The `key` of the result is "shop/web"."""
-    plural, name = place_of(key) or ("key", key.removeprefix(ROOT))
+    plural, name = parse_key(key) or ("key", key.removeprefix(ROOT))
     kind = BY_PLURAL[plural].kind if plural in BY_PLURAL else plural.partition(".")[0]
     return {"kind": kind, "name": name.rpartition("/")[2] or key, "key": name}
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from itertools import islice
 
-from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
+from k8sarch.cluster.apiserver.storage import FOLDERS, parse_key
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.data_directory import copies, is_snapshot
 from k8sarch.cluster.etcd.mvcc import Store
@@ -35,7 +35,7 @@ def revision_rows(cluster: Cluster, store: Store, count: int) -> dict[str, Row]:
     rows = {}
     for revision, event in islice(notable, count):
         key = event.key_value.key
-        informer = informers.get((place_of(key) or ("",))[0])
+        informer = informers.get((parse_key(key) or ("",))[0])
         rows[str(revision.number)] = {
             "revision": revision.number,
             "verb": verb_of(key, event.key_value.value, is_new=event.previous is None),
@@ -66,7 +66,7 @@ def snapshot_rows(cluster: Cluster, store: Store) -> dict[str, Row]:
 
 
 def objects_among(keys: Iterable[str]) -> list[str]:
-    return [key for key in keys if not key.startswith(DERIVED) and place_of(key)]
+    return [key for key in keys if not key.startswith(DERIVED) and parse_key(key)]
 
 
 def summary(keys: Iterable[str]) -> Row | None:

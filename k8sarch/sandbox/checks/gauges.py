@@ -14,7 +14,7 @@ from k8sarch.cluster import (
     RequestFailed,
     TerminalPrinted,
     condition_status,
-    requests_of,
+    pod_requests,
     value_at,
 )
 from k8sarch.explain import ClusterView
@@ -53,7 +53,7 @@ def value(second: Second, resource: str, name: str, path: str) -> float:
 def requested_cpu(second: Second, name: str, values: Any = ()) -> float:
     """The CPUs that these pods request."""
     pods = _documents(second, "pods", name, values)
-    return sum(requests_of(pod).get("cpu", 0) for pod in pods) / 1000
+    return sum(pod_requests(pod).get("cpu", 0) for pod in pods) / 1000
 
 
 def recorded(second: Second, fact: str, where: Any = ()) -> float:

@@ -3,7 +3,7 @@ it."""
 
 import re
 
-from k8sarch.cluster import READS, ByInstructor, changes_nothing, typed_in
+from k8sarch.cluster import READ_ONLY_COMMANDS, ByInstructor, changes_nothing, typed_in
 
 READING = (
     "get",
@@ -32,7 +32,8 @@ READING = (
     "pwd",
     "rm",
     "sleep",
-    rf"ssh \S+ (-M?S \w+ )?(?!.*([;&]|\s>|\btee\b))'?(sudo )?({READS}|kubectl (get|describe|logs))",
+    rf"ssh \S+ (-M?S \w+ )?(?!.*([;&]|\s>|\btee\b))'?(sudo )?"
+    rf"({READ_ONLY_COMMANDS}|kubectl (get|describe|logs))",
     "watch",
 )  # for pages: how terminal lines begin that do not change the cluster, as regular expressions
 # Commands that can only name what exists already.

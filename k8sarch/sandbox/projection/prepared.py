@@ -8,7 +8,7 @@ important facts come first. Pods that are being deleted do not count.
 
 from typing import Any
 
-from k8sarch.cluster import Cluster, CommandError, command_from, tolerated_for
+from k8sarch.cluster import Cluster, CommandError, command_from, toleration_seconds
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import COMMAND
@@ -87,7 +87,7 @@ def _tolerations(cluster: Cluster) -> list[int | None]:
     for document in ClusterView(cluster).objects("pods", NAMESPACE):
         if document["metadata"].get("deletionTimestamp"):
             continue
-        found.append(tolerated_for(document.get("spec", {}).get("tolerations", []), [SILENT_TAINT]))
+        found.append(toleration_seconds(document.get("spec", {}).get("tolerations", []), [SILENT_TAINT]))
     return found
 
 

@@ -61,9 +61,9 @@ from k8sarch.cluster import (
     RequestRefused,
     RequestsRejected,
     RouteChanged,
+    abbreviate_line,
     condition_status,
     find_condition,
-    in_short,
     machine_of,
     seconds,
     typed_in,
@@ -249,7 +249,7 @@ class TurningPoints:
                 self.command, self.is_refused = change.number, False
                 self.before = {name: getattr(self, name) for name in ("seen", "begun", "is_failing", "line")}
                 self.seen, self.begun, self.is_failing = set(), change.at, False
-                self.line = shortened(in_short(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
+                self.line = shortened(abbreviate_line(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
                 self.add(change, Found(COMMAND, "", f"{fact.describes}."))
             return
         self.now = change.at

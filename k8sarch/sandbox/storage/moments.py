@@ -25,7 +25,7 @@ from django.db.models import Count, F, Sum
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Change, Tape, release, spec_from
+from k8sarch.cluster import Change, Tape, parse_spec, release
 from k8sarch.sandbox.limits import (
     MOMENT_ANSWERS_MAX,
     MOMENT_BYTES_MAX,
@@ -228,7 +228,7 @@ def shown_of(moment: Moment) -> dict[str, Any]:
 def tape_of(moment: Moment) -> Tape:
     """Return the tape up to the moment. Raises SpecError if this release cannot build its machines."""
     lines = tuple((at, line) for at, line in moment.lines)
-    return Tape(spec_from(moment.spec), lines, moment.release, moment.at, moment.digest)
+    return Tape(parse_spec(moment.spec), lines, moment.release, moment.at, moment.digest)
 
 
 def of_owner(owner: str | None) -> list[Moment]:

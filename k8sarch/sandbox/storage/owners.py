@@ -10,7 +10,7 @@ from uuid import UUID
 
 from django.db import transaction
 
-from k8sarch.cluster import SpecError, Tape, spec_from
+from k8sarch.cluster import SpecError, Tape, parse_spec
 from k8sarch.sandbox.limits import EXPORTED_TAPES_LETTERS_MAX
 from k8sarch.sandbox.models import BranchRecord, Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import get_policy
@@ -121,7 +121,7 @@ def _sandbox_data(record: SandboxRecord, room: int) -> dict[str, Any]:
 def _tape_text(spec: dict[str, Any], lines: tuple[tuple[int, str], ...], release: str, end: int) -> str:
     """Return the tape as text, or only its commands if this release cannot build its machines."""
     try:
-        return Tape(spec_from(spec), lines, release, end).text()
+        return Tape(parse_spec(spec), lines, release, end).text()
     except SpecError:
         return "\n".join(f"@{at} {line}" for at, line in lines)
 

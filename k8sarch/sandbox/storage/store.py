@@ -10,7 +10,7 @@ from django.db.models.functions import Length
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ClusterSpec, Tape, release, spec_from
+from k8sarch.cluster import ClusterSpec, Tape, parse_spec, release
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
@@ -112,7 +112,7 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
     record = RECORD.first(id=sandbox_id)
     if record is None:
         return None
-    spec = spec_from(record.spec)
+    spec = parse_spec(record.spec)
     branches: dict[str, Branch] = {}
     for branch, lines in _histories(record, record.attempt):
         if not branch.dropped:
@@ -190,7 +190,7 @@ def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     if not named:
         return None
     _branch, lines = next((each for each in named if not each[0].dropped), named[-1])
-    return Tape(spec_from(record.spec), lines, record.release)
+    return Tape(parse_spec(record.spec), lines, record.release)
 
 
 def shown_tape(sandbox_id: UUID) -> Tape | None:
@@ -200,7 +200,7 @@ def shown_tape(sandbox_id: UUID) -> Tape | None:
         return None
     kept = [each for each in _histories(record, record.attempt) if not each[0].dropped]
     branch, lines = next((each for each in kept if each[0].letter == record.branch), kept[0])
-    spec = spec_from(record.spec)
+    spec = parse_spec(record.spec)
     return Tape(spec, lines, record.release, max(spec.arrival, branch.end, *(at for at, _line in lines[-1:])))
 
 

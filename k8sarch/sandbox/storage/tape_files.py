@@ -12,10 +12,10 @@ from k8sarch.cluster import (
     Script,
     Tape,
     TapeError,
+    abbreviate_line,
     command_from,
     format_instant,
-    in_short,
-    tape_from,
+    parse_tape,
 )
 from k8sarch.sandbox.limits import (
     LINE_LETTERS_MAX,
@@ -46,7 +46,7 @@ def tape_of(content: bytes) -> Tape:
         raise TapeError(_("The file is empty."))
     lines = [_text_of(number, line) for number, line in enumerate(content.split(b"\n"), start=1)]
     _check_heads(lines)
-    tape = tape_from("\n".join(lines))
+    tape = parse_tape("\n".join(lines))
     check(lines, tape)
     return tape
 
@@ -133,7 +133,7 @@ def refusal(at: int, line: str) -> str:
             return _("the number of the call is too large")
         problem = size_problem(getattr(command, "body", None))
         return _("the body of the call %(problem)s") % {"problem": problem} if problem else ""
-    has_manifest = isinstance(command, Script) or in_short(line)[0] != line
+    has_manifest = isinstance(command, Script) or abbreviate_line(line)[0] != line
     most = MANIFEST_LINE_MAX if has_manifest else LINE_LETTERS_MAX
     if len(line) > most or not line.isprintable():
         return _("a command can have at most %(most)d printable characters") % {"most": most}

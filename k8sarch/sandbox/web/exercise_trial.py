@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 
-from k8sarch.cluster import Cluster, minutes, seconds, spec_from
+from k8sarch.cluster import Cluster, minutes, parse_spec, seconds
 from k8sarch.explain import Scope
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.checks.exercises import SETUP_BEGINS, Copy, finish
@@ -18,7 +18,7 @@ COMMAND_TIMEOUT = minutes(10)
 @lru_cache(maxsize=8)
 def _booted(spec: bytes) -> Copy:
     """Return a cluster just before its setup. Exercises with the same machines share it."""
-    cluster = Cluster(spec_from(orjson.loads(spec)))
+    cluster = Cluster(parse_spec(orjson.loads(spec)))
     booted = Copy(cluster, Projection(cluster.spec.shown_system_pods), Evidence({}, 0, scope=Scope("all")))
     finish(booted.run(seconds(SETUP_BEGINS) - 1))
     return booted
@@ -28,7 +28,7 @@ def prepared(spec: Mapping[str, Any]) -> Copy:
     """Return the cluster of an exercise when the learner arrives. Raises SpecError."""
     machines = {key: value for key, value in spec.items() if key not in ("past", "warm_up")}
     copy = played(_booted(orjson.dumps(machines, option=orjson.OPT_SORT_KEYS)), ())
-    copy.cluster.adopt(spec_from(dict(spec)))
+    copy.cluster.adopt(parse_spec(dict(spec)))
     finish(copy.run(copy.cluster.spec.arrival - copy.cluster.now))
     return copy
 

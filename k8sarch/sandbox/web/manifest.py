@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import NotYaml, documents_in_yaml
+from k8sarch.cluster import NotYaml, parse_yaml_documents
 from k8sarch.sandbox.limits import MANIFEST_LETTERS_MAX
 from k8sarch.sandbox.requests import APPLY, RequestError
 
@@ -44,4 +44,4 @@ def with_documents(line: str, files: Mapping[str, str]) -> str:
 
 def _objects_in(text: str) -> list[Any]:
     """Return the documents of a manifest without the empty ones, as kubectl reads them. Raises NotYaml."""
-    return [document for document in documents_in_yaml(text) if document is not None]
+    return [document for document in parse_yaml_documents(text) if document is not None]

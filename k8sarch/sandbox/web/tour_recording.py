@@ -19,8 +19,8 @@ from k8sarch.cluster import (
     command_from,
     command_typed,
     parse_duration,
+    parse_spec,
     seconds,
-    spec_from,
 )
 from k8sarch.explain import ClusterView
 from k8sarch.explain.story import PLACEHOLDER, sentences
@@ -75,7 +75,7 @@ def recording(
     """Make a recording in steps of some milliseconds. Each wait ends in a frame, and so does each shot."""
     worker = Worker()
     worker.templates = host.worker.templates
-    recorder = TourRecorder(worker, (yield from worker.opening(UUID(int=1), Tape(spec_from(dict(spec))), 0)))
+    recorder = TourRecorder(worker, (yield from worker.opening(UUID(int=1), Tape(parse_spec(dict(spec))), 0)))
     for line in setup:
         yield from recorder.play(line)
     steps = []

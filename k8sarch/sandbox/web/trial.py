@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import Any
 from uuid import UUID
 
-from k8sarch.cluster import ClusterSpec, Solved, Tape, command_from, parse_duration, spec_from
+from k8sarch.cluster import ClusterSpec, Solved, Tape, command_from, parse_duration, parse_spec
 from k8sarch.explain import ClusterView
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.sandbox.checks import Evidence, Incident, IncidentMark
@@ -48,7 +48,7 @@ class Trial:
     ) -> None:
         self._worker, self._files = Worker(), files
         self._worker.templates = templates
-        self.sandbox = self._worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
+        self.sandbox = self._worker.open(UUID(int=1), Tape(parse_spec(dict(spec))), 0)
         if asked is not None:
             self._worker.watch_task(self.sandbox, asked)
         self.play(lines)

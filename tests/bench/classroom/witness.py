@@ -12,7 +12,7 @@ from typing import Any
 from courses import catalogue
 from courses.rehearsal.person import Failures, Person
 from courses.rehearsal.stage import Stage
-from k8sarch.cluster import spec_from
+from k8sarch.cluster import parse_spec
 from tests.bench.classroom.learners import LESSON_NUMBER, SOCKET
 from tests.support.audit import Seen, not_from_tape
 from tests.support.services import PostgreSQL
@@ -106,7 +106,7 @@ class Witness(Person):
         """A function that finds the projections that the tape does not lead to. It can run elsewhere."""
         ((spec,),) = database.rows("select spec from sandbox_sandboxrecord where id = %s", self.sandbox)
         lines = database.rows(TAPE, self.sandbox)
-        return partial(not_from_tape, self.seen, spec_from(json.loads(spec)), lines)
+        return partial(not_from_tape, self.seen, parse_spec(json.loads(spec)), lines)
 
     def shown_wrongly(self, database: PostgreSQL) -> list[object]:
         """The projections that the tape does not lead to, or that took changes back."""

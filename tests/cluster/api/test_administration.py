@@ -1,8 +1,8 @@
 """Kinds that are only stored: what `kubectl get` prints of them, and that the site says which they are."""
 
 from k8sarch.cluster.api.resources import BY_KIND, KINDS_WITHOUT_EFFECT
-from k8sarch.cluster.api.wall_time import moved
-from k8sarch.cluster.apiserver.discovery import discovered
+from k8sarch.cluster.api.wall_time import shift_timestamps
+from k8sarch.cluster.apiserver.discovery import discovery_document
 
 
 def cells(kind, **parts):
@@ -29,11 +29,11 @@ def test_a_role_shows_when_it_was_created_by_the_clock_of_the_reader():
         "rows": [{"cells": ["reader", "2026-01-01T00:00:00Z"]}],
     }
 
-    assert moved(table, 60)["rows"] == [{"cells": ["reader", "2026-01-01T00:01:00Z"]}]
+    assert shift_timestamps(table, 60)["rows"] == [{"cells": ["reader", "2026-01-01T00:01:00Z"]}]
 
 
 def test_the_kinds_of_a_stock_cluster_are_discovered():
-    names = {each["name"] for each in discovered("/apis")["groups"]}
+    names = {each["name"] for each in discovery_document("/apis")["groups"]}
 
     assert {"admissionregistration.k8s.io", "apiregistration.k8s.io", "flowcontrol.apiserver.k8s.io"} <= names
     assert "ServiceCIDR" in KINDS_WITHOUT_EFFECT

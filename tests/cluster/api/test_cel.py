@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.api.cel import COST_MAX, CelError, Evaluation, Failure, parsed
+from k8sarch.cluster.api.cel import COST_MAX, CelError, Evaluation, Failure, parse_expression
 from k8sarch.cluster.api.cel.checker import checked, type_of
 from k8sarch.cluster.kernel.cost import TooExpensive, budget
 
@@ -89,7 +89,7 @@ def test_an_expression_without_a_value_says_why(text, error):
 )
 def test_mistakes_are_found_before_an_expression_is_computed(text, error):
     try:
-        checked(parsed(text).root, {"self": type_of(SCHEMA)})
+        checked(parse_expression(text).root, {"self": type_of(SCHEMA)})
         found = None
     except CelError as wrong:
         found = wrong.why
@@ -98,7 +98,7 @@ def test_mistakes_are_found_before_an_expression_is_computed(text, error):
 
 def test_an_error_shows_its_place():
     with pytest.raises(CelError) as wrong:
-        checked(parsed("true &&\nself.foo").root, {"self": type_of(SCHEMA)})
+        checked(parse_expression("true &&\nself.foo").root, {"self": type_of(SCHEMA)})
 
     assert wrong.value.shown("true &&\nself.foo") == (
         "ERROR: <input>:2:5: undefined field 'foo'\n | self.foo\n | ....^"
@@ -131,7 +131,7 @@ def test_an_expensive_expression_is_stopped(text):
 )
 def test_a_text_that_is_too_deep_or_too_long_is_refused(text):
     with pytest.raises(CelError):
-        parsed(text)
+        parse_expression(text)
 
 
 def test_objects_are_constructed_for_patches():
@@ -139,4 +139,4 @@ def test_objects_are_constructed_for_patches():
 
     assert computed(text) == {"spec": {"size": 2, "kind": "a"}}
     with pytest.raises(CelError, match="undeclared reference to 'Other'"):
-        checked(parsed("Other{size: 1}").root, {})
+        checked(parse_expression("Other{size: 1}").root, {})

@@ -1,6 +1,6 @@
 import pytest
 
-from k8sarch.cluster.api.cel import CelError, Evaluation, Failure, parsed
+from k8sarch.cluster.api.cel import CelError, Evaluation, Failure, parse_expression
 from k8sarch.cluster.api.cel.checker import checked
 
 
@@ -16,7 +16,7 @@ from k8sarch.cluster.api.cel.checker import checked
     ],
 )
 def test_an_expression_is_true(text):
-    checked(parsed(text).root, {})
+    checked(parse_expression(text).root, {})
 
     assert Evaluation().result(text, {}) is True
 
@@ -31,6 +31,6 @@ def test_an_unsigned_integer_is_never_negative():
 )
 def test_every_type_error_is_reported(text, count):
     with pytest.raises(CelError) as error:
-        checked(parsed(text).root, {})
+        checked(parse_expression(text).root, {})
 
     assert error.value.shown(text).count("ERROR:") == count

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.api.json_problems import json_problem
+from k8sarch.cluster.api.json_problems import find_json_error
 
 PROBLEMS = {
     '{"a": [1, 2]}': "",
@@ -20,4 +20,4 @@ PROBLEMS = {
 
 @pytest.mark.parametrize("text", PROBLEMS)
 def test_what_is_wrong_with_a_text(text):
-    assert json_problem(text) == PROBLEMS[text]
+    assert find_json_error(text) == PROBLEMS[text]

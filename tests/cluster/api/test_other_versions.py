@@ -1,22 +1,22 @@
 """Objects that clients read and write in a second version of the API."""
 
-from k8sarch.cluster import other_version
+from k8sarch.cluster import find_other_version
 
 HOME = "/apis/events.k8s.io/v1/namespaces/shop/events"
 
 
 def test_paths_and_field_selectors_lead_to_the_stored_version():
-    events = other_version(HOME)
+    events = find_other_version(HOME)
 
     assert events.stored_place(f"{HOME}/a", "limit=1&fieldSelector=regarding.name%3Dweb,reason=Killing") == (
         "/api/v1/namespaces/shop/events/a",
         "limit=1&fieldSelector=involvedObject.name%3Dweb,reason=Killing",
     )
-    assert other_version("/apis/autoscaling/v1/horizontalpodautoscalers").stored_place(
+    assert find_other_version("/apis/autoscaling/v1/horizontalpodautoscalers").stored_place(
         "/apis/autoscaling/v1/horizontalpodautoscalers", ""
     ) == ("/apis/autoscaling/v2/horizontalpodautoscalers", "")
-    assert other_version("/apis/events.k8s.io/v1/namespaces/shop/pods") is None
-    assert other_version("/api/v1/events") is None
+    assert find_other_version("/apis/events.k8s.io/v1/namespaces/shop/pods") is None
+    assert find_other_version("/api/v1/events") is None
 
 
 def test_an_event_keeps_everything_in_either_version():
@@ -30,7 +30,7 @@ def test_an_event_keeps_everything_in_either_version():
         "reportingController": "kubelet",
         "type": "Normal",
     }
-    events = other_version(HOME)
+    events = find_other_version(HOME)
     stored = events.converted(event)
 
     assert stored["apiVersion"] == "v1" and stored["message"] == "Started"

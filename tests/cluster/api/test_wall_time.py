@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.api.wall_time import moved, moved_body, moved_object
+from k8sarch.cluster.api.wall_time import shift_body_timestamps, shift_object, shift_timestamps
 
 YEAR = 365 * 24 * 3600
 POD = {
@@ -19,12 +19,12 @@ LEASE = {"kind": "Lease", "metadata": {"name": "a"}, "spec": {"renewTime": "2026
 
 
 def test_only_times_are_moved():
-    pod = moved(POD, YEAR)
+    pod = shift_timestamps(POD, YEAR)
 
     assert pod["metadata"] == {**POD["metadata"], "creationTimestamp": "2027-01-01T00:00:05Z"}
     assert pod["status"]["conditions"][0]["lastTransitionTime"] == "2027-01-01T00:00:09Z"
     assert pod["spec"] == POD["spec"]
-    assert moved(LEASE, YEAR)["spec"]["renewTime"] == "2027-01-01T00:00:41.250000Z"
+    assert shift_timestamps(LEASE, YEAR)["spec"]["renewTime"] == "2027-01-01T00:00:41.250000Z"
 
 
 def test_lists_and_tables_are_moved_object_by_object_and_back():
@@ -33,23 +33,23 @@ def test_lists_and_tables_are_moved_object_by_object_and_back():
         {"kind": "PodList", "items": [POD]},
         {"kind": "Table", "columnDefinitions": [], "rows": [{"cells": [], "object": part}]},
     ):
-        there = moved(whole, YEAR)
+        there = shift_timestamps(whole, YEAR)
 
-        assert there != whole and moved(there, -YEAR) == whole
+        assert there != whole and shift_timestamps(there, -YEAR) == whole
 
 
 def test_what_is_no_time_stays():
     wrong = {"kind": "Pod", "metadata": {"creationTimestamp": "yesterday"}, "status": None}
 
-    assert moved(wrong, YEAR) == wrong
-    assert moved({"kind": "Status", "code": 404}, YEAR) == {"kind": "Status", "code": 404}
+    assert shift_timestamps(wrong, YEAR) == wrong
+    assert shift_timestamps({"kind": "Status", "code": 404}, YEAR) == {"kind": "Status", "code": 404}
 
 
 @pytest.mark.parametrize(
     "wrong", [{"kind": {}}, {"kind": []}, {"metadata": 1}, {"timestamp": 5}, {"items": 5}]
 )
 def test_an_object_that_is_wrong_stays(wrong):
-    assert moved_object(wrong, 10) == wrong
+    assert shift_object(wrong, 10) == wrong
 
 
 NEW, OLD = "2027-01-01T00:00:09Z", "2026-01-01T00:00:09Z"
@@ -75,4 +75,4 @@ NEW, OLD = "2027-01-01T00:00:09Z", "2026-01-01T00:00:09Z"
     ],
 )
 def test_the_times_in_a_patch_are_moved(path, patch):
-    assert moved_body(path, patch(NEW), -YEAR) == patch(OLD)
+    assert shift_body_timestamps(path, patch(NEW), -YEAR) == patch(OLD)

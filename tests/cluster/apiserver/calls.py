@@ -3,7 +3,7 @@
 import pickle
 from functools import cache
 
-from k8sarch.cluster import ApiAnswered, ApiCall, Cluster, cost, spec_from
+from k8sarch.cluster import ApiAnswered, ApiCall, Cluster, cost, parse_spec
 from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.kernel.clock import ms, seconds
 
@@ -14,7 +14,7 @@ STRATEGIC = "application/strategic-merge-patch+json"
 
 @cache
 def saved_cluster():
-    cluster = Cluster(spec_from({"control_planes": 1, "workers": 2, "app": "none"}))
+    cluster = Cluster(parse_spec({"control_planes": 1, "workers": 2, "app": "none"}))
     cluster.run(seconds(25))
     cluster.take_changes()
     return pickle.dumps(cluster)

@@ -11,8 +11,8 @@ from k8sarch.cluster.api.structural import (
     schema_problems,
     with_defaults,
 )
-from k8sarch.cluster.apiserver.discovery import discovered
-from k8sarch.cluster.apiserver.openapi import openapi
+from k8sarch.cluster.apiserver.discovery import discovery_document
+from k8sarch.cluster.apiserver.openapi import openapi_document
 from k8sarch.cluster.kernel.clock import seconds
 from tests.cluster.apiserver.manifests import DEFINITION, LAMP_SCHEMA, LAMPS, lamp, lamp_version
 from tests.cluster.apiserver.worlds import Context
@@ -120,12 +120,12 @@ def test_a_definition_is_discovered_and_explained(context):
         custom_kind(cache.find("customresourcedefinitions", LAMPS), name) for name in ("v1beta1", "v1")
     )
 
-    groups = {each["name"]: each for each in discovered("/apis", custom=kinds)["groups"]}
+    groups = {each["name"]: each for each in discovery_document("/apis", custom=kinds)["groups"]}
     assert groups["home.example.com"]["preferredVersion"]["version"] == "v1"
-    (entry, *parts) = discovered("/apis/home.example.com/v1", custom=kinds)["resources"]
+    (entry, *parts) = discovery_document("/apis/home.example.com/v1", custom=kinds)["resources"]
     assert (entry["name"], len(parts)) == ("lamps", 2)
-    assert b'"com.example.home.v1.Lamp"' in openapi("/openapi/v3/apis/home.example.com/v1", kinds)
-    assert b"home.example.com" not in openapi("/openapi/v3")
+    assert b'"com.example.home.v1.Lamp"' in openapi_document("/openapi/v3/apis/home.example.com/v1", kinds)
+    assert b"home.example.com" not in openapi_document("/openapi/v3")
 
 
 def test_a_default_that_looks_like_a_schema_is_published_as_it_is():
@@ -133,7 +133,7 @@ def test_a_default_that_looks_like_a_schema_is_published_as_it_is():
     versions = [lamp_version("v1", True, schema={"openAPIV3Schema": {"properties": {"spec": spec}}})]
     kind = custom_kind({**DEFINITION, "spec": {**DEFINITION["spec"], "versions": versions}})
 
-    assert b'{"$ref":"nowhere"' in openapi("/openapi/v3/apis/home.example.com/v1", (kind,))
+    assert b'{"$ref":"nowhere"' in openapi_document("/openapi/v3/apis/home.example.com/v1", (kind,))
 
 
 def test_a_definition_must_be_sound(context):

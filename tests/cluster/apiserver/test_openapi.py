@@ -6,11 +6,11 @@ import pytest
 
 from k8sarch.cluster.api.errors import NoSuchPath
 from k8sarch.cluster.api.resources import SERVED
-from k8sarch.cluster.apiserver.openapi import SCHEMAS, openapi, references_in
+from k8sarch.cluster.apiserver.openapi import SCHEMAS, openapi_document, references_in
 
 
 def document(path: str) -> dict:
-    return json.loads(openapi(path))
+    return json.loads(openapi_document(path))
 
 
 def test_the_index_leads_to_a_document_for_each_group_and_version():
@@ -20,7 +20,7 @@ def test_the_index_leads_to_a_document_for_each_group_and_version():
         assert document(each["serverRelativeURL"].partition("?")[0])["openapi"] == "3.0.0"
     assert len(paths) == len({kind.api_version for kind in SERVED})
     with pytest.raises(NoSuchPath):
-        openapi("/openapi/v3/apis/unicorns.example.com/v1")
+        openapi_document("/openapi/v3/apis/unicorns.example.com/v1")
 
 
 def test_every_reference_has_its_schema():

@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.cluster.api.errors import StatusError
 from k8sarch.cluster.api.schema import RELEASE
-from k8sarch.cluster.apiserver.discovery import discovered
+from k8sarch.cluster.apiserver.discovery import discovery_document
 from k8sarch.cluster.apiserver.routes import parse
 
 
@@ -76,12 +76,14 @@ def test_what_no_path_means(method, target, code):
 
 
 def test_discovery_names_every_group_and_kind():
-    assert discovered("/version")["gitVersion"] == RELEASE
-    groups = {group["name"]: group["preferredVersion"]["version"] for group in discovered("/apis")["groups"]}
+    assert discovery_document("/version")["gitVersion"] == RELEASE
+    groups = {
+        group["name"]: group["preferredVersion"]["version"] for group in discovery_document("/apis")["groups"]
+    }
     assert groups["apps"] == "v1" and groups["autoscaling"] == "v2"
-    names = [entry["name"] for entry in discovered("/apis/apps/v1")["resources"]]
+    names = [entry["name"] for entry in discovery_document("/apis/apps/v1")["resources"]]
     assert names[:3] == ["deployments", "deployments/status", "deployments/scale"]
-    assert "pods/binding" in [entry["name"] for entry in discovered("/api/v1")["resources"]]
-    assert discovered("/apis", is_aggregated=True)["kind"] == "APIGroupDiscoveryList"
+    assert "pods/binding" in [entry["name"] for entry in discovery_document("/api/v1")["resources"]]
+    assert discovery_document("/apis", is_aggregated=True)["kind"] == "APIGroupDiscoveryList"
     with pytest.raises(StatusError):
-        discovered("/apis/batch/v2")
+        discovery_document("/apis/batch/v2")

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from k8sarch.cluster.api.resources import BY_KIND, RESOURCES
 from k8sarch.cluster.api.schema import shapes
-from k8sarch.cluster.api.yaml_documents import documents_in_yaml
+from k8sarch.cluster.api.yaml_documents import parse_yaml_documents
 from k8sarch.cluster.kernel.clock import seconds
 from tests.cluster.apiserver.calls import JSON_PATCH, MERGE, STRATEGIC, Caller, path_of
 from tests.cluster.apiserver.manifests import CONTAINER, create_mutating_policy, create_validating_policy
@@ -114,7 +114,7 @@ def test_a_value_that_json_cannot_hold_is_refused(value):
 
 
 def test_a_number_that_json_cannot_hold_is_a_text_in_yaml():
-    assert documents_in_yaml("a: 1e999") == [{"a": "1e999"}]
+    assert parse_yaml_documents("a: 1e999") == [{"a": "1e999"}]
 
 
 def test_the_renewal_of_a_lease_is_checked():

@@ -1,6 +1,6 @@
 """Endpoints, namespaces, pods of nodes that are gone, and who leads."""
 
-from k8sarch.cluster.api.taints import tolerated_for
+from k8sarch.cluster.api.taints import toleration_seconds
 from k8sarch.cluster.kernel.clock import seconds
 from tests.cluster.controllers.worlds import cluster, deployment, service
 
@@ -108,7 +108,7 @@ def test_of_several_tolerations_for_one_taint_the_first_counts():
     long = {"operator": "Exists", "tolerationSeconds": 300}
     short = {"operator": "Exists", "key": taint["key"], "tolerationSeconds": 30}
 
-    assert tolerated_for([long, short], [taint]) == 300
-    assert tolerated_for([short, long], [taint]) == 30
-    assert tolerated_for([short, long], [taint, other]) == 30
-    assert tolerated_for([{"operator": "Exists"}, short], [taint]) is None
+    assert toleration_seconds([long, short], [taint]) == 300
+    assert toleration_seconds([short, long], [taint]) == 30
+    assert toleration_seconds([short, long], [taint, other]) == 30
+    assert toleration_seconds([{"operator": "Exists"}, short], [taint]) is None

@@ -6,12 +6,12 @@ from k8sarch.cluster import Cluster, changes_nothing, command_typed
 from k8sarch.cluster.etcd.data_directory import COPIES_MAX, copies, log_in
 from k8sarch.cluster.etcd.plan import LogBegin, Store
 from k8sarch.cluster.kernel.clock import seconds
-from k8sarch.cluster.spec import spec_from
+from k8sarch.cluster.spec import parse_spec
 
 
 @pytest.fixture(scope="module")
 def checkpoint() -> bytes:
-    cluster = Cluster(spec_from({"control_planes": "1", "workers": "1", "app": "none"}))
+    cluster = Cluster(parse_spec({"control_planes": "1", "workers": "1", "app": "none"}))
     cluster.run(seconds(8))
     return cluster.checkpoint()
 
@@ -56,7 +56,7 @@ def test_the_tools_report_errors(checkpoint, line, message):
 
 @pytest.mark.parametrize(("members", "warns"), [("1", False), ("3", True)])
 def test_restoring_one_of_several_members_prints_a_warning(members, warns):
-    cluster = Cluster(spec_from({"control_planes": members, "workers": "1", "app": "none"}))
+    cluster = Cluster(parse_spec({"control_planes": members, "workers": "1", "app": "none"}))
     cluster.run(seconds(8))
 
     facts = facts_after(cluster, "etcdctl snapshot save a; etcdutl snapshot restore a")

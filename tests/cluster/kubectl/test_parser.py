@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.cluster.api.resources import Deployment, Node, Pod, ReplicaSet, Service
 from k8sarch.cluster.kubectl.flags import COMMANDS, flags_of
-from k8sarch.cluster.kubectl.parser import UsageError, int_or_string, kind_named, parse, targets
+from k8sarch.cluster.kubectl.parser import UsageError, int_or_string, kind_named, parse, parse_targets
 from k8sarch.cluster.kubectl.verbs import VERBS
 
 
@@ -148,14 +148,14 @@ ALL = ("po", "rc", "svc", "ds", "deploy", "rs", "sts", "hpa", "cj", "job")
     ],
 )
 def test_words_mean_objects(words, meant):
-    assert targets(words) == meant
+    assert parse_targets(words) == meant
 
 
 def test_the_two_forms_of_naming_do_not_mix():
     with pytest.raises(
         UsageError, match="there is no need to specify a resource type as a separate argument"
     ):
-        targets(["pods", "deploy/web"])
+        parse_targets(["pods", "deploy/web"])
 
 
 def test_a_port_is_a_number_or_a_name():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.kubelet.admission import requests_of, shortage
+from k8sarch.cluster.kubelet.admission import pod_requests, shortage
 from tests.cluster.kubelet.worlds import Small
 
 
@@ -14,11 +14,11 @@ def pod(cpu):
 
 
 def test_what_fits_is_not_refused():
-    assert shortage(requests_of(pod("4")), {}) is None
+    assert shortage(pod_requests(pod("4")), {}) is None
 
 
 def test_what_does_not_fit_is_refused_in_upstreams_words():
-    reason, message = shortage(requests_of(pod("3")), requests_of(pod("1500m")))
+    reason, message = shortage(pod_requests(pod("3")), pod_requests(pod("1500m")))
 
     assert reason == "OutOfcpu"
     assert message.startswith("Node didn't have enough resource: cpu, ")
@@ -26,7 +26,7 @@ def test_what_does_not_fit_is_refused_in_upstreams_words():
 
 
 def test_one_pod_too_many():
-    assert shortage(requests_of(pod("0")), {"pods": 110_000})[0] == "OutOfpods"
+    assert shortage(pod_requests(pod("0")), {"pods": 110_000})[0] == "OutOfpods"
 
 
 @pytest.mark.parametrize(

@@ -6,11 +6,11 @@ from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kubelet.pod_actions import (
     EXITED,
     INIT,
-    MOVES,
     READY,
     RUNNING,
     SIDECAR,
     STOPPING,
+    TRANSITIONS,
     ContainerWorker,
     Finish,
     MountVolumes,
@@ -147,7 +147,7 @@ def test_the_end_is_stop_then_network_then_the_api():
 
 
 def test_every_stage_can_be_left_and_leads_to_a_stage():
-    assert all(moves and set(moves.values()) <= set(MOVES) for moves in MOVES.values())
+    assert all(moves and set(moves.values()) <= set(TRANSITIONS) for moves in TRANSITIONS.values())
 
 
 def test_an_illegal_move_is_our_mistake():

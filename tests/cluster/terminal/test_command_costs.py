@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from k8sarch.cluster import ApiCall, Cluster, ClusterSpec, changes_nothing, command_typed, seconds
 from k8sarch.cluster.kernel.cost import EVENT_COST_MAX
-from k8sarch.cluster.kubectl.parser import TOO_LONG, UsageError, words_of
+from k8sarch.cluster.kubectl.parser import TOO_LONG, UsageError, split_words
 from k8sarch.cluster.kubectl.printers import OUTPUT_MAX, aligned, document_text
 from k8sarch.cluster.kubectl.verb import TOO_LARGE
 from k8sarch.cluster.kubectl.verbs.diff import hunks_of
@@ -177,9 +177,9 @@ def test_words_are_split_as_shlex_splits_them(text):
         wanted = shlex.split(text)
     except ValueError:
         with pytest.raises(UsageError):
-            words_of(text)
+            split_words(text)
     else:
-        assert words_of(text) == wanted
+        assert split_words(text) == wanted
 
 
 @settings(max_examples=100)

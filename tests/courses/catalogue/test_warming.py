@@ -10,7 +10,7 @@ from django.utils import timezone
 from courses import catalogue
 from courses.catalogue import warming
 from courses.models import Classroom
-from k8sarch.cluster import spec_from
+from k8sarch.cluster import parse_spec
 from k8sarch.sandbox.engine.host.host import host
 
 
@@ -53,6 +53,6 @@ def test_only_the_given_lessons_are_prepared(short_course, number_lesson, settin
 
     keys = {each: make_template_fragment_key("opening", [each.number, "en"]) for each in short_course.lessons}
     assert [each for each, key in keys.items() if key in caches["template_fragments"]] == [number_lesson]
-    spec = spec_from(catalogue.current().clusters[number_lesson.cluster])
+    spec = parse_spec(catalogue.current().clusters[number_lesson.cluster])
     prepared = [each.spec for each in host.worker.templates.values() if each.is_ready]
     assert prepared == ([] if is_sharded else [spec])

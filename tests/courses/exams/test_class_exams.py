@@ -20,7 +20,7 @@ from courses.exams import background, results, submissions, variants
 from courses.models import AuthoredExercise, ClassExam, ExerciseAttempt, Help, Sitting, Submission, Try
 from courses.practice import attempts, authored, exams
 from courses.term.assignments import assign
-from k8sarch.cluster import command_from, release, seconds, tape_from
+from k8sarch.cluster import command_from, parse_tape, release, seconds
 from k8sarch.cluster.kernel import journal
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.checks import evidence
@@ -263,7 +263,7 @@ async def test_evidence_outlasts_the_sandbox(exam, task, amara, signed_in, room)
     get, member = sync_to_async(signed_in.get), await room.memberships.aget()
     replay = f"{exam.results_url}tapes/{(await Submission.objects.aget()).pk}/"
     assert SOLUTION in (await get(f"{exam.results_url}members/{member.pk}/")).text
-    assert tape_from((await get(f"{replay}file/")).text).lines == sandbox.tape.lines
+    assert parse_tape((await get(f"{replay}file/")).text).lines == sandbox.tape.lines
     await sync_to_async(signed_in.post)(replay)
     await plays.wait(list(plays.known.values())[-1], patience=None)
     assert "as it was handed in" in (await get(replay)).text

@@ -10,7 +10,7 @@ from courses.gradebook import evidence
 from courses.gradebook.records import records_of
 from courses.learning import incidents, mastery, progress
 from courses.models import QuizAnswer, TaskPass
-from k8sarch.cluster import spec_from
+from k8sarch.cluster import parse_spec
 from k8sarch.sandbox.api import Position, record_of
 from k8sarch.sandbox.engine.jobs.replays import plays
 from k8sarch.sandbox.storage import store
@@ -29,7 +29,7 @@ def names_are_gone(settings):
 
 def solve(owner, lesson, lines) -> None:
     """The learner has solved the incident with these commands."""
-    tape = answer_tape(spec_from(dict(catalogue.current().clusters[lesson.cluster])), lines, lesson.files)
+    tape = answer_tape(parse_spec(dict(catalogue.current().clusters[lesson.cluster])), lines, lesson.files)
     record = store.create_played(owner=owner, name=lesson.title, tape=tape, position=tape.end)
     position = Position(1, "A", tape.end)
     progress.pass_task(

@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from k8sarch.cluster import Cluster, Document, TerminalPrinted, command_from, seconds, spec_from
+from k8sarch.cluster import Cluster, Document, TerminalPrinted, command_from, parse_spec, seconds
 from tests.differential import normalization
 from tests.differential.node.machine import NODE, RealNode
 from tests.differential.player import Player
@@ -53,7 +53,7 @@ class SimulatedNode(InProcess):
 
 @cache
 def _fresh_cluster() -> bytes:
-    spec = spec_from({"control_planes": 1, "workers": 1, "zones": 1, "seed": 1, "app": "none"})
+    spec = parse_spec({"control_planes": 1, "workers": 1, "zones": 1, "seed": 1, "app": "none"})
     target = InProcess(cluster=Cluster(spec, keeps_history=False))
     target.cluster.run(seconds(10))
     target.kubectl("run pull --image=busybox:1.36 --restart=Never -- true")  # the real worker has the image

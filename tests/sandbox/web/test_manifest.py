@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, documents_in_yaml
+from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, parse_yaml_documents
 from k8sarch.sandbox.limits import API_DEPTH_MAX, MANIFEST_LETTERS_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.requests import APPLY, RequestError
@@ -35,7 +35,7 @@ from k8sarch.sandbox.web.manifest import command_line, with_documents
     ],
 )
 def test_yaml_scalars_are_parsed_as_kubectl_does(written, expected):
-    value = documents_in_yaml(f"x: {written}")[0]["x"]
+    value = parse_yaml_documents(f"x: {written}")[0]["x"]
     assert (value, type(value)) == (expected, type(expected))
 
 

@@ -14,9 +14,9 @@ from k8sarch.cluster import (
     TapeError,
     command_from,
     format_instant,
+    parse_spec,
+    parse_tape,
     release,
-    spec_from,
-    tape_from,
 )
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine.host.host import host
@@ -90,7 +90,7 @@ async def test_export_does_not_repeat_large_commands_for_every_branch():
 
 
 def record_spec(record: SandboxRecord) -> ClusterSpec:
-    return spec_from(record.spec)
+    return parse_spec(record.spec)
 
 
 async def test_upload_reports_another_release_and_a_different_digest():
@@ -109,7 +109,7 @@ async def test_commands_may_contain_unicode_line_breaks():
     line = f"api 1 POST /api/v1/namespaces/default/configmaps application/json {body}"
     tape = Tape(ClusterSpec(), ((1_000_000, line),), "ab", 2_000_000, "c" * 32)
 
-    assert tape_from(tape.text()) == tape == tape_of(tape.text().encode())
+    assert parse_tape(tape.text()) == tape == tape_of(tape.text().encode())
     assert tape_of(tape.text().replace("\n", "\r\n").encode()) == tape
 
 

@@ -19,7 +19,7 @@ from k8sarch.cluster.api.selectors import parse_fields, parse_labels, selects, s
 from k8sarch.cluster.apiserver.authentication import is_controller
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.apiserver.messages import Request, Response
-from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
+from k8sarch.cluster.apiserver.storage import FOLDERS, parse_key
 from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.client.informer import Informer
 from k8sarch.cluster.client.leader_election import LEASE_DURATION
@@ -100,7 +100,7 @@ class Known:
         self.updates: dict[tuple, tuple[str, int]] = {}
         _, settings = self.control_planes[0].programs["etcd"]
         for stored in settings["content"]:
-            if place := place_of(stored.key):
+            if place := parse_key(stored.key):
                 self.add_first_object(*place, stored)
 
     def add_first_object(self, plural: str, key: str, stored: KeyValue) -> None:
@@ -511,7 +511,7 @@ def etcd_holds(known: Known) -> Violations:
     while known.etcd_revision + 1 in revisions:
         known.etcd_revision += 1
         for event in revisions[known.etcd_revision]:
-            place = place_of(event.key_value.key)
+            place = parse_key(event.key_value.key)
             if place is not None:
                 plural, key = place
                 numbers, values = known.history[plural].setdefault(key, ([], []))

@@ -2,7 +2,7 @@
 
 from .evaluation import COST_MAX, Evaluation
 from .library import NONE, Authorizer, Decision, Failure, Maybe
-from .parser import CelError, parsed
+from .parser import CelError, parse_expression
 
 __all__ = [
     "COST_MAX",
@@ -13,5 +13,5 @@ __all__ = [
     "Evaluation",
     "Failure",
     "Maybe",
-    "parsed",
+    "parse_expression",
 ]

@@ -29,7 +29,7 @@ from .library import (
     deeper,
     to_text,
 )
-from .parser import Expression, Node, parsed
+from .parser import Expression, Node, parse_expression
 
 COST_MAX = 70_000  # of the rules of one object, or of one policy; callers open this budget
 MESSAGE_MAX = 5 * 1024  # characters
@@ -60,7 +60,7 @@ class Evaluation:
     def parsed(self, text: str) -> Expression:
         """Parse an expression. Raises CelError, TooExpensive."""
         if text not in self.expressions:
-            self.expressions[text] = parsed(text)
+            self.expressions[text] = parse_expression(text)
         return self.expressions[text]
 
     def result(self, text: str, names: Names) -> Any:

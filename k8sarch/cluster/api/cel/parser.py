@@ -396,7 +396,7 @@ def expression_of(text: str) -> Expression:
 cached_expression_of = lru_cache(maxsize=512)(expression_of)
 
 
-def parsed(text: str) -> Expression:
+def parse_expression(text: str) -> Expression:
     """Parse an expression, and pay for it even if it is in the cache. Raises CelError, TooExpensive."""
     if len(text) > LENGTH_MAX:
         raise CelError(f"expression code point size exceeds limit: size: {len(text)}, limit {LENGTH_MAX}")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import ClassVar
 
 from ...kernel.clock import Instant
-from ..cel import CelError, parsed
+from ..cel import CelError, parse_expression
 from ..cel.checker import DYN, STRING, Type, checked
 from ..document import Document, get
 from ..errors import Problem, invalid, required, unsupported
@@ -158,7 +158,7 @@ def expression_problems(
         yield required(f"{path}.{field}", f"{field} is not specified")
         return
     try:
-        found = checked(parsed(text).root, names)
+        found = checked(parse_expression(text).root, names)
     except CelError as error:
         yield invalid(f"{path}.{field}", text, f"compilation failed: {error.shown(text)}")
         return

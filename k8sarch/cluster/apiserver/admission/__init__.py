@@ -69,8 +69,8 @@ PLUGINS: tuple[ModuleType, ...] = (
     resource_quota,
 )
 
-REPEATING = (mutating_admission_policy.admit, mutating_admission_webhook.admit)
-OTHERWISE_NAMED = {"node_taint": "TaintNodesByCondition", "default_tolerations": "DefaultTolerationSeconds"}
+REINVOKING_PLUGINS = (mutating_admission_policy.admit, mutating_admission_webhook.admit)
+UPSTREAM_NAMES = {"node_taint": "TaintNodesByCondition", "default_tolerations": "DefaultTolerationSeconds"}
 
 
 @lru_cache(maxsize=1_024)  # users choose the plurals of custom kinds
@@ -84,7 +84,7 @@ def plugins_for(phase: str, verb: str, plural: str, subresource: str | None) -> 
     )
 
 
-def chosen(phase: str, attempt: Attempt, objects: Objects) -> tuple[Plugin, ...]:
+def enabled_plugins(phase: str, attempt: Attempt, objects: Objects) -> tuple[Plugin, ...]:
     """Return the enabled plugins of a phase for a write. All custom kinds have the same ones."""
     plural = attempt.kind.plural
     plugins = plugins_for(phase, attempt.verb, plural if plural in BY_PLURAL else "", attempt.subresource)
@@ -96,12 +96,12 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     """Run the mutating phase, each plugin with the document that the previous one returned. If a policy or a
     webhook has changed the object, all plugins run a second time."""
     must_repeat = False
-    for plugin in chosen("admit", attempt, objects):
+    for plugin in enabled_plugins("admit", attempt, objects):
         document = call(plugin, attempt, objects)
         if document is not attempt.document:
             objects.changes.append((plugin_name(plugin), attempt.document, document))
             attempt = attempt._replace(document=document)
-            must_repeat = must_repeat or plugin in REPEATING
+            must_repeat = must_repeat or plugin in REINVOKING_PLUGINS
     if must_repeat and not attempt.is_repeated:
         return admit(attempt._replace(is_repeated=True), objects)
     return attempt.document
@@ -109,7 +109,7 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
 
 def validate(attempt: Attempt, objects: Objects) -> None:
     """Run the validating phase, with the object as it will be stored."""
-    for plugin in chosen("validate", attempt, objects):
+    for plugin in enabled_plugins("validate", attempt, objects):
         call(plugin, attempt, objects)
 
 
@@ -133,7 +133,7 @@ def call(plugin: Plugin, attempt: Attempt, objects: Objects) -> Any:
 def plugin_name(plugin: Plugin) -> str:
     """The upstream name of a plugin: NamespaceLifecycle."""
     module = plugin.__module__.rpartition(".")[2]
-    return OTHERWISE_NAMED.get(module) or "".join(map(str.capitalize, module.split("_")))
+    return UPSTREAM_NAMES.get(module) or "".join(map(str.capitalize, module.split("_")))
 
 
 def plugin_names(phase: str, verb: str, plural: str, subresource: str | None) -> tuple[str, ...]:

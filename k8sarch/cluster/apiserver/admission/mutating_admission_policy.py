@@ -15,7 +15,7 @@ from ...kernel.cost import budget
 from ..managed_fields import merge, shape_for
 from .attempt import Attempt, Objects
 from .bound_policies import bound_policies, scopes
-from .mutation import accepted
+from .mutation import apply_mutation
 from .request_matching import Broken, computed, shown
 
 VERBS = ("create", "update")
@@ -35,7 +35,9 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
             with budget(COST_MAX):
                 for variables in scopes(policy["spec"], binding["spec"], matched, objects, evaluation):
                     for mutation in policy["spec"].get("mutations") or ():
-                        matched = matched._replace(document=mutated(matched, mutation, variables, evaluation))
+                        matched = matched._replace(
+                            document=evaluate_mutation(matched, mutation, variables, evaluation)
+                        )
                         variables["object"] = shown(matched)
         except (Broken, StatusError) as error:
             if policy["spec"].get("failurePolicy") != "Ignore":
@@ -48,7 +50,7 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     return attempt.document
 
 
-def mutated(
+def evaluate_mutation(
     attempt: Attempt, mutation: Document, variables: dict[str, Any], evaluation: Evaluation
 ) -> Document:
     """The object after one mutation. Raises Broken and StatusError."""
@@ -61,4 +63,4 @@ def mutated(
         if not isinstance(partial_object, dict):
             raise Broken("type mismatch: the expression must evaluate to an Object")
         new = merge(shape_for(attempt.kind), document, partial_object)
-    return accepted(attempt, new)
+    return apply_mutation(attempt, new)

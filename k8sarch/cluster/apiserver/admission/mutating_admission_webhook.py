@@ -13,7 +13,7 @@ from ...api.document import Document
 from ...api.errors import InternalError, StatusError
 from ...api.patches import json_patched
 from .attempt import Attempt, Objects
-from .mutation import accepted
+from .mutation import apply_mutation
 from .request_matching import matching, shown
 from .webhooks import ask, webhooks_in
 
@@ -30,19 +30,19 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         response = matched and ask(key, webhook, matched, objects, may_patch=True)
         if not matched or not response:
             continue
-        document = patched(matched, response)
+        document = apply_webhook_patch(matched, response)
         attempt.record_call(key, webhook, document != attempt.document)
         if document != attempt.document:
             attempt = attempt._replace(document=document)
     return attempt.document
 
 
-def patched(attempt: Attempt, response: Document) -> Document:
+def apply_webhook_patch(attempt: Attempt, response: Document) -> Document:
     """The object with the patch of a webhook. Raises InternalError if it cannot be applied."""
     if not response.get("patch") or attempt.verb in ("delete", "connect"):
         return attempt.document
     try:
         operations = orjson.loads(b64decode(response["patch"]))
-        return accepted(attempt, json_patched(attempt.document["kind"], shown(attempt), operations))
+        return apply_mutation(attempt, json_patched(attempt.document["kind"], shown(attempt), operations))
     except (StatusError, ValueError, TypeError) as error:
         raise InternalError(str(error)) from error

@@ -9,7 +9,7 @@ from ..managed_fields import UNOWNED, UNOWNED_METADATA
 from .attempt import Attempt
 
 
-def accepted(attempt: Attempt, mutated: Document) -> Document:
+def apply_mutation(attempt: Attempt, mutated: Document) -> Document:
     """Return the object of `attempt` as a policy or a webhook has changed it, with its default values.
 
     Fields that the server controls do not change. A removed struct becomes empty.

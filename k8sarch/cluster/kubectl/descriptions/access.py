@@ -7,7 +7,7 @@ from ...api.document import Document
 from ...api.resources.certificatesigningrequest import CertificateSigningRequest, condition_cell
 from ...api.selectors import format_selector, from_map
 from ...api.times import human_duration
-from ...api.x509 import moment, parse_request
+from ...api.x509 import parse_request, to_datetime
 from ...kernel.clock import Instant, seconds
 from ...kernel.cost import charge
 from .text import Related, head, several
@@ -37,7 +37,7 @@ def certificate_request(document: Document, related: Related, now: Instant) -> l
             f"{key.title()}:\t{format_selector(from_map(metadata[key])) if metadata.get(key) else '<none>'}"
             for key in ("labels", "annotations")
         ),
-        f"CreationTimestamp:\t{moment(view.created):%a, %d %b %Y %H:%M:%S %z}",
+        f"CreationTimestamp:\t{to_datetime(view.created):%a, %d %b %Y %H:%M:%S %z}",
         f"Requesting User:\t{view.username}",
         f"Signer:\t{view.signer}",
         *([f"Requested Duration:\t{human_duration(seconds(view.life))}"] if view.life else ()),

@@ -8,10 +8,10 @@ from typing import Any, NamedTuple
 
 from ...api.document import Document
 from ...api.schema import GO_NAMES
-from ...api.yaml_documents import NotYaml, documents_in_yaml
+from ...api.yaml_documents import NotYaml, parse_yaml_documents
 from ...kernel.cost import charge, charge_bytes
 from ...kernel.files import Files, is_within
-from ..parser import lacking
+from ..parser import unsupported_error
 
 FILE_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 # The type of a field: a class, [the type of its items], {field: its type}, or TEXTS.
@@ -57,7 +57,7 @@ class KustomizeError(Exception):
 
 
 def lacks(what: str) -> KustomizeError:
-    return KustomizeError(lacking(what).text.removeprefix("error: "))
+    return KustomizeError(unsupported_error(what).text.removeprefix("error: "))
 
 
 class Folder(NamedTuple):
@@ -93,7 +93,7 @@ class Folder(NamedTuple):
                 f"directory '{self.root}'"
             )
         try:
-            found = next(iter(documents_in_yaml(self.read(names[0]))), None)
+            found = next(iter(parse_yaml_documents(self.read(names[0]))), None)
         except NotYaml as error:
             raise KustomizeError(f"invalid Kustomization: yaml: {error}") from error
         fields = checked(found or {}, FIELDS, "")

@@ -9,7 +9,7 @@ from typing import Any
 
 from ...api.document import Document, get
 from ...api.resources import BY_KIND
-from ...api.yaml_documents import NotYaml, documents_in_yaml
+from ...api.yaml_documents import NotYaml, parse_yaml_documents
 from ...kernel.cost import charge
 from ..parser import items_of
 from .kustomization import KustomizeError
@@ -82,7 +82,7 @@ class Object:
 def documents_in(text: str, source: str) -> list[Any]:
     """Return the YAML documents of a text. Raises KustomizeError."""
     try:
-        return [each for each in documents_in_yaml(text) if each]
+        return [each for each in parse_yaml_documents(text) if each]
     except NotYaml as error:
         raise KustomizeError(f"MalformedYAMLError: yaml: {error} in File: {source}") from error
 

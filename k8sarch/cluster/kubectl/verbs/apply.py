@@ -20,7 +20,7 @@ from ..deletion import DELETE_FLAGS, Deletion
 from ..descriptions.text import LAST_APPLIED
 from ..last_applied import ANNOTATION, annotation_for, last_applied, three_way_patch, with_last_applied
 from ..output import MANAGED_FIELDS
-from ..parser import UsageError, kind_named, kind_of, lacking
+from ..parser import UsageError, kind_named, kind_of, unsupported_error
 from ..printers import document_text, go_json
 from ..refusals import when
 from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, reference
@@ -42,7 +42,9 @@ NO_ANNOTATION = (
     "be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The "
     "missing annotation will be patched automatically."
 )
-PRUNED = "cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv"  # without --prune-allowlist
+DEFAULT_PRUNED_KINDS = (
+    "cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv"  # without --prune-allowlist
+)
 APPLY_FLAGS = (*FILE_FLAGS, "selector", "server-side", "force-conflicts", "field-manager")
 
 
@@ -78,7 +80,7 @@ class Apply(CreatingVerb):
         self.results: list[Document] = []
         self.has_pruned = False
         if self.action == "edit-last-applied":
-            raise lacking(f"kubectl {arguments.path}")
+            raise unsupported_error(f"kubectl {arguments.path}")
         if self.action:
             self.set_targets(arguments.words[1:])
             return
@@ -89,9 +91,9 @@ class Apply(CreatingVerb):
         self.check_flags()
         self.deletion = Deletion(self)
         self.wanted = self.manifests()
-        self.pruned_kinds = [allowed_kind(text) for text in arguments.values("prune-allowlist")]
+        self.pruned_kinds = [parse_allowlist_kind(text) for text in arguments.values("prune-allowlist")]
         if arguments.has("prune") and not self.pruned_kinds:
-            self.pruned_kinds = [kind_named(word) for word in PRUNED.split()]
+            self.pruned_kinds = [kind_named(word) for word in DEFAULT_PRUNED_KINDS.split()]
 
     def check_flags(self) -> None:
         """Raise UsageError for flags that contradict each other."""
@@ -128,7 +130,7 @@ class Apply(CreatingVerb):
         if not target.name and generate_name:
             self.print_error(f"error: from {generate_name}: cannot use generate name with apply")
         elif not target.name:
-            self.print_error(f"error: {when_retrieving(target)}resource name may not be empty")
+            self.print_error(f"error: {retrieval_error_context(target)}resource name may not be empty")
         elif self.arguments.has("server-side"):
             self.send_manifest(target, live=None)
         else:
@@ -156,7 +158,7 @@ class Apply(CreatingVerb):
             elif reply.reason == "NotFound" and not self.action:
                 self.create_object(target, "created")
             else:
-                self.print_refusal(reply, when_retrieving(target))
+                self.print_refusal(reply, retrieval_error_context(target))
         self.request_done()
 
     def create_object(self, target: Reference, operation: str) -> None:
@@ -181,7 +183,7 @@ class Apply(CreatingVerb):
         elif not patch:
             self.report_applied(target, "unchanged", live, live)
         else:
-            context = f"error when applying patch:\n{go_json(patch)}\nto:\n{identity_of(target)}\n"
+            context = f"error when applying patch:\n{go_json(patch)}\nto:\n{describe_target(target)}\n"
             context += f'for: "{target.source}": {when("patching", target.source)}'
             options = {**self.write_options, "patchType": patch_type}
             write = PendingWrite(target, "configured", live, context)
@@ -287,7 +289,7 @@ class Apply(CreatingVerb):
         self.change(target.kind, live, patch, "configured", patch_type="merge")
 
 
-def allowed_kind(text: str) -> type[Resource]:
+def parse_allowlist_kind(text: str) -> type[Resource]:
     """Parse a value of --prune-allowlist, such as core/v1/ConfigMap. Raises UsageError."""
     version, _, kind = text.rpartition("/")
     if text.count("/") != 2:
@@ -297,7 +299,7 @@ def allowed_kind(text: str) -> type[Resource]:
     return kind_of({"apiVersion": version.removeprefix("core/"), "kind": kind})
 
 
-def identity_of(target: Reference) -> str:
+def describe_target(target: Reference) -> str:
     """Return how the errors of apply name an object."""
     kind = target.kind
     version = kind.api_version if kind.group() else f"/{kind.api_version}"
@@ -308,8 +310,8 @@ def identity_of(target: Reference) -> str:
     )
 
 
-def when_retrieving(target: Reference) -> str:
+def retrieval_error_context(target: Reference) -> str:
     return (
-        f"error when retrieving current configuration of:\n{identity_of(target)}\n"
+        f"error when retrieving current configuration of:\n{describe_target(target)}\n"
         f'from server for: "{target.source}": '
     )

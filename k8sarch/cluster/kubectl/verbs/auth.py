@@ -8,7 +8,7 @@ from ...api.document import Document, get
 from ...client.client import Reply
 from ..descriptions.access import RULE_TITLES, rule_rows
 from ..output import OUTPUT_FLAGS
-from ..parser import UsageError, kind_named, lacking
+from ..parser import UsageError, kind_named, unsupported_error
 from ..printers import aligned
 from ..verb import FILE_FLAGS, REQUEST_TIMEOUT, Verb
 
@@ -41,7 +41,7 @@ class Auth(Verb):
             case ["whoami"]:
                 self.asked = {}
             case ["reconcile", *_]:
-                raise lacking("kubectl auth reconcile")
+                raise unsupported_error("kubectl auth reconcile")
             case _:
                 raise UsageError("error: say what to ask: kubectl auth can-i, or kubectl auth whoami")
 

@@ -6,12 +6,12 @@ Source: `k8s.io/kubectl/pkg/cmd/version/version.go`, `clusterinfo/clusterinfo.go
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document
-from ...apiserver.discovery import discovered, served_version, version_info
+from ...apiserver.discovery import discovery_document, served_version, version_info
 from ...apiserver.messages import Request
 from ...client.client import Reply
 from ...installation.packages import installed
 from ...installation.versions import NEWEST
-from ..parser import DISCOVERED, UsageError, lacking
+from ..parser import DISCOVERED, UsageError, unsupported_error
 from ..printers import aligned
 from ..verb import REQUEST_TIMEOUT, Verb
 
@@ -26,7 +26,7 @@ class ClusterInfo(Verb):
 
     def check(self) -> None:
         if self.arguments.path == "cluster-info dump":
-            raise lacking("kubectl cluster-info dump")
+            raise unsupported_error("kubectl cluster-info dump")
         if self.arguments.words:
             raise self.arguments.mistake(f"unexpected arguments: [{' '.join(self.arguments.words)}]")
         self.custom = DISCOVERED.get()
@@ -107,7 +107,7 @@ class ApiResources(ClusterInfo):
         found: dict[tuple[str, str], Document] = {}  # the preferred version of a group comes first
         for version in ["v1", *group_versions(self.custom)]:
             group = version.rpartition("/")[0]
-            for entry in discovered(f"/apis/{version}" if group else "/api/v1", custom=self.custom)[
+            for entry in discovery_document(f"/apis/{version}" if group else "/api/v1", custom=self.custom)[
                 "resources"
             ]:
                 if self.is_wanted(group, entry):
@@ -154,5 +154,5 @@ def row_of(entry: Document) -> list[str]:
 
 def group_versions(custom: tuple[type[CustomResource], ...]) -> list[str]:
     """All groups of the API with their versions, except the core group."""
-    groups = discovered("/apis", custom=custom)["groups"]
+    groups = discovery_document("/apis", custom=custom)["groups"]
     return [each["groupVersion"] for group in groups for each in group["versions"]]

@@ -18,7 +18,7 @@ from ..pod_verb import PodVerb
 CANONICAL = "error: filespec must match the canonical format: [[namespace/]pod:]file/path"
 
 
-class Place(NamedTuple):
+class FileSpec(NamedTuple):
     """A file or folder. `pod`: empty for one of the workstation."""
 
     namespace: str
@@ -123,12 +123,12 @@ class Cp(PodVerb):
                 self.files.write(path, content)
 
 
-def place_from(word: str) -> Place:
+def place_from(word: str) -> FileSpec:
     """Parse `[[NAMESPACE/]POD:]PATH`. Raises UsageError."""
     pod, colon, path = word.partition(":")
     if not colon:
-        return Place("", "", word)
+        return FileSpec("", "", word)
     namespace, _, name = pod.rpartition("/")
     if not name or "/" in namespace:
         raise UsageError(CANONICAL)
-    return Place(namespace, name, path)
+    return FileSpec(namespace, name, path)

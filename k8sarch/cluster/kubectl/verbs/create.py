@@ -9,7 +9,7 @@ from ...client.client import Reply
 from ...kernel.clock import seconds
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..generators import FLAGS, GENERATORS
-from ..parser import UsageError, go_type_of, kind_of, target_of
+from ..parser import UsageError, go_type_of, kind_of, parse_target
 from ..refusals import when
 from ..verb import FILE_FLAGS, Reference
 
@@ -54,7 +54,7 @@ class Create(CreatingVerb):
         if self.what == "job" and "from" in arguments.flags:
             if "image" in arguments.flags:
                 raise UsageError("error: either --image or --from must be specified")
-            self.source = target_of(arguments.flags["from"])
+            self.source = parse_target(arguments.flags["from"])
             if self.source[0].kind != "CronJob":
                 raise UsageError(f"error: unknown object type {go_type_of(self.source[0])}")
         elif self.what == "token":

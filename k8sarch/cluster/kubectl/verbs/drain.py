@@ -103,7 +103,7 @@ class Drain(Cordon):
     def is_skipped(self, pod: Document) -> bool:
         """Whether the pod should have been gone for longer than --skip-wait-for-delete-timeout."""
         due = instant_of(get(pod, "metadata.deletionTimestamp"))
-        return self.skip_after > 0 and due is not None and self.kubectl.now - due > seconds(self.patience)
+        return self.skip_after > 0 and due is not None and self.kubectl.now - due > seconds(self.skip_after)
 
     def evict(self, pod: Reference) -> None:
         """Send the eviction of one pod, or with --disable-eviction its deletion."""

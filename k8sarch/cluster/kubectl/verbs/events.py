@@ -9,7 +9,7 @@ from ...api.resources.event import last_seen_cell
 from ...client.client import Reply
 from ...kernel.cost import charge
 from ..output import OUTPUT_FLAGS
-from ..parser import UsageError, target_of
+from ..parser import UsageError, parse_target
 from ..printers import aligned
 from ..stream import Stream
 from ..verb import REQUEST_TIMEOUT, Verb
@@ -34,7 +34,7 @@ class Events(Verb):
         if "for" in self.arguments.flags:
             if "/" not in self.arguments.flags["for"]:
                 raise UsageError("error: --for must be in resource/name form")
-            kind, name = target_of(self.arguments.flags["for"])
+            kind, name = parse_target(self.arguments.flags["for"])
             self.options["fieldSelector"] = f"involvedObject.kind={kind.kind},involvedObject.name={name}"
         self.everywhere = self.arguments.has("all-namespaces")
 

@@ -12,7 +12,7 @@ import orjson
 from ...api.custom_kinds import CustomResource
 from ...api.jsonpath import text_of
 from ...api.other_versions import OTHER_VERSIONS
-from ...apiserver.openapi import openapi
+from ...apiserver.openapi import openapi_document
 from ...kernel.cost import charge
 from ..parser import DISCOVERED, UsageError, kind_named
 from .cluster_info import ClusterInfo
@@ -93,7 +93,7 @@ class Explain(ClusterInfo):
 @lru_cache(maxsize=4)
 def schemas_at(path: str, custom: tuple[type[CustomResource], ...]) -> dict[str, Schema]:
     """The schemas of a group and version by name."""
-    return orjson.loads(openapi(path, custom))["components"]["schemas"]
+    return orjson.loads(openapi_document(path, custom))["components"]["schemas"]
 
 
 def resolved(schema: Schema, schemas: dict[str, Schema]) -> Schema:

@@ -211,7 +211,7 @@ def path_of(text: str) -> list[jsonpath.Node]:
     """Parse a JSONPath of a flag. Raises UsageError."""
     charge(10 + len(text))
     try:
-        return jsonpath.parsed(relaxed(text))
+        return jsonpath.parse_template(relaxed(text))
     except jsonpath.Invalid as error:
         raise UsageError(f"error: error parsing jsonpath {text}, {error}") from error
 

@@ -7,13 +7,13 @@ from typing import Any
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document, without
-from ...api.json_problems import json_problem
+from ...api.json_problems import find_json_error
 from ...api.patches import patched
 from ...api.resource import Resource
-from ...api.yaml_documents import NotYaml, documents_in_yaml
+from ...api.yaml_documents import NotYaml, parse_yaml_documents
 from ...client.client import Reply
 from ..creating_verb import PATCH_TYPES
-from ..parser import UsageError, json_of
+from ..parser import UsageError, parse_json
 from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb, reference
 
 
@@ -84,10 +84,10 @@ class Patch(Verb):
 def patch_in(text: str) -> Any:
     """Parse a patch. Raises UsageError."""
     if text.lstrip().startswith("{"):
-        if problem := json_problem(text):  # kubectl sends the text as it is
+        if problem := find_json_error(text):  # kubectl sends the text as it is
             raise UsageError(f"Error from server (BadRequest): {problem}")
-        return json_of(text)
+        return parse_json(text)
     try:
-        return next(iter(documents_in_yaml(text)), None)
+        return next(iter(parse_yaml_documents(text)), None)
     except NotYaml as error:
         raise UsageError(f'error: unable to parse "{text}": yaml: {error}') from error

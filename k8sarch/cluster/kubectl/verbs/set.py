@@ -15,7 +15,7 @@ from ...api.resource import Resource
 from ...client.client import Reply
 from ...kernel.cost import TooExpensive, charge
 from ..generators import subjects_of
-from ..parser import UsageError, target_of
+from ..parser import UsageError, parse_target
 from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, Verb
 
 RESOURCES_NEEDED = "error: one or more resources must be specified as <resource> <name> or <resource>/<name>"
@@ -94,7 +94,7 @@ class Set(Verb):
         if self.what == "image" and not self.changes:
             raise UsageError("error: at least one image update is required")
         source = self.arguments.flags.get("from", "") if self.what == "env" else ""
-        self.source = target_of(source) if source else None
+        self.source = parse_target(source) if source else None
         if self.source is not None and self.source[0].kind not in SOURCES:
             raise UsageError("error: unsupported resource specified in --from")
         if self.what == "env" and not (self.changes or self.source or self.arguments.has("list")):

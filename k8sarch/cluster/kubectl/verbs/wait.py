@@ -49,7 +49,7 @@ class Wait(Verb):
                 path, _, value = rest.partition("=")
             self.value = value.removeprefix("=").strip("\"'")
             try:
-                self.template = jsonpath.parsed("{" + path.removeprefix("{") + "}")
+                self.template = jsonpath.parse_template("{" + path.removeprefix("{") + "}")
             except jsonpath.Invalid as error:
                 raise UsageError(f"error: {error}") from error
         elif text.lower() not in ("delete", "create"):

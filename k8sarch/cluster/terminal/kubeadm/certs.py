@@ -15,7 +15,7 @@ from ...kernel.clock import Duration, Instant, days, minutes, parse_duration, se
 from ...kernel.facts import CertificatesRenewed
 from ...kernel.files import FileFault, Files
 from ...kernel.machine import Machine
-from ...kernel.tls import Certificate, TLSError, moment, parse_certificates, read_file
+from ...kernel.tls import Certificate, TLSError, parse_certificates, read_file, to_datetime
 from ...kubectl.printers import aligned
 from ...shell.call import Call
 from ..host import host_of
@@ -178,7 +178,10 @@ def row(machine: Machine, name: str, authority: str) -> list[str]:
     found = read_certificate(machine.files, name)
     if found is None:
         return [f"!MISSING! {name}", "", "", "", ""]
-    date, left = f"{moment(found.end):%b %d, %Y %H:%M} UTC", short_duration(found.end - clock_of(machine))
+    date, left = (
+        f"{to_datetime(found.end):%b %d, %Y %H:%M} UTC",
+        short_duration(found.end - clock_of(machine)),
+    )
     return [name, date, left, authority, "yes" if is_external(machine.files, authority) else "no"]
 
 

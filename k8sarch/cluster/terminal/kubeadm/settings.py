@@ -14,7 +14,7 @@ from ipaddress import ip_network
 from typing import Any
 
 from ...api.document import Document, merged
-from ...api.yaml_documents import NotYaml, documents_in_yaml
+from ...api.yaml_documents import NotYaml, parse_yaml_documents
 from ...cni.address_plan import node_address
 from ...installation.configuration import PKI, ClusterConfiguration, dump_yaml
 from ...installation.kubeadm_objects import API_VERSION, SECTIONS, configuration_document
@@ -82,14 +82,14 @@ def read_documents(run: Run, text: str) -> None:
     if len(text) > TEXT_MAX:
         raise KubeadmError(f"[simulated] A configuration has at most {TEXT_MAX} characters.")
     try:
-        documents = list(filter(None, documents_in_yaml(text)))
+        documents = list(filter(None, parse_yaml_documents(text)))
     except NotYaml as error:
         raise KubeadmError(f"error converting YAML to JSON: yaml: {error}") from None
     for document in documents:
         if not (isinstance(document, dict) and document.get("kind") and document.get("apiVersion")):
             raise KubeadmError("kind and apiVersion is mandatory information that must be specified")
         if document["kind"] == "KubeletConfiguration":
-            run.kubelet_config = dump_yaml(merged(documents_in_yaml(kubelet_text(run))[0], document))
+            run.kubelet_config = dump_yaml(merged(parse_yaml_documents(kubelet_text(run))[0], document))
         elif document["kind"] not in ("InitConfiguration", "ClusterConfiguration", "JoinConfiguration"):
             run.warn(f"[simulated] A {document['kind']} has no effect here.")
         elif document["apiVersion"] != API_VERSION:

@@ -17,7 +17,7 @@ from ...installation.addons import system_object
 from ...installation.kubeadm_objects import TOKEN_GROUP
 from ...kernel.clock import FOREVER
 from ...kernel.tls import Certificate, Endpoint
-from ...kubectl.parser import duration_of
+from ...kubectl.parser import parse_go_duration
 from ...kubectl.printers import aligned
 from .certs import short_duration
 from .run import KubeadmError, Run, Steps
@@ -32,7 +32,9 @@ def token_secret(run: Run, token: str, ttl: str, description: str, is_usable: bo
         raise KubeadmError(f'the bootstrap token "{token}" was not of the form "{TOKEN.pattern}"')
     data = {"token-id": token[:6], "token-secret": token[7:], "description": description}
     try:
-        data["expiration"] = timestamp(run.clock + life) if ttl != "0" and (life := duration_of(ttl)) else ""
+        data["expiration"] = (
+            timestamp(run.clock + life) if ttl != "0" and (life := parse_go_duration(ttl)) else ""
+        )
     except OverflowError:
         raise KubeadmError(f'time: invalid duration "{ttl}"') from None
     if is_usable:

@@ -15,7 +15,7 @@ from ...installation.node_files import KUBELET_CONFIG
 from ...installation.pki import ADMIN_CONF, KUBELET_CONF
 from ...installation.versions import Version, parse_version
 from ...kernel.clock import minutes
-from ...kernel.tls import moment, read_file
+from ...kernel.tls import read_file, to_datetime
 from ...kubectl.printers import aligned
 from . import preflight, steps
 from .certs import read_certificate, renew
@@ -181,7 +181,7 @@ def check_node(run: Run) -> Steps:
 
 
 def backup_folder(run: Run, name: str) -> str:
-    return f"{KUBERNETES}/tmp/kubeadm-{name}-{moment(run.clock):%Y-%m-%d-%H-%M-%S}"
+    return f"{KUBERNETES}/tmp/kubeadm-{name}-{to_datetime(run.clock):%Y-%m-%d-%H-%M-%S}"
 
 
 def upgrade_control_plane(run: Run) -> Steps:

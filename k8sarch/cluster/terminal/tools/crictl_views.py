@@ -88,7 +88,7 @@ class Request(NamedTuple):
                 return print_lines(self.call, [yaml_text(value).rstrip()])
             case "go-template":
                 try:
-                    nodes = go_template.parsed(self.options.get("template", ""))
+                    nodes = go_template.parse_template(self.options.get("template", ""))
                     return print_lines(self.call, [go_template.rendered(nodes, each) for each in documents])
                 except go_template.Invalid as error:
                     raise Fatal(f"execute template: {error}") from error

@@ -11,7 +11,7 @@ from ...kernel.cost import BYTES_PER_UNIT, charge, meter
 from ...kernel.journal import merge
 from ...kubectl.inputs import read_inputs
 from ...kubectl.output import Notice, joined
-from ...kubectl.parser import UsageError, arguments_of
+from ...kubectl.parser import UsageError, parse_words
 from ...kubectl.verb import Verb
 from ...kubectl.verbs import VERBS
 from ...shell.call import Call, Outcome, Pause
@@ -77,7 +77,7 @@ def start_command(call: Call, run: Run, kubectl: Kubectl) -> Run:
     before = meter.spent
     charge(KUBECTL_COST)
     try:
-        arguments = arguments_of(" ".join(["kubectl", *call.arguments]), call.arguments, VERBS)
+        arguments = parse_words(" ".join(["kubectl", *call.arguments]), call.arguments, VERBS)
         try:
             read_inputs(call, arguments)
         except UsageError as error:

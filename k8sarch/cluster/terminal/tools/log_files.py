@@ -8,7 +8,7 @@ mounts /var/log does not see them.
 
 from ...api.times import micro_timestamp
 from ...kernel.cost import charge
-from ...kernel.files import Files, Place, Volume
+from ...kernel.files import Files, MountedVolume, Volume
 from ...kernel.machine import Machine
 from .containers import containers_on
 
@@ -21,11 +21,11 @@ class FilesWithLogs(Files):
     __slots__ = ("machine",)
 
     def __init__(self, machine: Machine) -> None:
-        places = [Place(path, Volume(), is_read_only=True) for path in (PODS, CONTAINERS)]
+        places = [MountedVolume(path, Volume(), is_read_only=True) for path in (PODS, CONTAINERS)]
         super().__init__(machine.root, places, machine.files.space)
         self.machine = machine
 
-    def find(self, path: str) -> tuple[Place, str]:
+    def find(self, path: str) -> tuple[MountedVolume, str]:
         """Return the mount of a path. Of the logs, only the one at this path has its content."""
         place, name = super().find(path)
         if not place.path:

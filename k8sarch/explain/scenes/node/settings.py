@@ -11,7 +11,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from k8sarch.cluster.api.document import Document
-from k8sarch.cluster.apiserver.storage import FOLDERS, decoded
+from k8sarch.cluster.apiserver.storage import FOLDERS, decode
 from k8sarch.cluster.kubelet.pod_actions import ContainerWorker
 from k8sarch.cluster.runtime.containers import Process
 from k8sarch.explain.scenes.node.subject import Subject
@@ -78,7 +78,7 @@ def data_of(subject: Subject, kind: str, name: str) -> Document:
     """Return the field `data` of a stored ConfigMap or Secret."""
     store, namespace = ClusterView(subject.cluster).store(), subject.pod["metadata"]["namespace"]
     found = store.get(f"{FOLDERS[f'{kind.lower()}s']}{namespace}/{name}") if store else None
-    return {} if found is None else decoded(found).get("data") or {}
+    return {} if found is None else decode(found).get("data") or {}
 
 
 def variables(subject: Subject, container: ContainerWorker, process: Process) -> Iterator[Use]:

@@ -15,7 +15,7 @@ from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.api.resources.pod import Pod, status_cell
 from k8sarch.cluster.api.times import instant_of
-from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
+from k8sarch.cluster.apiserver.storage import FOLDERS, parse_key
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.explain.scenes.rows import Row, Tables
@@ -63,7 +63,7 @@ def read(store: Store, focus: str, scope: Scope) -> Stored:
     """Return the stored objects. If there are too many of a kind, prefer those in the focused namespace."""
     found: Stored = defaultdict(dict)
     for etcd_key, entry in store.live.items():
-        if not etcd_key.startswith(FOLDERS["events"]) and (place := place_of(etcd_key)):
+        if not etcd_key.startswith(FOLDERS["events"]) and (place := parse_key(etcd_key)):
             resource, key = place[:2]
             if not scope.omits_object(key):
                 found[resource][key] = entry.value

@@ -9,7 +9,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from k8sarch.cluster import Cluster, SpecError, seconds, spec_from
+from k8sarch.cluster import Cluster, SpecError, parse_spec, seconds
 from k8sarch.gateway.kubeconfig import kubeconfig_for
 from k8sarch.sandbox.limits import API_BODY_BYTES_MAX
 
@@ -51,7 +51,7 @@ class Command(BaseCommand):
         ):
             raise CommandError("--speed is a number of cluster seconds a second, up to 10000, or max")
         try:
-            spec = spec_from(
+            spec = parse_spec(
                 {
                     "control_planes": options["control_planes"],
                     "workers": options["nodes"],

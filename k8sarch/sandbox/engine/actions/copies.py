@@ -12,7 +12,7 @@ from asgiref.sync import sync_to_async
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import SpecError, Tape, release, spec_from
+from k8sarch.cluster import SpecError, Tape, parse_spec, release
 from k8sarch.sandbox.engine.core.frames import branches_of
 from k8sarch.sandbox.engine.host.host import Host
 from k8sarch.sandbox.engine.jobs.replays import CannotPlay, Play, plays
@@ -176,7 +176,7 @@ def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
     """Save the fork as a new sandbox of the owner, at the instant to open it at. Raises CannotSend."""
     record = SandboxRecord.objects.get(id=source)
     at = received_branches.shown_first(fork, min(fork.at, fork.end))
-    tape = Tape(spec_from(record.spec), fork.lines, release())
+    tape = Tape(parse_spec(record.spec), fork.lines, release())
     try:
         made = store.create_played(
             owner=record.owner,

@@ -16,7 +16,7 @@ from k8sarch.cluster import (
     Tape,
     TerminalPrinted,
     TerminalWrote,
-    in_short,
+    abbreviate_line,
 )
 from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.core.cpu_shares import Account
@@ -254,7 +254,7 @@ class Sandbox:
         if not asked and not self.disclosure.shows_output(self.tape.spec, fact.line):
             return
         request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
-        notice = {"kind": "printed", "line": in_short(fact.line)[0], "id": request_id, "more": more}
+        notice = {"kind": "printed", "line": abbreviate_line(fact.line)[0], "id": request_id, "more": more}
         for earlier in self.output.notices if more else ():
             if {**earlier, "text": ""} == {**notice, "text": ""}:
                 earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LETTERS_MAX)

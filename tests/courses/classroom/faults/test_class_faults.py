@@ -21,7 +21,7 @@ from courses.classroom.recording import sessions
 from courses.learning import progress
 from courses.limits import CURVE_BEFORE_SECONDS
 from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace, Prediction, TaskPass
-from k8sarch.cluster import ClusterSpec, command_from, spec_from
+from k8sarch.cluster import ClusterSpec, command_from, parse_spec
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.frames import branches_of
@@ -554,7 +554,7 @@ def test_the_suggested_faults_are_those_of_the_lesson(settings):
     del settings.LESSON_CONTENT  # the real course
     found = {}
     for lesson in catalogue.current().lessons:
-        spec = spec_from(dict(catalogue.current().clusters[lesson.cluster]))
+        spec = parse_spec(dict(catalogue.current().clusters[lesson.cluster]))
         buttons = fault_buttons(lesson)
         assert all(ClassFaultForm(each.settings, spec=spec).is_valid() for each in buttons)
         found[lesson.number] = [each.message for each in buttons]

@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from k8sarch.cluster import Tape, seconds, spec_from
+from k8sarch.cluster import Tape, parse_spec, seconds
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.actions import clocks
 from k8sarch.sandbox.engine.core import frames
@@ -102,7 +102,7 @@ def test_scene_of_a_hidden_tab_is_computed_when_the_tab_is_shown():
 async def test_position_of_a_dormant_sandbox_is_saved_after_a_change_and_now_and_then(monkeypatch):
     monkeypatch.setattr(saving, "USED_PERIOD", float("inf"))
     record, worker = await sandbox_of("a"), host.worker
-    _, sandbox = paused(worker, worker.open(record.id, Tape(spec_from(record.spec)), 0))
+    _, sandbox = paused(worker, worker.open(record.id, Tape(parse_spec(record.spec)), 0))
     saver = saving.Saver(worker)
 
     async def saved() -> int:

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds, spec_from
+from k8sarch.cluster import ClusterSpec, Tape, command_from, parse_spec, seconds
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import fault_menu, frame_of, projection_of
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -39,7 +39,7 @@ def test_new_sandbox_opens_with_the_shop_running():
 
 
 def test_sandbox_opens_after_its_custom_warm_up():
-    spec = spec_from(
+    spec = parse_spec(
         {"control_planes": 1, "workers": 2, "warm_up": 45, "past": ["@40s kubectl cordon worker-2"]}
     )
 

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import Tape, WorldSnapshot, command_from, spec_from
+from k8sarch.cluster import Tape, WorldSnapshot, command_from, parse_spec
 from k8sarch.sandbox.engine.actions import questions
 from k8sarch.sandbox.engine.core import worker
 from k8sarch.sandbox.engine.host import saving, slicer
@@ -492,7 +492,7 @@ async def test_positions_are_saved_less_often_under_load(monkeypatch):
     monkeypatch.setattr(saving, "CLOCKS_SAVED", 1)
     crowd = host.worker
     for record in [await sandbox_of(owner) for owner in "abcde"]:
-        crowd.open(record.id, Tape(spec_from(record.spec)), 0).viewers = 1
+        crowd.open(record.id, Tape(parse_spec(record.spec)), 0).viewers = 1
     fast, left, *_ = crowd.sandboxes.values()
     saver, saved = saving.Saver(crowd), []
     crowd.is_failing_over = True  # no checkpoints

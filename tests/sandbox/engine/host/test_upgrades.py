@@ -9,7 +9,7 @@ from django.test import Client
 from courses import catalogue
 from courses.learning import progress, reports
 from courses.models import TaskPass
-from k8sarch.cluster import Cluster, command_from, release, seconds, tape_from
+from k8sarch.cluster import Cluster, command_from, parse_tape, release, seconds
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.core.frames import projection_of
 from k8sarch.sandbox.engine.host.host import host
@@ -73,7 +73,7 @@ async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
 @pytest.mark.parametrize("has_digest", [True, False])
 async def test_a_sandbox_of_version_1_0_0_is_told_as_exactly_as_its_digest_allows(has_digest):
     """That version saved a digest only for the end of a branch, and only when the learner had left it."""
-    tape = tape_from((FOLDER / "1.0.0" / "pods-by-name.tape.txt").read_text(encoding="utf-8"))
+    tape = parse_tape((FOLDER / "1.0.0" / "pods-by-name.tape.txt").read_text(encoding="utf-8"))
     record = await sync_to_async(store.create_played)(owner="a", name="Old", tape=tape, position=tape.end)
     await BranchRecord.objects.aupdate(digest=tape.digest if has_digest else "")
     await SandboxRecord.objects.aupdate(release=tape.release)

@@ -124,19 +124,13 @@ class Cluster:
         content = originals
         if not spec.is_bare:
             content += prepared_objects(self.configuration, zones, spec.worker_names())
+        server_settings = {"quota": self.quota, "originals": originals, "speed": spec.api_speed}
         machines = []
         for name, zone in zones:
             machine = self.world.add_machine(name, "control-plane", zone)
             machine.programs = {
                 "etcd": (EtcdMember, {"peers": members, "content": content}),
-                "api-server": (
-                    APIServer,
-                    {
-                        "quota": self.quota,
-                        "originals": originals,
-                        "speed": spec.api_speed,
-                    },
-                ),
+                "api-server": (APIServer, server_settings),
                 "scheduler": (Scheduler, {}),
                 "controller-manager": (ControllerManager, {}),
             }

@@ -145,9 +145,9 @@ class EtcdReflector(Part):
             world.replaced_objects.append((plural, key, document, (self.server.record(stored, because),)))
 
         uids = {(plural, key): document["metadata"].get("uid") for plural, key, document, _ in objects}
-        for place, document in list(before.items()):
-            if uids.get(place, "") != document["metadata"].get("uid"):
-                record("deleted", *place, before.pop(place), "not in the new data of etcd")
+        for location, document in list(before.items()):
+            if uids.get(location, "") != document["metadata"].get("uid"):
+                record("deleted", *location, before.pop(location), "not in the new data of etcd")
         for plural, key, document, _ in objects:
             old = before.get((plural, key))
             if old != document:

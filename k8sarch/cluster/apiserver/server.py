@@ -382,11 +382,7 @@ class APIServer(Component):
             because = (number,)
         kind = BY_PLURAL.get(request.resource) or defined_kind(request, self.cache)
         warnings = limited_warnings((*(kind.deprecations if kind else ()), *error.warnings))
-        self.answer(
-            client,
-            Response(request.id, error.code, error.status(), {}, warnings),
-            because,
-        )
+        self.answer(client, Response(request.id, error.code, error.status(), warnings=warnings), because)
 
     def answer(self, client: str, message: object, because: Causes) -> None:
         """Send a message to a client over its connection. Does nothing when the client is gone."""
@@ -491,14 +487,10 @@ class APIServer(Component):
         """Fail the operations that have waited too long for etcd."""
         for number, operation in list(self.pending.items()):
             if deadline_of(operation) <= self.now:
-                error = (
-                    Timeout(WRITE_TOO_LATE)
-                    if operation.request.verb in WRITES
-                    else read_timeout_error(operation)
-                )
-                self.fail_pending(
-                    number, error, self.health_causes() or self.silence_causes(0, of=self.machine.name)
-                )
+                is_write = operation.request.verb in WRITES
+                error = Timeout(WRITE_TOO_LATE) if is_write else read_timeout_error(operation)
+                causes = self.health_causes() or self.silence_causes(0, of=self.machine.name)
+                self.fail_pending(number, error, causes)
         self.unsent = [number for number in self.unsent if number in self.pending]
         if self.pending:
             self.watch_deadline(min(map(deadline_of, self.pending.values())))

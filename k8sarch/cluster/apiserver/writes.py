@@ -273,10 +273,8 @@ class Writes(Part):
         request, kind = operation.request, operation.kind
         document = outcome.document
         if isinstance(outcome, Keep) or request.options.get("dryRun"):
-            if (
-                operation.current is None
-                and self.server.cache.find(kind.plural, key_of(document)) is not None
-            ):
+            is_new = operation.current is None
+            if is_new and self.server.cache.find(kind.plural, key_of(document)) is not None:
                 raise self.already_exists_error(kind, document)
             self.server.reply(operation, *response_of(request, kind, outcome, document), operation.because)
             return
@@ -384,11 +382,8 @@ class Writes(Part):
         selected = self.server.cache.selected(kind.plural, selection_of(request, kind))
         operation.left = len(selected)
         if not selected:
-            self.server.answer(
-                operation.client,
-                Response(request.id, 200, list_document(kind, [], self.server.cache.revision)),
-                operation.because,
-            )
+            empty_list = list_document(kind, [], self.server.cache.revision)
+            self.server.answer(operation.client, Response(request.id, 200, empty_list), operation.because)
         children = []
         for _, cached in selected:
             metadata = cached.document["metadata"]
@@ -415,15 +410,8 @@ class Writes(Part):
         if body is not None and body.get("kind") == parent.kind.kind:
             parent.items.append(body)
         if parent.left == 0:
-            self.server.answer(
-                parent.client,
-                Response(
-                    parent.request.id,
-                    200,
-                    list_document(parent.kind, parent.items, self.server.cache.revision),
-                ),
-                because,
-            )
+            deleted = list_document(parent.kind, parent.items, self.server.cache.revision)
+            self.server.answer(parent.client, Response(parent.request.id, 200, deleted), because)
 
 
 def to_served_version(kind: type[Resource], document: Document | None) -> Document | None:

@@ -257,12 +257,9 @@ class Client(Part):
     def redial(self, why: str) -> None:
         """No server is available now: fail the waiting calls, and try again after a delay."""
         component = self.component
-        component.arm(
-            "client: dial",
-            self.redial_delay + component.rng.below(self.redial_delay),
-            self.dial,
-            then="Then it asks for a connection to an API server again.",
-        )
+        delay = self.redial_delay + component.rng.below(self.redial_delay)
+        then = "Then it asks for a connection to an API server again."
+        component.arm("client: dial", delay, self.dial, then=then)
         self.redial_delay = min(self.redial_delay * 2, REDIAL_MAX)
         self.log_failure(None, why)
         self.fail_calls(why)
@@ -342,12 +339,8 @@ class Client(Part):
             self.pinged_at = now
             self.last_id += 1
             component.send(self.server, Ping(self.last_id), (), self.via)
-            component.arm(
-                "client: health",
-                PING_TIMEOUT,
-                self.check_health,
-                then="Then it gives up the connection to its API server.",
-            )
+            then = "Then it gives up the connection to its API server."
+            component.arm("client: health", PING_TIMEOUT, self.check_health, then=then)
         else:
             self.pinged_at = None
             component.arm(
@@ -674,12 +667,8 @@ class Client(Part):
         expired_calls = [self.calls.pop(request_id) for request_id in expired_ids]
         if self.calls:
             self.has_deadline_timer = True
-            component.arm(
-                "client: calls",
-                min(call.deadline for call in self.calls.values()) - now,
-                self.expire_calls,
-                then=THEN_EXPIRE,
-            )
+            next_deadline = min(call.deadline for call in self.calls.values())
+            component.arm("client: calls", next_deadline - now, self.expire_calls, then=THEN_EXPIRE)
         path_causes = self.path_failure() if expired_calls else ()
         if expired_calls and isinstance(
             server := component.world.process(self.server or self.target), APIServer

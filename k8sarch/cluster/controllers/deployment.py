@@ -33,14 +33,8 @@ REVISION_HISTORY = "deployment.kubernetes.io/revision-history"
 DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas"
 MAX_REPLICAS = "deployment.kubernetes.io/max-replicas"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-NOT_COPIED = (
-    LAST_APPLIED,
-    REVISION,
-    REVISION_HISTORY,
-    DESIRED_REPLICAS,
-    MAX_REPLICAS,
-    "deprecated.deployment.rollback.to",
-)
+ROLLBACK_TO = "deprecated.deployment.rollback.to"
+NOT_COPIED = (LAST_APPLIED, REVISION, REVISION_HISTORY, DESIRED_REPLICAS, MAX_REPLICAS, ROLLBACK_TO)
 ALPHABET = "bcdfghjklmnpqrstvwxz2456789"
 NO_DEADLINE = 2**31 - 1  # as progressDeadlineSeconds
 
@@ -161,9 +155,7 @@ class DeploymentController(Controller):
         if not is_rolling:
             yield from self.scale(rollout)
         elif view.strategy == RECREATE and has_pods(rollout.old, cache):
-            yield from self.resize(
-                rollout, {replica_set["metadata"]["name"]: 0 for replica_set in rollout.old}
-            )
+            yield from self.resize(rollout, {old["metadata"]["name"]: 0 for old in rollout.old})
         elif rollout.newest is None:
             yield from self.create_replica_set(rollout, cache)
             return
@@ -253,6 +245,7 @@ class DeploymentController(Controller):
         view, newest = rollout.view, rollout.newest
         if newest is None:
             return
+        newest_key = f"{view.namespace}/{newest['metadata']['name']}"
         current = revision_of(newest)
         highest = max((revision_of(old) for old in rollout.old), default=0)
         revision = max(current, highest + 1)
@@ -260,11 +253,7 @@ class DeploymentController(Controller):
         changed = {key: text for key, text in copied_annotations(view).items() if existing.get(key) != text}
         if current == revision and changed:
             yield Why(f"{newest['metadata']['name']} gets the annotations of {view.key}, whose newest it is")
-            yield Patch(
-                "replicasets",
-                f"{view.namespace}/{newest['metadata']['name']}",
-                {"metadata": {"annotations": changed}},
-            )
+            yield Patch("replicasets", newest_key, {"metadata": {"annotations": changed}})
         elif current != revision:
             annotations = {**changed, REVISION: str(revision)}
             if current:
@@ -273,11 +262,7 @@ class DeploymentController(Controller):
             yield Why(
                 f"{view.key} goes back to {newest['metadata']['name']}, which becomes revision {revision}"
             )
-            yield Patch(
-                "replicasets",
-                f"{view.namespace}/{newest['metadata']['name']}",
-                {"metadata": {"annotations": annotations}},
-            )
+            yield Patch("replicasets", newest_key, {"metadata": {"annotations": annotations}})
         if ReplicaSet(newest).min_ready_seconds != view.min_ready_seconds:
             yield Why(f"{newest['metadata']['name']} gets the minReadySeconds of {view.key}")
             changes = {"spec": {"minReadySeconds": view.min_ready_seconds or None}}
@@ -318,11 +303,8 @@ class DeploymentController(Controller):
                 yield from self.resize(rollout, {only["metadata"]["name"]: view.replicas}, is_scaling=True)
             return
         if newest is not None and is_saturated(newest, view.replicas):
-            yield from self.resize(
-                rollout,
-                {replica_set["metadata"]["name"]: 0 for replica_set in active if replica_set is not newest},
-                is_scaling=True,
-            )
+            sizes = {old["metadata"]["name"]: 0 for old in active if old is not newest}
+            yield from self.resize(rollout, sizes, is_scaling=True)
             return
         if view.strategy != RECREATE:
             sizes = proportional_sizes(
@@ -403,12 +385,8 @@ def is_resized(replica_set: Document, replicas: int) -> bool:
 def is_saturated(replica_set: Document, replicas: int) -> bool:
     """Return whether the ReplicaSet was scaled to all replicas of the Deployment, and all are available."""
     view = ReplicaSet(replica_set)
-    return (
-        view.available_replicas
-        == view.replicas
-        == annotated_number(replica_set, DESIRED_REPLICAS, -1)
-        == replicas
-    )
+    desired = annotated_number(replica_set, DESIRED_REPLICAS, -1)
+    return view.available_replicas == view.replicas == desired == replicas
 
 
 def with_revision(deployment: Document, revision: int) -> Document:
@@ -429,10 +407,8 @@ def copied_annotations(deployment: Deployment) -> dict[str, str]:
 
 def size_annotations(rollout: Rollout) -> dict[str, str]:
     """Return the annotations that record the size of the Deployment, to detect later that it was scaled."""
-    return {
-        DESIRED_REPLICAS: str(rollout.view.replicas),
-        MAX_REPLICAS: str(rollout.view.replicas + rollout.surge),
-    }
+    replicas = rollout.view.replicas
+    return {DESIRED_REPLICAS: str(replicas), MAX_REPLICAS: str(replicas + rollout.surge)}
 
 
 def has_pods(replica_sets: list[Document], cache: Cache) -> bool:
@@ -491,11 +467,8 @@ def compute_status(rollout: Rollout, now: Instant, is_rolling: bool) -> Document
     if progress is not None:
         condition, renew_times = progress
         document["status"]["conditions"] = merge_condition(document, condition, now, renew_times)
-    failures = [
-        find_condition(replica_set, "ReplicaFailure")
-        for replica_set in (rollout.newest, *rollout.old)
-        if replica_set
-    ]
+    newest_first = filter(None, (rollout.newest, *rollout.old))
+    failures = [find_condition(replica_set, "ReplicaFailure") for replica_set in newest_first]
     failure = next((condition for condition in failures if condition is not None), None)
     if failure is not None:
         copied = {key: failure[key] for key in ("type", "status", "reason", "message")}

@@ -48,16 +48,8 @@ C = TypeVar("C", bound=Component)
 FIRST_CHANGE = 1  # the number of a cluster's first change
 START_COST_MAX = 30_000  # for reading the flags and files of a program
 # Changes of these files are facts.
-CONFIGURATION_PATHS = (
-    "/etc",
-    "/usr",
-    "/opt/cni",
-    "/var/lib/kubelet",
-    "/var/lib/etcd",
-    FORWARDING,
-    HOSTNAME,
-    SWAPS,
-)
+RECORDED_FOLDERS = ("/etc", "/usr", "/opt/cni", "/var/lib/kubelet", "/var/lib/etcd")
+RECORDED_PATHS = (*RECORDED_FOLDERS, FORWARDING, HOSTNAME, SWAPS)
 FILE_CHANGES_MAX = 100
 EXPIRIES_MAX = 20
 MESSAGE_MAX = 400
@@ -191,9 +183,7 @@ class Machine:
 
     def find_program(self, executable_name: str) -> str:
         """Return the program of this machine whose executable has that name, or ""."""
-        return next(
-            (program for program, binary in self.binaries.items() if binary.name == executable_name), ""
-        )
+        return next((name for name, binary in self.binaries.items() if binary.name == executable_name), "")
 
     def execute(self, process: str, invocation: Invocation) -> None:
         """Start a binary. Raises StartError, after the supervisor has got its message."""
@@ -374,9 +364,8 @@ class Machine:
         if is_impaired == (impairment in self.impairments):
             return
         world = self.world
-        fact = (
-            MachineImpaired(self.name, impairment) if is_impaired else MachineRepaired(self.name, impairment)
-        )
+        fact_class = MachineImpaired if is_impaired else MachineRepaired
+        fact = fact_class(self.name, impairment)
         is_silencing = impairment in SILENCING and not world.is_down(self.name)
         world.record_state_change(self.name if is_silencing else f"impairments of {self.name}", fact)
         if is_impaired:
@@ -419,7 +408,7 @@ class Machine:
         self.reload_certificates()
         for index, path in enumerate(paths):
             world.because = because
-            if path.startswith(CONFIGURATION_PATHS) and index < FILE_CHANGES_MAX:
+            if path.startswith(RECORDED_PATHS) and index < FILE_CHANGES_MAX:
                 number = world.journal.append(
                     world.now, because, FileChanged(self.name, path, self.files.exists(path))
                 )
@@ -433,7 +422,5 @@ class Machine:
 
     def last_file_change(self, path: str) -> int:
         """Return the number of the last change of a file or of a folder above it, or 0."""
-        return max(
-            (number for changed_path, number in self.file_changes.items() if is_within(path, changed_path)),
-            default=0,
-        )
+        numbers = (number for changed, number in self.file_changes.items() if is_within(path, changed))
+        return max(numbers, default=0)

@@ -345,17 +345,9 @@ class Scheduler(Component):
         # A pod that is older than the election was waiting for a leader, so that is a cause as well.
         able_since = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
         wait_causes = able_since if able_since > queued.because[:1] else ()
-        number = self.record(
-            PodScheduledTo(
-                pod.key,
-                choice.node,
-                choice.table,
-                summarize_verdicts(choice.verdicts),
-                self.address,
-                queued.attempts,
-            ),
-            merge(queued.because, wait_causes),
-        )
+        refusals = summarize_verdicts(choice.verdicts)
+        fact = PodScheduledTo(pod.key, choice.node, choice.table, refusals, self.address, queued.attempts)
+        number = self.record(fact, merge(queued.because, wait_causes))
         decisions = self.volumes.decide(claims, self.snapshot.nodes[choice.node]) if claims else None
         self.snapshot.place(pod, choice.node, is_assumed=True)
         assumed = AssumedPod(pod, queued, choice.node, (number,))
@@ -460,14 +452,8 @@ class Scheduler(Component):
         delay = self.queue.add_failed(
             queued._replace(because=merge(queued.because, (number,))), self.world.now
         )
-        self.arm(
-            f"back-off: {pod.key}",
-            delay,
-            self.end_back_off,
-            pod.key,
-            (number,),
-            f"Then it tries again to place {pod.key}.",
-        )
+        then = f"Then it tries again to place {pod.key}."
+        self.arm(f"back-off: {pod.key}", delay, self.end_back_off, pod.key, because=(number,), then=then)
 
     def end_back_off(self, key: str) -> None:
         """End the back-off after a failed binding."""
@@ -552,12 +538,9 @@ class Scheduler(Component):
             and nominated == pod.document["status"].get("nominatedNodeName")
         ):
             return
-        number = self.record(
-            PodUnschedulable(
-                pod.key, outcome.message, summarize_verdicts(outcome.verdicts), self.address, queued.attempts
-            ),
-            queued.because,
-        )
+        refusals = summarize_verdicts(outcome.verdicts)
+        fact = PodUnschedulable(pod.key, outcome.message, refusals, self.address, queued.attempts)
+        number = self.record(fact, queued.because)
         self.events.record(with_kind(pod.document), "Warning", "FailedScheduling", message, (number,))
         now = timestamp(self.clock)
         condition = {

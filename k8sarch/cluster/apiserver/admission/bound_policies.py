@@ -12,7 +12,7 @@ from ...api.resources import BY_KIND
 from ...api.selectors import from_label_selector, selects
 from ...kernel.cost import TooExpensive, charge
 from .attempt import Attempt, Objects
-from .request_matching import OUT_OF_BUDGET, Broken, conditions_hold, matching, variables_for
+from .request_matching import OUT_OF_BUDGET, ExpressionError, conditions_hold, match_attempt, variables_for
 
 
 def bound_policies(
@@ -23,62 +23,65 @@ def bound_policies(
     for binding in objects.all(bindings):
         spec = binding["spec"]
         policy = objects.find(policies, spec.get("policyName") or "")
-        matched = policy and matching(attempt, objects, policy["spec"].get("matchConstraints") or {})
-        if policy and matched and matching(attempt, objects, spec.get("matchResources") or {}):
+        matched = policy and match_attempt(attempt, objects, policy["spec"].get("matchConstraints") or {})
+        if policy and matched and match_attempt(attempt, objects, spec.get("matchResources") or {}):
             yield policy, binding, matched
 
 
-def scopes(
+def variable_scopes(
     policy: Document, binding: Document, attempt: Attempt, objects: Objects, evaluation: Evaluation
 ) -> Iterator[dict[str, Any]]:
     """Yield the variables for the rules of a policy, once for each of its parameters. Both are specs. Raises
-    Broken."""
-    for params in parameters(policy, binding, attempt, objects):
+    ExpressionError."""
+    for params in find_parameters(policy, binding, attempt, objects):
         charge(10)
-        names = {**variables_for(attempt, objects), "params": params, "variables": {}}
-        if conditions_hold(policy, names, evaluation):
+        variables = {**variables_for(attempt, objects), "params": params, "variables": {}}
+        if conditions_hold(policy, variables, evaluation):
             try:
-                evaluation.define(policy.get("variables") or (), names)
+                evaluation.define(policy.get("variables") or (), variables)
             except TooExpensive as error:
-                raise Broken(OUT_OF_BUDGET) from error
-            yield names
+                raise ExpressionError(OUT_OF_BUDGET) from error
+            yield variables
 
 
-def parameters(
+def find_parameters(
     policy: Document, binding: Document, attempt: Attempt, objects: Objects
 ) -> list[Document | None]:
-    """The objects that the binding passes to the policy, or None if it has no parameters. Raises Broken."""
+    """Return the objects that the binding passes to the policy, or [None] if it has no parameters. Raises
+    ExpressionError."""
     kind, reference = policy.get("paramKind"), binding.get("paramRef")
     if not kind or not reference:
         return [None]
-    plural, is_namespaced = resource_of(kind, objects)
-    place = (reference.get("namespace") or attempt.namespace or "") if is_namespaced else None
-    if place == "":
+    plural, is_namespaced = resolve_param_kind(kind, objects)
+    namespace = (reference.get("namespace") or attempt.namespace or "") if is_namespaced else None
+    if namespace == "":
         why = "cannot use namespaced paramRef in policy binding that matches cluster-scoped resources"
-        raise Broken(f"failed to configure binding: {why}")
+        raise ExpressionError(f"failed to configure binding: {why}")
     selector = from_label_selector(reference.get("selector") or {})
-    found = [
-        each
-        for each in objects.all(plural)
-        if each["metadata"].get("namespace") == place
-        and reference.get("name") in (None, "", each["metadata"]["name"])
-        and selects(selector, each["metadata"].get("labels"))
+    params = [
+        document
+        for document in objects.all(plural)
+        if document["metadata"].get("namespace") == namespace
+        and reference.get("name") in (None, "", document["metadata"]["name"])
+        and selects(selector, document["metadata"].get("labels"))
     ]
-    if not found and reference.get("parameterNotFoundAction") == "Deny":
+    if not params and reference.get("parameterNotFoundAction") == "Deny":
         why = "no params found for policy binding with `Deny` parameterNotFoundAction"
-        raise Broken(f"failed to configure binding: {why}")
-    return [*found]
+        raise ExpressionError(f"failed to configure binding: {why}")
+    return [*params]
 
 
-def resource_of(kind: Document, objects: Objects) -> tuple[str, bool]:
-    """The resource of the kind of the parameters, and whether it is namespaced. Raises Broken."""
+def resolve_param_kind(kind: Document, objects: Objects) -> tuple[str, bool]:
+    """The resource of the kind of the parameters, and whether it is namespaced. Raises ExpressionError."""
     group, _, _version = kind.get("apiVersion", "").rpartition("/")
-    known = BY_KIND.get(kind.get("kind", ""))
-    if known is not None and known.group() == group:
-        return known.plural, known.namespaced
+    built_in = BY_KIND.get(kind.get("kind", ""))
+    if built_in is not None and built_in.group() == group:
+        return built_in.plural, built_in.namespaced
     for definition in objects.all("customresourcedefinitions"):
         spec = definition["spec"]
         if spec["group"] == group and get(spec, "names.kind") == kind.get("kind"):
             return definition["metadata"]["name"], spec["scope"] == "Namespaced"
     text = f"{kind.get('apiVersion')}, Kind={kind.get('kind')}"
-    raise Broken(f"failed to configure policy: failed to find resource referenced by paramKind: '{text}'")
+    raise ExpressionError(
+        f"failed to configure policy: failed to find resource referenced by paramKind: '{text}'"
+    )

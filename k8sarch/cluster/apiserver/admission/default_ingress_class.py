@@ -18,8 +18,8 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     spec = document["spec"]
     if "ingressClassName" in spec or CLASS_ANNOTATION in (document["metadata"].get("annotations") or {}):
         return document
-    defaults = [each for each in map(IngressClass, objects.all("ingressclasses")) if each.is_default]
+    defaults = [view for view in map(IngressClass, objects.all("ingressclasses")) if view.is_default]
     if not defaults:
         return document
-    newest = min(defaults, key=lambda each: (-each.created, each.name))
+    newest = min(defaults, key=lambda view: (-view.created, view.name))
     return {**document, "spec": {**spec, "ingressClassName": newest.name}}

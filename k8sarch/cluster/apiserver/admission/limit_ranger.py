@@ -32,9 +32,9 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
 
 def validate(attempt: Attempt, objects: Objects) -> None:
     """Check the object against all LimitRanges in the namespace."""
-    violations_in = pod_violations if attempt.kind.plural == "pods" else claim_violations
+    find_violations = pod_violations if attempt.kind.plural == "pods" else claim_violations
     spec = attempt.document.get("spec") or {}
-    violations = [each for limit in limits_for(attempt, objects) for each in violations_in(spec, limit)]
+    violations = [text for limit in limits_for(attempt, objects) for text in find_violations(spec, limit)]
     if violations := list(dict.fromkeys(violations)):
         message = violations[0] if len(violations) == 1 else f"[{', '.join(violations)}]"
         raise Forbidden(attempt.kind.qualified(), attempt.name, message)
@@ -47,9 +47,9 @@ def limits_for(attempt: Attempt, objects: Objects) -> list[Document]:
         return []
     limits = [
         limit
-        for found in objects.all("limitranges")
-        if found["metadata"]["namespace"] == attempt.namespace
-        for limit in LimitRange(found).limits
+        for limit_range in objects.all("limitranges")
+        if limit_range["metadata"]["namespace"] == attempt.namespace
+        for limit in LimitRange(limit_range).limits
     ]
     spec = attempt.document.get("spec") or {}
     containers = max(1, len(spec.get("containers", ())) + len(spec.get("initContainers", ())))
@@ -65,7 +65,8 @@ def with_defaults(pod: Document, limit: Document) -> Document:
     for key in ("containers", "initContainers"):
         filled = []
         for container in spec.get(key) or ():
-            resources, kind = dict(container.get("resources") or {}), "" if key == "containers" else "init "
+            resources = dict(container.get("resources") or {})
+            kind = "" if key == "containers" else "init "
             for part, defaults in (("requests", "defaultRequest"), ("limits", "default")):
                 own = resources.get(part) or {}
                 missing = {
@@ -111,29 +112,29 @@ def violations_of(limit: Document, requests: Amounts, limits: Amounts) -> Iterat
     """How these requests and limits violate a limit, in the words of upstream."""
     kind = limit["type"]
     for name, bound in (limit.get("min") or {}).items():
-        least, start = thousandths(bound), f"minimum {name} usage per {kind} is {canonical(bound)}"
+        minimum, prefix = thousandths(bound), f"minimum {name} usage per {kind} is {canonical(bound)}"
         if name not in requests:
-            yield f"{start}.  No request is specified"
-        elif requests[name].size < least:
-            yield f"{start}, but request is {requests[name]}"
-        elif name in limits and limits[name].size < least:
-            yield f"{start}, but limit is {limits[name]}"
+            yield f"{prefix}.  No request is specified"
+        elif requests[name].size < minimum:
+            yield f"{prefix}, but request is {requests[name]}"
+        elif name in limits and limits[name].size < minimum:
+            yield f"{prefix}, but limit is {limits[name]}"
     for name, bound in (limit.get("max") or {}).items():
-        most, start = thousandths(bound), f"maximum {name} usage per {kind} is {canonical(bound)}"
+        maximum, prefix = thousandths(bound), f"maximum {name} usage per {kind} is {canonical(bound)}"
         if name not in limits:
-            yield f"{start}.  No limit is specified"
-        elif limits[name].size > most:
-            yield f"{start}, but limit is {limits[name]}"
-        elif name in requests and requests[name].size > most:
-            yield f"{start}, but request is {requests[name]}"
+            yield f"{prefix}.  No limit is specified"
+        elif limits[name].size > maximum:
+            yield f"{prefix}, but limit is {limits[name]}"
+        elif name in requests and requests[name].size > maximum:
+            yield f"{prefix}, but request is {requests[name]}"
     for name, bound in (limit.get("maxLimitRequestRatio") or {}).items():
-        start = f"{name} max limit to request ratio per {kind} is {canonical(bound)}"
+        prefix = f"{name} max limit to request ratio per {kind} is {canonical(bound)}"
         if not (name in requests and requests[name].size):
-            yield f"{start}, but no request is specified or request is 0"
+            yield f"{prefix}, but no request is specified or request is 0"
         elif not (name in limits and limits[name].size):
-            yield f"{start}, but no limit is specified or limit is 0"
+            yield f"{prefix}, but no limit is specified or limit is 0"
         elif limits[name].size * 1000 > thousandths(bound) * requests[name].size:
-            yield f"{start}, but provided ratio is {limits[name].size / requests[name].size:f}"
+            yield f"{prefix}, but provided ratio is {limits[name].size / requests[name].size:f}"
 
 
 def claim_violations(spec: Document, limit: Document) -> Iterator[str]:
@@ -143,8 +144,8 @@ def claim_violations(spec: Document, limit: Document) -> Iterator[str]:
     requests = amounts_of((spec.get("resources") or {}).get("requests"))
     yield from violations_of({"type": CLAIM, "min": limit.get("min")}, requests, {})
     for name, bound in (limit.get("max") or {}).items():
-        start = f"maximum {name} usage per {CLAIM} is {canonical(bound)}"
+        prefix = f"maximum {name} usage per {CLAIM} is {canonical(bound)}"
         if name not in requests:
-            yield f"{start}.  No request is specified"
+            yield f"{prefix}.  No request is specified"
         elif requests[name].size > thousandths(bound):
-            yield f"{start}, but request is {requests[name]}"
+            yield f"{prefix}, but request is {requests[name]}"

@@ -14,9 +14,9 @@ from ...api.patches import json_patched
 from ...kernel.cost import budget
 from ..managed_fields import merge, shape_for
 from .attempt import Attempt, Objects
-from .bound_policies import bound_policies, scopes
+from .bound_policies import bound_policies, variable_scopes
 from .mutation import apply_mutation
-from .request_matching import Broken, computed, shown
+from .request_matching import ExpressionError, evaluate, to_matched_version
 
 VERBS = ("create", "update")
 RESOURCES = ("*/*",)
@@ -33,13 +33,15 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         matched = matched._replace(document=before)
         try:
             with budget(COST_MAX):
-                for variables in scopes(policy["spec"], binding["spec"], matched, objects, evaluation):
+                for variables in variable_scopes(
+                    policy["spec"], binding["spec"], matched, objects, evaluation
+                ):
                     for mutation in policy["spec"].get("mutations") or ():
                         matched = matched._replace(
                             document=evaluate_mutation(matched, mutation, variables, evaluation)
                         )
-                        variables["object"] = shown(matched)
-        except (Broken, StatusError) as error:
+                        variables["object"] = to_matched_version(matched)
+        except (ExpressionError, StatusError) as error:
             if policy["spec"].get("failurePolicy") != "Ignore":
                 subject = f"'{policy['metadata']['name']}' with binding '{binding['metadata']['name']}'"
                 why = f"policy {subject} denied request: {error}"
@@ -53,14 +55,14 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
 def evaluate_mutation(
     attempt: Attempt, mutation: Document, variables: dict[str, Any], evaluation: Evaluation
 ) -> Document:
-    """The object after one mutation. Raises Broken and StatusError."""
-    document = shown(attempt)
+    """The object after one mutation. Raises ExpressionError and StatusError."""
+    document = to_matched_version(attempt)
     if mutation.get("patchType") == "JSONPatch":
-        operations = computed(mutation["jsonPatch"]["expression"], variables, evaluation)
+        operations = evaluate(mutation["jsonPatch"]["expression"], variables, evaluation)
         new = json_patched(document["kind"], document, operations)
     else:
-        partial_object = computed(mutation["applyConfiguration"]["expression"], variables, evaluation)
+        partial_object = evaluate(mutation["applyConfiguration"]["expression"], variables, evaluation)
         if not isinstance(partial_object, dict):
-            raise Broken("type mismatch: the expression must evaluate to an Object")
+            raise ExpressionError("type mismatch: the expression must evaluate to an Object")
         new = merge(shape_for(attempt.kind), document, partial_object)
     return apply_mutation(attempt, new)

@@ -14,8 +14,8 @@ from ...api.errors import InternalError, StatusError
 from ...api.patches import json_patched
 from .attempt import Attempt, Objects
 from .mutation import apply_mutation
-from .request_matching import matching, shown
-from .webhooks import ask, webhooks_in
+from .request_matching import match_attempt, to_matched_version
+from .webhooks import call_webhook, list_webhooks
 
 VERBS = ("create", "update", "delete", "connect")
 RESOURCES = ("*/*",)
@@ -23,11 +23,11 @@ RESOURCES = ("*/*",)
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
     """Ask one webhook after the other, each about the object that the previous one returned."""
-    for key, webhook in webhooks_in(objects, "mutatingwebhookconfigurations"):
+    for key, webhook in list_webhooks(objects, "mutatingwebhookconfigurations"):
         if attempt.is_repeated and key not in attempt.reinvoked:
             continue
-        matched = matching(attempt, objects, webhook, "rules")
-        response = matched and ask(key, webhook, matched, objects, may_patch=True)
+        matched = match_attempt(attempt, objects, webhook, "rules")
+        response = matched and call_webhook(key, webhook, matched, objects, may_patch=True)
         if not matched or not response:
             continue
         document = apply_webhook_patch(matched, response)
@@ -43,6 +43,8 @@ def apply_webhook_patch(attempt: Attempt, response: Document) -> Document:
         return attempt.document
     try:
         operations = orjson.loads(b64decode(response["patch"]))
-        return apply_mutation(attempt, json_patched(attempt.document["kind"], shown(attempt), operations))
+        return apply_mutation(
+            attempt, json_patched(attempt.document["kind"], to_matched_version(attempt), operations)
+        )
     except (StatusError, ValueError, TypeError) as error:
         raise InternalError(str(error)) from error

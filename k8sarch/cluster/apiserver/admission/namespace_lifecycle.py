@@ -19,10 +19,10 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         if kind is Namespace and attempt.name in IMMORTAL:
             raise Forbidden(kind.qualified(), attempt.name, "this namespace may not be deleted")
     elif kind.namespaced:
-        found = objects.find("namespaces", attempt.namespace or "")
-        if found is None:
+        namespace = objects.find("namespaces", attempt.namespace or "")
+        if namespace is None:
             raise NotFound("namespaces", attempt.namespace or "")
-        if Namespace(found).is_being_deleted:
+        if Namespace(namespace).is_being_deleted:
             why = (
                 f"unable to create new content in namespace {attempt.namespace} because it is being "
                 f"terminated"

@@ -47,8 +47,8 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
 
 def is_restricted(label: str) -> bool:
     domain = f".{label.rpartition('/')[0]}"
-    is_ours = domain.endswith((".kubernetes.io", ".k8s.io"))
-    return is_ours and label not in KUBELET_LABELS and not domain.endswith(KUBELET_DOMAINS)
+    is_reserved = domain.endswith((".kubernetes.io", ".k8s.io"))
+    return is_reserved and label not in KUBELET_LABELS and not domain.endswith(KUBELET_DOMAINS)
 
 
 def differs(attempt: Attempt, path: str) -> bool:
@@ -62,7 +62,7 @@ def node_refusal(node: str, attempt: Attempt, objects: Objects) -> str:
         for path in ("spec.taints", "metadata.ownerReferences"):
             if differs(attempt, path):
                 return f'node "{node}" is not allowed to modify {path.partition(".")[2]}'
-    new, old = (get(each or {}, "metadata.labels", {}) for each in (attempt.document, attempt.old))
+    new, old = (get(document or {}, "metadata.labels", {}) for document in (attempt.document, attempt.old))
     changed = [] if new is old else [label for label in {**old, **new} if old.get(label) != new.get(label)]
     if labels := ", ".join(sorted(filter(is_restricted, changed))):
         if attempt.verb == "create":
@@ -86,14 +86,11 @@ def csi_node_refusal(node: str, attempt: Attempt, objects: Objects) -> str:
 def pod_refusal(node: str, attempt: Attempt, objects: Objects) -> str:
     if attempt.verb == "create" and not attempt.subresource:
         return mirror_pod_refusal(node, Pod(attempt.document))
-    if (
-        Pod.node_name.of(attempt.old or objects.find("pods", f"{attempt.namespace}/{attempt.name}") or {})
-        != node
-    ):
-        what = {"status": "update pod status for", "eviction": "evict"}.get(
-            attempt.subresource or "", "delete"
-        )
-        return f'node "{node}" can only {what} pods with spec.nodeName set to itself'
+    pod = attempt.old or objects.find("pods", f"{attempt.namespace}/{attempt.name}") or {}
+    if Pod.node_name.of(pod) != node:
+        actions = {"status": "update pod status for", "eviction": "evict"}
+        action = actions.get(attempt.subresource or "", "delete")
+        return f'node "{node}" can only {action} pods with spec.nodeName set to itself'
     if attempt.subresource == "status" and differs(attempt, "metadata.labels"):
         return f'node "{node}" cannot update labels through pod status'
     return ""
@@ -104,10 +101,10 @@ def mirror_pod_refusal(node: str, pod: Pod) -> str:
         return f'pod does not have "{MIRROR}" annotation, node "{node}" can only create mirror pods'
     if pod.node_name != node:
         return f'node "{node}" can only create pods with spec.nodeName set to itself'
-    owners = [(each["kind"], each["name"]) for each in pod.owner_references]
+    owners = [(owner["kind"], owner["name"]) for owner in pod.owner_references]
     if owners != [("Node", node)]:
-        many = "a single" if len(owners) > 1 else "an"
-        return f'node "{node}" can only create pods with {many} owner reference set to itself'
+        article = "a single" if len(owners) > 1 else "an"
+        return f'node "{node}" can only create pods with {article} owner reference set to itself'
     for resource in ("serviceaccounts", "secrets", "configmaps", "persistentvolumeclaims"):
         if any(references(pod.document, resource)):
             return f'node "{node}" can not create pods that reference {resource}'

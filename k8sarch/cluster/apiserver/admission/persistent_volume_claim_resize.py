@@ -18,8 +18,8 @@ def validate(attempt: Attempt, objects: Objects) -> None:
     document = attempt.document
     assert attempt.old is not None, "an update has an old version"
     if storage_of(document, SIZE) > storage_of(attempt.old, SIZE):
-        storage = objects.find("storageclasses", document["spec"].get("storageClassName") or "")
-        if storage is None or not StorageClass(storage).allows_expansion:
+        storage_class = objects.find("storageclasses", document["spec"].get("storageClassName") or "")
+        if storage_class is None or not StorageClass(storage_class).allows_expansion:
             raise Forbidden(
                 attempt.kind.qualified(),
                 attempt.name,

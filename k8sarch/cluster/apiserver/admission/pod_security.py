@@ -47,13 +47,13 @@ def validate(attempt: Attempt, objects: Objects) -> None:
         return
     metadata, spec = template.get("metadata") or {}, template.get("spec") or {}
     if is_pod:
-        found = findings(policy.enforce, metadata, spec)
-        if found:
-            why = f'violates PodSecurity "{policy.enforce}": {details_of(found)}'
+        violations = findings(policy.enforce, metadata, spec)
+        if violations:
+            why = f'violates PodSecurity "{policy.enforce}": {details_of(violations)}'
             raise Forbidden(attempt.kind.qualified(), attempt.name, why)
-    found = findings(policy.warn, metadata, spec)
-    if found:
-        attempt.warnings.append(f'would violate PodSecurity "{policy.warn}": {details_of(found)}')
+    violations = findings(policy.warn, metadata, spec)
+    if violations:
+        attempt.warnings.append(f'would violate PodSecurity "{policy.warn}": {details_of(violations)}')
 
 
 def images(pod: Document) -> list[tuple[str, str, str]]:
@@ -89,24 +89,25 @@ def check_labels(attempt: Attempt, objects: Objects) -> None:
 def warnings_for(namespace: str, level: Level, objects: Objects) -> list[str]:
     """How the pods in a namespace violate a level. Pods with the same violations share a sentence."""
     pods = [pod for pod in objects.all("pods") if pod["metadata"]["namespace"] == namespace]
-    names: dict[str, list[str]] = {}
+    pods_by_reasons: dict[str, list[str]] = {}
     warnings = []
-    for place, pod in enumerate(pods):
+    for index, pod in enumerate(pods):
         if units_left() < EVENT_COST_MAX // 4:  # upstream stops after a second
-            checked = f"the first {place} of {len(pods)} existing pods"
+            checked = f"the first {index} of {len(pods)} existing pods"
             warnings.append(f"new PodSecurity enforce level only checked against {checked}")
             break
         charge(size_of([pod["metadata"].get("annotations"), pod["spec"]]).values // 2 + 40)
-        found = findings(level, pod["metadata"], pod["spec"])
-        if found:
-            names.setdefault(", ".join(reason for reason, _ in found), []).append(pod["metadata"]["name"])
-    if not names:
+        if violations := findings(level, pod["metadata"], pod["spec"]):
+            reasons = ", ".join(reason for reason, _ in violations)
+            pods_by_reasons.setdefault(reasons, []).append(pod["metadata"]["name"])
+    if not pods_by_reasons:
         return warnings
-    start = f'existing pods in namespace "{namespace}" violate the new PodSecurity enforce level "{level}"'
-    return [*warnings, start, *sorted(f"{those(found)}: {reasons}" for reasons, found in names.items())]
+    heading = f'existing pods in namespace "{namespace}" violate the new PodSecurity enforce level "{level}"'
+    lines = sorted(f"{summarize_pods(names)}: {reasons}" for reasons, names in pods_by_reasons.items())
+    return [*warnings, heading, *lines]
 
 
-def those(pods: list[str]) -> str:
+def summarize_pods(pods: list[str]) -> str:
     """The first pod by name, and how many there are besides."""
     others = len(pods) - 1
     return min(pods) + (f" (and {others} other pod{'s' if others > 1 else ''})" if others else "")

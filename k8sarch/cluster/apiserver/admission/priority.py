@@ -26,10 +26,10 @@ def with_priority(attempt: Attempt, objects: Objects) -> Document:
     document = attempt.document
     spec = document["spec"]
     name = spec.get("priorityClassName") or ""
-    found = objects.find("priorityclasses", name) if name else default_class(objects)
-    if found is None and name:
+    stored_class = objects.find("priorityclasses", name) if name else default_class(objects)
+    if stored_class is None and name:
         raise Forbidden("pods", attempt.name_so_far, f"no PriorityClass with name {name} was found")
-    chosen = PriorityClass(found or {"metadata": {}})
+    chosen = PriorityClass(stored_class or {"metadata": {}})
     for field, noun, value in (
         ("priority", "integer value of priority", chosen.value),
         ("preemptionPolicy", "string value of PreemptionPolicy", chosen.preemption_policy),
@@ -41,13 +41,13 @@ def with_priority(attempt: Attempt, objects: Objects) -> Document:
                 f"the {noun} ({spec[field]}) must not be provided in pod spec; "
                 f"priority admission controller computed {value} from the given PriorityClass name",
             )
-    named = {"priorityClassName": chosen.name} if found else {}
+    class_name = {"priorityClassName": chosen.name} if stored_class else {}
     return {
         **document,
         "spec": {
             "preemptionPolicy": chosen.preemption_policy,
             **spec,
-            **named,
+            **class_name,
             "priority": chosen.value,
         },
     }
@@ -55,7 +55,7 @@ def with_priority(attempt: Attempt, objects: Objects) -> Document:
 
 def default_class(objects: Objects) -> Document | None:
     """The class of pods that name none: among several defaults, the one with the lowest value."""
-    defaults = [each for each in objects.all("priorityclasses") if each.get("globalDefault")]
+    defaults = [document for document in objects.all("priorityclasses") if document.get("globalDefault")]
     return min(defaults, key=PriorityClass.value.of, default=None)
 
 

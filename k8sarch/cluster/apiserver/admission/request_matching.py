@@ -23,17 +23,20 @@ from ..rbac import Asked
 from .attempt import Attempt, Objects
 
 # These kinds are exempt, so that nobody locks themselves out.
-EXEMPT = "admissionregistration.k8s.io"
+EXEMPT_GROUP = "admissionregistration.k8s.io"
 ATTRIBUTES = ("verb", "group", "resource", "subresource", "namespace", "name", "path")
 OUT_OF_BUDGET = "validation failed due to running out of cost budget"
 
 
-def matching(
+def match_attempt(
     attempt: Attempt, objects: Objects, target: Document, rules: str = "resourceRules"
 ) -> Attempt | None:
-    """The write as `target` sees it, or None if `target` does not cover it. `target` is a webhook or the
-    `matchResources` of a policy, and `rules` the field with its rules. Without rules it covers everything."""
-    if attempt.kind.group() == EXEMPT:
+    """Return the write as `target` sees it, or None if `target` does not cover it.
+
+    `target` is a webhook or the `matchResources` of a policy, and `rules` the field with its rules. Without
+    rules it covers everything.
+    """
+    if attempt.kind.group() == EXEMPT_GROUP:
         return None
     charge(6)
     if covered_version(target.get("excludeResourceRules") or (), attempt, target):
@@ -51,31 +54,35 @@ def covered_version(rules: Sequence[Document], attempt: Attempt, target: Documen
     versions = [attempt.kind.api_version]
     if rules and target.get("matchPolicy") != "Exact":
         versions += equivalent_versions(attempt.kind)
-    return next((each for each in versions if any(covers(rule, attempt, each) for rule in rules)), "")
+    return next(
+        (version for version in versions if any(covers(rule, attempt, version) for rule in rules)), ""
+    )
 
 
 def equivalent_versions(kind: type[Resource]) -> list[str]:
     """The other apiVersions in which the objects of a kind are served."""
     if issubclass(kind, CustomResource):
-        served = [each["name"] for each in kind.definition["spec"]["versions"] if each.get("served")]
+        served = [version["name"] for version in kind.definition["spec"]["versions"] if version.get("served")]
         versions = [f"{kind.group()}/{name}" for name in served]
     else:
-        versions = [each.kind.api_version for each in OTHER_VERSIONS if each.kind.plural == kind.plural]
-    return [each for each in versions if each != kind.api_version]
+        versions = [other.kind.api_version for other in OTHER_VERSIONS if other.kind.plural == kind.plural]
+    return [version for version in versions if version != kind.api_version]
 
 
 def is_selected(attempt: Attempt, objects: Objects, target: Document) -> bool:
     """Whether both selectors match. `namespaceSelector` ignores objects outside namespaces."""
     has_namespace = attempt.kind.namespaced or attempt.kind is Namespace
-    if has_namespace and not selects(
-        from_selector(target, "namespaceSelector"), namespace_labels(attempt, objects)
-    ):
-        return False
-    selector = from_selector(target, "objectSelector")
-    return any(selects(selector, get(each, "metadata.labels")) for each in reviewed(attempt) if each)
+    if has_namespace:
+        selector = read_selector(target, "namespaceSelector")
+        if not selects(selector, namespace_labels(attempt, objects)):
+            return False
+    selector = read_selector(target, "objectSelector")
+    return any(
+        selects(selector, get(document, "metadata.labels")) for document in new_and_old(attempt) if document
+    )
 
 
-def reviewed(attempt: Attempt) -> tuple[Document | None, Document | None]:
+def new_and_old(attempt: Attempt) -> tuple[Document | None, Document | None]:
     """The new and the old object of a request. A deletion has no new one, and a creation no old one."""
     return (
         None if attempt.verb == "delete" else attempt.document,
@@ -83,8 +90,8 @@ def reviewed(attempt: Attempt) -> tuple[Document | None, Document | None]:
     )
 
 
-def shown(attempt: Attempt, document: Document | None = None) -> Document:
-    """A document, by default the new object, in the version that a policy or a webhook has asked for."""
+def to_matched_version(attempt: Attempt, document: Document | None = None) -> Document:
+    """Convert a document, by default the new object, to the version that a policy or a webhook asks for."""
     document = document or attempt.document
     if not attempt.matched_version or document["kind"] != attempt.kind.kind:
         return document
@@ -92,7 +99,7 @@ def shown(attempt: Attempt, document: Document | None = None) -> Document:
     return other.served(document) if other else {**document, "apiVersion": attempt.matched_version}
 
 
-def from_selector(target: Document, field: str) -> Selector:
+def read_selector(target: Document, field: str) -> Selector:
     """A selector of labels. Without one, everything matches."""
     return from_label_selector(target.get(field) or {}) or ()
 
@@ -101,8 +108,8 @@ def namespace_labels(attempt: Attempt, objects: Objects) -> Document:
     """The labels of the namespace of an object, or of the namespace that is written itself."""
     if attempt.kind is Namespace:
         return attempt.document["metadata"].get("labels") or {}
-    found = objects.find("namespaces", attempt.namespace) if attempt.namespace else None
-    return (found or {"metadata": {}})["metadata"].get("labels") or {}
+    namespace = objects.find("namespaces", attempt.namespace) if attempt.namespace else None
+    return (namespace or {"metadata": {}})["metadata"].get("labels") or {}
 
 
 def covers(rule: Document, attempt: Attempt, api_version: str) -> bool:
@@ -113,25 +120,25 @@ def covers(rule: Document, attempt: Attempt, api_version: str) -> bool:
     scope = "Namespaced" if kind.namespaced else "Cluster"
     names = rule.get("resourceNames")
     return (
-        has(rule.get("operations"), attempt.verb.upper())
-        and has(rule.get("apiGroups"), group)
-        and has(rule.get("apiVersions"), version)
-        and any(names_resource(each, attempt) for each in rule.get("resources") or ())
+        allows(rule.get("operations"), attempt.verb.upper())
+        and allows(rule.get("apiGroups"), group)
+        and allows(rule.get("apiVersions"), version)
+        and any(matches_resource(pattern, attempt) for pattern in rule.get("resources") or ())
         and rule.get("scope", "*") in ("*", scope)
         and (not names or attempt.name in names)
     )
 
 
-def names_resource(pattern: str, attempt: Attempt) -> bool:
+def matches_resource(pattern: str, attempt: Attempt) -> bool:
     """Whether an entry of `resources` names the resource of a write. "*" covers no subresources."""
     resource, _, subresource = pattern.partition("/")
     plural = attempt.kind.plural.partition(".")[0]
     return resource in ("*", plural) and subresource in ("*", attempt.subresource or "")
 
 
-def has(values: list[str] | None, wanted: str) -> bool:
+def allows(values: list[str] | None, wanted: str) -> bool:
     """Whether a list has a value, or the star that stands for all."""
-    return any(each in ("*", wanted) for each in values or ())
+    return any(value in ("*", wanted) for value in values or ())
 
 
 # Expressions
@@ -139,16 +146,16 @@ def has(values: list[str] | None, wanted: str) -> bool:
 
 def variables_for(attempt: Attempt, objects: Objects) -> dict[str, Any]:
     """The variables of the expressions."""
-    kind, asked = attempt.kind, attempt.document
+    kind, sent = attempt.kind, attempt.document
     charge(3 + len(attempt.user.groups) // 50)
-    new, old = (each and shown(attempt, each) for each in reviewed(attempt))
+    new, old = (document and to_matched_version(attempt, document) for document in new_and_old(attempt))
     plural = kind.plural.partition(".")[0]
     options = {"kind": f"{attempt.verb.title()}Options", "apiVersion": "meta.k8s.io/v1"}
     request = {
-        "kind": place(shown(attempt)["apiVersion"], kind=asked["kind"]),
-        "resource": place(attempt.matched_version or kind.api_version, resource=plural),
-        "requestKind": place(asked["apiVersion"], kind=asked["kind"]),
-        "requestResource": place(kind.api_version, resource=plural),
+        "kind": group_version(to_matched_version(attempt)["apiVersion"], kind=sent["kind"]),
+        "resource": group_version(attempt.matched_version or kind.api_version, resource=plural),
+        "requestKind": group_version(sent["apiVersion"], kind=sent["kind"]),
+        "requestResource": group_version(kind.api_version, resource=plural),
         **dict.fromkeys(
             ("subResource", "requestSubResource") if attempt.subresource else (), attempt.subresource
         ),
@@ -167,60 +174,65 @@ def variables_for(attempt: Attempt, objects: Objects) -> dict[str, Any]:
         "oldObject": old,
         "request": request,
         "namespaceObject": namespace,
-        "authorizer": Authorizer(partial(decision, attempt, objects), {}),
+        "authorizer": Authorizer(partial(authorize_check, attempt, objects), {}),
     }
 
 
-def decision(attempt: Attempt, objects: Objects, attributes: dict[str, str]) -> Decision:
+def authorize_check(attempt: Attempt, objects: Objects, attributes: dict[str, str]) -> Decision:
     """The answer to `authorizer.check()`, for the sender of the request or for a service account."""
     charge(20)
     user = attempt.user
     if "account" in attributes:
         user = authenticated(f"{ACCOUNT_PREFIX}{attributes['accountNamespace']}:{attributes['account']}")
     if "requestResource" in attributes:
-        own = {
+        request_attributes = {
             "group": attempt.kind.group(),
             "resource": attempt.kind.plural.partition(".")[0],
             "subresource": attempt.subresource or "",
             "namespace": attempt.namespace or "",
             "name": attempt.name,
         }
-        attributes = own | attributes
-    verb, group, resource, part, namespace, name, path = (attributes.get(each, "") for each in ATTRIBUTES)
-    asked = Asked(verb, group, f"{resource}/{part}" if part else resource, namespace, name, path)
-    return Decision(*decide(user, asked, objects)[:2])
+        attributes = request_attributes | attributes
+    verb, group, resource, subresource, namespace, name, path = (
+        attributes.get(key, "") for key in ATTRIBUTES
+    )
+    access = Asked(
+        verb, group, f"{resource}/{subresource}" if subresource else resource, namespace, name, path
+    )
+    return Decision(*decide(user, access, objects)[:2])
 
 
-def place(api_version: str, **name: str) -> dict[str, str]:
+def group_version(api_version: str, **name: str) -> dict[str, str]:
     """The group and version of a kind or a resource, with its name."""
     group, _, version = api_version.rpartition("/")
     return {"group": group, "version": version, **name}
 
 
-class Broken(Exception):
+class ExpressionError(Exception):
     """An expression cannot be evaluated. The text says why."""
 
 
-def computed(expression: str, names: dict[str, Any], evaluation: Evaluation) -> Any:
-    """The value of an expression, as JSON has it. Raises Broken."""
+def evaluate(expression: str, variables: dict[str, Any], evaluation: Evaluation) -> Any:
+    """Evaluate an expression, and return its value as data that JSON can hold. Raises ExpressionError."""
     try:
-        return evaluation.plain(evaluation.result(expression, names))
+        return evaluation.plain(evaluation.result(expression, variables))
     except Failure as error:
-        raise Broken(
+        raise ExpressionError(
             f"expression '{shortened(expression)}' resulted in error: {shortened(str(error))}"
         ) from error
     except TooExpensive as error:
-        raise Broken(OUT_OF_BUDGET) from error
+        raise ExpressionError(OUT_OF_BUDGET) from error
 
 
-def conditions_hold(target: Document, names: dict[str, Any], evaluation: Evaluation) -> bool:
-    """Whether all `matchConditions` hold. Raises Broken if one cannot be evaluated, and no other is false."""
+def conditions_hold(target: Document, variables: dict[str, Any], evaluation: Evaluation) -> bool:
+    """Whether all `matchConditions` hold. Raises ExpressionError if one cannot be evaluated, and no other is
+    false."""
     failure = None
     for condition in target.get("matchConditions") or ():
         try:
-            if computed(condition["expression"], names, evaluation) is not True:
+            if evaluate(condition["expression"], variables, evaluation) is not True:
                 return False
-        except Broken as error:
+        except ExpressionError as error:
             failure = failure or error
     if failure is not None:
         raise failure

@@ -51,36 +51,35 @@ def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str
     if kind.plural == "pods":
         missing = missing_resources(document["spec"], hard)
         if missing:
-            details = "; ".join(f"{each} for: {','.join(sorted(missing[each]))}" for each in sorted(missing))
+            details = "; ".join(f"{key} for: {','.join(sorted(missing[key]))}" for key in sorted(missing))
             raise Forbidden(kind.qualified(), attempt.name, f"failed quota: {name}: must specify {details}")
     old = attempt.old
     before = usage(kind, old) if old is not None and in_scope(quota, kind, old) else {}
-    asked = {
-        each: amount._replace(size=growth)
-        for each, amount in usage(kind, document).items()
-        if each in hard and (growth := amount.size - before.get(each, ZERO).size) > 0
+    requested = {
+        resource: amount._replace(size=growth)
+        for resource, amount in usage(kind, document).items()
+        if resource in hard and (growth := amount.size - before.get(resource, ZERO).size) > 0
     }
-    if not asked:
+    if not requested:
         return
     scopes = str([get(quota, "spec.scopes"), get(quota, "spec.scopeSelector")])
     if scopes not in counted:
-        there = objects.newest(kind.plural)
-        there = [each for each in there if each["metadata"]["namespace"] == attempt.namespace]
-        charge(len(there))
-        counted[scopes] = used_by(kind, there, quota, objects.now)
+        everywhere = objects.newest(kind.plural)
+        existing = [other for other in everywhere if other["metadata"]["namespace"] == attempt.namespace]
+        charge(len(existing))
+        counted[scopes] = used_by(kind, existing, quota, objects.now)
     # Only the controller frees what a deleted object has used. It may not have seen the newest objects yet.
     used = largest(counted[scopes], amounts_of(ResourceQuota.used.of(quota)))
-    after = total(used, asked)
-    exceeded = [each for each in asked if after[each].size > hard[each].size]
+    after = total(used, requested)
+    exceeded = [resource for resource in requested if after[resource].size > hard[resource].size]
     if exceeded:
-        raise Forbidden(
-            kind.qualified(),
-            attempt.name,
-            f"exceeded quota: {name}, requested: {listed(asked, exceeded)}, used: {listed(used, exceeded)}, "
-            f"limited: {listed(hard, exceeded)}",
+        parts = {"requested": requested, "used": used, "limited": hard}
+        details = ", ".join(
+            f"{title}: {format_amounts(amounts, exceeded)}" for title, amounts in parts.items()
         )
+        raise Forbidden(kind.qualified(), attempt.name, f"exceeded quota: {name}, {details}")
 
 
-def listed(amounts: Amounts, names: Iterable[str]) -> str:
+def format_amounts(amounts: Amounts, names: Iterable[str]) -> str:
     """The amounts of these names: "pods=1,requests.cpu=500m"."""
     return ",".join(f"{name}={amounts.get(name, ZERO)}" for name in sorted(names))

@@ -19,22 +19,25 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     name = spec.get("runtimeClassName")
     if not name and not spec.get("overhead"):
         return attempt.document
-    found = objects.find("runtimeclasses", name) if name else {}
-    if found is None:
+    runtime_class = objects.find("runtimeclasses", name) if name else {}
+    if runtime_class is None:
         raise Forbidden("pods", attempt.name_so_far, f'pod rejected: RuntimeClass "{name}" not found')
-    if why := conflict(spec, found):
+    if why := find_conflict(spec, runtime_class):
         raise Forbidden("pods", attempt.name_so_far, why)
-    own, added = spec.get("tolerations") or [], get(found, "scheduling.tolerations", ())
+    own, added = spec.get("tolerations") or [], get(runtime_class, "scheduling.tolerations", ())
     charge(len(own) * len(added) // 20)
     fields = {
-        "overhead": get(found, "overhead.podFixed"),
-        "nodeSelector": {**get(found, "scheduling.nodeSelector", {}), **get(spec, "nodeSelector", {})},
-        "tolerations": [*own, *(each for each in added if each not in own)],
+        "overhead": get(runtime_class, "overhead.podFixed"),
+        "nodeSelector": {
+            **get(runtime_class, "scheduling.nodeSelector", {}),
+            **get(spec, "nodeSelector", {}),
+        },
+        "tolerations": [*own, *(toleration for toleration in added if toleration not in own)],
     }
     return {**attempt.document, "spec": {**spec, **{key: value for key, value in fields.items() if value}}}
 
 
-def conflict(spec: Document, runtime_class: Document) -> str:
+def find_conflict(spec: Document, runtime_class: Document) -> str:
     """Return in what a pod contradicts its class, or an empty text."""
     own, fixed = spec.get("overhead"), get(runtime_class, "overhead.podFixed")
     if own and not fixed:
@@ -42,10 +45,10 @@ def conflict(spec: Document, runtime_class: Document) -> str:
     if own and sizes(own) != sizes(fixed):
         return "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
     for key, value in get(runtime_class, "scheduling.nodeSelector", {}).items():
-        if (asked := get(spec, ("nodeSelector", key), value)) != value:
+        if (pod_value := get(spec, ("nodeSelector", key), value)) != value:
             return (
                 f"conflict: runtimeClass.scheduling.nodeSelector[{key}] = {value}; "
-                f"pod.spec.nodeSelector[{key}] = {asked}"
+                f"pod.spec.nodeSelector[{key}] = {pod_value}"
             )
     return ""
 

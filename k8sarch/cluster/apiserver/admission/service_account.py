@@ -58,7 +58,8 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     name = spec.get("serviceAccountName") or DEFAULT_ACCOUNT
     account = objects.find("serviceaccounts", f"{attempt.namespace}/{name}")
     if account is None:
-        raise (NotYet if name == DEFAULT_ACCOUNT else Forbidden)(
+        error_class = NotYet if name == DEFAULT_ACCOUNT else Forbidden
+        raise error_class(
             "pods",
             attempt.name_so_far,
             f'error looking up service account {attempt.namespace}/{name}: serviceaccount "{name}" not found',
@@ -87,18 +88,19 @@ def unlisted_secrets(spec: Document, account: Document) -> Iterator[str]:
                 name = get(variable, "valueFrom.secretKeyRef.name")
                 uses.append((f"{who} envVar {variable.get('name')} referencing", name))
             uses += [
-                (f"{who} envFrom referencing", get(each, "secretRef.name"))
-                for each in container.get("envFrom") or ()
+                (f"{who} envFrom referencing", get(source, "secretRef.name"))
+                for source in container.get("envFrom") or ()
             ]
-    secrets, logins = (
-        {each.get("name") for each in account.get(field) or ()} for field in ("secrets", "imagePullSecrets")
+    secrets, pull_secrets = (
+        {secret.get("name") for secret in account.get(field) or ()}
+        for field in ("secrets", "imagePullSecrets")
     )
     yield from (
         f'{use} secret.secretName="{name}" {why} secret' for use, name in uses if name and name not in secrets
     )
-    for place, each in enumerate(spec.get("imagePullSecrets") or ()):
-        if each.get("name") not in logins:
-            yield f'imagePullSecrets[{place}].name="{each.get("name")}" {why} imagePullSecret'
+    for index, secret in enumerate(spec.get("imagePullSecrets") or ()):
+        if secret.get("name") not in pull_secrets:
+            yield f'imagePullSecrets[{index}].name="{secret.get("name")}" {why} imagePullSecret'
 
 
 def check_mirror_pod(attempt: Attempt) -> None:
@@ -111,27 +113,27 @@ def check_mirror_pod(attempt: Attempt) -> None:
 def with_token(spec: Document, rng: Rng) -> Document:
     """Mount a volume with the token into all containers that have nothing else at its path."""
     volumes = spec.get("volumes") or []
-    known = next((each["name"] for each in volumes if each["name"].startswith(VOLUME_PREFIX)), "")
-    name = known or generated_name(VOLUME_PREFIX, rng)
+    existing = next((volume["name"] for volume in volumes if volume["name"].startswith(VOLUME_PREFIX)), "")
+    name = existing or generated_name(VOLUME_PREFIX, rng)
     mounted = {
         field: with_mount(spec[field], name) for field in ("initContainers", "containers") if spec.get(field)
     }
     if all(containers is spec[field] for field, containers in mounted.items()):
         return spec
-    if not known:
+    if not existing:
         volumes = [*volumes, {"name": name, "projected": TOKEN_SOURCE}]
     return {**spec, **mounted, "volumes": volumes}
 
 
 def with_mount(containers: list[Document], volume: str) -> list[Document]:
     """Return the containers with a mount of the token; the same list if none of them needs it."""
-    known = MOUNTED.get((id(containers), volume))
-    if known is not None and known[0] is containers:
-        return known[1]
+    cached = MOUNTED.get((id(containers), volume))
+    if cached is not None and cached[0] is containers:
+        return cached[1]
     mount = {"mountPath": TOKEN_PATH, "name": volume, "readOnly": True}
     mounted = [
         container
-        if any(each["mountPath"] == TOKEN_PATH for each in container.get("volumeMounts") or ())
+        if any(other["mountPath"] == TOKEN_PATH for other in container.get("volumeMounts") or ())
         else {**container, "volumeMounts": [*(container.get("volumeMounts") or ()), mount]}
         for container in containers
     ]

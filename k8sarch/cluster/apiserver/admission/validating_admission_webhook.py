@@ -5,8 +5,8 @@ Source: apiserver `pkg/admission/plugin/webhook/validating/dispatcher.go`.
 """
 
 from .attempt import Attempt, Objects
-from .request_matching import matching
-from .webhooks import ask, webhooks_in
+from .request_matching import match_attempt
+from .webhooks import call_webhook, list_webhooks
 
 VERBS = ("create", "update", "delete", "connect")
 RESOURCES = ("*/*",)
@@ -16,10 +16,10 @@ def validate(attempt: Attempt, objects: Objects) -> None:
     """Ask all webhooks at the same time."""
     began = longest = objects.waited
     try:
-        for key, webhook in webhooks_in(objects, "validatingwebhookconfigurations"):
+        for key, webhook in list_webhooks(objects, "validatingwebhookconfigurations"):
             objects.waited = began
-            if matched := matching(attempt, objects, webhook, "rules"):
-                ask(key, webhook, matched, objects)
+            if matched := match_attempt(attempt, objects, webhook, "rules"):
+                call_webhook(key, webhook, matched, objects)
             longest = max(longest, objects.waited)
     finally:
         objects.waited = max(longest, objects.waited)

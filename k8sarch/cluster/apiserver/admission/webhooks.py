@@ -20,7 +20,7 @@ from ...kernel.clock import seconds
 from ...kernel.cost import budget, charge
 from ..proxied import pod_behind
 from .attempt import Attempt, Objects
-from .request_matching import Broken, conditions_hold, variables_for
+from .request_matching import ExpressionError, conditions_hold, variables_for
 
 VERSION = "admission.k8s.io/v1"
 HOST = re.compile(r"\w+://([^/:?#]*)")
@@ -31,16 +31,16 @@ class CallFailed(Exception):
     """A webhook did not answer, or its answer is invalid. The text says why."""
 
 
-def webhooks_in(objects: Objects, plural: str) -> Iterator[tuple[str, Document]]:
+def list_webhooks(objects: Objects, plural: str) -> Iterator[tuple[str, Document]]:
     """Yield the webhooks of all configurations in order, each with a unique key."""
-    for configuration in sorted(objects.all(plural), key=lambda each: each["metadata"]["name"]):
+    for configuration in sorted(objects.all(plural), key=lambda document: document["metadata"]["name"]):
         for webhook in configuration.get("webhooks") or ():
             charge(1)
             if webhook.get("rules"):
                 yield f"{plural}/{configuration['metadata']['name']}/{webhook['name']}", webhook
 
 
-def ask(
+def call_webhook(
     key: str, webhook: Document, attempt: Attempt, objects: Objects, may_patch: bool = False
 ) -> Document | None:
     """Return the response of a webhook that allows the write; None if the webhook does not apply, or if its
@@ -51,9 +51,9 @@ def ask(
             return None
         key = f"{key} again" if attempt.is_repeated else key
         if key not in objects.answers:
-            objects.answers[key] = answer_of(webhook, attempt, objects)
+            objects.answers[key] = fetch_answer(webhook, attempt, objects)
         charge(10 + len(objects.answers[key]) // 20)
-        response = response_in(objects.answers[key], may_patch)
+        response = parse_response(objects.answers[key], may_patch)
     except CallFailed as error:
         if webhook.get("failurePolicy") == "Ignore":
             return None
@@ -69,31 +69,31 @@ def applies(webhook: Document, attempt: Attempt, objects: Objects) -> bool:
     try:
         with budget(COST_MAX):
             return conditions_hold(webhook, variables_for(attempt, objects), Evaluation())
-    except Broken as error:
+    except ExpressionError as error:
         raise CallFailed(str(error)) from error
 
 
-def answer_of(webhook: Document, attempt: Attempt, objects: Objects) -> str:
+def fetch_answer(webhook: Document, attempt: Attempt, objects: Objects) -> str:
     """Return the body of a webhook's answer, or why there is none."""
     try:
-        return posted(webhook, attempt, objects)
+        return post_review(webhook, attempt, objects)
     except CallFailed as error:
         return str(error)
 
 
-def posted(webhook: Document, attempt: Attempt, objects: Objects) -> str:
+def post_review(webhook: Document, attempt: Attempt, objects: Objects) -> str:
     """Send an AdmissionReview to a webhook. Returns the body of its answer. Raises CallFailed."""
-    timeout, client = webhook.get("timeoutSeconds", 10), webhook.get("clientConfig") or {}
-    service, url, path = client.get("service"), client.get("url") or "", ""
+    timeout, client_config = webhook.get("timeoutSeconds", 10), webhook.get("clientConfig") or {}
+    service, url, path = client_config.get("service"), client_config.get("url") or "", ""
     if service:
         path = service.get("path") or "/"
         url = f"https://{service['name']}.{service['namespace']}.svc:{service.get('port', 443)}{path}"
     charge(len(url) // 20)
-    failed = f'failed to call webhook: Post "{url}?timeout={timeout}s": '
+    error_prefix = f'failed to call webhook: Post "{url}?timeout={timeout}s": '
     if not service:
         host = HOST.match(url)
-        raise CallFailed(f"{failed}dial tcp: lookup {host and host[1]}: no such host")
-    pod, port = backend_of(service, objects, failed)
+        raise CallFailed(f"{error_prefix}dial tcp: lookup {host and host[1]}: no such host")
+    pod, port = choose_backend(service, objects, error_prefix)
     request = {**variables_for(attempt, objects)["request"], "uid": objects.new_uid()}
     charge(100)
     for document in (attempt.document, attempt.old):
@@ -101,31 +101,33 @@ def posted(webhook: Document, attempt: Attempt, objects: Objects) -> str:
     review = {"kind": "AdmissionReview", "apiVersion": VERSION, "request": request}
     reply = objects.post(pod, port, path, orjson.dumps(review).decode(), seconds(timeout))
     if reply is None:
-        raise CallFailed(f"{failed}context deadline exceeded")
+        raise CallFailed(f"{error_prefix}context deadline exceeded")
     if reply.error:
-        raise CallFailed(f"{failed}dial tcp {get(pod, 'status.podIP')}:{port}: connect: connection refused")
+        raise CallFailed(
+            f"{error_prefix}dial tcp {get(pod, 'status.podIP')}:{port}: connect: connection refused"
+        )
     if reply.status == 500:
         why = f'an error on the server ("{reply.text.strip()}") has prevented the request from succeeding'
         raise CallFailed(f"failed to call webhook: {why}")
     if not reply.text.startswith("{"):  # a web server that knows neither TLS nor AdmissionReviews
-        raise CallFailed(f"{failed}http: server gave HTTP response to HTTPS client")
+        raise CallFailed(f"{error_prefix}http: server gave HTTP response to HTTPS client")
     return reply.text
 
 
-def backend_of(service: Document, objects: Objects, failed: str) -> tuple[Document, int]:
+def choose_backend(service: Document, objects: Objects, error_prefix: str) -> tuple[Document, int]:
     """Return a ready pod behind the Service of a webhook, and its port. Raises CallFailed."""
-    found = objects.find("services", f"{service['namespace']}/{service['name']}")
-    if found is None:
-        raise CallFailed(f'{failed}service "{service["name"]}" not found')
+    stored_service = objects.find("services", f"{service['namespace']}/{service['name']}")
+    if stored_service is None:
+        raise CallFailed(f'{error_prefix}service "{service["name"]}" not found')
     port = service.get("port", 443)
-    backend = pod_behind(found, str(port), objects, objects.choose)
+    backend = pod_behind(stored_service, str(port), objects, objects.choose)
     if backend is None:
-        address = f"{get(found, 'spec.clusterIP')}:{port}"
-        raise CallFailed(f"{failed}dial tcp {address}: connect: connection refused")
+        address = f"{get(stored_service, 'spec.clusterIP')}:{port}"
+        raise CallFailed(f"{error_prefix}dial tcp {address}: connect: connection refused")
     return backend
 
 
-def response_in(text: str, may_patch: bool) -> Document:
+def parse_response(text: str, may_patch: bool) -> Document:
     """Return the response in the answer of a webhook. Raises CallFailed."""
     if not text.startswith("{"):
         raise CallFailed(text)
@@ -136,9 +138,8 @@ def response_in(text: str, may_patch: bool) -> Document:
     response = review.get("response")
     if not isinstance(response, dict):
         raise CallFailed("received invalid webhook response: webhook response was absent")
-    if not isinstance(response.get("warnings") or [], list) or not isinstance(
-        response.get("status") or {}, dict
-    ):
+    warnings, status = response.get("warnings") or [], response.get("status") or {}
+    if not isinstance(warnings, list) or not isinstance(status, dict):
         raise CallFailed("received invalid webhook response: cannot unmarshal its warnings or status")
     if response.get("patch") and not may_patch:
         why = "validating webhook may not return response.patch"

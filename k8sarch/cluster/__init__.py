@@ -47,8 +47,17 @@ from .api.taints import toleration_seconds
 from .api.times import EPOCH
 from .api.wall_time import entries_field, shift_body_timestamps, shift_timestamp, shift_timestamps
 from .api.yaml_documents import NotYaml, parse_yaml_documents
+from .apiserver import transitions
 from .apiserver.discovery import discovery_document
-from .apiserver.facts import ObjectStored, OverloadBegan, OverloadEnded, RequestRefused, RequestsRejected
+from .apiserver.facts import (
+    ObjectStored,
+    OverloadBegan,
+    OverloadEnded,
+    RequestRefused,
+    RequestsRejected,
+    RoutineStored,
+    StoreLost,
+)
 from .apiserver.health import HEALTH_PATHS
 from .apiserver.openapi import openapi_document
 from .apiserver.proxied import PROXY_PATH
@@ -72,15 +81,32 @@ from .commands import (
     command_typed,
     typed_in,
 )
-from .controllers.facts import EvictionCancelled, EvictionScheduled, NodeSilent
+from .controllers.facts import (
+    EvictionCancelled,
+    EvictionScheduled,
+    EvictionsHalted,
+    NodeHeardAgain,
+    NodeSilent,
+    PlanMade,
+    PlanRefused,
+    ZoneStateChanged,
+)
 from .controllers.manager import ControllerManager
 from .etcd.facts import (
     AlarmDisarmed,
     AlarmRaised,
+    DatabaseDefragmented,
+    DataReplaced,
+    ElectionStarted,
+    EntryDropped,
     LeaderElected,
     LeaderFollowed,
     LeaderLost,
     LeaderSteppedDown,
+    LeaderTransferStarted,
+    MemberCaughtUp,
+    MembershipChanged,
+    SnapshotInstalled,
     machine_of,
 )
 from .faults import FAULTS
@@ -93,6 +119,7 @@ from .kernel.facts import (
     INTERRUPTED,
     CableCut,
     CableJoined,
+    CertificatesExpired,
     CommandGiven,
     FileChanged,
     LinkRestored,
@@ -112,7 +139,7 @@ from .kernel.facts import (
     TerminalPrinted,
     TerminalWrote,
 )
-from .kernel.journal import Change, Fact
+from .kernel.journal import Change, Fact, has_fact
 from .kubectl.parser import abbreviate_line
 from .kubelet.admission import pod_requests
 from .kubelet.facts import (
@@ -120,9 +147,14 @@ from .kubelet.facts import (
     DiskRanShort,
     ManifestRejected,
     MemoryRanShort,
+    NodeRegistered,
     PodAccepted,
     PodKilled,
+    PodRejected,
     ProbeFailed,
+    ReadinessChanged,
+    RuntimeAnswered,
+    RuntimeFellSilent,
 )
 from .outside.facts import (
     ApiAnswered,
@@ -131,13 +163,22 @@ from .outside.facts import (
     BackendDown,
     BackendSilent,
     BackendUp,
+    EntryJoined,
     EntryLeft,
     RequestAnswered,
     RequestFailed,
 )
 from .proxy.facts import RulesSynced
-from .runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed, NameLookedUp
-from .scheduler.facts import PodUnschedulable
+from .roles.facts import MoveJudged, RoundEnded, TurnCame
+from .runtime.facts import (
+    ContainerStarted,
+    ContainerStopped,
+    ImagePullFailed,
+    NameLookedUp,
+    SandboxCreated,
+    SandboxRemoved,
+)
+from .scheduler.facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
 from .snapshot import PackedSnapshot, WorldSnapshot
 from .spec import PAST_MAX, WARM_UP_MAX, ClusterSpec, SpecError, parse_spec
 from .tape import Tape, TapeError, parse_tape
@@ -167,9 +208,11 @@ __all__ = [
     "BackendSilent",
     "BackendUp",
     "BadRequest",
+    "BindingFailed",
     "ByInstructor",
     "CableCut",
     "CableJoined",
+    "CertificatesExpired",
     "Change",
     "Cluster",
     "ClusterSpec",
@@ -180,11 +223,17 @@ __all__ = [
     "ContainerStarted",
     "ContainerStopped",
     "ControllerManager",
+    "DataReplaced",
+    "DatabaseDefragmented",
     "DiskRanShort",
     "Document",
+    "ElectionStarted",
+    "EntryDropped",
+    "EntryJoined",
     "EntryLeft",
     "EvictionCancelled",
     "EvictionScheduled",
+    "EvictionsHalted",
     "Fact",
     "FileChanged",
     "Forbidden",
@@ -197,6 +246,7 @@ __all__ = [
     "LeaderFollowed",
     "LeaderLost",
     "LeaderSteppedDown",
+    "LeaderTransferStarted",
     "LeadershipAcquired",
     "LeadershipLost",
     "LinkRestored",
@@ -208,10 +258,15 @@ __all__ = [
     "MachineRepaired",
     "MachineWentDown",
     "ManifestRejected",
+    "MemberCaughtUp",
+    "MembershipChanged",
     "MemoryRanShort",
     "Move",
+    "MoveJudged",
     "NameLookedUp",
     "NoSuchPath",
+    "NodeHeardAgain",
+    "NodeRegistered",
     "NodeSilent",
     "NotYaml",
     "ObjectStored",
@@ -219,39 +274,55 @@ __all__ = [
     "OverloadEnded",
     "OtherVersion",
     "PackedSnapshot",
+    "PlanMade",
+    "PlanRefused",
     "PodAccepted",
     "PodKilled",
+    "PodRejected",
+    "PodScheduledTo",
     "PodUnschedulable",
     "HEALTH_PATHS",
     "KILLED",
+    "PodsPreempted",
     "ProbeFailed",
     "ProcessFailed",
     "ProcessFrozen",
     "ProcessStarted",
     "ProcessStopped",
     "ProcessThawed",
+    "ReadinessChanged",
     "RequestAnswered",
     "RequestEntityTooLarge",
     "RequestFailed",
     "RequestRefused",
     "RequestsRejected",
+    "RoundEnded",
     "RouteChanged",
+    "RoutineStored",
     "RulesSynced",
+    "RuntimeAnswered",
+    "RuntimeFellSilent",
+    "SandboxCreated",
+    "SandboxRemoved",
     "Say",
     "Script",
     "ServiceUnavailable",
+    "SnapshotInstalled",
     "Solved",
     "SpecError",
     "StatusError",
+    "StoreLost",
     "Switched",
     "Tape",
     "TapeError",
     "TerminalPrinted",
     "TerminalWrote",
     "Timeout",
+    "TurnCame",
     "Unauthorized",
     "UnsupportedMediaType",
     "WorldSnapshot",
+    "ZoneStateChanged",
     "changes_nothing",
     "command_from",
     "command_typed",
@@ -261,6 +332,7 @@ __all__ = [
     "parse_yaml_documents",
     "find_condition",
     "format_instant",
+    "has_fact",
     "abbreviate_line",
     "find_json_error",
     "entries_field",
@@ -281,6 +353,7 @@ __all__ = [
     "parse_spec",
     "parse_tape",
     "toleration_seconds",
+    "transitions",
     "typed_in",
     "split_session_line",
     "value_at",

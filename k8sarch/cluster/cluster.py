@@ -55,7 +55,7 @@ from .spec import WORKERS_MAX, ClusterSpec, parse_past_command, shuffle_accident
 from .systemd.systemd import Systemd
 from .terminal.host import login_shell
 from .terminal.in_pod import run_kubectl_in_pod
-from .terminal.terminal import Kubectl
+from .terminal.terminal import Terminal
 
 OUTSIDE = "outside"
 ADMIN_CONFIG = "/tmp/.admin.conf"  # noqa: S108 - on the simulated workstation
@@ -149,7 +149,7 @@ class Cluster:
         workstation = self.world.add_machine("workstation", OUTSIDE, "a")
         admin = admin_kubeconfig(self.configuration, spec.control_plane_names(), self.installed_at)
         workstation.programs = {
-            "kubectl": (Kubectl, {"kubeconfig": "" if spec.is_bare else admin}),
+            "kubectl": (Terminal, {"kubeconfig": "" if spec.is_bare else admin}),
             "api-client": (ApiClient, {}),
             "installer": (Installer, {"app": spec.app, "objects": spec.objects}),
         }
@@ -276,7 +276,7 @@ class Cluster:
         """Enter a command into the journal and execute it."""
         world = self.world
         line = command.line().removeprefix(f"{ByInstructor.verb} ")
-        number = world.journal.append(world.now, (), CommandGiven(line, command.describe()))
+        number = world.journal.append(world.now, (), CommandGiven(line, command.describe(), command.sender))
         world.because = (number,)
         world.traces.command = 0 if isinstance(command, ByColleague) else number
         command.execute(self)

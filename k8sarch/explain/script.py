@@ -1,7 +1,8 @@
 """The script language of stories, lessons, exercises, tours and experiments, and the runner that plays it.
 
     run 30s                             let time pass
-    until *pod shop/web-*: bound*       let time pass until a change has a sentence that matches
+    until pod_bound key=shop/web-*      let time pass until an event (see events.py) has these fields
+    until *Unauthorized*                or until a line of output or the sentence of a change matches
     mark The zone fails                 label this instant; only experiments show it
     fault power_off machine=worker-2    execute a command, or a line of the shell, and go on at once
     $ kubectl get pods | wc -l          execute any line, and wait for its end
@@ -42,6 +43,7 @@ from k8sarch.cluster import (
 from k8sarch.cluster.commands import StartFault
 from k8sarch.cluster.terminal.typed import begins_program
 
+from .events import EVENTS_BY_NAME
 from .view import ClusterView
 
 # Only these names, so that ${name}, awk's {print} and JSONPath's {end} stay as they are.
@@ -56,7 +58,7 @@ SHELL_LOOP = re.compile(r"[;\n] *do\s")  # tells the shell's `until` from ours
 MACHINE_PATTERN = re.compile(r"^fault .*(?:[*\[]| zone=)")
 FILE_FLAG = re.compile(r"\s(?:-f|--filename)(?:\s+|=)?(\S+)")
 
-POLL_INTERVAL = ms(250)  # between two looks at an awaited command
+POLL_INTERVAL = ms(250)
 COMMAND_TIMEOUT = minutes(10)
 UNTIL_TIMEOUT = seconds(400)
 UNMATCHED_MAX = 10_000  # changes that a later `until` can still match
@@ -77,7 +79,7 @@ class Wait:
 
 @dataclass(frozen=True, slots=True)
 class WaitUntil:
-    """Let time pass until a sentence of a change matches `pattern`, which has wildcards as in the shell."""
+    """Let time pass until a change matches `pattern`; see `matches_until`."""
 
     pattern: str
 
@@ -97,13 +99,18 @@ class Mark:
 
 @dataclass(frozen=True, slots=True)
 class Execute:
-    """Execute `line`, which can contain placeholders. If it `is_awaited`, time passes until it has ended."""
+    """Execute `line`, which can contain placeholders.
+
+    If it `is_awaited`, time passes until it has ended. If it also `is_polled`, that time is rounded up to a
+    multiple of POLL_INTERVAL, in which the first effects of the command happen.
+    """
 
     line: str
     is_awaited: bool = False
+    is_polled: bool = False
 
     def __str__(self) -> str:
-        return f"{PROMPT}{self.line}" if self.is_awaited else self.line
+        return f"{PROMPT}{self.line}" if self.is_awaited and not self.is_polled else self.line
 
     @property
     def depends_on_cluster(self) -> bool:
@@ -130,7 +137,8 @@ Step = Wait | WaitUntil | Mark | Execute
 
 
 def parse_step(line: str, *, awaits: bool = False) -> Step:
-    """Parse one line. `awaits`: wait for the end of a command even without "$ ". Raises CommandError."""
+    """Parse one line. `awaits`: poll for the end of a command without "$ ", as exercises do. Raises
+    CommandError."""
     line = line.strip()
     keyword, _, argument = line.partition(" ")
     if keyword == "run":
@@ -142,7 +150,10 @@ def parse_step(line: str, *, awaits: bool = False) -> Step:
         return WaitUntil(argument)
     if keyword == "mark":
         return Mark(argument)
-    step = Execute(line.removeprefix(PROMPT), is_awaited=awaits or line.startswith(PROMPT))
+    if line.startswith(PROMPT):
+        step = Execute(line.removeprefix(PROMPT), is_awaited=True)
+    else:
+        step = Execute(line, is_awaited=awaits, is_polled=awaits)
     if not step.depends_on_cluster:
         step.parse_command()
     return step
@@ -175,6 +186,16 @@ def list_sentences(fact: Fact) -> list[str]:
     if isinstance(fact, TerminalPrinted | TerminalWrote) and fact.text:
         return [line.rstrip() for line in fact.text.splitlines() if line.strip()]
     return [fact.describe()]
+
+
+def matches_until(pattern: str, change: Change) -> bool:
+    """Whether a change ends `until PATTERN`. The pattern is the name of an event with FIELD=PATTERN for some
+    of its fields, or else a pattern for one of the change's sentences."""
+    name, _, fields = pattern.partition(" ")
+    if event := EVENTS_BY_NAME.get(name):
+        where = dict(field.partition("=")[::2] for field in fields.split())
+        return any(event.select([change], where))
+    return any(fnmatchcase(sentence, pattern) for sentence in list_sentences(change.fact))
 
 
 class Runner:
@@ -215,13 +236,13 @@ class Runner:
             case Wait():
                 self.run_until(self.cluster.now + step.duration)
             case WaitUntil():
-                self._wait_for_sentence(self.fill_placeholders(step.pattern))
+                self._wait_for_match(self.fill_placeholders(step.pattern))
             case Execute():
                 self._unmatched.clear()
                 for line in self._expand(step.line):
                     command = Execute(line, step.is_awaited).parse_command()
                     if step.is_awaited:
-                        output += self._execute_and_wait(command, timeout)
+                        output += self._execute_and_wait(command, timeout, is_polled=step.is_polled)
                     else:
                         self.execute(command)
         return output
@@ -302,14 +323,15 @@ class Runner:
             and fnmatchcase(machine.name, name)
         ]
 
-    def _execute_and_wait(self, command: Command, timeout: int) -> str:
+    def _execute_and_wait(self, command: Command, timeout: int, *, is_polled: bool) -> str:
         """Return the output of the command, or "" if it was interrupted or runs in the background."""
-        typed = typed_in(command.line())
-        deadline = self.cluster.now + timeout
+        cluster, typed = self.cluster, typed_in(command.line())
+        deadline = cluster.now + timeout
         changes = self.execute(command)
-        while self.cluster.now < deadline:
-            self.cluster.run(self.cluster.now + POLL_INTERVAL)
-            changes += self.notify_observers()
+        while True:
+            if is_polled:
+                cluster.run(cluster.now + POLL_INTERVAL)
+                changes += self.notify_observers()
             self._unmatched.extend(changes)
             facts = (change.fact for change in changes)
             outputs = [
@@ -317,22 +339,25 @@ class Runner:
             ]
             if outputs or not typed or typed.endswith("&"):
                 return "".join(outputs)
-            changes = []
-        self.execute(Interrupt(typed))
-        self.run_until(self.cluster.now)
-        return ""
+            if cluster.now >= deadline:
+                self.execute(Interrupt(typed))
+                self.run_until(cluster.now)
+                return ""
+            if not is_polled:
+                cluster.run(deadline, events_max=1)
+            changes = self.notify_observers()
 
-    def _wait_for_sentence(self, pattern: str) -> None:
+    def _wait_for_match(self, pattern: str) -> None:
         """Run one event at a time, so that the clock stops right after the change that matches."""
         deadline = self.cluster.now + UNTIL_TIMEOUT
         first_sentences: list[str] = []
         while True:
             while self._unmatched:
-                sentences = list_sentences(self._unmatched.popleft().fact)
-                if any(fnmatchcase(sentence, pattern) for sentence in sentences):
+                change = self._unmatched.popleft()
+                if matches_until(pattern, change):
                     return
                 if len(first_sentences) < 30:
-                    first_sentences += sentences
+                    first_sentences += list_sentences(change.fact)
             if not self.cluster.run(deadline, events_max=1):
                 heading = f"Nothing matched {pattern!r} in {UNTIL_TIMEOUT // seconds(1)} s. This came first:"
                 raise CommandError("\n".join([heading, *first_sentences]))

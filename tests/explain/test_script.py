@@ -23,7 +23,7 @@ from k8sarch.sandbox.engine.jobs.trial import Trial
 SPEC = {"control_planes": 1, "workers": 2, "zones": 2, "app": "none"}
 SCRIPT = (
     "$ kubectl create deployment web --image=nginx",
-    "until *deployment default/web: 1 of 1 ready*",
+    "until pod_ready key=default/web-*",
     "mark It runs",
     "$ echo {etcd-leader} | awk '{print}'",
     "$ fault power_off zone=b machine=worker-*",
@@ -71,7 +71,7 @@ def test_script_gives_the_same_history_as_a_story_a_lesson_an_exercise_and_a_tou
     play_story(story, player)
 
     exercise = HeadlessCluster.prepare(SPEC)
-    exercise.play(line.removeprefix("$ ") for line in SCRIPT)
+    exercise.play(SCRIPT)
 
     [shot] = json.loads(record_tour(SPEC, (), [(SCRIPT, "cluster", "")]))
 

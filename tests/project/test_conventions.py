@@ -21,7 +21,7 @@ from k8sarch.cluster.faults import FAULTS
 from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.scheduler.plugins import PLUGINS as SCHEDULER_PLUGINS
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.projection.folds import FOLDS, UNDRAWN
+from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.turning_points import EVENTS
 from tests.support.servers import ROOT
 
@@ -235,11 +235,11 @@ def test_no_todo_markers():
     assert left == []
 
 
-def test_only_the_guard_catches_every_exception():
+def test_only_the_guards_catch_every_exception():
     broken = [
         place(path, node)
         for path in python_files("k8sarch", "courses")
-        if path.name != "guard.py"
+        if path.name not in ("guard.py", "pool.py")  # they guard live clusters, and jobs
         for node in ast.walk(tree(path))
         if isinstance(node, ast.ExceptHandler)
         if node.type is None
@@ -286,7 +286,9 @@ def neighbours(path: Path) -> set[str]:
 def test_every_module_of_a_registry_is_registered(folder):
     files = {path.stem: path for path in (ROOT / folder).glob("*.py")}
     named = {name for path in files.values() for name in neighbours(path)}
-    forgotten = sorted(files.keys() - named - {"__init__", "manager"})  # controllers' manager runs the list
+    forgotten = sorted(
+        files.keys() - named - {"__init__", "manager", "headless"}
+    )  # these two run their lists
 
     assert not forgotten, f"not on the list in {folder}/__init__.py: {', '.join(forgotten)}"
 
@@ -321,6 +323,47 @@ def test_page_and_server_know_the_same_scenes_and_turning_points():
     assert events == EVENTS
 
 
+# Facts that are not shown, because their consequences are (a stored object, a new rule), or because only
+# programs read them.
+UNDRAWN = frozenset(
+    {
+        "ApiAnswered",
+        "ApiStreamEnded",
+        "ApiStreamed",
+        "BackendSilent",
+        "CacheFilled",
+        "MoveJudged",
+        "RoundEnded",
+        "TurnCame",
+        "CertificatesExpired",
+        "CertificatesRenewed",
+        "ConnectionFailed",
+        "LogWriteFailed",
+        "ClusterRacked",
+        "ConnectionLost",
+        "ContainerThrottled",
+        "DiskRanShort",
+        "ElectionRepeated",
+        "HistoryCompacted",
+        "ImagePulled",
+        "ImageRemoved",
+        "MemoryRanShort",
+        "NameLookedUp",
+        "NodeReadinessReported",
+        "PlanMade",
+        "Relisted",
+        "RequestTimedOut",
+        "RoutineRefused",
+        "RulesRemoved",
+        "SandboxCreated",
+        "SandboxRemoved",
+        "TerminalPrinted",
+        "TerminalWrote",
+        "VoteGranted",
+    }
+)
+
+
 def facts_declared() -> set[str]:
     """The names of all facts that the cluster can record."""
     return {
@@ -333,7 +376,7 @@ def facts_declared() -> set[str]:
 
 
 def test_every_fact_is_drawn_or_named_as_undrawn():
-    forgotten = sorted(facts_declared() - FOLDS.keys() - UNDRAWN)
+    forgotten = sorted(facts_declared() - {fact.__name__ for fact in FOLDS} - UNDRAWN)
 
     assert not forgotten, "\n".join(forgotten)
 

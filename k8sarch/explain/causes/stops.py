@@ -2,11 +2,14 @@
 
 import re
 
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.facts import CommandGiven, FileChanged, ProcessFailed, ProcessStopped
+from k8sarch.cluster.kernel.journal import Change, F, Fact, has_fact
+from k8sarch.cluster.kubelet.facts import ManifestRejected, PodAccepted, PodKilled
+from k8sarch.cluster.runtime.facts import ImagePullFailed
 
 from ..scope import STATIC_PODS, component_with_manifest
 from .context import Context
-from .records import Records, name_of
+from .records import Records
 from .words import capital, program, sentence_of
 
 STEPS_MAX = 20  # from a stop back to its command
@@ -20,36 +23,41 @@ def last_obstacle(context: Context, address: str) -> int:
     stopped = max(changes.get(address, 0), changes.get(machine, 0))
     if context.world.process(address) is not None or not context.world.machines[machine].power:
         return stopped
-    found = [
-        each
-        for each in records.of_fact("ProcessFailed")
-        if (each.fact.machine, each.fact.process) == (machine, process) and each.number > stopped
+    obstacles: list[Change] = [
+        failure
+        for failure in records.of_fact(ProcessFailed)
+        if (failure.fact.machine, failure.fact.process) == (machine, process) and failure.number > stopped
     ]
     if process in STATIC_PODS:
         pod = f"kube-system/{STATIC_PODS[process]}-{machine}"
-        since = context.change(records.last("PodAccepted", pod=pod))
-        found += [each for each in records.of_fact("PodKilled") if each.fact.pod == pod]
-        found += [
-            each
-            for each in records.of_fact("ImagePullFailed")
-            if each.fact.node == machine and STATIC_PODS[process] in each.fact.image
+        since = context.change(records.last(PodAccepted, pod=pod))
+        obstacles += [kill for kill in records.of_fact(PodKilled) if kill.fact.pod == pod]
+        obstacles += [
+            pull
+            for pull in records.of_fact(ImagePullFailed)
+            if pull.fact.node == machine and STATIC_PODS[process] in pull.fact.image
         ]
-        found = [each for each in found if each.number > max(since, stopped)]
-        for each in reversed(records.of_fact("ManifestRejected")):
-            if component_with_manifest(each.fact.node, each.fact.path) == address:
-                if each.number > max(since, context.world.machines[machine].last_file_change(each.fact.path)):
-                    return each.number
+        obstacles = [obstacle for obstacle in obstacles if obstacle.number > max(since, stopped)]
+        for rejection in reversed(records.of_fact(ManifestRejected)):
+            if component_with_manifest(rejection.fact.node, rejection.fact.path) == address:
+                edited = context.world.machines[machine].last_file_change(rejection.fact.path)
+                if rejection.number > max(since, edited):
+                    return rejection.number
                 break
-    if not found:
+    if not obstacles:
         return stopped
     # In a crash loop the same error repeats, and its first occurrence is closest to the cause.
-    last = max(found, key=lambda each: each.number)
-    return next(each.number for each in found if error_of(each) == error_of(last))
+    last = max(obstacles, key=lambda obstacle: obstacle.number)
+    return next(change.number for change in obstacles if is_same_failure(change.fact, last.fact))
 
 
-def error_of(change: Change) -> str:
-    """Return the error of a change, without the time with which a line of a log begins."""
-    return without_header(getattr(change.fact, "message", "") or change.fact.describe())
+def is_same_failure(first: Fact, second: Fact) -> bool:
+    """Whether two facts report the same failure, whenever it happened and to whichever instance of a pod."""
+    if isinstance(first, ProcessFailed) and isinstance(second, ProcessFailed):
+        return without_header(first.message) == without_header(second.message)
+    if isinstance(first, PodKilled) and isinstance(second, PodKilled):
+        return first.why == second.why
+    return first == second
 
 
 def without_header(line: str) -> str:
@@ -62,42 +70,43 @@ def why_stopped(context: Context, address: str) -> str:
     change = context.records.find(last_obstacle(context, address))
     if change is None or context.world.process(address) is not None:
         return ""
-    causes = causes_of(context.records, change)
-    name, command, file = capital(program(address)), causes.get("CommandGiven"), causes.get("FileChanged")
+    causes = trace_causes(context.records, change)
+    name, file = capital(program(address)), find_nearest(causes, FileChanged)
+    command, failure = find_nearest(causes, CommandGiven), find_nearest(causes, ProcessFailed)
+    kill = find_nearest(causes, PodKilled)
     who, is_typed, line = command.fact.describes.partition(" typed: ") if command else ("", "", "")
     who = who.lower() if is_typed else "somebody"
-    since = f" since {who} {done_to(file, line)} {file.fact.path}" if file else ""
-    match name_of(change):
-        case "ManifestRejected":
+    since = f" since {who} {file_verb(file, line)} {file.fact.path}" if file else ""
+    match change.fact:
+        case ManifestRejected():
             return f"{name} does not run because its manifest has been invalid{since}."
-        case "ImagePullFailed":
-            return f"{name} cannot start, because the image {change.fact.image} cannot be pulled."
-        case "ProcessFailed":
+        case ImagePullFailed(image=image):
+            return f"{name} cannot start, because the image {image} cannot be pulled."
+        case ProcessFailed(message=message):
             fails = f"has failed at every start{since}" if file else "fails when it starts"
-            return sentence_of(f"{name} {fails}: {error_of(change)}")
-        case "ProcessStopped" if (cause := context.records.followed(change)) and cause is causes.get(
-            "ProcessFailed"
-        ):
-            return sentence_of(f"{name} exited with an error: {error_of(cause)}")
-        case "ProcessStopped" | "PodKilled" if file and "PodKilled" in causes:
-            return f"{name} stopped because {who} {done_to(file, line)} its manifest."
-        case "ProcessStopped" if is_typed:
+            return sentence_of(f"{name} {fails}: {without_header(message)}")
+        case ProcessStopped() if failure and failure is context.records.followed(change):
+            return sentence_of(f"{name} exited with an error: {without_header(failure.fact.message)}")
+        case ProcessStopped() | PodKilled() if file and kill:
+            return f"{name} stopped because {who} {file_verb(file, line)} its manifest."
+        case ProcessStopped() if is_typed:
             return f"{name} stopped because {who} typed: {line}"
     return ""
 
 
-def causes_of(records: Records, change: Change | None) -> dict[str, Change]:
-    """Return the nearest change of each kind in the chain that begins with `change`."""
-    found: dict[str, Change] = {}
-    for _ in range(STEPS_MAX):
-        if change is None:
-            break
-        found.setdefault(name_of(change), change)
-        change = records.followed(change)
-    return found
+def trace_causes(records: Records, change: Change) -> list[Change]:
+    """Return the chain that begins with `change`, newest first."""
+    chain = [change]
+    while len(chain) < STEPS_MAX and (cause := records.followed(chain[-1])):
+        chain.append(cause)
+    return chain
 
 
-def done_to(file: Change, line: str) -> str:
+def find_nearest(chain: list[Change], kind: type[F]) -> Change[F] | None:
+    return next((change for change in chain if has_fact(change, kind)), None)
+
+
+def file_verb(file: Change[FileChanged], line: str) -> str:
     """Return the verb for what a typed line did to a file."""
     if file.fact.exists:
         return "changed"

@@ -5,27 +5,38 @@ None of them tells more than the learner can know before the part is done.
 
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
+from typing import cast
 
-from k8sarch.cluster import Change
+from k8sarch.cluster import (
+    Change,
+    CommandGiven,
+    MachineWentDown,
+    ProcessStarted,
+    Say,
+    TerminalPrinted,
+    command_from,
+)
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
 from k8sarch.sandbox.checks.history import is_colleagues, is_own
 
 WRONG_CAUSE = "That is not the cause. Read the evidence again."
 
 
-def _accidents(evidence: Evidence) -> list[Change]:
+def _accidents(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands that began an accident, oldest first."""
     return [
-        each for each in evidence.of("CommandGiven") if is_colleagues(each) and each.at >= evidence.arrival
+        command
+        for command in evidence.of(CommandGiven)
+        if is_colleagues(command) and command.at >= evidence.arrival
     ]
 
 
 def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], count: str = "1") -> PartState:
     """There was another accident, and then `count` of these commands were answered. `lines`: a pattern for
     each."""
-    begun = next((each.at for each in _accidents(evidence) if each.at > since), evidence.at)
+    begun = next((accident.at for accident in _accidents(evidence) if accident.at > since), evidence.at)
     seen: set[str] = set()
-    for change in evidence.of("TerminalPrinted"):
+    for change in evidence.of(TerminalPrinted):
         if change.at > begun:
             seen.update(line for line in lines if fnmatchcase(change.fact.line, line))
         if len(seen) >= int(count):
@@ -41,10 +52,12 @@ def cause_named(
     sentence."""
     right = right_cause(evidence, since, choices)
     answers = [
-        each for each in evidence.of("CommandGiven") if each.at >= since and each.fact.line.startswith("say ")
+        change
+        for change in evidence.of(CommandGiven)
+        if change.at >= since and change.fact.line.startswith("say ")
     ]
-    for change in answers:
-        said = change.fact.describes.removeprefix("You said: ")
+    for change in filter(is_own, answers):
+        said = cast(Say, command_from(change.fact.line)).text
         if right and (renamed or {}).get(said, said) == right:
             return done(change.at, f"{right}.")
     return working(WRONG_CAUSE) if answers else todo("")
@@ -58,25 +71,26 @@ def right_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:
 
 def _line_of_last(evidence: Evidence, at: int) -> str:
     """Return the command of the last accident until the instant `at`, or ""."""
-    return next((each.fact.line for each in reversed(_accidents(evidence)) if each.at <= at), "")
+    return next((accident.fact.line for accident in reversed(_accidents(evidence)) if accident.at <= at), "")
 
 
 def accident_repaired(evidence: Evidence, since: int) -> PartState:
     """The learner ended the last accident, from the menu or by starting the stopped process."""
     repair = _line_of_last(evidence, since).replace("fault ", "heal ", 1)
     tried = [
-        each
-        for each in evidence.of("CommandGiven")
-        if each.at >= since and is_own(each) and each.fact.line.startswith("heal ")
+        command
+        for command in evidence.of(CommandGiven)
+        if command.at >= since and is_own(command) and command.fact.line.startswith("heal ")
     ]
     for change in tried:
         if change.fact.line == repair:
             return done(change.at, "It is repaired.")
-    for change in evidence.of("ProcessStarted", "MachineWentDown"):
-        if change.at < since or f"machine={change.fact.machine} " not in repair:
+    effects: list[Change[ProcessStarted | MachineWentDown]] = evidence.of(ProcessStarted, MachineWentDown)
+    for effect in effects:
+        if effect.at < since or f"machine={effect.fact.machine} " not in repair:
             continue
-        if type(change.fact).__name__ == "MachineWentDown":  # a reboot is more than the repair
+        if isinstance(effect.fact, MachineWentDown):  # a reboot is more than the repair
             break
-        if repair.endswith(f" process={change.fact.process}"):
-            return done(change.at, "It is repaired.")
+        if repair.endswith(f" process={effect.fact.process}"):
+            return done(effect.at, "It is repaired.")
     return working("That repair does not fit the cause.") if tried else todo("")

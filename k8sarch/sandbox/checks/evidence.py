@@ -1,13 +1,14 @@
 """What checks know: the tables when the task was opened, the tables now, and the changes in between."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
-from typing import Any
+from typing import Any, TypeVar
 
-from k8sarch.cluster import Change, Cluster, Document
+from k8sarch.cluster import Change, Cluster, Document, Fact, ObjectStored
 from k8sarch.explain import ClusterView, Scope, StoredObjects
+from k8sarch.explain.events import Event, Patterns
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import Tables
 
@@ -15,6 +16,9 @@ CHANGES_KEPT = 20_000
 # the same as DECISIONS_SIZE_MAX of the journal, which has the same changes
 CHANGES_SIZE_MAX = 8 * 1024 * 1024
 
+
+F = TypeVar("F", bound=Fact)
+Write = Change[ObjectStored]
 
 TO_DO, WORKING, DONE, MISSED = "todo", "working", "done", "missed"
 
@@ -86,8 +90,8 @@ class Evidence:
     before: Tables
     arrival: int
     changes: list[Change] = field(default_factory=list)
-    # name of a fact, or "stored RESOURCE" → its changes
-    kinds: dict[str, list[Change]] = field(default_factory=dict)
+    # class of a fact, or the resource of a stored object → its changes
+    kinds: dict[type[Fact] | str, list[Change[Any]]] = field(default_factory=dict)
     now: Tables = field(default_factory=dict)
     turning_points: dict[str, dict[str, Any]] = field(default_factory=dict)  # all, by number of the change
     # numbers of commands that failed at once and changed nothing
@@ -126,16 +130,15 @@ class Evidence:
             self.make_room()
         self.changes.append(change)
         self.size += change.size
-        name = type(fact).__name__
-        self.kinds.setdefault(name, []).append(change)
-        if name == "ObjectStored":
-            self.kinds.setdefault(f"stored {fact.resource}", []).append(change)
+        self.kinds.setdefault(type(fact), []).append(change)
+        if isinstance(fact, ObjectStored):
+            self.kinds.setdefault(fact.resource, []).append(change)
 
     def make_room(self) -> None:
         """Drop the older half of the kind of changes that uses most memory, or is most frequent. So hours of
         failed requests replace each other, and not the fault that caused them."""
-        most = max(self.kinds.values(), key=lambda kind: (sum(each.size for each in kind), len(kind)))
-        gone = {change.number for change in most[: len(most) // 2 + 1]}
+        largest = max(self.kinds.values(), key=lambda kind: (sum(change.size for change in kind), len(kind)))
+        gone = {change.number for change in largest[: len(largest) // 2 + 1]}
         self.begin_again([change for change in self.changes if change.number not in gone])
 
     def begin_again(self, changes: Iterable[Change]) -> None:
@@ -154,20 +157,31 @@ class Evidence:
         self.turning_points = projection.turning_points.rows
         self.failed = projection.turning_points.failed
 
-    def of(self, *names: str) -> list[Change]:
-        """The changes whose facts have one of these names, oldest first."""
-        found = [change for name in names for change in self.kinds.get(name, ())]
-        return found if len(names) == 1 else sorted(found, key=lambda change: change.number)
+    def of(self, *kinds: type[F]) -> list[Change[F]]:
+        """The changes whose facts have one of these classes, oldest first."""
+        return self._merge(kinds)
 
-    def stored(self, resource: str) -> list[Change]:
-        """The writes of objects of `resource`, oldest first."""
-        return self.of(f"stored {resource}")
+    def find(self, event: Event[F], where: Patterns = ()) -> list[Change[F]]:
+        """The changes of an event whose fields match the patterns, oldest first."""
+        return list(event.select(self.kinds.get(event.kind, ()), where))
+
+    def stored(self, *resources: str) -> list[Write]:
+        """The writes of objects of these resources, oldest first."""
+        return self._merge(resources)
+
+    def _merge(self, kinds: Sequence[type[Fact] | str]) -> list[Change[Any]]:
+        changes = [change for kind in kinds for change in self.kinds.get(kind, ())]
+        return changes if len(kinds) == 1 else sorted(changes, key=lambda change: change.number)
 
     def objects(self, resource: str, pattern: str) -> list[Document] | None:
         """The objects in etcd now whose namespace/name matches the pattern; None if no member runs."""
         if self.view is None or self.view.entries() is None:
             return None
-        return [each for each in self.view.shown(resource) if fnmatchcase(_key(each["metadata"]), pattern)]
+        return [
+            document
+            for document in self.view.shown(resource)
+            if fnmatchcase(_key(document["metadata"]), pattern)
+        ]
 
 
 def _key(metadata: Document) -> str:

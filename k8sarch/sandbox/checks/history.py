@@ -3,24 +3,42 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from k8sarch.cluster import Change, condition_status, typed_in
-from k8sarch.sandbox.checks.evidence import Evidence
+from k8sarch.cluster import (
+    CableCut,
+    CableJoined,
+    Change,
+    CommandGiven,
+    MachineCameUp,
+    MachineWentDown,
+    ProcessFrozen,
+    ProcessStarted,
+    ProcessStopped,
+    ProcessThawed,
+    condition_status,
+    typed_in,
+)
+from k8sarch.sandbox.checks.evidence import Evidence, Write
 from k8sarch.sandbox.projection.commands import is_read_only
 
 NAMES = {"kube-proxy": "kube-proxy", "etcd": "etcd", "api-server": "The API server"}
+StateChange = (
+    ProcessStopped
+    | ProcessFrozen
+    | MachineWentDown
+    | CableCut
+    | ProcessStarted
+    | ProcessThawed
+    | MachineCameUp
+    | CableJoined
+)
 DOWNLOAD = re.compile(r"scp [\w@-]+:\S+ (?!\S*\.kube/config)[^\s:]+")  # unless it replaces the kubeconfig
 
 
-def stored(evidence: Evidence, resource: str, verb: str | None = None) -> Iterator[Change]:
+def stored(evidence: Evidence, resource: str, verb: str | None = None) -> Iterator[Write]:
     """Writes of objects of `resource`, oldest first."""
     for change in evidence.stored(resource):
         if verb is None or change.fact.verb == verb:
             yield change
-
-
-def key_of(change: Change) -> str:
-    """Return namespace/name of the written object."""
-    return f"{change.fact.namespace}/{change.fact.name}" if change.fact.namespace else change.fact.name
 
 
 def app_of(workload: str) -> str:
@@ -28,19 +46,19 @@ def app_of(workload: str) -> str:
     return workload.rpartition("/")[2]
 
 
-def belongs(change: Change, workload: str) -> bool:
+def belongs(change: Write, workload: str) -> bool:
     """Whether the written pod belongs to the workload."""
     namespace, _, name = workload.partition("/")
     return change.fact.namespace == namespace and change.fact.name.startswith(f"{name}-")
 
 
-def pods_deleted_by_hand(evidence: Evidence, workload: str = "") -> list[Change]:
+def pods_deleted_by_hand(evidence: Evidence, workload: str = "") -> list[Write]:
     """Return the write with which a person deleted each pod of the workload, or of any workload; oldest
     first.
 
     Counts writes instead of commands, because a command with a wrong name deletes nothing.
     """
-    first: dict[str, Change] = {}
+    first: dict[str, Write] = {}
     for change in stored(evidence, "pods"):
         metadata = change.fact.document["metadata"]
         if change.fact.verb == "deleted" or metadata.get("deletionTimestamp"):
@@ -56,25 +74,22 @@ def outages(evidence: Evidence, process: str) -> list[tuple[str, int, int | None
     """Return (machine, start, end or None) of the times at which a process was killed, frozen, or without
     power."""
     open_since: dict[str, int] = {}
-    found: list[tuple[str, int, int | None]] = []
-    for change in evidence.of(
-        "ProcessStopped",
-        "ProcessFrozen",
-        "ProcessStarted",
-        "ProcessThawed",
-        "MachineWentDown",
-        "MachineCameUp",
-    ):
-        fact, name = change.fact, type(change.fact).__name__
+    finished: list[tuple[str, int, int | None]] = []
+    changes: list[Change[StateChange]] = evidence.of(
+        ProcessStopped, ProcessFrozen, ProcessStarted, ProcessThawed, MachineWentDown, MachineCameUp
+    )
+    for change in changes:
+        fact = change.fact
         if getattr(fact, "process", process) != process:
             continue
-        if name == "MachineCameUp" and f"{fact.machine}/{process}" in evidence.now.get("components", ()):
+        is_component = f"{fact.machine}/{process}" in evidence.now.get("components", ())
+        if isinstance(fact, MachineCameUp) and is_component:
             continue  # the process starts later
-        if name in ("ProcessStopped", "ProcessFrozen", "MachineWentDown"):
+        if isinstance(fact, ProcessStopped | ProcessFrozen | MachineWentDown):
             open_since.setdefault(fact.machine, change.at)
         elif fact.machine in open_since:
-            found.append((fact.machine, open_since.pop(fact.machine), change.at))
-    return found + [(machine, since, None) for machine, since in open_since.items()]
+            finished.append((fact.machine, open_since.pop(fact.machine), change.at))
+    return finished + [(machine, since, None) for machine, since in open_since.items()]
 
 
 def finished_outages(evidence: Evidence, process: str) -> list[tuple[str, int, int]]:
@@ -111,15 +126,15 @@ def replacements(evidence: Evidence, pods: Iterable[str]) -> list[tuple[str, str
     """Return (old, new) for each of `pods` that was replaced, as the map pairs them."""
     rows = evidence.now["pods"]
     successors = {row["replaces"]: key for key, row in rows.items() if row["replaces"]}
-    found = [(old, rows.get(old, {}).get("replaced") or successors.get(old)) for old in sorted(pods)]
-    return [(old, new) for old, new in found if new]
+    pairs = [(old, rows.get(old, {}).get("replaced") or successors.get(old)) for old in sorted(pods)]
+    return [(old, new) for old, new in pairs if new]
 
 
-def bindings(evidence: Evidence, workload: str) -> Iterator[Change]:
+def bindings(evidence: Evidence, workload: str) -> Iterator[Write]:
     """Yield the write that assigned a node to each pod of the workload, oldest first."""
     seen: set[str] = set()
     for change in stored(evidence, "pods", "updated"):
-        key = key_of(change)
+        key = change.fact.key
         if belongs(change, workload) and change.fact.document["spec"].get("nodeName") and key not in seen:
             seen.add(key)
             yield change
@@ -131,26 +146,19 @@ def listed(names: Iterable[str]) -> str:
     return f"{', '.join(all_but_last)} and {last}" if all_but_last else last
 
 
-def unknowns(evidence: Evidence, machine: str) -> Iterator[Change]:
-    """Yield the writes that set the machine's node to Ready=Unknown, oldest first."""
-    for change in stored(evidence, "nodes"):
-        if key_of(change) == machine and condition_status(change.fact.document, "Ready") == "Unknown":
-            yield change
-
-
 # The learner, and the instants at which something was so
 
 
-def learners_commands(evidence: Evidence) -> list[Change]:
+def learners_commands(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands with which the learner changed the cluster, oldest first."""
     return [change for change in commands(evidence) if is_own(change)]
 
 
-def commands(evidence: Evidence) -> list[Change]:
+def commands(evidence: Evidence) -> list[Change[CommandGiven]]:
     """Return the commands that changed the cluster, oldest first."""
     return [
         change
-        for change in evidence.of("CommandGiven")
+        for change in evidence.of(CommandGiven)
         if not is_read_only(change.fact.line) and change.number not in evidence.failed
     ]
 
@@ -161,14 +169,14 @@ def is_inspection(line: str) -> bool:
     return is_read_only(line) or typed.startswith("kubectl exec ") or DOWNLOAD.fullmatch(typed) is not None
 
 
-def is_own(command: Change) -> bool:
+def is_own(command: Change[CommandGiven]) -> bool:
     """Whether the learner gave the command, and not an instructor or, before, a colleague."""
-    return command.fact.describes.startswith("You ")
+    return command.fact.sender == "learner"
 
 
 def is_colleagues(change: Change) -> bool:
     """Whether this is a command that the cluster's own spec contains; see ClusterSpec."""
-    return type(change.fact).__name__ == "CommandGiven" and change.fact.describes.startswith("A colleague")
+    return isinstance(change.fact, CommandGiven) and change.fact.sender == "colleague"
 
 
 def is_learners(evidence: Evidence, at: int) -> bool:
@@ -194,14 +202,16 @@ def counts(evidence: Evidence, workload: str) -> Iterator[tuple[int, int, int]]:
     being deleted is not ready."""
     ready: set[str] = set()
     desired = 0
-    for change in evidence.of("stored deployments", "stored pods"):
+    for change in evidence.stored("deployments", "pods"):
         document, is_gone = change.fact.document, change.fact.verb == "deleted"
-        if key_of(change) == workload and change.fact.resource == "deployments":
+        if change.fact.key == workload and change.fact.resource == "deployments":
             desired = 0 if is_gone else document["spec"].get("replicas", 1)
         elif belongs(change, workload) and change.fact.resource == "pods":
             is_gone = is_gone or "deletionTimestamp" in document["metadata"]
-            is_ready = condition_status(document, "Ready") == "True" and not is_gone
-            (ready.add if is_ready else ready.discard)(key_of(change))
+            if condition_status(document, "Ready") == "True" and not is_gone:
+                ready.add(change.fact.key)
+            else:
+                ready.discard(change.fact.key)
         else:
             continue
         yield change.at, len(ready), desired
@@ -220,6 +230,8 @@ def program(process: str) -> str:
 
 def restarted(evidence: Evidence, process: str, since: int, machine: str = "") -> int | None:
     """Return the instant, from `since` on, at which the process began to run again, or None."""
-    found = [until for place, _, until in outages(evidence, process) if machine in ("", place)]
-    ended = [until for until in found if until is not None]
-    return max(ended) if len(ended) == len(found) and found and max(ended) >= since else None
+    ends = [until for place, _, until in outages(evidence, process) if machine in ("", place)]
+    if not ends or None in ends:
+        return None
+    last_end = max(filter(None, ends), default=0)
+    return last_end if last_end >= since else None

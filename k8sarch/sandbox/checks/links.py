@@ -10,15 +10,42 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from k8sarch.cluster import Change, machine_of
-from k8sarch.sandbox.checks.evidence import Evidence
-from k8sarch.sandbox.checks.general import matching
-from k8sarch.sandbox.checks.history import app_of, is_colleagues, key_of, listed, plural
+from k8sarch.cluster import (
+    CableCut,
+    CableJoined,
+    CertificatesExpired,
+    Change,
+    CommandGiven,
+    ContainerStarted,
+    ElectionStarted,
+    EvictionScheduled,
+    LeaderElected,
+    LeaderLost,
+    MachineCameUp,
+    MachineWentDown,
+    NodeSilent,
+    ObjectStored,
+    PlanMade,
+    PodScheduledTo,
+    ProcessFrozen,
+    ProcessStarted,
+    ProcessStopped,
+    ProcessThawed,
+    RequestFailed,
+    SandboxCreated,
+    SandboxRemoved,
+    has_fact,
+    machine_of,
+    transitions,
+)
+from k8sarch.explain import events
+from k8sarch.explain.events import Event
+from k8sarch.sandbox.checks.evidence import Evidence, F
+from k8sarch.sandbox.checks.history import StateChange, app_of, is_colleagues, listed, plural
 
 CAUSES_MAX = 5_000  # changes to check for one link; a whole lesson has fewer
-WRITES = ("ObjectStored", "RoutineStored")
-ENDED = ("ProcessStopped", "ProcessFrozen", "MachineWentDown", "CableCut")
-BEGAN = ("ProcessStarted", "ProcessThawed", "MachineCameUp", "CableJoined")
+ENDED: tuple[type[StateChange], ...] = (ProcessStopped, ProcessFrozen, MachineWentDown, CableCut)
+BEGAN: tuple[type[StateChange], ...] = (ProcessStarted, ProcessThawed, MachineCameUp, CableJoined)
 FAULTS = ("fault ", "heal ")
 FIELD = re.compile(r"\{(\w+)\}")
 SPANS = ("delay", "grace", "took", "wait")  # fields in microseconds
@@ -41,58 +68,56 @@ Find = Callable[[int], Change | None]
 
 class Causes:
     """A change and its recorded causes, newest first. Causes from before the learner's arrival are included
-    only if a chain may begin with one of them; see `is_beginning`."""
+    only if a chain may begin with one of them; see `_is_beginning`."""
 
     def __init__(self, find: Find, evidence: Evidence, change: Change) -> None:
         self.find = find
         self.evidence = evidence
         self.change = change
-        found = {change.number: change}
+        by_number = {change.number: change}
         waiting = [change]
-        given = (
-            each.at for each in evidence.of("CommandGiven", "CertificatesExpired") if _is_beginning(each)
+        starts = (
+            start.at for start in evidence.of(CommandGiven, CertificatesExpired) if _is_beginning(start)
         )
-        oldest = min(given, default=evidence.arrival)
-        for here in waiting:
-            for number in here.because:
+        oldest = min(starts, default=evidence.arrival)
+        for effect in waiting:
+            for number in effect.because:
                 parent = find(number)
-                if parent is not None and parent.at >= oldest and len(found) < CAUSES_MAX:
-                    if number not in found:
+                if parent is not None and parent.at >= oldest and len(by_number) < CAUSES_MAX:
+                    if number not in by_number:
                         waiting.append(parent)
-                    found[number] = parent
-        if not any(map(_is_beginning, found.values())):
-            found = {number: each for number, each in found.items() if each.at >= evidence.arrival}
-        self.found = found
-        self.changes = [found[number] for number in sorted(found, reverse=True)]
+                    by_number[number] = parent
+        if not any(map(_is_beginning, by_number.values())):
+            by_number = {number: cause for number, cause in by_number.items() if cause.at >= evidence.arrival}
+        self.by_number = by_number
+        self.changes = [by_number[number] for number in sorted(by_number, reverse=True)]
 
-    def changes_of(self, name: str) -> Iterator[Change]:
-        """Yield the changes whose facts have that name, newest first."""
-        return (change for change in self.changes if type(change.fact).__name__ == name)
-
-    def last(self, *names: str, **fields: Any) -> Change | None:
-        """Return the newest change whose fact has one of these names and these values."""
+    def last(self, *kinds: type[F], **fields: Any) -> Change[F] | None:
+        """Return the newest change whose fact has one of these classes and these values."""
         for change in self.changes:
-            if type(change.fact).__name__ in names and all(
+            if has_fact(change, *kinds) and all(
                 getattr(change.fact, name, None) == value for name, value in fields.items()
             ):
                 return change
         return None
 
-    def write(self, resource: str, *did: str) -> Change | None:
-        """Return the newest write of an object of `resource` whose description contains one of `did`."""
-        writes = (each for each in self.changes if type(each.fact).__name__ in WRITES)
-        found = (each for each in writes if each.fact.resource == resource)
-        return next((each for each in found if any(what in each.fact.what for what in did)), None)
+    def last_event(self, *wanted: Event[F]) -> Change[F] | None:
+        """Return the newest change of one of these events."""
+        for change in self.changes:
+            for event in wanted:
+                if event.matches(change):
+                    return change
+        return None
 
-    def parent(self, change: Change, name: str) -> Change | None:
-        """Return the direct cause of `change` whose fact has that name."""
-        parents = (self.found.get(number) for number in change.because)
-        return next((each for each in parents if each is not None and type(each.fact).__name__ == name), None)
+    def parent(self, change: Change, kind: type[F]) -> Change[F] | None:
+        """Return the direct cause of `change` whose fact has that class."""
+        parents = (self.by_number.get(number) for number in change.because)
+        return next((parent for parent in parents if parent is not None and has_fact(parent, kind)), None)
 
 
 def _is_beginning(change: Change) -> bool:
     """Whether a chain may begin with this change although it happened before the learner's arrival."""
-    return is_colleagues(change) or type(change.fact).__name__ == "CertificatesExpired"
+    return is_colleagues(change) or isinstance(change.fact, CertificatesExpired)
 
 
 def _link_at(change: Change, message: str) -> Link:
@@ -100,34 +125,53 @@ def _link_at(change: Change, message: str) -> Link:
     return Link(f"{message}.", change.at, change)
 
 
+FindLink = Callable[[Causes], Link | None]
+
+
+def link_to(*wanted: Event[F]) -> Callable[[Callable[[F], str]], FindLink]:
+    """Turn a function that puts a fact into words into one that finds the link of the newest such event."""
+
+    def decorate(describe: Callable[[F], str]) -> FindLink:
+        def find_link(causes: Causes) -> Link | None:
+            change = causes.last_event(*wanted)
+            return None if change is None else _link_at(change, describe(change.fact))
+
+        find_link.__name__, find_link.__doc__ = describe.__name__, describe.__doc__
+        return find_link
+
+    return decorate
+
+
 # What the learner did
 
 
 def command(causes: Causes) -> Link | None:
     """The last command to the cluster that is not a fault."""
-    commands = (each for each in causes.changes if type(each.fact).__name__ == "CommandGiven")
-    asked = (each for each in commands if not each.fact.line.removeprefix("instructor ").startswith(FAULTS))
-    return next((_link_at(each, each.fact.describe()) for each in asked), None)
+    for cause in causes.changes:
+        fact = cause.fact
+        if isinstance(fact, CommandGiven) and not fact.line.removeprefix("instructor ").startswith(FAULTS):
+            return _link_at(cause, fact.describe())
+    return None
 
 
 def fault(causes: Causes) -> Link | None:
     """The command that stopped a process, or cut a machine's power or cable. For a process that was
     restarted, it is the command that had stopped it."""
-    ended = causes.last(*ENDED)
+    ended: Change | None = causes.last(*ENDED)
     if ended is None and (over := _outage(causes)):
         ended = over[0]
     return None if ended is None else _act_behind(causes, ended)
 
 
-def _end_before(evidence: Evidence, began: Change) -> Change | None:
+def _end_before(evidence: Evidence, began: Change[StateChange]) -> Change | None:
     """Return the change that had stopped the process or machine that started again."""
-    ends = [each for each in evidence.of(*ENDED) if _place_of(each) == _place_of(began)]
-    ends += matching(evidence.of("MachineWentDown"), {"machine": began.fact.machine})
-    earlier = (each for each in ends if each.number < began.number)
-    return max(earlier, key=lambda each: each.number, default=None)
+    ends = [end for end in evidence.of(*ENDED) if _affected_program(end) == _affected_program(began)]
+    ends += [cut for cut in evidence.of(MachineWentDown) if cut.fact.machine == began.fact.machine]
+    earlier = (end for end in ends if end.number < began.number)
+    return max(earlier, key=lambda end: end.number, default=None)
 
 
-def _place_of(change: Change) -> tuple[str, str]:
+def _affected_program(change: Change[StateChange]) -> tuple[str, str]:
     """Return the machine and the process whose state changed; no process for the machine itself."""
     fact = change.fact
     return fact.machine, getattr(fact, "process", "")
@@ -135,7 +179,7 @@ def _place_of(change: Change) -> tuple[str, str]:
 
 def _act_behind(causes: Causes, change: Change) -> Link | None:
     """Return the command that caused a change of state."""
-    act = Causes(causes.find, causes.evidence, change).last("CommandGiven")
+    act = Causes(causes.find, causes.evidence, change).last(CommandGiven)
     return None if act is None else _link_at(change, act.fact.describe())._replace(is_fixed=True)
 
 
@@ -146,14 +190,14 @@ def _outage(causes: Causes) -> tuple[Change, Change] | None:
     return None if began is None or ended is None else (ended, began)
 
 
-def _thawed_scheduler(causes: Causes) -> Change | None:
+def _thawed_scheduler(causes: Causes) -> Change[ProcessThawed] | None:
     """Return the change that resumed the scheduler between the creation of a pod and its binding. It is not
     a recorded cause, because the scheduler then reads messages that were sent while it was frozen."""
-    created, chosen = causes.write("pods", "created"), causes.last("PodScheduledTo")
+    created, chosen = causes.last_event(events.POD_CREATED), causes.last(PodScheduledTo)
     if created is None or chosen is None:
         return None
-    thawed = matching(causes.evidence.of("ProcessThawed"), {"process": "scheduler"})
-    return next((each for each in thawed if created.number < each.number < chosen.number), None)
+    thawed = (thaw for thaw in causes.evidence.of(ProcessThawed) if thaw.fact.process == "scheduler")
+    return next((thaw for thaw in thawed if created.number < thaw.number < chosen.number), None)
 
 
 # Workloads
@@ -161,115 +205,91 @@ def _thawed_scheduler(causes: Causes) -> Change | None:
 
 def replicaset_scaled(causes: Causes) -> Link | None:
     """The Deployment controller set the number of pods of a ReplicaSet."""
-    written = causes.write("replicasets", "created", "scaled from")
-    plan = None if written is None else causes.parent(written, "PlanMade")
+    written = causes.last_event(events.REPLICASET_SCALED)
+    plan = None if written is None else causes.parent(written, PlanMade)
     if written is None or plan is None:
         return None
     app = app_of(plan.fact.key)
-    if written.fact.verb == "created":
+    scaled = written.fact.find(transitions.Scaled)
+    if scaled is None:
         pods = plural(written.fact.document["spec"]["replicas"], "pod")
-        return _link_at(
-            written, f"The Deployment controller created a ReplicaSet for {app}, which asks for {pods}"
-        )
-    scaled = written.fact.what.removeprefix("scaled ")
-    return _link_at(written, f"The Deployment controller scaled the ReplicaSet of {app} {scaled}")
+        action = f"created a ReplicaSet for {app}, which asks for {pods}"
+    else:
+        action = f"scaled the ReplicaSet of {app} from {scaled.before} to {scaled.after}"
+    return _link_at(written, f"The Deployment controller {action}")
 
 
 def pod_created(causes: Causes) -> Link | None:
     """The ReplicaSet controller counted its pods and created one."""
-    created = causes.write("pods", "created")
-    plan = None if created is None else causes.parent(created, "PlanMade")
+    created = causes.last_event(events.POD_CREATED)
+    plan = None if created is None else causes.parent(created, PlanMade)
     if created is None or plan is None:
         return None
     _, wanted, counted = plan.fact.compared[0]
-    message = f"The ReplicaSet controller counted {counted} of {wanted} pods and created {key_of(created)}"
+    message = f"The ReplicaSet controller counted {counted} of {wanted} pods and created {created.fact.key}"
     return _link_at(created, message)
 
 
-def pod_bound(causes: Causes) -> Link | None:
+@link_to(events.POD_BOUND)
+def pod_bound(fact: ObjectStored) -> str:
     """The scheduler assigned a node to a pod."""
-    bound = causes.write("pods", "bound to")
-    if bound is None:
-        return None
-    return _link_at(bound, f"The scheduler {bound.fact.what.replace('bound', f'bound {key_of(bound)}', 1)}")
+    return f"The scheduler bound {fact.key} to {fact.node_name}"
 
 
-def sandbox_created(causes: Causes) -> Link | None:
+@link_to(events.SANDBOX_CREATED)
+def sandbox_created(fact: SandboxCreated) -> str:
     """A kubelet found a pod for its node and prepared it."""
-    created = causes.last("SandboxCreated")
-    if created is None:
-        return None
-    node, pod = created.fact.node, created.fact.pod
-    return _link_at(created, f"The kubelet of {node} saw the name of its node in {pod} and prepared the pod")
+    return f"The kubelet of {fact.node} saw the name of its node in {fact.pod} and prepared the pod"
 
 
-def container_started(causes: Causes) -> Link | None:
+@link_to(events.CONTAINER_STARTED)
+def container_started(fact: ContainerStarted) -> str:
     """A runtime started a container."""
-    started = causes.last("ContainerStarted")
-    if started is None:
-        return None
-    node, pod = started.fact.node, started.fact.pod
-    return _link_at(started, f"The runtime of {node} started the container of {pod}")
+    return f"The runtime of {fact.node} started the container of {fact.pod}"
 
 
-def pod_marked(causes: Causes) -> Link | None:
+@link_to(events.POD_MARKED, events.POD_REMOVED)
+def pod_marked(fact: ObjectStored) -> str:
     """A pod was marked for deletion."""
-    marked = causes.write("pods", "marked for deletion", "gone for good")
-    if marked is None:
-        return None
-    if marked.fact.verb == "deleted":
-        return _link_at(marked, f"The API server removed {key_of(marked)} at once")
-    return _link_at(marked, f"The API server marked {key_of(marked)} for deletion")
+    if fact.verb == "deleted":
+        return f"The API server removed {fact.key} at once"
+    return f"The API server marked {fact.key} for deletion"
 
 
-def pod_stopped(causes: Causes) -> Link | None:
+@link_to(events.POD_STOPPED)
+def pod_stopped(fact: SandboxRemoved) -> str:
     """A pod was stopped on its machine, and its address is gone."""
-    removed = causes.last("SandboxRemoved")
-    if removed is None:
-        return None
-    message = f"The kubelet of {removed.fact.node} stopped {removed.fact.pod}, and its address was gone"
-    return _link_at(removed, message)
+    return f"The kubelet of {fact.node} stopped {fact.pod}, and its address was gone"
 
 
 # A worker that is not heard from
 
 
-def node_silent(causes: Causes) -> Link | None:
+@link_to(events.NODE_SILENT)
+def node_silent(fact: NodeSilent) -> str:
     """The node controller received no sign of life from a node during its grace period."""
-    silent = causes.last("NodeSilent")
-    if silent is None:
-        return None
-    wait = silent.fact.grace // 1_000_000
-    return _link_at(silent, f"The node controller heard nothing from {silent.fact.node} for {wait} s")
+    return f"The node controller heard nothing from {fact.node} for {fact.grace // 1_000_000} s"
 
 
-def node_unknown(causes: Causes) -> Link | None:
+@link_to(events.NODE_UNKNOWN)
+def node_unknown(fact: ObjectStored) -> str:
     """The node controller marked a node as Unknown."""
-    unknown = causes.write("nodes", "Ready is Unknown")
-    return (
-        None
-        if unknown is None
-        else _link_at(unknown, f"The node controller marked {unknown.fact.name} as Unknown")
-    )
+    return f"The node controller marked {fact.name} as Unknown"
 
 
-def node_tainted(causes: Causes) -> Link | None:
+@link_to(events.NODE_TAINTED)
+def node_tainted(fact: ObjectStored) -> str:
     """The node controller tainted a node, so that its pods leave."""
-    tainted = causes.write("nodes", ":NoExecute")
-    if tainted is None:
-        return None
-    message = f"The node controller gave {tainted.fact.name} a taint that asks its pods to leave"
-    return _link_at(tainted, message)
+    return f"The node controller gave {fact.name} a taint that asks its pods to leave"
 
 
 def pod_evicted(causes: Causes) -> Link | None:
     """A pod was deleted when its toleration ended."""
-    marked, timer = causes.write("pods", "marked for deletion"), causes.last("EvictionScheduled")
+    marked, timer = causes.last_event(events.POD_MARKED), causes.last(EvictionScheduled)
     if marked is None or timer is None:
         return None
     wait = timer.fact.wait // 1_000_000
-    node = marked.fact.document["spec"]["nodeName"]
-    message = f"The taint eviction controller waited {wait} s and deleted the pod on {node}"
+    message = f"The taint eviction controller waited {wait} s and deleted the pod on {marked.fact.node_name}"
     return _link_at(marked, message)
 
 
@@ -279,8 +299,8 @@ def pod_evicted(causes: Causes) -> Link | None:
 def endpoint_removed(causes: Causes) -> Link | None:
     """The EndpointSlice controller had removed the pod of a failed request, because it was deleted."""
     failed, marked = (
-        causes.last("RequestFailed"),
-        causes.write("pods", "marked for deletion", "gone for good"),
+        causes.last_event(events.REQUEST_FAILED),
+        causes.last_event(events.POD_MARKED, events.POD_REMOVED),
     )
     if failed is None or marked is None:
         return None
@@ -288,14 +308,14 @@ def endpoint_removed(causes: Causes) -> Link | None:
     for slice_ in causes.evidence.stored("endpointslices"):
         if marked.number < slice_.number < failed.number:
             behind = Causes(causes.find, causes.evidence, slice_)
-            if marked.number in behind.found:
+            if marked.number in behind.by_number:
                 return _link_at(slice_, message)
     return None
 
 
 def rules_kept(causes: Causes) -> Link | None:
     """kube-proxy did not update the rules of its node when the EndpointSlice changed."""
-    failed, ended = causes.last("RequestFailed"), causes.last(*ENDED, process="kube-proxy")
+    failed, ended = causes.last_event(events.REQUEST_FAILED), causes.last(*ENDED, process="kube-proxy")
     removed = endpoint_removed(causes)
     if failed is None or ended is None or removed is None:
         return None
@@ -305,68 +325,50 @@ def rules_kept(causes: Causes) -> Link | None:
     return Link(f"{message}.", removed.at + 1, removed.change)
 
 
-def request_failed(causes: Causes) -> Link | None:
+@link_to(events.REQUEST_FAILED)
+def request_failed(fact: RequestFailed) -> str:
     """A request followed a rule to a pod that was gone."""
-    failed = causes.last("RequestFailed")
-    if failed is None:
-        return None
-    return _link_at(
-        failed, f"A request followed the rules of {failed.fact.by} to {failed.fact.at_pod} and failed"
-    )
+    return f"A request followed the rules of {fact.by} to {fact.at_pod} and failed"
 
 
 # Leaders
 
 
-def leader_missed(causes: Causes) -> Link | None:
+@link_to(events.LEADER_LOST)
+def leader_missed(fact: LeaderLost) -> str:
     """A member of etcd missed its leader's heartbeats."""
-    lost = causes.last("LeaderLost")
-    return None if lost is None else _link_at(lost, lost.fact.describe())
+    return fact.describe()
 
 
-def votes_asked(causes: Causes) -> Link | None:
+@link_to(events.VOTES_ASKED)
+def votes_asked(fact: ElectionStarted) -> str:
     """A member of etcd asked the others whether it would win an election."""
-    asked = causes.last("ElectionStarted", pre=True)
-    if asked is None:
-        return None
-    member, term = machine_of(asked.fact.member), asked.fact.term
-    return _link_at(asked, f"etcd on {member} asked the others whether they would vote for it in term {term}")
+    member = machine_of(fact.member)
+    return f"etcd on {member} asked the others whether they would vote for it in term {fact.term}"
 
 
-def election_started(causes: Causes) -> Link | None:
+@link_to(events.ELECTION_STARTED)
+def election_started(fact: ElectionStarted) -> str:
     """A member of etcd started an election."""
-    stood = causes.last("ElectionStarted", pre=False)
-    if stood is None:
-        return None
-    member, term = machine_of(stood.fact.member), stood.fact.term
-    return _link_at(stood, f"etcd on {member} stood for election in term {term} and voted for itself")
+    return f"etcd on {machine_of(fact.member)} stood for election in term {fact.term} and voted for itself"
 
 
-def votes_given(causes: Causes) -> Link | None:
+@link_to(events.LEADER_ELECTED)
+def votes_given(fact: LeaderElected) -> str:
     """Other members of etcd voted for the one that won."""
-    elected = causes.last("LeaderElected")
-    if elected is None:
-        return None
-    fact = elected.fact
     others = listed(machine_of(voter) for voter in fact.voters if voter != fact.member)
-    return _link_at(elected, f"etcd on {others} voted for {machine_of(fact.member)}")
+    return f"etcd on {others} voted for {machine_of(fact.member)}"
 
 
-def leader_elected(causes: Causes) -> Link | None:
+@link_to(events.LEADER_ELECTED)
+def leader_elected(fact: LeaderElected) -> str:
     """A member of etcd got a majority."""
-    elected = causes.last("LeaderElected")
-    if elected is None:
-        return None
-    fact = elected.fact
-    message = (
-        f"etcd on {machine_of(fact.member)} had {fact.votes} of {fact.members} votes and became the leader"
-    )
-    return _link_at(elected, message)
+    return f"etcd on {machine_of(fact.member)} had {fact.votes} of {fact.members} votes and became the leader"
 
 
 def lease_unrenewed(causes: Causes) -> Link | None:
     """The former leader did not renew its Lease, and the others waited until it ran out."""
-    taken, ended = causes.last("LeadershipAcquired"), causes.last(*ENDED)
+    taken, ended = causes.last_event(events.LEASE_TAKEN), causes.last(*ENDED)
     if taken is None or ended is None:
         return None
     program = taken.fact.leader.rpartition("/")[2]
@@ -378,11 +380,11 @@ def lease_unrenewed(causes: Causes) -> Link | None:
 
 def lease_taken(causes: Causes) -> Link | None:
     """A process took the Lease: the one in question, or the one that made a later plan."""
-    taken, plan = causes.last("LeadershipAcquired"), causes.last("PlanMade")
+    taken, plan = causes.last_event(events.LEASE_TAKEN), causes.last(PlanMade)
     if taken is None and plan is not None:
-        terms = causes.evidence.of("LeadershipAcquired")
-        mine = [each for each in terms if each.fact.leader == plan.fact.by and each.number < plan.number]
-        taken = mine[-1] if mine else None
+        terms = causes.evidence.find(events.LEASE_TAKEN)
+        own_terms = [term for term in terms if term.fact.leader == plan.fact.by and term.number < plan.number]
+        taken = own_terms[-1] if own_terms else None
     if taken is None:
         return None
     machine, _, program = taken.fact.leader.partition("/")
@@ -394,7 +396,7 @@ def lease_taken(causes: Causes) -> Link | None:
 
 @dataclass(frozen=True, slots=True)
 class RecordedLink:
-    """A link that a lesson defines: the newest cause whose fact has this class and matches. `where`: a
+    """A link that a lesson defines: the newest cause that is the event `fact` and matches. `where`: a
     pattern for each field. `message`: a sentence with fields of the fact in braces, or "" for the fact's
     own. `is_condition`: it only has to be earlier, such as a rule that allowed what came next. The journal
     does not record such conditions as causes."""
@@ -405,31 +407,37 @@ class RecordedLink:
     is_condition: bool = False
 
     def __call__(self, causes: Causes) -> Link | None:
-        changes = causes.changes_of(self.fact)
+        candidates = causes.changes
         if self.is_condition:
-            evidence, later = causes.evidence, causes.change.number
-            earlier = (each for each in reversed(evidence.of(self.fact)) if each.number < later)
-            changes = (each for each in earlier if each.at >= evidence.arrival)
-        found = next(matching(changes, self.where), None)
-        return None if found is None else _link_at(found, self._sentence(found).removesuffix("."))
+            candidates = [
+                change
+                for change in reversed(causes.evidence.find(self.event))
+                if change.number < causes.change.number and change.at >= causes.evidence.arrival
+            ]
+        newest = next(self.event.select(candidates, self.where), None)
+        return None if newest is None else _link_at(newest, self._describe(newest).removesuffix("."))
+
+    @property
+    def event(self) -> Event[Any]:
+        return events.find_event(self.fact)
 
     def effects(self, evidence: Evidence) -> Iterator[Change]:
         """The recorded changes of this kind, oldest first."""
-        return matching(evidence.of(self.fact), self.where)
+        return iter(evidence.find(self.event, self.where))
 
-    def _sentence(self, change: Change) -> str:
-        return FIELD.sub(lambda field: _in_words(change, field[1]), self.message) or change.fact.describe()
+    def _describe(self, change: Change) -> str:
+        return (
+            FIELD.sub(lambda field: _format_field(change, field[1]), self.message) or change.fact.describe()
+        )
 
 
-def _in_words(change: Change, name: str) -> str:
-    """Return the text of a fact's field for a sentence. `key` is the namespace/name of a stored object."""
-    if name == "key":
-        return key_of(change)
+def _format_field(change: Change, name: str) -> str:
+    """Return the text of a fact's field for a sentence."""
     value: Any = getattr(change.fact, name, "")
     return f"{value // 1_000_000} s" if name in SPANS else str(value)
 
 
-LINKS: dict[str, Callable[[Causes], Link | None]] = {
+LINKS: dict[str, FindLink] = {
     link.__name__: link
     for link in (
         command,

@@ -68,6 +68,15 @@ def test_power_cut_has_the_expected_turning_points():
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
 
 
+@pytest.mark.parametrize("status", ["Unknown", "True"])
+def test_other_condition_of_a_node_says_nothing_about_its_readiness(status):
+    patch = json.dumps({"status": {"conditions": [{"type": "StorageReady", "status": status}]}})
+
+    rows = rows_after((f"kubectl patch node worker-1 --subresource=status -p '{patch}'", 1))
+
+    assert [row["event"] for row in rows] == ["command"]
+
+
 def test_captions_of_the_home_page_follow_the_flags():
     flag = "s/--leader-elect=true/--node-monitor-grace-period=30s/"
     edit = f"sed -i {flag} /etc/kubernetes/manifests/kube-controller-manager.yaml"
@@ -226,7 +235,7 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(shor
 def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(monkeypatch, hidden, runs_on):
     monkeypatch.setattr(look_ahead, "LOOK_AHEAD_MAX", seconds(400))
     clock = Clock(spec=replace(SMALL, hidden=hidden))
-    part = Part("recorded", {"fact": "ObjectStored", "where": {"what": "*marked for deletion*"}})
+    part = Part("recorded", {"fact": "pod_marked"})
     clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("alarm_raised"),)))
     begun = clock.act(CUT)
 

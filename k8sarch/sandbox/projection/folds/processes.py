@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from k8sarch.cluster import (
     KILLED,
     Change,
+    Fact,
     FileChanged,
     ImagePullFailed,
     ManifestRejected,
@@ -151,7 +152,7 @@ def _pod_accepted(projection: Projection, change: Change, fact: PodAccepted) -> 
 
 def _pod_killed(projection: Projection, change: Change, fact: PodKilled) -> None:
     key = component_of(fact.pod)
-    if fact.why == "its manifest is gone":
+    if fact.is_manifest_gone:
         _set_why(projection, key, "gone")
     elif projection.tables["components"].get(key, {}).get("why") != "invalid":
         _set_why(projection, key, "starting")
@@ -165,16 +166,16 @@ def _image_pull_failed(projection: Projection, change: Change, fact: ImagePullFa
     projection.add_event(change, "event", f"nodes/{fact.node}", warning=True)
 
 
-FOLDS: dict[str, Fold] = {
-    "FileChanged": _file_changed,
-    "ImagePullFailed": _image_pull_failed,
-    "ManifestRejected": _manifest_rejected,
-    "PodAccepted": _pod_accepted,
-    "PodKilled": _pod_killed,
-    "ProbeFailed": _probe_failed,
-    "ProcessFailed": _process_failed,
-    "ProcessFrozen": _process_frozen,
-    "ProcessStarted": _process_started,
-    "ProcessStopped": _process_stopped,
-    "ProcessThawed": _process_started,
+FOLDS: dict[type[Fact], Fold] = {
+    FileChanged: _file_changed,
+    ImagePullFailed: _image_pull_failed,
+    ManifestRejected: _manifest_rejected,
+    PodAccepted: _pod_accepted,
+    PodKilled: _pod_killed,
+    ProbeFailed: _probe_failed,
+    ProcessFailed: _process_failed,
+    ProcessFrozen: _process_frozen,
+    ProcessStarted: _process_started,
+    ProcessStopped: _process_stopped,
+    ProcessThawed: _process_started,
 }

@@ -26,8 +26,8 @@ from k8sarch.cluster import (
     TerminalPrinted,
     command_from,
     seconds,
+    split_session_line,
     typed_in,
-    unwrap,
 )
 from k8sarch.explain.script import POLL_INTERVAL, Wait
 from k8sarch.sandbox.checks import is_read_only
@@ -122,7 +122,7 @@ class Rewriter:
     def _rewrite(self, line: str) -> str:
         """Return the line for an exercise, or "" if it needs none."""
         typed, cluster = typed_in(line), self.headless.cluster
-        session, inner = SESSION.match(typed), unwrap(typed)[1]
+        session, inner = SESSION.match(typed), split_session_line(typed)[1]
         if session and session["is_new"]:
             self.exports.pop(session["name"], None)
         if is_read_only(line) and not CHANGES_SHELL.search(inner):

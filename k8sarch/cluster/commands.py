@@ -25,9 +25,9 @@ import orjson
 
 from .faults import Fault, FaultError, fault_from
 from .kernel.facts import Sender
-from .kubectl.parser import in_short
+from .kubectl.parser import abbreviate_line
 from .roles import SENTENCES
-from .terminal.remote_lines import unwrap
+from .terminal.remote_lines import split_session_line
 from .terminal.typed import begins_program
 
 if TYPE_CHECKING:
@@ -116,7 +116,7 @@ class Kubectl(Command):
         return self.typed
 
     def describe(self) -> str:
-        head, applied = in_short(self.typed)
+        head, applied = abbreviate_line(self.typed)
         return f"You applied {applied}" if applied else f"You typed: {head}"
 
     def execute(self, cluster: Cluster) -> None:
@@ -139,7 +139,7 @@ class Script(Command):
         return f"{self.verb} {orjson.dumps(argument).decode()}"
 
     def describe(self) -> str:
-        machine, typed = unwrap(self.typed)
+        machine, typed = split_session_line(self.typed)
         first_line, _, other_lines = typed.partition("\n")
         where = f" on {machine}" if machine else ""
         ellipsis = " …" if other_lines else ""

@@ -44,7 +44,7 @@ from .runtime.programs import VOLUMES
 from .scheduler.snapshot import PodInfo
 from .systemd.units import UnitFile
 
-UNCHANGING = (
+IMMUTABLE_TYPES = (
     KeyValue,
     Revision,
     Entry,
@@ -88,7 +88,7 @@ DEEP_CONTAINERS: dict[type, tuple[str, ...]] = {WatchCache: ("history", "objects
 
 # Classes by module and name. Without this cache, looking them up took an eighth of the time to clone a
 # cluster.
-NAMED: dict[tuple[str, str], Any] = {}
+CLASS_CACHE: dict[tuple[str, str], Any] = {}
 
 
 class Shared:
@@ -100,28 +100,28 @@ class Shared:
         self.value = value
 
 
-def shared(place: int) -> Any:
-    """Marks the list of shared objects in a pickle. `Reader` replaces this function by a lookup in
-    the list."""
+def load_shared(index: int) -> Any:
+    """Stand for a shared object in a pickle. `Reader` replaces this function by a lookup in the list of
+    shared objects."""
     raise AssertionError(
-        f"snapshot bytes are read by WorldSnapshot.restore only; place {place} was asked for"
+        f"snapshot bytes are read by WorldSnapshot.restore only; index {index} was asked for"
     )
 
 
-def restored(thing: Any, state: dict[str, Any]) -> None:
+def restore_attributes(instance: Any, state: dict[str, Any]) -> None:
     """Set the attributes of a new object, with copies of its containers."""
-    flat, deep = CONTAINERS.get(type(thing), ()), DEEP_CONTAINERS.get(type(thing), ())
+    flat, deep = CONTAINERS.get(type(instance), ()), DEEP_CONTAINERS.get(type(instance), ())
     for name, value in state.items():
         if name in flat:
             value = value.copy()
         elif name in deep:
             value = {key: inner.copy() for key, inner in value.items()}
-        setattr(thing, name, value)
+        setattr(instance, name, value)
 
 
-def holds_volumes(thing: object) -> bool:
+def holds_volumes(instance: object) -> bool:
     """Whether this is the file of a machine's volumes. Unlike other records, they change."""
-    return isinstance(thing, File) and thing is thing.disk.files.get(VOLUMES)
+    return isinstance(instance, File) and instance is instance.disk.files.get(VOLUMES)
 
 
 class Writer(pickle.Pickler):
@@ -129,55 +129,54 @@ class Writer(pickle.Pickler):
 
     def __init__(self, file: io.BytesIO) -> None:
         super().__init__(file, protocol=pickle.HIGHEST_PROTOCOL)
-        self.kept: list[Any] = []
+        self.shared_objects: list[Any] = []
         self.dispatch_table = (
             copyreg.dispatch_table
-            | dict.fromkeys(UNCHANGING, self.share)
+            | dict.fromkeys(IMMUTABLE_TYPES, self.share)
             | dict.fromkeys((*DOCUMENTS, *CONTAINERS, *DEEP_CONTAINERS), self.write_in_part)
             | {Shared: self.share_container}
         )
 
-    def share(self, thing: Any) -> tuple[Any, ...]:
+    def share(self, instance: Any) -> tuple[Any, ...]:
         """Share the object: write only its index in the list."""
-        kept = self.kept
-        kept.append(thing)
-        return shared, (len(kept) - 1,)
+        self.shared_objects.append(instance)
+        return load_shared, (len(self.shared_objects) - 1,)
 
-    def share_container(self, stand_in: Shared) -> tuple[Any, ...]:
+    def share_container(self, marker: Shared) -> tuple[Any, ...]:
         """Share a document, or a container that was copied for this snapshot."""
-        return self.share(stand_in.value)
+        return self.share(marker.value)
 
-    def write_in_part(self, thing: Any) -> tuple[Any, ...]:
+    def write_in_part(self, instance: Any) -> tuple[Any, ...]:
         """Write an object, and share its documents and the content of its containers."""
-        state = attributes_of(thing)  # the parts of a process that has ended have none
-        for name in DOCUMENTS.get(type(thing), ()):
+        state = attributes_of(instance)  # the parts of a process that has ended have none
+        for name in DOCUMENTS.get(type(instance), ()):
             if name in state:
                 state[name] = Shared(state[name])
-        for name in CONTAINERS.get(type(thing), ()):
-            if name in state and not holds_volumes(thing):
+        for name in CONTAINERS.get(type(instance), ()):
+            if name in state and not holds_volumes(instance):
                 state[name] = Shared(state[name].copy())
-        for name in DEEP_CONTAINERS.get(type(thing), ()):
+        for name in DEEP_CONTAINERS.get(type(instance), ()):
             if name in state:
                 state[name] = Shared({key: inner.copy() for key, inner in state[name].items()})
-        return copyreg.__newobj__, (type(thing),), state, None, None, restored  # type: ignore[attr-defined]
+        return copyreg.__newobj__, (type(instance),), state, None, None, restore_attributes  # type: ignore[attr-defined]
 
 
 class Reader(pickle.Unpickler):
     """Reads what a Writer wrote, with the list of shared objects."""
 
-    def __init__(self, content: bytes, kept: list[Any]) -> None:
+    def __init__(self, content: bytes, shared_objects: list[Any]) -> None:
         super().__init__(io.BytesIO(content))
-        self.kept = kept
+        self.shared_objects = shared_objects
 
     def find_class(self, module: str, name: str) -> Any:
-        if (module, name) == (__name__, "shared"):
-            return self.kept.__getitem__
-        if (module, name) not in NAMED:
-            NAMED[module, name] = super().find_class(module, name)
-        return NAMED[module, name]
+        if (module, name) == (__name__, load_shared.__name__):
+            return self.shared_objects.__getitem__
+        if (module, name) not in CLASS_CACHE:
+            CLASS_CACHE[module, name] = super().find_class(module, name)
+        return CLASS_CACHE[module, name]
 
 
-class Compressing:
+class CompressingFile:
     """A file that compresses what is written. Other threads run between two parts, whereas `pickle.dumps`
     would hold the interpreter's lock to the end: 0.4 s for a cluster with 880 pods."""
 
@@ -195,15 +194,15 @@ class Compressing:
 class WorldSnapshot:
     """A snapshot of some objects at one instant."""
 
-    __slots__ = ("content", "kept")
+    __slots__ = ("content", "shared_objects")
 
-    def __init__(self, things: Iterable[Any]) -> None:
+    def __init__(self, objects: Iterable[Any]) -> None:
         file = io.BytesIO()
         writer = Writer(file)
-        writer.dump(tuple(things))
+        writer.dump(tuple(objects))
         del writer.dispatch_table  # breaks a reference cycle, which would cost the garbage collector time
         self.content: bytes = file.getvalue()
-        self.kept: list[Any] = writer.kept
+        self.shared_objects: list[Any] = writer.shared_objects
 
     @property
     def size(self) -> int:
@@ -212,12 +211,12 @@ class WorldSnapshot:
 
     def restore(self) -> tuple[Any, ...]:
         """Restore the objects. Nothing that can be modified is shared."""
-        return Reader(self.content, self.kept).load()
+        return Reader(self.content, self.shared_objects).load()
 
     def packed(self) -> "PackedSnapshot":
         """A compressed copy that shares nothing. It takes about 50 ms of computing and can run in any
         thread."""
-        file = Compressing()
+        file = CompressingFile()
         pickle.dump(self, file, pickle.HIGHEST_PROTOCOL)
         return PackedSnapshot(file.finish())
 

@@ -33,10 +33,10 @@ from k8sarch.cluster import (
     TerminalWrote,
     command_from,
     command_typed,
-    documents_in_yaml,
     minutes,
     ms,
     parse_duration,
+    parse_yaml_documents,
     seconds,
     typed_in,
 )
@@ -174,7 +174,7 @@ def attach_documents(line: str, files: Mapping[str, str]) -> str:
     documents: list[Any] = []
     for name in dict.fromkeys(FILE_FLAG.findall(line)):
         try:
-            documents += documents_in_yaml(files.get(name, ""))
+            documents += parse_yaml_documents(files.get(name, ""))
         except NotYaml as error:
             raise CommandError(f"error: error parsing {name}: {error}") from error
     objects = [document for document in documents if document is not None]
@@ -250,7 +250,7 @@ class Runner:
     def replay(self, tape: Tape, until: int) -> None:
         """Execute the commands of a tape that the cluster has not had yet, each at its instant, and then run
         up to the instant `until`. Raises CommandError, which names the line."""
-        for at, line in tape.lines[self.cluster.given :]:
+        for at, line in tape.lines[self.cluster.command_count :]:
             self.run_until(at)
             try:
                 self.execute(command_from(line))

@@ -39,8 +39,8 @@ from k8sarch.cluster.commands import CommandError, command_from
 from k8sarch.cluster.kernel.clock import Duration, Instant, parse_duration
 from k8sarch.cluster.kernel.facts import ProcessStarted
 from k8sarch.cluster.kernel.journal import Change
-from k8sarch.cluster.spec import WORKERS_MAX_AT_ALL, SpecError, spec_from
-from k8sarch.cluster.tape import Tape, TapeError, tape_from
+from k8sarch.cluster.spec import WORKERS_HARD_MAX, SpecError, parse_spec
+from k8sarch.cluster.tape import Tape, TapeError, parse_tape
 
 from .causes import because, in_brief, named_by
 from .script import Execute, Runner, list_sentences, parse_step
@@ -154,7 +154,7 @@ def create_player(story: Story) -> Player:
     """Create the cluster of a story's first line, and a player for it. Raises StoryError."""
     settings = dict(pair.split("=", 1) for pair in story.lines[0].text.split()[1:] if "=" in pair)
     try:
-        return Player(Cluster(spec_from(settings, WORKERS_MAX_AT_ALL), WORKERS_MAX_AT_ALL))
+        return Player(Cluster(parse_spec(settings, WORKERS_HARD_MAX), WORKERS_HARD_MAX))
     except SpecError as error:
         raise StoryError(f"line {story.lines[0].number}: {error}") from error
 
@@ -210,7 +210,7 @@ def parse_scenario(text: str) -> tuple[Tape, Duration]:
     if not isinstance(data, dict) or set(data) - {"cluster", "commands", "until"}:
         raise StoryError("a scenario has the keys cluster, commands and until")
     try:
-        spec = spec_from(data.get("cluster") or {}, WORKERS_MAX_AT_ALL)
+        spec = parse_spec(data.get("cluster") or {}, WORKERS_HARD_MAX)
         tape = Tape(spec)
         for entry in data.get("commands") or []:
             at, _, line = str(entry).partition(" ")
@@ -233,7 +233,7 @@ def parse_playable(text: str) -> tuple[Tape | Story, Duration | None]:
     first = next((line for line in text.splitlines() if line.strip() and not line.startswith("#")), "")
     try:
         if first.startswith("cluster {"):
-            tape = tape_from(text)
+            tape = parse_tape(text)
             return tape, tape.end or None
     except TapeError as error:
         raise StoryError(str(error)) from error

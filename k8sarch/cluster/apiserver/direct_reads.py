@@ -20,7 +20,7 @@ from ..kernel.world import World
 from . import routes
 from .authentication import ANONYMOUS, User
 from .authorization import authorize, demand
-from .discovery import discovered, served_version
+from .discovery import discovery_document, served_version
 from .flow_control.dispatcher import REJECTION, REQUEST_TIMEOUT
 from .flow_control.levels import Ticket
 from .flow_control.reports import REPORTS, report
@@ -44,23 +44,23 @@ class DirectRead:
     target: str
     then: Callable[[Answer, Cost], None]
 
-    def send(self, token: str, method: str, patience: Duration) -> Answer | None:
+    def send(self, token: str, method: str, timeout: Duration) -> Answer | None:
         """Return the answer, or None if it comes later. `token`: the bearer token, or "". A client without
-        `patience` cannot wait, and bypasses flow control."""
+        `timeout` cannot wait, and bypasses flow control."""
         server = self.server
         number = server.world.milestones.get(COUNT, 0)
         try:
-            user = server.bearer(token) if token else server.identify(ANONYMOUS)
+            user = server.identify_bearer(token) if token else server.identify(ANONYMOUS)
             try:
                 request = routes.parse(number, method, self.target, None, user=user.name)
             except NoSuchPath:  # not the path of a kind
                 request = Request(number, "get", "", options={"forPath": (self.target.partition("?")[0],)})
         except StatusError as error:
             return error.code, indented(error.status())
-        if not patience or server.flow_control.admit(request, CONTAINER, user, self.delayed):
+        if not timeout or server.flow_control.admit(request, CONTAINER, user, self.delayed):
             return self.answer(request, user)
-        if patience < REQUEST_TIMEOUT:
-            server.after(patience, server.flow_control.cancel, (CONTAINER, number))
+        if timeout < REQUEST_TIMEOUT:
+            server.after(timeout, server.flow_control.cancel, (CONTAINER, number))
         return None
 
     def delayed(self, ticket: Ticket, error: StatusError | None) -> None:
@@ -86,7 +86,7 @@ class DirectRead:
                     return 200, report(server.flow_control, path)
             if is_health_path(path):
                 return answer_health(server, self.target)
-            return 200, indented(discovered(path))
+            return 200, indented(discovery_document(path))
         except StatusError as error:
             return error.code, indented(error.status())
 

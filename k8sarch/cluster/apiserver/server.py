@@ -101,6 +101,8 @@ READ_TOO_LATE = (
 
 
 class APIServer(Component):
+    """One kube-apiserver process. It passes each request to one of its parts, such as `Reads` or `Writes`."""
+
     health_checks = {
         **dict.fromkeys(("/healthz", "/livez"), ("ping", "log", "etcd")),
         "/readyz": ("ping", "log", "etcd", "etcd-readiness", "informer-sync", "shutdown"),
@@ -153,18 +155,19 @@ class APIServer(Component):
         self.etcd_client = EtcdClient(self, etcd_endpoints)
         self.cache = WatchCache()
         self.audit = Audit(self.world, self.address)
-        self.reflector, self.reads, self.watches, self.writes = (
-            EtcdReflector(self),
-            Reads(self),
-            Watches(self),
-            Writes(self),
-        )
-        self.definitions, self.restoration = Definitions(self), Restoration(self, originals)
+        self.reflector = EtcdReflector(self)
+        self.reads = Reads(self)
+        self.watches = Watches(self)
+        self.writes = Writes(self)
+        self.definitions = Definitions(self)
+        self.restoration = Restoration(self, originals)
         self.availability = Availability(self)
-        self.kubelets, self.metrics = Kubelets(self), Metrics(self)
+        self.kubelets = Kubelets(self)
+        self.metrics = Metrics(self)
         limits = max_requests_inflight, max_mutating_requests_inflight
         self.flow_control = FlowControl(self, limits, priority_and_fairness)
-        self.processor, self.overload = Processor(self, speed), Overload(self)
+        self.processor = Processor(self, speed)
+        self.overload = Overload(self)
         self.handlers = {
             "get": self.reads.read_one,
             "list": self.reads.read_list,
@@ -209,12 +212,12 @@ class APIServer(Component):
                 self.handle(message, sender)
             case TxnReply() | RangeReply():
                 self.etcd_trouble = ()
-                self.answered(message)
+                self.on_etcd_reply(message)
             case Request() | Ping() if sender not in self.connections:
                 # The request belongs to a connection of an earlier process. TCP answers with a reset.
                 self.answer(sender, ConnectionClosed(self.address), ())
             case Refused():
-                self.request_refused(message)
+                self.on_etcd_refusal(message)
             case StopWatch():
                 if not self.cache.end_watch(sender, message.watch_id):
                     self.kubelets.stop(sender, message.watch_id)
@@ -232,19 +235,19 @@ class APIServer(Component):
             case ReadyCheck():
                 self.check_ready(message, sender)
             case WatchCreated():
-                self.reflector.watch_started(message)
+                self.reflector.on_watch_created(message)
             case WatchCancelled():
-                self.reflector.watch_ended(message)
+                self.reflector.on_watch_cancelled(message)
             case Measured():
                 self.metrics.measured(message, sender)
             case ConnectionClosed():
-                self.closed(message.by)
+                self.on_connection_closed(message.by)
             case ConnectionRefused(message=ReadLog() | RunCommand() | ForwardPort()):
                 self.kubelets.refused(message.message.id)
             case ConnectionRefused(message=Measure()):
                 pass  # the metrics of that node are missing
             case ConnectionRefused():
-                self.refused_by_etcd(message)
+                self.on_connection_refused(message)
             case _:
                 raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
@@ -262,11 +265,10 @@ class APIServer(Component):
                     size_of([request.resource, request.namespace, request.name, options])  # they must be text
                 if user is None:
                     token = options.get("token")
-                    user = (
-                        self.bearer(token)
-                        if token
-                        else self.identify(request.user, request.certificate, client)
-                    )
+                    if token:
+                        user = self.identify_bearer(token)
+                    else:
+                        user = self.identify(request.user, request.certificate, client)
                     stage = "authorization"
                     if token or "impersonateUser" in options:
                         user = impersonated(user, request, objects)
@@ -314,19 +316,19 @@ class APIServer(Component):
             self.answer(client, response, self.world.because)
 
     def identify(self, name: str, certificate: Certificate | None = None, client: str = "") -> User:
-        """The user of a request without a token. Raises Unauthorized."""
+        """Return the user of a request without a token. Raises Unauthorized."""
         user = authenticate(self, name, certificate, client)
         if user.name == ANONYMOUS and not self.settings.allows_anonymous:
             raise Unauthorized()
         return user
 
-    def bearer(self, token: str) -> User:
-        """The user of a token. Raises Unauthorized."""
+    def identify_bearer(self, token: str) -> User:
+        """Return the user of a bearer token. Raises Unauthorized."""
         if TOKEN.fullmatch(token):
             return bootstrap_user(token, self.writes.objects, self.clock)
         claims = verified(token, self.writes.objects, self.clock)
-        if note := note_of_use(claims, self.writes.objects, self.clock):
-            self.handle(note, "")
+        if usage_request := note_of_use(claims, self.writes.objects, self.clock):
+            self.handle(usage_request, "")
         return authenticated(claims["sub"])
 
     def proceed(self, operation: Operation, step: Callable[..., None], *arguments: object) -> None:
@@ -342,29 +344,30 @@ class APIServer(Component):
         moment later."""
         operations, step = entry
         with budget(EVENT_COST_MAX):
-            for place, operation in enumerate(operations):
+            for index, operation in enumerate(operations):
                 if units_left() < EVENT_COST_MAX * 3 // 4:
-                    self.after(SLICE_PAUSE, self.proceed_with_all, (operations[place:], step))
+                    self.after(SLICE_PAUSE, self.proceed_with_all, (operations[index:], step))
                     return
                 charge(OPERATION_COST)
                 self.proceed(operation, step)
 
     def refuse(
-        self, request: Request, client: str, error: StatusError, because: Causes, asked: Instant
+        self, request: Request, client: str, error: StatusError, because: Causes, received_at: Instant
     ) -> None:
         """Respond with a Status. A refused write is recorded."""
         is_routine = error.reason in ROUTINE_REASONS or request.resource in ROUTINE_RESOURCES
-        self.audit.refused(
-            request, client, error, is_routine or error.code == 404 or request.verb not in WRITES
-        )
+        is_noteworthy = request.verb in WRITES and not is_routine and error.code != 404
+        self.audit.refused(request, client, error, is_routine=not is_noteworthy)
         if request.verb in WRITES:
-            fact = RoutineRefused if is_routine else RequestRefused
-            where = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
-            refused = fact(
+            fact_class = RoutineRefused if is_routine else RequestRefused
+            resource_path = (
+                f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+            )
+            refused = fact_class(
                 self.address,
                 request.user,
                 request.verb,
-                where,
+                resource_path,
                 request.name or "",
                 error.code,
                 error.reason,
@@ -373,17 +376,13 @@ class APIServer(Component):
                 stage_of(error),
                 client,
                 request.agent,
-                asked,
+                received_at,
             )
             number = self.record(refused, because)
             because = (number,)
         kind = BY_PLURAL.get(request.resource) or defined_kind(request, self.cache)
         warnings = limited_warnings((*(kind.deprecations if kind else ()), *error.warnings))
-        self.answer(
-            client,
-            Response(request.id, error.code, error.status(), {}, warnings),
-            because,
-        )
+        self.answer(client, Response(request.id, error.code, error.status(), warnings=warnings), because)
 
     def answer(self, client: str, message: object, because: Causes) -> None:
         """Send a message to a client over its connection. Does nothing when the client is gone."""
@@ -397,7 +396,7 @@ class APIServer(Component):
         """Send the response of a successful operation."""
         parent = operation.parent
         if parent is not None:
-            self.writes.object_deleted(parent, body, because)
+            self.writes.on_object_deleted(parent, body, because)
             return
         warnings = (*operation.kind.deprecations, *getattr(operation.outcome, "warnings", ()))
         warnings = warnings and limited_warnings(warnings)
@@ -410,14 +409,14 @@ class APIServer(Component):
         if parent is None:
             self.refuse(operation.request, operation.client, error, because, operation.asked)
         elif error.reason == "NotFound":
-            self.writes.object_deleted(parent, None, operation.because)
+            self.writes.on_object_deleted(parent, None, operation.because)
         elif parent.left > 0:
             parent.left = 0  # only the first error is reported
             self.refuse(parent.request, parent.client, error, because, parent.asked)
 
     # Asking etcd
 
-    def ask(self, operation: Operation, message: Range | Txn, step: Callable[..., None]) -> None:
+    def ask_etcd(self, operation: Operation, message: Range | Txn, step: Callable[..., None]) -> None:
         """Send a request to etcd, as soon as there is a connection. `step(operation, answer)` handles the
         answer."""
         operation.question, operation.step = message, step
@@ -429,9 +428,10 @@ class APIServer(Component):
             self.world.post(self.address, self.etcd, message, operation.because, None)
 
     def watch_deadline(self, deadline: Instant) -> None:
+        """Make sure that `expire_requests` runs at `deadline` or earlier."""
         timer = self.armed.get("requests")
         if timer is None or deadline < timer.due:
-            self.arm("requests", max(deadline - self.now, 0), self.requests_overdue, then=THEN_OVERDUE)
+            self.arm("requests", max(deadline - self.now, 0), self.expire_requests, then=THEN_OVERDUE)
 
     def drop_unsent(self, client: str, request_id: int | None = None) -> None:
         """Drop the unsent requests of a client, or only the one with `request_id`."""
@@ -441,7 +441,7 @@ class APIServer(Component):
                 self.flow_control.release((client, operation.request.id))
                 del self.pending[number]
 
-    def etcd_connected(self) -> None:
+    def on_etcd_connected(self) -> None:
         """Send the waiting requests to etcd, and accept the waiting clients."""
         unsent, self.unsent = self.unsent, []
         for operation in filter(None, map(self.pending.get, unsent)):
@@ -456,23 +456,24 @@ class APIServer(Component):
         self.last_id += 1
         return self.last_id
 
-    def answered(self, message: TxnReply | RangeReply) -> None:
+    def on_etcd_reply(self, message: TxnReply | RangeReply) -> None:
         """etcd answered: continue the operation that waits for it."""
         operation = self.pending.pop(message.id, None)
         if operation is not None:
             self.proceed(operation, operation.step, message)
 
-    def request_refused(self, refusal: Refused) -> None:
-        """etcd's client repeats a read that has timed out, but no write. Source: `client/v3/retry.go`."""
+    def on_etcd_refusal(self, refusal: Refused) -> None:
+        """Repeat a read that has timed out, and fail any other operation. Source: etcd
+        `client/v3/retry.go`."""
         self.etcd_trouble = self.world.because
         operation = self.pending.get(refusal.id)
         if operation is not None and refusal.reason == TIMED_OUT and is_repeatable(operation):
             self.send(self.etcd, operation.question, operation.because)
         else:
-            self.failed(refusal.id, error_of(refusal), self.etcd_trouble)
+            self.fail_pending(refusal.id, to_status_error(refusal), self.etcd_trouble)
 
-    def failed(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
-        """etcd refused a request or cannot be reached."""
+    def fail_pending(self, number: int, error: StatusError, trouble: Causes = ()) -> None:
+        """Fail the operation that waits for etcd's request `number`, which was refused or got no answer."""
         operation = self.pending.pop(number, None)
         if operation is None:
             return
@@ -482,14 +483,14 @@ class APIServer(Component):
         else:
             self.fail(operation, error, trouble)
 
-    def requests_overdue(self, _: None) -> None:
+    def expire_requests(self, _: None) -> None:
         """Fail the operations that have waited too long for etcd."""
         for number, operation in list(self.pending.items()):
             if deadline_of(operation) <= self.now:
-                error = (
-                    Timeout(WRITE_TOO_LATE) if operation.request.verb in WRITES else read_timeout(operation)
-                )
-                self.failed(number, error, self.health_causes() or self.silence(0, of=self.machine.name))
+                is_write = operation.request.verb in WRITES
+                error = Timeout(WRITE_TOO_LATE) if is_write else read_timeout_error(operation)
+                causes = self.health_causes() or self.silence_causes(0, of=self.machine.name)
+                self.fail_pending(number, error, causes)
         self.unsent = [number for number in self.unsent if number in self.pending]
         if self.pending:
             self.watch_deadline(min(map(deadline_of, self.pending.values())))
@@ -507,9 +508,9 @@ class APIServer(Component):
         for peer in list(self.connections):
             process = self.world.process(peer)
             if peer != self.etcd and (process is None or self.address not in process.connections):
-                self.closed(peer)
+                self.on_connection_closed(peer)
 
-    def closed(self, peer: str) -> None:
+    def on_connection_closed(self, peer: str) -> None:
         """A connection was closed. Reconnect to etcd; for a client, drop its watches and pending
         responses."""
         if peer == self.etcd:
@@ -534,12 +535,12 @@ class APIServer(Component):
         if is_repeatable(operation):
             self.unsent.append(number)
         else:
-            self.failed(number, StoreError("etcdserver: server stopped"), self.etcd_trouble)
+            self.fail_pending(number, StoreError("etcdserver: server stopped"), self.etcd_trouble)
 
-    def refused_by_etcd(self, refusal: ConnectionRefused) -> None:
+    def on_connection_refused(self, refusal: ConnectionRefused) -> None:
         """Nothing listens at the address of etcd or of a client."""
         if refusal.to != self.etcd:
-            self.closed(refusal.to)
+            self.on_connection_closed(refusal.to)
             return
         if isinstance(refusal.message, Range | Txn) and self.cache.is_filled:
             self.unsent.append(refusal.message.id)
@@ -579,7 +580,8 @@ class APIServer(Component):
         """Answer a request that needs no etcd: for a health endpoint, for a report of flow control, or for
         a path whose content the client knows, such as /version."""
         path, *query = request.options["forPath"]
-        code, text = 200, report(self.flow_control, path) if path in REPORTS else ""
+        code = 200
+        text = report(self.flow_control, path) if path in REPORTS else ""
         if is_health_path(path):
             code, text = answer_health(self, "?".join((path, *query)))
         because = self.world.because if code == 200 else merge(self.health_causes(), self.world.because)
@@ -595,7 +597,7 @@ def deadline_of(operation: Operation) -> Instant:
     return operation.asked + (WRITE_TIMEOUT if operation.request.verb in WRITES else REQUEST_TIMEOUT)
 
 
-def read_timeout(operation: Operation) -> StatusError:
+def read_timeout_error(operation: Operation) -> StatusError:
     """Return the error as kubectl prints it."""
     request = operation.request
     subject = " ".join(filter(None, (request.resource, request.name)))
@@ -604,7 +606,7 @@ def read_timeout(operation: Operation) -> StatusError:
     return error
 
 
-def error_of(refusal: Refused) -> StatusError:
+def to_status_error(refusal: Refused) -> StatusError:
     """The error that tells a client why etcd refused a request.
 
     Source: apiserver `pkg/storage/etcd3/errors.go` (interpretListError).

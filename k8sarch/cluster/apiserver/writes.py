@@ -47,7 +47,7 @@ if TYPE_CHECKING:
 
 
 EVENT_TTL = minutes(60)  # --event-ttl
-RETRY_PAUSE, PATIENCE = ms(150), ms(1500)  # for NotYet: ten attempts
+NOT_YET_PAUSE, NOT_YET_TIMEOUT = ms(150), ms(1500)  # for NotYet: ten attempts
 ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
 RESERVE_PAUSE, RESERVE_TIMEOUT = ms(20), seconds(10)
 NAME_ATTEMPTS_MAX = 8
@@ -58,19 +58,19 @@ EXPIRY_COST = 50  # of deleting one event
 class Writes(Part):
     """The write requests of one API server."""
 
-    __slots__ = ("server", "done", "objects")
+    __slots__ = ("server", "committed", "objects")
 
     def __init__(self, server: APIServer) -> None:
         self.server = server
         # revision → operations that are answered when the cache has reached it
-        self.done: dict[int, list[Operation]] = {}
+        self.committed: dict[int, list[Operation]] = {}
         self.objects = Lookup(self)
 
     def write(self, operation: Operation) -> None:
         """Start a write, based on the cached object."""
         request, kind = operation.request, operation.kind
         if kind.plural in ANSWERS:
-            self.answer(operation)
+            self.answer_review(operation)
             return
         if kind is Binding:  # the older path of pods/NAME/binding
             name = get(request.body, "metadata.name") if isinstance(request.body, dict) else None
@@ -89,7 +89,7 @@ class Writes(Part):
         operation.is_fresh = True
         self.attempt(operation)
 
-    def answer(self, operation: Operation) -> None:
+    def answer_review(self, operation: Operation) -> None:
         """Answer a review, which is not stored."""
         request, kind = operation.request, operation.kind
         review, warnings = decode_body(request, kind, request.body)
@@ -105,7 +105,7 @@ class Writes(Part):
         operation.key = storage.etcd_key(kind, request.namespace, request.name or "")
         key = f"{request.namespace}/{request.name}" if kind.namespaced else request.name or ""
         operation.cached = cached = self.server.cache.of_kind(kind.plural).get(key)
-        operation.current = None if cached is None else served(kind, cached.document)
+        operation.current = None if cached is None else to_served_version(kind, cached.document)
 
     def attempt(self, operation: Operation, answers: dict[str, str] | None = None) -> None:
         """Compute the outcome and send the transaction. If it fails because the cached object may be old,
@@ -120,16 +120,16 @@ class Writes(Part):
         objects = self.objects
         objects.answers, objects.waited, objects.changes = answers or {}, 0, []
         try:
-            outcome = outcome_of(operation, context)
+            outcome = compute_outcome(operation, context)
             if operation.kind.plural in PROTECTED and request.verb != "delete":
                 check_escalation(request, operation.user, outcome.document, operation.current, objects)
         except StatusError as error:
             if series is not None and can_depend_on_name(error) and not request.options.get("dryRun"):
                 world.series.advance(series)
-            if isinstance(error, NotYet) and world.now - operation.asked < PATIENCE:
-                self.server.after(RETRY_PAUSE, self.decide_again, (operation, objects.answers))
+            if isinstance(error, NotYet) and world.now - operation.asked < NOT_YET_TIMEOUT:
+                self.server.after(NOT_YET_PAUSE, self.decide_again, (operation, objects.answers))
             elif objects.waited:
-                self.server.after(objects.waited, self.refused_by_webhook, (operation, error))
+                self.server.after(objects.waited, self.fail_after_webhooks, (operation, error))
             elif operation.is_fresh or not self.read_newest(operation):
                 raise
             return
@@ -166,32 +166,35 @@ class Writes(Part):
             return
         key = storage.etcd_key(reservation.kind, metadata["namespace"], metadata["name"])
         compare = Compare(key, "mod", int(metadata["resourceVersion"]))
-        put = self.put(key, storage.encoded(reservation.document, request.user))
-        message = Txn(self.server.next_id(), (compare,), (put,), (), self.note_of(operation))
-        self.server.ask(operation, message, self.reserved)
+        put = self.make_put(key, storage.encode(reservation.document, request.user))
+        message = Txn(self.server.next_id(), (compare,), (put,), (), self.make_journal_note(operation))
+        self.server.ask_etcd(operation, message, self.on_reserve_reply)
 
-    def reserved(self, operation: Operation, answer: TxnReply) -> None:
+    def on_reserve_reply(self, operation: Operation, reply: TxnReply) -> None:
         """Carry out the write, or decide again when the cache has the newer status."""
         assert operation.outcome is not None, "it was decided before the reservation"
-        if answer.succeeded:
+        if reply.succeeded:
             self.carry_out(operation, operation.outcome)
         elif self.server.world.now < operation.asked + RESERVE_TIMEOUT:
             self.server.after(RESERVE_PAUSE, self.decide_again, (operation, {}))
         else:
             raise Timeout("couldn't update PodDisruptionBudget due to conflicts", 10)
 
-    def put(self, key: str, value: Document) -> Put:
+    def make_put(self, key: str, value: Document) -> Put:
+        """Return the operation of a transaction that stores `value`."""
         return Put(key, frozen(value) if self.server.reflector.is_guarded else value)
 
-    def note_of(self, operation: Operation) -> tuple[Any, ...]:
-        """Who asked for a transaction, for the journal."""
+    def make_journal_note(self, operation: Operation) -> tuple[Any, ...]:
+        """Return who asked for a transaction: client, server, verb, resource, instant, agent and user."""
         request = operation.request
-        what = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+        resource_path = (
+            f"{request.resource}/{request.subresource}" if request.subresource else request.resource
+        )
         return (
             operation.client,
             self.server.address,
             request.verb,
-            what,
+            resource_path,
             operation.asked,
             request.agent,
             request.user,
@@ -202,7 +205,7 @@ class Writes(Part):
         operation, answers = entry
         self.server.proceed(operation, self.attempt, answers)
 
-    def refused_by_webhook(self, entry: tuple[Operation, StatusError]) -> None:
+    def fail_after_webhooks(self, entry: tuple[Operation, StatusError]) -> None:
         """Respond with an error that had to wait for webhooks."""
         self.server.fail(*entry)
 
@@ -210,12 +213,12 @@ class Writes(Part):
         """Raise Forbidden when the cluster is full. Objects that are being created count as existing."""
         if operation.kind.plural == "events" and not is_user_client(operation.client):
             return
-        coming = [
+        being_created = [
             other.outcome.document
-            for other in self.under_way()
+            for other in self.operations_in_flight()
             if other.request.verb == "create" and isinstance(other.outcome, Write)
         ]
-        self.server.quota.check(operation.kind, new, self.server.cache, coming)
+        self.server.quota.check(operation.kind, new, self.server.cache, being_created)
 
     def check_size(self, operation: Operation, new: Document, is_from_outside: bool) -> None:
         """Raise RequestEntityTooLarge or Forbidden if an object is too large to store. What a component
@@ -229,39 +232,38 @@ class Writes(Part):
             check_values(operation.kind, new, size)
         sent, before = size_of(request.body).cost, size_of(operation.current).cost
         # A small patch of a large object is a small write.
-        written = (
-            max(min(sent, size.cost), size.cost - before)
-            if is_from_outside
-            else size.cost - max(sent, before)
-        )
+        if is_from_outside:
+            written = max(min(sent, size.cost), size.cost - before)
+        else:
+            written = size.cost - max(sent, before)
         is_duplicate = operation.current is None and server.cache.find(operation.kind.plural, key_of(new))
         if not request.options.get("dryRun") and not is_duplicate:
             server.quota.count_written(operation.kind, new, written, server.world)
 
-    def under_way(self) -> Iterable[Operation]:
+    def operations_in_flight(self) -> Iterable[Operation]:
         """The operations whose result is not in the cache yet."""
-        return chain(self.server.pending.values(), *self.done.values())
+        return chain(self.server.pending.values(), *self.committed.values())
 
     def read_newest(self, operation: Operation) -> bool:
         """Read the object again, or for a creation its namespace. Returns False when that would not help."""
         request, kind = operation.request, operation.kind
         if operation.key:
-            self.server.ask(operation, Range(self.server.next_id(), operation.key), self.newest_read)
+            self.server.ask_etcd(operation, Range(self.server.next_id(), operation.key), self.on_newest_read)
             return True
         if kind.namespaced and self.server.cache.find("namespaces", request.namespace or "") is None:
             key = storage.FOLDERS["namespaces"] + (request.namespace or "")
-            self.server.ask(operation, Range(self.server.next_id(), key), self.namespace_read)
+            self.server.ask_etcd(operation, Range(self.server.next_id(), key), self.on_namespace_read)
             return True
         return False
 
-    def newest_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_newest_read(self, operation: Operation, reply: RangeReply) -> None:
         """The newest version of the object has arrived."""
-        found = storage.decoded(answer.key_values[0]) if answer.key_values else None
-        operation.current = served(operation.kind, found)
+        newest = storage.decode(reply.key_values[0]) if reply.key_values else None
+        operation.current = to_served_version(operation.kind, newest)
         operation.is_fresh = True
         self.attempt(operation)
 
-    def namespace_read(self, operation: Operation, answer: RangeReply) -> None:
+    def on_namespace_read(self, operation: Operation, reply: RangeReply) -> None:
         """The cache has caught up, so it is certain now whether the namespace exists."""
         operation.is_fresh = True
         self.attempt(operation)
@@ -271,70 +273,70 @@ class Writes(Part):
         request, kind = operation.request, operation.kind
         document = outcome.document
         if isinstance(outcome, Keep) or request.options.get("dryRun"):
-            if (
-                operation.current is None
-                and self.server.cache.find(kind.plural, key_of(document)) is not None
-            ):
-                raise self.already_exists(kind, document)
+            is_new = operation.current is None
+            if is_new and self.server.cache.find(kind.plural, key_of(document)) is not None:
+                raise self.already_exists_error(kind, document)
             self.server.reply(operation, *response_of(request, kind, outcome, document), operation.because)
             return
-        key = operation.key or storage.etcd_key(
-            kind, document["metadata"].get("namespace"), document["metadata"]["name"]
-        )
-        version = (
-            int(operation.current["metadata"]["resourceVersion"]) if operation.current is not None else 0
-        )
-        compare, note = Compare(key, "mod", version), self.note_of(operation)
-        if isinstance(outcome, Remove):
-            removals = tuple(Delete(each) for each in (key, *outcome.claims))
-            message = Txn(self.server.next_id(), (compare,), removals, (Get(key),), note)
-        else:
-            put = self.put(key, storage.encoded(kind.stored(document), request.user, operation.cached))
-            if outcome.claims or outcome.freed:
-                compares = (compare, *(Compare(claim, "mod", 0) for claim in outcome.claims))
-                puts: tuple[Put | Delete | Get, ...] = (
-                    put,
-                    *(Put(claim, key) for claim in outcome.claims),
-                    *(Delete(claim) for claim in outcome.freed),
-                )
-                reads = tuple(Get(each) for each in (key, *outcome.claims))
-                message = Txn(self.server.next_id(), compares, puts, reads, note)
-            else:
-                message = Txn(self.server.next_id(), (compare,), (put,), (Get(key),), note)
-        self.server.ask(operation, message, self.written)
+        self.server.ask_etcd(operation, self.make_transaction(operation, outcome), self.on_txn_reply)
 
-    def written(self, operation: Operation, answer: TxnReply) -> None:
+    def make_transaction(self, operation: Operation, outcome: Write | Remove) -> Txn:
+        """Return a transaction that stores the outcome if the object is unchanged and its claims are free.
+        Otherwise it reads them."""
+        kind, current = operation.kind, operation.current
+        metadata = outcome.document["metadata"]
+        key = operation.key or storage.etcd_key(kind, metadata.get("namespace"), metadata["name"])
+        version = 0 if current is None else int(current["metadata"]["resourceVersion"])
+        compares = [Compare(key, "mod", version)]
+        reads = [Get(key)]
+        writes: list[Put | Delete]
+        if isinstance(outcome, Remove):
+            writes = [Delete(key), *map(Delete, outcome.claims)]
+        else:
+            value = storage.encode(kind.stored(outcome.document), operation.request.user, operation.cached)
+            writes = [self.make_put(key, value)]
+            for claim in outcome.claims:
+                compares.append(Compare(claim, "mod", 0))
+                writes.append(Put(claim, key))
+                reads.append(Get(claim))
+            writes += map(Delete, outcome.freed)
+        note = self.make_journal_note(operation)
+        return Txn(self.server.next_id(), tuple(compares), tuple(writes), tuple(reads), note)
+
+    def on_txn_reply(self, operation: Operation, reply: TxnReply) -> None:
         """The transaction was committed, or another write came first."""
-        if answer.succeeded:
+        if reply.succeeded:
             if isinstance(operation.outcome, Write):
-                operation.current = served(operation.kind, storage.decoded(answer.results[0][0]))
-            if self.server.cache.revision >= answer.revision or not self.server.reflector.is_following:
+                operation.current = to_served_version(operation.kind, storage.decode(reply.results[0][0]))
+            if self.server.cache.revision >= reply.revision or not self.server.reflector.is_following:
                 self.finish(operation, operation.because)
             else:
-                self.done.setdefault(answer.revision, []).append(operation)
+                self.committed.setdefault(reply.revision, []).append(operation)
             return
         operation.attempts += 1
         operation.is_fresh = True
-        found, *claims = answer.results
+        existing, *claims = reply.results
         operation.taken |= frozenset(key_value.key for claim in claims for key_value in claim)
         if operation.request.verb == "create" and not operation.key:
-            self.retry_create(operation, bool(found))
+            self.retry_create(operation, is_taken=bool(existing))
             return
         if operation.attempts >= ATTEMPTS_MAX:
             raise Conflict(operation.kind.qualified(), operation.request.name or "")
-        operation.current = served(operation.kind, storage.decoded(found[0]) if found else None)
+        operation.current = to_served_version(
+            operation.kind, storage.decode(existing[0]) if existing else None
+        )
         self.attempt(operation)
 
     def retry_create(self, operation: Operation, is_taken: bool) -> None:
         """Retry a creation that etcd refused. If the name is taken, another is generated, unless the client
         chose it."""
         assert operation.outcome is not None, "a creation was decided before it was sent"
-        asked = operation.request.body.get("metadata", {}).get("name") or operation.request.name
-        if is_taken and (asked or operation.attempts >= NAME_ATTEMPTS_MAX):
-            raise self.already_exists(operation.kind, operation.outcome.document)
+        requested_name = operation.request.body.get("metadata", {}).get("name") or operation.request.name
+        if is_taken and (requested_name or operation.attempts >= NAME_ATTEMPTS_MAX):
+            raise self.already_exists_error(operation.kind, operation.outcome.document)
         self.attempt(operation)
 
-    def already_exists(self, kind: type[Resource], new: Document) -> AlreadyExists:
+    def already_exists_error(self, kind: type[Resource], new: Document) -> AlreadyExists:
         """The error for a new object whose name is taken."""
         error = AlreadyExists(kind.qualified(), new["metadata"]["name"])
         if get(self.server.cache.find(kind.plural, key_of(new)) or {}, "metadata.deletionTimestamp"):
@@ -358,7 +360,8 @@ class Writes(Part):
         minute, so they too stay up to a minute longer."""
         if self.server.clock < EVENT_TTL:
             return
-        world, oldest = self.server.world, timestamp(self.server.clock - EVENT_TTL)
+        world = self.server.world
+        oldest = timestamp(self.server.clock - EVENT_TTL)
         because, world.because = world.because, ()
         with budget(EVENT_COST_MAX):
             for cached in list(self.server.cache.of_kind("events").values()):
@@ -367,27 +370,28 @@ class Writes(Part):
                     break  # the others are deleted next time
                 if (cached.document.get("lastTimestamp") or metadata["creationTimestamp"]) < oldest:
                     charge(EXPIRY_COST)
-                    place = metadata["namespace"], metadata["name"]
-                    self.server.handle(Request(0, "delete", "events", *place, user=APISERVER), "")
+                    request = Request(
+                        0, "delete", "events", metadata["namespace"], metadata["name"], user=APISERVER
+                    )
+                    self.server.handle(request, client="")
         world.because = because
 
     def delete_collection(self, operation: Operation) -> None:
         """Delete the selected objects one by one, and return their list."""
         request, kind = operation.request, operation.kind
-        found = self.server.cache.selected(kind.plural, selection_of(request, kind))
-        operation.left = len(found)
-        if not found:
-            self.server.answer(
-                operation.client,
-                Response(request.id, 200, list_document(kind, [], self.server.cache.revision)),
-                operation.because,
-            )
+        selected = self.server.cache.selected(kind.plural, selection_of(request, kind))
+        operation.left = len(selected)
+        if not selected:
+            empty_list = list_document(kind, [], self.server.cache.revision)
+            self.server.answer(operation.client, Response(request.id, 200, empty_list), operation.because)
         children = []
-        for _, cached in found:
+        for _, cached in selected:
             metadata = cached.document["metadata"]
-            part = replace(request, verb="delete", name=metadata["name"], namespace=metadata.get("namespace"))
+            deletion = replace(
+                request, verb="delete", name=metadata["name"], namespace=metadata.get("namespace")
+            )
             child = Operation(
-                part, operation.client, kind, operation.user, operation.because, operation.asked
+                deletion, operation.client, kind, operation.user, operation.because, operation.asked
             )
             child.parent = operation
             children.append(child)
@@ -398,7 +402,7 @@ class Writes(Part):
         self.locate(operation)
         self.attempt(operation)
 
-    def object_deleted(self, parent: Operation, body: Document | None, because: Causes) -> None:
+    def on_object_deleted(self, parent: Operation, body: Document | None, because: Causes) -> None:
         """One object of a deletecollection was deleted, or did not exist any more."""
         if parent.left <= 0:
             return
@@ -406,18 +410,11 @@ class Writes(Part):
         if body is not None and body.get("kind") == parent.kind.kind:
             parent.items.append(body)
         if parent.left == 0:
-            self.server.answer(
-                parent.client,
-                Response(
-                    parent.request.id,
-                    200,
-                    list_document(parent.kind, parent.items, self.server.cache.revision),
-                ),
-                because,
-            )
+            deleted = list_document(parent.kind, parent.items, self.server.cache.revision)
+            self.server.answer(parent.client, Response(parent.request.id, 200, deleted), because)
 
 
-def served(kind: type[Resource], document: Document | None) -> Document | None:
+def to_served_version(kind: type[Resource], document: Document | None) -> Document | None:
     """A stored object in the version of the request."""
     return kind.served(document) if kind.converts and document is not None else document
 
@@ -444,10 +441,10 @@ class Lookup:
 
     def all(self, plural: str) -> list[Document]:
         """All objects of a kind. Raises TooExpensive."""
-        found = self.writes.server.cache.all(plural)
-        if found:
-            charge(len(found) // 2)
-        return found
+        documents = self.writes.server.cache.all(plural)
+        if documents:
+            charge(len(documents) // 2)
+        return documents
 
     def allows(self, user: User, verb: str, group: str, resource: str, name: str) -> bool:
         """Whether a user has a right in the whole cluster."""
@@ -458,16 +455,16 @@ class Lookup:
         cache = self.writes.server.cache
         keys = cache.bindings.keys.get((namespace, kind, name), ())
         charge(1 + len(keys))
-        found = cache.of_kind("rolebindings" if namespace else "clusterrolebindings")
-        return [found[key].document for key in keys]
+        cached_bindings = cache.of_kind("rolebindings" if namespace else "clusterrolebindings")
+        return [cached_bindings[key].document for key in keys]
 
     def newest(self, plural: str) -> list[Document]:
         """All objects of a kind, including the writes of this server that are not committed yet."""
-        found = {key_of(document): document for document in self.all(plural)}
-        for operation in self.writes.under_way():
+        documents = {key_of(document): document for document in self.all(plural)}
+        for operation in self.writes.operations_in_flight():
             if operation.kind.plural == plural and isinstance(operation.outcome, Write):
-                found[key_of(operation.outcome.document)] = operation.outcome.document
-        return list(found.values())
+                documents[key_of(operation.outcome.document)] = operation.outcome.document
+        return list(documents.values())
 
     def new_uid(self) -> str:
         """A new unique ID."""
@@ -490,7 +487,7 @@ class Lookup:
         return None if took >= timeout else reply
 
 
-def outcome_of(operation: Operation, context: Context) -> Outcome | Reserve:
+def compute_outcome(operation: Operation, context: Context) -> Outcome | Reserve:
     """Compute the outcome of a write."""
     request, kind, current = operation.request, operation.kind, operation.current
     if request.subresource in CONNECTIONS:
@@ -498,8 +495,8 @@ def outcome_of(operation: Operation, context: Context) -> Outcome | Reserve:
     if request.subresource == "token":
         if current is None:
             raise NotFound(kind.qualified(), request.name or "")
-        asked = subresource_body(request, "authentication.k8s.io/v1", "TokenRequest")
-        admission.review(context.attempt("create", request, kind, asked, current), context.objects)
+        token_request = subresource_body(request, "authentication.k8s.io/v1", "TokenRequest")
+        admission.review(context.attempt("create", request, kind, token_request, current), context.objects)
         return Keep(issued(current, request.body, context.objects, context.now))
     if request.subresource == "binding":
         return binding_outcome(request, kind, current, context)

@@ -16,7 +16,7 @@ from ..api.document import Document
 from ..kernel.clock import Duration, Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes
-from ..kernel.machine import BEGINNING, Machine
+from ..kernel.machine import FIRST_CHANGE, Machine
 from ..kernel.proc import FORWARDING, read_value
 from .address_plan import machine_of, node_address
 from .facts import RouteChanged
@@ -79,7 +79,7 @@ class Dataplane(Component):
             return
         machine, nodes = self.machine, self.world.links.not_forwarding
         if read_value(machine.files, FORWARDING) == "0":
-            nodes[machine.name] = machine.last_file_change(FORWARDING) or BEGINNING
+            nodes[machine.name] = machine.last_file_change(FORWARDING) or FIRST_CHANGE
         else:
             nodes.pop(machine.name, None)
 
@@ -182,7 +182,7 @@ class Dataplane(Component):
         rule = self.rules.get(question.service)
         service = question.service
         if rule is None:
-            because = self.silence(0, of=self.machine.name)
+            because = self.silence_causes(0, of=self.machine.name)
             refuse(component, question, f"{self.machine.name} has no rule for {service}", because, "no_rule")
         elif not rule.endpoints:
             refuse(

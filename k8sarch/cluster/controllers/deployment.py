@@ -29,16 +29,17 @@ from .plan import AGAIN, Create, Delete, Patch, Requeue, Step, Update, Why, Writ
 from .rolling_update import Size, new_size, old_sizes, proportional_sizes, resolved_limits
 
 HASH_LABEL = "pod-template-hash"
-HISTORY = "deployment.kubernetes.io/revision-history"
-DESIRED = "deployment.kubernetes.io/desired-replicas"
-MAX = "deployment.kubernetes.io/max-replicas"
+REVISION_HISTORY = "deployment.kubernetes.io/revision-history"
+DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas"
+MAX_REPLICAS = "deployment.kubernetes.io/max-replicas"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-NOT_COPIED = (LAST_APPLIED, REVISION, HISTORY, DESIRED, MAX, "deprecated.deployment.rollback.to")
+ROLLBACK_TO = "deprecated.deployment.rollback.to"
+NOT_COPIED = (LAST_APPLIED, REVISION, REVISION_HISTORY, DESIRED_REPLICAS, MAX_REPLICAS, ROLLBACK_TO)
 ALPHABET = "bcdfghjklmnpqrstvwxz2456789"
 NO_DEADLINE = 2**31 - 1  # as progressDeadlineSeconds
 
 
-def owner_of_ended_pod(event: Event, cache: Cache) -> Iterable[str]:
+def keys_for_pod_event(event: Event, cache: Cache) -> Iterable[str]:
     """Return the Deployment of a pod that has ended if its strategy is Recreate: it waits for the last old
     pod."""
     if event.old is None or (event.new is not None and not is_finished(event.new)):
@@ -51,21 +52,21 @@ def owner_of_ended_pod(event: Event, cache: Cache) -> Iterable[str]:
 
 
 def template_hash(template: Document, collisions: int) -> str:
-    """Return the hash of a template. Its alphabet has no vowels, so that it spells no words."""
-    number = 2166136261
+    """Return the FNV-1a hash of a template. Its alphabet has no vowels, so that it spells no words."""
     metadata = {"creationTimestamp": None, **template["metadata"]}  # Go's dump has the empty fields, too
-    for byte in orjson.dumps({**template, "metadata": metadata}, option=orjson.OPT_SORT_KEYS) + (
-        str(collisions).encode() if collisions else b""
-    ):
+    content = orjson.dumps({**template, "metadata": metadata}, option=orjson.OPT_SORT_KEYS)
+    if collisions:
+        content += str(collisions).encode()
+    number = 2166136261
+    for byte in content:
         number = ((number ^ byte) * 16777619) & 0xFFFFFFFF
     return "".join(ALPHABET[ord(digit) % len(ALPHABET)] for digit in str(number))
 
 
 def is_of_template(replica_set: Document, template: Document) -> bool:
     """Return whether a ReplicaSet has this template, ignoring the hash label."""
-    return without(replica_set["spec"]["template"], ("metadata", "labels", HASH_LABEL)) == without(
-        template, ("metadata", "labels", HASH_LABEL)
-    )
+    hash_path = ("metadata", "labels", HASH_LABEL)
+    return without(replica_set["spec"]["template"], hash_path) == without(template, hash_path)
 
 
 def revision_of(document: Document) -> int:
@@ -81,34 +82,38 @@ def size_of(replica_set: Document) -> Size:
         view.replicas,
         view.available_replicas,
         view.created,
-        annotated_number(replica_set, MAX, None),
+        annotated_number(replica_set, MAX_REPLICAS, None),
     )
 
 
 class Rollout:
     """A Deployment with its ReplicaSets and the resolved limits of its strategy, during one `reconcile`."""
 
-    __slots__ = ("deployment", "view", "all", "newest", "old", "surge", "unavailable")
+    __slots__ = ("deployment", "view", "replica_sets", "newest", "old", "surge", "unavailable")
 
     def __init__(self, deployment: Document, replica_sets: list[Document]) -> None:
         self.deployment = deployment
         self.view = Deployment(deployment)
-        self.all = sorted(replica_sets, key=order_of)
-        matching = [each for each in self.all if is_of_template(each, self.view.template)]
+        self.replica_sets = sorted(replica_sets, key=creation_order)
+        matching = [
+            replica_set
+            for replica_set in self.replica_sets
+            if is_of_template(replica_set, self.view.template)
+        ]
         self.newest: Document | None = matching[0] if matching else None
-        self.old = [each for each in self.all if each is not self.newest]
+        self.old = [replica_set for replica_set in self.replica_sets if replica_set is not self.newest]
         self.surge, self.unavailable = 0, 0
         if self.view.strategy != RECREATE:
             self.surge, self.unavailable = resolved_limits(
                 self.view.replicas, self.view.max_surge, self.view.max_unavailable
             )
 
-    def total(self) -> int:
+    def total_replicas(self) -> int:
         """Return the sum of the replicas in the specs of all ReplicaSets."""
-        return sum(ReplicaSet(each).replicas for each in self.all)
+        return sum(ReplicaSet(replica_set).replicas for replica_set in self.replica_sets)
 
 
-def order_of(replica_set: Document) -> tuple[str, str]:
+def creation_order(replica_set: Document) -> tuple[str, str]:
     """Sort key: oldest first."""
     return replica_set["metadata"].get("creationTimestamp", ""), replica_set["metadata"]["name"]
 
@@ -121,7 +126,7 @@ class DeploymentController(Controller):
     watches = (
         Watch("deployments", itself),
         Watch("replicasets", OwnerOf("deployments")),
-        Watch("pods", owner_of_ended_pod),
+        Watch("pods", keys_for_pod_event),
     )
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
@@ -132,7 +137,11 @@ class DeploymentController(Controller):
         if claimed := claims("replicasets", view, cache):
             yield from (*claimed, AGAIN)
             return
-        owned = [each for each in controlled("replicasets", view.uid, cache) if is_selected(deployment, each)]
+        owned = [
+            replica_set
+            for replica_set in controlled("replicasets", view.uid, cache)
+            if is_selected(deployment, replica_set)
+        ]
         rollout = Rollout(deployment, owned)
         if view.is_being_deleted:
             yield from self.write_status(rollout, cache.now, is_rolling=False)
@@ -140,11 +149,13 @@ class DeploymentController(Controller):
         if revised := list(self.update_revision(rollout)):
             yield from (*revised, AGAIN)
             return
-        is_rolling = not view.paused and not any(is_resized(each, view.replicas) for each in rollout.all)
+        is_rolling = not view.paused and not any(
+            is_resized(replica_set, view.replicas) for replica_set in rollout.replica_sets
+        )
         if not is_rolling:
             yield from self.scale(rollout)
         elif view.strategy == RECREATE and has_pods(rollout.old, cache):
-            yield from self.resize(rollout, {each["metadata"]["name"]: 0 for each in rollout.old})
+            yield from self.resize(rollout, {old["metadata"]["name"]: 0 for old in rollout.old})
         elif rollout.newest is None:
             yield from self.create_replica_set(rollout, cache)
             return
@@ -168,8 +179,8 @@ class DeploymentController(Controller):
                 "deployments", replaced(deployment, "status.collisionCount", collisions + 1), "status"
             )
             return
-        replicas = new_size(view.strategy, view.replicas, rollout.surge, rollout.total(), 0)
-        revision = max((revision_of(each) for each in rollout.old), default=0) + 1
+        replicas = new_size(view.strategy, view.replicas, rollout.surge, rollout.total_replicas(), 0)
+        revision = max((revision_of(old) for old in rollout.old), default=0) + 1
         labels = {**((view.template.get("metadata") or {}).get("labels") or {}), HASH_LABEL: suffix}
         template = replaced(view.template, "metadata.labels", labels)
         selector = replaced(
@@ -208,7 +219,7 @@ class DeploymentController(Controller):
             yield WriteEvent(deployment, "Normal", "ScalingReplicaSet", message)
         condition = progressing_condition("True", "NewReplicaSetCreated", f'Created new replica set "{name}"')
         if view.progress_deadline_seconds != NO_DEADLINE:
-            conditions = updated_conditions(deployment, condition, cache.now, renew_times=True)
+            conditions = merge_condition(deployment, condition, cache.now, renew_times=True)
             deployment = replaced(deployment, "status.conditions", conditions)
         yield Update("deployments", with_revision(deployment, revision), "status")
 
@@ -217,7 +228,7 @@ class DeploymentController(Controller):
         if deployment is None or not isinstance(step, Create):
             return planned
         condition = progressing_condition("False", "ReplicaSetCreateError", creation_error(step, message))
-        conditions = updated_conditions(deployment, condition, cache.now)
+        conditions = merge_condition(deployment, condition, cache.now)
         return Update("deployments", replaced(deployment, "status.conditions", conditions), "status")
 
     def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
@@ -234,30 +245,24 @@ class DeploymentController(Controller):
         view, newest = rollout.view, rollout.newest
         if newest is None:
             return
-        own, highest = revision_of(newest), max((revision_of(each) for each in rollout.old), default=0)
-        revision = max(own, highest + 1)
-        present = newest["metadata"].get("annotations") or {}
-        changed = {key: text for key, text in copied_annotations(view).items() if present.get(key) != text}
-        if own == revision and changed:
+        newest_key = f"{view.namespace}/{newest['metadata']['name']}"
+        current = revision_of(newest)
+        highest = max((revision_of(old) for old in rollout.old), default=0)
+        revision = max(current, highest + 1)
+        existing = newest["metadata"].get("annotations") or {}
+        changed = {key: text for key, text in copied_annotations(view).items() if existing.get(key) != text}
+        if current == revision and changed:
             yield Why(f"{newest['metadata']['name']} gets the annotations of {view.key}, whose newest it is")
-            yield Patch(
-                "replicasets",
-                f"{view.namespace}/{newest['metadata']['name']}",
-                {"metadata": {"annotations": changed}},
-            )
-        elif own != revision:
+            yield Patch("replicasets", newest_key, {"metadata": {"annotations": changed}})
+        elif current != revision:
             annotations = {**changed, REVISION: str(revision)}
-            if own:
-                history = present.get(HISTORY)
-                annotations[HISTORY] = f"{history},{own}" if history else str(own)
+            if current:
+                history = existing.get(REVISION_HISTORY)
+                annotations[REVISION_HISTORY] = f"{history},{current}" if history else str(current)
             yield Why(
                 f"{view.key} goes back to {newest['metadata']['name']}, which becomes revision {revision}"
             )
-            yield Patch(
-                "replicasets",
-                f"{view.namespace}/{newest['metadata']['name']}",
-                {"metadata": {"annotations": annotations}},
-            )
+            yield Patch("replicasets", newest_key, {"metadata": {"annotations": annotations}})
         if ReplicaSet(newest).min_ready_seconds != view.min_ready_seconds:
             yield Why(f"{newest['metadata']['name']} gets the minReadySeconds of {view.key}")
             changes = {"spec": {"minReadySeconds": view.min_ready_seconds or None}}
@@ -271,50 +276,47 @@ class DeploymentController(Controller):
         """Do the next step of a rollout: first scale up the newest ReplicaSet, then scale down the old
         ones."""
         view, size = rollout.view, size_of(newest)
-        wanted = (
-            view.replicas
-            if size.replicas > view.replicas
-            else new_size(view.strategy, view.replicas, rollout.surge, rollout.total(), size.replicas)
-        )
+        if size.replicas > view.replicas:
+            wanted = view.replicas
+        else:
+            wanted = new_size(
+                view.strategy, view.replicas, rollout.surge, rollout.total_replicas(), size.replicas
+            )
         if wanted != size.replicas:
             yield from self.resize(rollout, {size.name: wanted})
             return
-        yield from self.resize(
-            rollout,
-            old_sizes(
-                view.replicas,
-                rollout.unavailable,
-                size,
-                [size_of(each) for each in rollout.old if ReplicaSet(each).replicas],
-            ),
-        )
+        active = [size_of(old) for old in rollout.old if ReplicaSet(old).replicas]
+        yield from self.resize(rollout, old_sizes(view.replicas, rollout.unavailable, size, active))
 
     def scale(self, rollout: Rollout) -> Iterator[Step]:
         """Apply a changed number of replicas. During a rollout, each ReplicaSet gets its share."""
         view = rollout.view
-        active = [each for each in rollout.all if ReplicaSet(each).replicas > 0]
+        active = [replica_set for replica_set in rollout.replica_sets if ReplicaSet(replica_set).replicas > 0]
         newest = rollout.newest
         if len(active) <= 1:
-            only = active[0] if active else newest or (rollout.all[-1] if rollout.all else None)
+            only = (
+                active[0]
+                if active
+                else newest or (rollout.replica_sets[-1] if rollout.replica_sets else None)
+            )
             if only is not None:
                 yield from self.resize(rollout, {only["metadata"]["name"]: view.replicas}, is_scaling=True)
             return
         if newest is not None and is_saturated(newest, view.replicas):
-            yield from self.resize(
-                rollout,
-                {each["metadata"]["name"]: 0 for each in active if each is not newest},
-                is_scaling=True,
-            )
+            sizes = {old["metadata"]["name"]: 0 for old in active if old is not newest}
+            yield from self.resize(rollout, sizes, is_scaling=True)
             return
         if view.strategy != RECREATE:
-            sizes = proportional_sizes(view.replicas, rollout.surge, [size_of(each) for each in active])
+            sizes = proportional_sizes(
+                view.replicas, rollout.surge, [size_of(replica_set) for replica_set in active]
+            )
             yield from self.resize(rollout, sizes, is_scaling=True)
 
     def resize(self, rollout: Rollout, sizes: dict[str, int], is_scaling: bool = False) -> Iterator[Step]:
         """Set the sizes of ReplicaSets. When scaling, also update the annotations of those that keep their
         size."""
         view = rollout.view
-        for replica_set in rollout.all:
+        for replica_set in rollout.replica_sets:
             name, before = replica_set["metadata"]["name"], ReplicaSet(replica_set).replicas
             after = sizes.get(name, before)
             annotations = {**(replica_set["metadata"].get("annotations") or {}), **size_annotations(rollout)}
@@ -326,7 +328,7 @@ class DeploymentController(Controller):
                 yield Why(
                     f"Deployment {view.key} scales ReplicaSet {name} {direction} from {before} to {after}",
                     compared=(
-                        ("replicas of all", str(view.replicas), str(rollout.total())),
+                        ("replicas of all", str(view.replicas), str(rollout.total_replicas())),
                         (f"replicas of {name}", str(after), str(before)),
                     ),
                 )
@@ -345,15 +347,15 @@ class DeploymentController(Controller):
     def delete_old_revisions(self, rollout: Rollout) -> Iterator[Step]:
         """Delete the oldest empty ReplicaSets beyond the revision history limit."""
         view = rollout.view
-        empty = [each for each in rollout.old if "deletionTimestamp" not in each["metadata"]]
-        empty.sort(key=revision_of)
-        surplus = len(empty) - view.revision_history_limit
-        for replica_set in empty[: max(surplus, 0)]:
-            facts = ReplicaSet(replica_set)
-            is_empty = not facts.replicas and not facts.status_replicas
-            if is_empty and facts.generation <= facts.observed_generation:
+        candidates = [old for old in rollout.old if "deletionTimestamp" not in old["metadata"]]
+        candidates.sort(key=revision_of)
+        surplus = len(candidates) - view.revision_history_limit
+        for replica_set in candidates[: max(surplus, 0)]:
+            candidate = ReplicaSet(replica_set)
+            is_empty = not candidate.replicas and not candidate.status_replicas
+            if is_empty and candidate.generation <= candidate.observed_generation:
                 kept = counted_in_words(view.revision_history_limit, "old revision")
-                yield Why(f"{view.key} keeps {kept}, so {facts.name} is deleted")
+                yield Why(f"{view.key} keeps {kept}, so {candidate.name} is deleted")
                 yield Delete("replicasets", replica_set)
 
     # Status
@@ -364,26 +366,27 @@ class DeploymentController(Controller):
         `is_rolling`: false while it is paused, scaled or deleted. Its progress is not judged then.
         """
         view, deployment = rollout.view, rollout.deployment
-        status = status_of(rollout, now, is_rolling)
+        status = compute_status(rollout, now, is_rolling)
         if status != (deployment.get("status") or {}):
             yield Update("deployments", {**deployment, "status": status}, "status")
         for condition in status["conditions"]:
             if is_rolling and condition["type"] == "Progressing" and can_time_out(condition):
                 since = instant_of(condition.get("lastUpdateTime")) or 0
-                left = max(since + seconds(view.progress_deadline_seconds) - now, 0)
-                yield Requeue(left + seconds(1), keeps_causes=True)
+                time_left = max(since + seconds(view.progress_deadline_seconds) - now, 0)
+                yield Requeue(time_left + seconds(1), keeps_causes=True)
 
 
 def is_resized(replica_set: Document, replicas: int) -> bool:
     """Return whether the Deployment had another number of replicas when it last scaled this ReplicaSet."""
-    desired = (replica_set["metadata"].get("annotations") or {}).get(DESIRED)
+    desired = (replica_set["metadata"].get("annotations") or {}).get(DESIRED_REPLICAS)
     return ReplicaSet(replica_set).replicas > 0 and desired is not None and desired != str(replicas)
 
 
 def is_saturated(replica_set: Document, replicas: int) -> bool:
     """Return whether the ReplicaSet was scaled to all replicas of the Deployment, and all are available."""
     view = ReplicaSet(replica_set)
-    return view.available_replicas == view.replicas == annotated_number(replica_set, DESIRED, -1) == replicas
+    desired = annotated_number(replica_set, DESIRED_REPLICAS, -1)
+    return view.available_replicas == view.replicas == desired == replicas
 
 
 def with_revision(deployment: Document, revision: int) -> Document:
@@ -404,7 +407,8 @@ def copied_annotations(deployment: Deployment) -> dict[str, str]:
 
 def size_annotations(rollout: Rollout) -> dict[str, str]:
     """Return the annotations that record the size of the Deployment, to detect later that it was scaled."""
-    return {DESIRED: str(rollout.view.replicas), MAX: str(rollout.view.replicas + rollout.surge)}
+    replicas = rollout.view.replicas
+    return {DESIRED_REPLICAS: str(replicas), MAX_REPLICAS: str(replicas + rollout.surge)}
 
 
 def has_pods(replica_sets: list[Document], cache: Cache) -> bool:
@@ -426,17 +430,17 @@ def is_complete(view: Deployment) -> bool:
     )
 
 
-def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
+def compute_status(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
     """Return the status that the Deployment should have."""
     view, old = rollout.view, rollout.deployment.get("status") or {}
-    sets = [ReplicaSet(each) for each in rollout.all]
+    views = [ReplicaSet(replica_set) for replica_set in rollout.replica_sets]
     newest = None if rollout.newest is None else ReplicaSet(rollout.newest)
-    available = sum(each.available_replicas for each in sets)
-    total = sum(each.replicas for each in sets)
+    available = sum(replica_set.available_replicas for replica_set in views)
+    total = sum(replica_set.replicas for replica_set in views)
     counts = {
-        "replicas": sum(each.status_replicas for each in sets),
+        "replicas": sum(replica_set.status_replicas for replica_set in views),
         "updatedReplicas": 0 if newest is None else newest.status_replicas,
-        "readyReplicas": sum(each.ready_replicas for each in sets),
+        "readyReplicas": sum(replica_set.ready_replicas for replica_set in views),
         "availableReplicas": available,
         "unavailableReplicas": max(total - available, 0),
     }
@@ -457,23 +461,24 @@ def status_of(rollout: Rollout, now: Instant, is_rolling: bool) -> Document:
         )
     document = {
         **rollout.deployment,
-        "status": {**old, "conditions": updated_conditions(rollout.deployment, availability, now)},
+        "status": {**old, "conditions": merge_condition(rollout.deployment, availability, now)},
     }
-    progress = progress_of(rollout, counts, now, is_rolling)
+    progress = compute_progress(rollout, counts, now, is_rolling)
     if progress is not None:
         condition, renew_times = progress
-        document["status"]["conditions"] = updated_conditions(document, condition, now, renew_times)
-    failures = [find_condition(each, "ReplicaFailure") for each in (rollout.newest, *rollout.old) if each]
-    failure = next((each for each in failures if each is not None), None)
+        document["status"]["conditions"] = merge_condition(document, condition, now, renew_times)
+    newest_first = filter(None, (rollout.newest, *rollout.old))
+    failures = [find_condition(replica_set, "ReplicaFailure") for replica_set in newest_first]
+    failure = next((condition for condition in failures if condition is not None), None)
     if failure is not None:
-        known = {key: failure[key] for key in ("type", "status", "reason", "message")}
-        document["status"]["conditions"] = updated_conditions(document, known, now)
+        copied = {key: failure[key] for key in ("type", "status", "reason", "message")}
+        document["status"]["conditions"] = merge_condition(document, copied, now)
     dropped = {
         "ReplicaFailure": failure is None,
         "Progressing": view.progress_deadline_seconds == NO_DEADLINE,
     }
     status["conditions"] = [
-        each for each in document["status"]["conditions"] if not dropped.get(each["type"])
+        condition for condition in document["status"]["conditions"] if not dropped.get(condition["type"])
     ]
     return status
 
@@ -483,7 +488,7 @@ def can_time_out(progressing: Document) -> bool:
     return progressing.get("reason") not in ("NewReplicaSetAvailable", "ProgressDeadlineExceeded")
 
 
-def progress_of(
+def compute_progress(
     rollout: Rollout, counts: dict[str, int], now: Instant, is_rolling: bool
 ) -> tuple[Document, bool] | None:
     """Return the Progressing condition, and whether its times must be renewed even if it is otherwise
@@ -530,7 +535,7 @@ def progressing_condition(status: str, reason: str, message: str) -> Document:
     return new_condition("Progressing", status, reason, message)
 
 
-def updated_conditions(
+def merge_condition(
     deployment: Document, condition: Document, now: Instant, renew_times: bool = False
 ) -> list[Document]:
     """Return the conditions with `condition` in place of the one of the same type.
@@ -539,12 +544,12 @@ def updated_conditions(
     changes only with the status, as upstream.
     """
     conditions = get(deployment, "status.conditions", [])
-    current = next((each for each in conditions if each["type"] == condition["type"]), None)
+    current = next((other for other in conditions if other["type"] == condition["type"]), None)
     is_same = current is not None and all(
         current.get(name) == condition[name] for name in ("status", "reason")
     )
     if is_same and not renew_times:
         return conditions
-    turned = transition_time(current or {}, condition["status"], now)
-    complete = {**condition, "lastUpdateTime": timestamp(now), "lastTransitionTime": turned}
-    return [*(each for each in conditions if each["type"] != condition["type"]), complete]
+    transition_at = transition_time(current or {}, condition["status"], now)
+    complete = {**condition, "lastUpdateTime": timestamp(now), "lastTransitionTime": transition_at}
+    return [*(other for other in conditions if other["type"] != condition["type"]), complete]

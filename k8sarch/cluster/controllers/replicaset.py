@@ -59,7 +59,7 @@ def is_available(pod: Document, min_ready: Duration, now: Instant) -> bool:
     return since is not None and (not min_ready or since + min_ready <= now)
 
 
-def whole_log2(age: int) -> int:
+def age_bucket(age: int) -> int:
     """Return the age, in powers of two of nanoseconds. As upstream, small differences do not count."""
     return max(age * 1000, 0).bit_length()
 
@@ -76,14 +76,14 @@ def deletion_rank(
         since is not None,
         annotated_number(pod, DELETION_COST, 0),
         -neighbours,
-        0 if since is None else whole_log2(now - since),
+        0 if since is None else age_bucket(now - since),
         -max((status.get("restartCount", 0) for status in view.container_statuses), default=0),
-        whole_log2(now - view.created),
+        age_bucket(now - view.created),
         view.uid,
     )
 
 
-def pods_of(replica_set: Document, cache: Cache) -> list[Document]:
+def active_pods(replica_set: Document, cache: Cache) -> list[Document]:
     """Return the active pods that belong to the ReplicaSet and match its selector."""
     return [
         pod
@@ -98,7 +98,7 @@ def related_pods_by_node(resource: str, replica_set: Document, cache: Cache) -> 
         pod["spec"].get("nodeName", "")
         for uid in controller_uid(replica_set)
         for sibling in controlled(resource, uid, cache)
-        for pod in pods_of(sibling, cache)
+        for pod in active_pods(sibling, cache)
     )
 
 
@@ -113,11 +113,11 @@ def count_available(
     for pod in pods:
         since = ready_since(pod)
         if since is not None:
-            left = since + min_ready - now
-            if left <= 0 or not min_ready:
+            time_left = since + min_ready - now
+            if time_left <= 0 or not min_ready:
                 available += 1
-            elif recheck_after is None or left < recheck_after:
-                recheck_after = left
+            elif recheck_after is None or time_left < recheck_after:
+                recheck_after = time_left
     return available, recheck_after
 
 
@@ -129,15 +129,15 @@ class Counts:
     def __init__(self, replica_set: Document, cache: Cache) -> None:
         view = view_of(replica_set)
         selector = selector_of(replica_set)
-        wanted = ((view.template.get("metadata") or {}).get("labels") or {}).items()
+        template_labels = ((view.template.get("metadata") or {}).get("labels") or {}).items()
         self.active = self.ready = self.labelled = 0
         self.has_mismatched = False  # whether it owns pods that its selector does not match
         for labels, (active, ready) in cache.tally(view.uid).items():
-            found = dict(labels)
-            if selects(selector, found):
+            pod_labels = dict(labels)
+            if selects(selector, pod_labels):
                 self.active += active
                 self.ready += ready
-                if found.items() >= wanted:
+                if pod_labels.items() >= template_labels:
                     self.labelled += active
             else:
                 self.has_mismatched = True
@@ -182,7 +182,7 @@ class ReplicaSetController(Controller):
             return old is None or new is None or old["spec"] != new["spec"]
         return new is None or not is_active(new) or (old is not None and not is_active(old))
 
-    def scale(self, replica_set: Document, counts: "Counts", cache: Cache) -> Iterator[Step]:
+    def scale(self, replica_set: Document, counts: Counts, cache: Cache) -> Iterator[Step]:
         """Create missing pods or delete surplus ones."""
         view, now = view_of(replica_set), cache.now
         missing = view.replicas - counts.active
@@ -195,7 +195,7 @@ class ReplicaSetController(Controller):
             )
             yield InParallel((Create("pods", new_pod(view, view.template)),) * count)
         elif missing < 0:
-            pods = pods_of(replica_set, cache)
+            pods = active_pods(replica_set, cache)
             related = related_pods_by_node(self.resource, replica_set, cache)
             pods.sort(key=lambda pod: deletion_rank(pod, now, related[pod["spec"].get("nodeName", "")]))
             chosen = pods[: min(-missing, BURST_MAX)]
@@ -206,13 +206,13 @@ class ReplicaSetController(Controller):
             )
             yield InParallel(tuple(Delete("pods", pod) for pod in chosen))
 
-    def write_status(self, replica_set: Document, counts: "Counts", cache: Cache) -> Iterator[Step]:
+    def write_status(self, replica_set: Document, counts: Counts, cache: Cache) -> Iterator[Step]:
         """Write the status if it changed."""
         view = view_of(replica_set)
         available, recheck_after = counts.ready, None
         if view.min_ready_seconds:
             available, recheck_after = count_available(
-                pods_of(replica_set, cache), seconds(view.min_ready_seconds), cache.now
+                active_pods(replica_set, cache), seconds(view.min_ready_seconds), cache.now
             )
         status: dict[str, Any] = {"replicas": counts.active}
         for field, count in (
@@ -225,13 +225,13 @@ class ReplicaSetController(Controller):
         status["observedGeneration"] = view.generation
         refusal = self.refusals.get(view.key)
         if refusal is not None and view.replicas > counts.active:
-            known = find_condition(replica_set, "ReplicaFailure") or {}
+            existing = find_condition(replica_set, "ReplicaFailure") or {}
             condition = {
                 "type": "ReplicaFailure",
                 "status": "True",
                 "reason": "FailedCreate",
-                "message": known.get("message", refusal),
-                "lastTransitionTime": known.get("lastTransitionTime", timestamp(cache.now)),
+                "message": existing.get("message", refusal),
+                "lastTransitionTime": existing.get("lastTransitionTime", timestamp(cache.now)),
             }
             status["conditions"] = [condition]
         if replica_set.get("status") != status:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from ..kernel.journal import merge
 from ..runtime.container_states import RUNNING as SEEN_RUNNING
 from ..runtime.messages import ContainerSeen, PodList, SandboxSeen
-from .admission import requests_of
+from .admission import pod_requests
 from .pod_actions import (
     CREATING,
     NO_SANDBOX,
@@ -74,7 +74,7 @@ class Adoption:
                 container.apply("found running")
                 container.attempt = found.attempt
                 if found.attempt == 0:
-                    container.last = None
+                    container.previous = None
                 self.kubelet.runtime_events.set_running(
                     worker, container, found.id, found.started_at, because
                 )
@@ -84,7 +84,7 @@ class Adoption:
                 return
             container.apply("exited" if container.allows("exited") else "found exited")
             container.attempt, container.id, container.started_at = found.attempt, found.id, found.started_at
-            container.last_words = found.message
+            container.termination_message = found.message
             self.kubelet.runtime_events.set_exited(
                 worker, container, found.exit_code, found.finished_at, found.reason, because
             )
@@ -130,7 +130,7 @@ class Adoption:
             worker = self.pods.workers[uid] = PodWorker(
                 seen.pod, uid, document, (), self.kubelet.world.now, containers
             )
-            self.pods.reserve(worker, requests_of(document))
+            self.pods.reserve(worker, pod_requests(document))
             worker.is_gone = True
             self.adopt(worker, seen)
             self.pods.end(

@@ -1,7 +1,7 @@
 """The state of one pod on a node, and the next steps that follow from it.
 
 `plan` has no side effects: it returns the steps for a PodWorker at a given time. `pod_workers.py` executes
-them and updates the worker. Containers change their stage only through `ContainerWorker.moves`.
+them and updates the worker. Containers change their stage only through `ContainerWorker.apply`.
 
 Source: pkg/kubelet/pod_workers.go, kuberuntime_manager.go (computePodActions), kuberuntime_container.go
 (computeInitContainerActions), kuberuntime_termination_order.go.
@@ -25,7 +25,7 @@ WAITING, PULLING, STARTING, RUNNING, STOPPING, EXITED = (
     "exited",
 )
 
-MOVES = {  # stage of a container → event → next stage
+TRANSITIONS = {  # stage of a container → event → next stage
     WAITING: {"pull": PULLING, "start": STARTING, "found running": RUNNING, "found exited": EXITED},
     PULLING: {"pulled": WAITING, "pull failed": WAITING, "lost": WAITING},
     STARTING: {
@@ -59,6 +59,17 @@ class Hook(NamedTuple):
     why: str = ""
 
 
+class EndedInstance(NamedTuple):
+    """One run of a container that has ended."""
+
+    id: str
+    exit_code: int
+    reason: str
+    started_at: Instant
+    finished_at: Instant
+    termination_message: str
+
+
 @dataclass(slots=True)
 class ContainerWorker:
     """The state of one container. `attempt`: the number of its current or last instance; -1 before the
@@ -80,9 +91,8 @@ class ContainerWorker:
     must_restart: bool = False  # the kubelet stopped it in order to start it again
     shows_back_off: bool = False  # its status says CrashLoopBackOff, and no longer how it ended
     retry_at: Instant = 0  # when a failed image pull or start is repeated
-    last_words: str = ""  # its termination message, or the runtime's error
-    # (id, exit code, reason, started, finished, last words) of the previous instance
-    last: tuple[str, int, str, Instant, Instant, str] | None = None
+    termination_message: str = ""  # written by the container, or the runtime's error
+    previous: EndedInstance | None = None
     crash_back_off: BackOff = field(default_factory=BackOff)
     pull_back_off: BackOff = field(default_factory=BackOff)
     probes: dict[str, ProbeState] = field(default_factory=dict)
@@ -95,14 +105,14 @@ class ContainerWorker:
     probe_changes: tuple[tuple[str, int, Instant, bool], ...] = ()
     probe_failure: str = ""  # the message of the last probe that failed; only for the Node scene
 
-    def apply(self, move: str) -> None:
+    def apply(self, event: str) -> None:
         """Apply an event. It must be valid in the current stage."""
-        assert move in MOVES[self.stage], f"a container that is {self.stage} cannot: {move}"
-        self.stage = MOVES[self.stage][move]
+        assert event in TRANSITIONS[self.stage], f"a container that is {self.stage} cannot: {event}"
+        self.stage = TRANSITIONS[self.stage][event]
 
-    def allows(self, move: str) -> bool:
+    def allows(self, event: str) -> bool:
         """Return whether the event is valid in the current stage."""
-        return move in MOVES[self.stage]
+        return event in TRANSITIONS[self.stage]
 
     @property
     def has_process(self) -> bool:
@@ -114,7 +124,7 @@ class ContainerWorker:
         """When its back-off ends. If the kubelet has stopped it, the time that it ran may already cover the
         back-off: a real kubelet first compares it with the end of the previous instance (doBackOff)."""
         allowed_at = self.crash_back_off.allowed_at
-        if self.must_restart and self.last and allowed_at(self.last[4]) <= self.finished_at:
+        if self.must_restart and self.previous and allowed_at(self.previous.finished_at) <= self.finished_at:
             return self.finished_at
         return allowed_at(self.finished_at)
 
@@ -180,7 +190,7 @@ class PodWorker:
     requests: dict[str, int] = field(default_factory=dict)  # what it takes of the node's capacity
 
     @property
-    def policy(self) -> str:
+    def restart_policy(self) -> str:
         """The restart policy: Always, OnFailure or Never."""
         return self.pod["spec"].get("restartPolicy") or "Always"
 
@@ -189,11 +199,11 @@ class PodWorker:
         """The generation of the spec that the kubelet works on."""
         return self.pod["metadata"].get("generation", 0)
 
-    def policy_of(self, container: ContainerWorker) -> str:
+    def restart_policy_of(self, container: ContainerWorker) -> str:
         """Return the restart policy of a container: its own, or else that of the pod."""
-        return container.spec.get("restartPolicy") or self.policy
+        return container.spec.get("restartPolicy") or self.restart_policy
 
-    def restarts(self, container: ContainerWorker) -> bool:
+    def should_restart(self, container: ContainerWorker) -> bool:
         """Return whether an exited container must be restarted."""
         if self.is_ending or self.failure or container.role == EPHEMERAL:
             return False
@@ -207,10 +217,10 @@ class PodWorker:
             codes = rule.get("exitCodes") or {}
             if (container.exit_code in (codes.get("values") or ())) == (codes.get("operator") == "In"):
                 return True
-        policy = self.policy_of(container)
-        return policy == "Always" or policy == "OnFailure" and container.exit_code != 0
+        policy = self.restart_policy_of(container)
+        return policy == "Always" or (policy == "OnFailure" and container.exit_code != 0)
 
-    def having(self, *roles: str) -> list[ContainerWorker]:
+    def containers_with_role(self, *roles: str) -> list[ContainerWorker]:
         """Return the containers with one of these roles."""
         return [container for container in self.containers.values() if container.role in roles]
 
@@ -227,33 +237,35 @@ class PodWorker:
     @property
     def has_failed(self) -> bool:
         """Whether the whole pod has failed and all its containers have ended."""
-        return bool(self.failure) and not any(each.has_process for each in self.containers.values())
+        return bool(self.failure) and not any(container.has_process for container in self.containers.values())
 
     @property
     def has_failed_to_initialize(self) -> bool:
         """Whether an init container failed and is not restarted."""
         return any(
-            container.stage == EXITED and container.exit_code != 0 and not self.restarts(container)
-            for container in self.having(INIT)
+            container.stage == EXITED and container.exit_code != 0 and not self.should_restart(container)
+            for container in self.containers_with_role(INIT)
         )
 
     @property
     def is_finished(self) -> bool:
         """Whether all main containers have exited, or an init container has failed, and none is restarted."""
         return bool(self.failure or self.has_failed_to_initialize) or all(
-            container.stage == EXITED and not self.restarts(container) for container in self.having(MAIN)
+            container.stage == EXITED and not self.should_restart(container)
+            for container in self.containers_with_role(MAIN)
         )
 
     @property
     def phase(self) -> str:
-        mains = self.having(MAIN)
+        """The phase for the status of the pod: Pending, Running, Succeeded or Failed."""
+        mains = self.containers_with_role(MAIN)
         if self.has_failed or self.has_failed_to_initialize:
             return "Failed"
         is_over = self.is_finished and not self.failure
-        if is_over and not any(sidecar.has_process for sidecar in self.having(SIDECAR)):
+        if is_over and not any(sidecar.has_process for sidecar in self.containers_with_role(SIDECAR)):
             return "Succeeded" if all(container.exit_code == 0 for container in mains) else "Failed"
-        is_new = any(each.attempt < 0 or (each.is_starting_up and not each.attempt) for each in mains)
-        if is_new or not self.is_initialized and self.incomplete:
+        is_new = any(main.attempt < 0 or (main.is_starting_up and not main.attempt) for main in mains)
+        if is_new or (not self.is_initialized and self.incomplete):
             return "Pending"
         return "Running"
 
@@ -262,7 +274,7 @@ class PodWorker:
         """The init containers that have not succeeded, and the sidecars that have not started."""
         return [
             container
-            for container in self.having(INIT, SIDECAR)
+            for container in self.containers_with_role(INIT, SIDECAR)
             if not (container.has_succeeded if container.role == INIT else container.has_started)
         ]
 
@@ -273,8 +285,11 @@ class PodWorker:
         incomplete = [] if self.is_initialized else self.incomplete
         if not incomplete:
             return list(self.containers.values())
-        first = self.having(INIT, SIDECAR)
-        return [*first[: first.index(incomplete[0]) + 1], *self.having(EPHEMERAL)]
+        init_containers = self.containers_with_role(INIT, SIDECAR)
+        return [
+            *init_containers[: init_containers.index(incomplete[0]) + 1],
+            *self.containers_with_role(EPHEMERAL),
+        ]
 
 
 class MountVolumes(NamedTuple):
@@ -350,7 +365,7 @@ def plan(worker: PodWorker, now: Instant) -> list[Step]:
         return []
     steps: list[Step] = []
     for container in worker.startable:
-        if container.stage == EXITED and worker.restarts(container):
+        if container.stage == EXITED and worker.should_restart(container):
             due = container.restarts_at
             steps.append(Restart(container.name) if now >= due else Wait(container.name, due))
         elif container.stage == WAITING and now < container.retry_at:
@@ -373,8 +388,11 @@ def delays_later_containers(container: ContainerWorker, now: Instant) -> bool:
 def plan_termination(worker: PodWorker) -> list[Step]:
     """Return the next steps to end the pod: stop the containers, then the sidecars one by one, the last
     one first, then remove the sandbox, then finish."""
-    sidecars = worker.having(SIDECAR)
-    for group in (worker.having(INIT, MAIN, EPHEMERAL), *([sidecar] for sidecar in reversed(sidecars))):
+    sidecars = worker.containers_with_role(SIDECAR)
+    for group in (
+        worker.containers_with_role(INIT, MAIN, EPHEMERAL),
+        *([sidecar] for sidecar in reversed(sidecars)),
+    ):
         if any(container.has_process or container.stage == STARTING for container in group):
             return [Stop(container.name) for container in group if container.stage == RUNNING]
     if worker.sandbox == READY:

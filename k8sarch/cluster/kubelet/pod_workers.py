@@ -35,7 +35,7 @@ from ..runtime.messages import (
     StartContainer,
     StopContainer,
 )
-from .admission import infeasibility, is_selected, refusal, requests_of, shortage, tolerates_node
+from .admission import infeasibility, is_selected, pod_requests, refusal, shortage, tolerates_node
 from .back_off import BackOff
 from .container_configs import config_of, limits_of
 from .eviction import has_storage_limit
@@ -54,6 +54,7 @@ from .pod_actions import (
     SIDECAR,
     STOPPING,
     ContainerWorker,
+    EndedInstance,
     Finish,
     MountVolumes,
     PodWorker,
@@ -264,7 +265,7 @@ class PodWorkers:
         kubelet.disks.find(worker)
         worker.grace = seconds(document["spec"].get("terminationGracePeriodSeconds", 30))
         worker.has_storage_limit = has_storage_limit(document["spec"])
-        requests = requests_of(document)
+        requests = pod_requests(document)
         if seen is None and not is_ended and "deletionTimestamp" not in document["metadata"]:
             change = kubelet.record(PodAccepted(kubelet.machine.name, key, uid), because)
             others = (each.pod for each in self.workers.values() if each.requests and not is_static)
@@ -336,9 +337,9 @@ class PodWorkers:
             ):
                 container.attempt = known.get("restartCount", 0)
                 old = (known.get("containerID") or "").removeprefix("containerd://")
-                container.last = (old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
+                container.previous = EndedInstance(old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
                 if (started := instant_of(get(state, "running.startedAt"))) is not None:
-                    container.last = (old, *LOST_WITH_POWER, started, self.kubelet.now, "")
+                    container.previous = EndedInstance(old, *LOST_WITH_POWER, started, self.kubelet.now, "")
 
     def end(self, worker: PodWorker, why: str, because: Causes, grace_seconds: int | None) -> None:
         """Stop the pod. A later call can only shorten the grace period."""
@@ -401,7 +402,7 @@ class PodWorkers:
         """
         if worker.is_ending or worker.is_finished:
             return
-        wanted = requests_of(worker.pod)
+        wanted = pod_requests(worker.pod)
         others = {name: amount - worker.requests.get(name, 0) for name, amount in self.used.items()}
         worker.resize = infeasibility(wanted)
         refused = shortage({**wanted, "pods": 0}, others)
@@ -484,7 +485,7 @@ class PodWorkers:
                 self.delay_sandbox(worker, *error)
             case RunSandbox():
                 worker.sandbox, worker.is_initialized = CREATING, False
-                for container in worker.having(INIT):
+                for container in worker.containers_with_role(INIT):
                     if container.stage == EXITED:
                         self.renew(container)
                 spec = worker.pod["spec"]
@@ -502,7 +503,7 @@ class PodWorkers:
                 self.start_container(worker, worker.containers[name])
             case Restart(name):
                 container = worker.containers[name]
-                if container.last or not container.must_restart:  # see `restarts_at`
+                if container.previous or not container.must_restart:  # see `restarts_at`
                     container.crash_back_off.attempt(container.finished_at, self.kubelet.now)
                 self.renew(container)
                 if container.spec["imagePullPolicy"] != "Always":
@@ -530,7 +531,7 @@ class PodWorkers:
 
     def renew(self, container: ContainerWorker) -> None:
         """Prepare an exited container for its next instance."""
-        container.last = instance(container)
+        container.previous = instance(container)
         container.apply("restart")
         container.must_restart = False
         container.reason = container.message = ""

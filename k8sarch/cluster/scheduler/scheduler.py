@@ -81,7 +81,7 @@ class Scheduler(Component):
     def __init__(self, machine: Machine, name: str, election: ElectionSettings | None = None) -> None:
         super().__init__(machine, name)
         self.client = Client(self, "system:kube-scheduler")
-        self.election = LeaderElection(self.client, LEASE, self.begin, election, releases=True)
+        self.election = LeaderElection(self.client, LEASE, self.start_leading, election, releases=True)
         self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.rng)
         self.retry_on = {plugin.name: plugin.retry_on for plugin in self.framework.filters}
         self.events = EventRecorder(self.client, NAME, instance=f"{NAME}-{machine.name}")
@@ -89,11 +89,11 @@ class Scheduler(Component):
         self.snapshot = Snapshot()
         self.volumes = Volumes(self.informers)
         # pods whose claims must be bound before they are bound to their node
-        self.waiting: dict[str, AssumedPod] = {}
+        self.waiting_for_claims: dict[str, AssumedPod] = {}
         self.queue = SchedulingQueue()
         # pods for which others were deleted, and the nodes where this makes room
         self.nominated: dict[str, tuple[PodInfo, str]] = {}
-        self.refused: dict[str, PodInfo] = {}  # the unschedulable pods, for the queueing hints
+        self.unschedulable: dict[str, PodInfo] = {}  # the unschedulable pods, for the queueing hints
         self.gated: dict[str, bool] = {}  # pods that enter the queue when their ResourceClaims exist
         self.is_busy = False  # whether a scheduling cycle is planned or running
         self.is_manual = False  # a learner chooses the nodes; see roles/
@@ -108,8 +108,8 @@ class Scheduler(Component):
         self.election.release()
 
     def receive(self, message: object, sender: str) -> None:
-        taken = self.client.takes(message, sender)
-        assert taken, f"{self.address} cannot be sent {message!r}"
+        is_handled = self.client.handle(message, sender)
+        assert is_handled, f"{self.address} cannot be sent {message!r}"
 
     def failed_checks(self) -> tuple[str, ...]:
         """A scheduler is ready when it has read the cluster, which a real standby does, too."""
@@ -118,42 +118,42 @@ class Scheduler(Component):
 
     # Leading
 
-    def begin(self) -> None:
+    def start_leading(self) -> None:
         """Start to lead: create the informers."""
         self.elected_by = self.world.because
-        handlers = {"nodes": self.node_changed, "pods": self.pod_changed}
+        handlers = {"nodes": self.on_node_event, "pods": self.on_pod_event}
         for resource in WATCHED:
             self.informers[resource] = Informer(
-                self.client, resource, then=handlers.get(resource), then_synced=self.synced
+                self.client, resource, then=handlers.get(resource), then_synced=self.on_synced
             )
         claims = self.informers[CLAIMS] = Informer(
             self.client,
             CLAIMS,
-            then=self.claim_changed,
-            then_synced=self.synced,
+            then=self.on_claim_event,
+            then_synced=self.on_synced,
             woken_by=self.informers["nodes"],
         )
-        for resource, handler in ((VOLUMES, self.volume_changed), (CLASSES, self.class_changed)):
+        for resource, handler in ((VOLUMES, self.on_volume_event), (CLASSES, self.on_class_event)):
             self.informers[resource] = Informer(
-                self.client, resource, then=handler, then_synced=self.synced, begins_with=claims
+                self.client, resource, then=handler, then_synced=self.on_synced, begins_with=claims
             )
         self.volumes = Volumes(self.informers)
-        rare = {
+        rare_kinds = {
             BUDGETS: None,
-            **dict.fromkeys((CSI_NODES, CSI_DRIVERS, CSI_CAPACITIES), self.class_changed),
-            **dict.fromkeys((DEVICE_CLAIMS, DEVICE_CLASSES), self.devices_changed),
+            **dict.fromkeys((CSI_NODES, CSI_DRIVERS, CSI_CAPACITIES), self.on_class_event),
+            **dict.fromkeys((DEVICE_CLAIMS, DEVICE_CLASSES), self.on_device_event),
         }
-        for resource, then in rare.items():
+        for resource, then in rare_kinds.items():
             self.informers[resource] = Informer(
-                self.client, resource, then=then, then_synced=self.synced, woken_by=self.informers["nodes"]
+                self.client, resource, then=then, then_synced=self.on_synced, woken_by=self.informers["nodes"]
             )
 
     def watch_namespaces_for(self, pod: PodInfo) -> None:
         """Start to watch the namespaces when the first pod selects them by their labels."""
         if pod.terms is not None and pod.terms.need_namespaces and "namespaces" not in self.informers:
-            self.informers["namespaces"] = Informer(self.client, "namespaces", then_synced=self.synced)
+            self.informers["namespaces"] = Informer(self.client, "namespaces", then_synced=self.on_synced)
 
-    def synced(self, informer: Informer) -> None:
+    def on_synced(self, informer: Informer) -> None:
         """Called when an informer has its first complete list. Scheduling starts with the last of them."""
         self.start_cycle()
 
@@ -163,7 +163,7 @@ class Scheduler(Component):
 
     # Informer events
 
-    def node_changed(self, event: Event) -> None:
+    def on_node_event(self, event: Event) -> None:
         """Update the snapshot, and retry pods that the change may help."""
         self.snapshot.update(event.key, event.new)
         node = self.snapshot.nodes.get(event.key)
@@ -180,22 +180,24 @@ class Scheduler(Component):
             if get(old, "status.allocatable") != get(new, "status.allocatable"):
                 self.retry_pods("node room changed", event.because, node)
 
-    def pod_changed(self, event: Event) -> None:
+    def on_pod_event(self, event: Event) -> None:
         """Count a pod that has a node on that node; queue the others."""
         pod = event.new
         was_gated = self.gated.pop(event.key, False)
         if pod is None or pod["spec"].get("nodeName"):
-            self.refused.pop(event.key, None)
+            self.unschedulable.pop(event.key, None)
         if pod is None or is_finished(pod):
             self.queue.remove(event.key)
-            self.waiting.pop(event.key, None)
+            self.waiting_for_claims.pop(event.key, None)
             placed = self.snapshot.find(event.key)
             if self.snapshot.remove(event.key):
                 self.retry_pods("pod left", event.because, placed)
         elif pod["spec"].get("nodeName"):
             self.queue.remove(event.key)
-            self.bound_pod_changed(event.key, pod, event)
-        elif self.is_responsible_for(pod) and (event.old is None or was_gated or differs(event.old, pod)):
+            self.on_bound_pod_event(event.key, pod, event)
+        elif self.is_responsible_for(pod) and (
+            event.old is None or was_gated or differs_for_scheduling(event.old, pod)
+        ):
             if event.old is None or not self.stays_refused(event.old, pod):
                 self.enqueue(pod, event.because)
         elif pod["metadata"].get("deletionTimestamp"):
@@ -220,44 +222,44 @@ class Scheduler(Component):
         key = key_of(new)
         if self.queue.states.get(key) != "unschedulable" or old["metadata"]["uid"] != new["metadata"]["uid"]:
             return False
-        before, after = self.refused[key], PodInfo(new)
-        self.refused[key] = after
-        like = {  # the event to which a change of the pod amounts
+        before, after = self.unschedulable[key], PodInfo(new)
+        self.unschedulable[key] = after
+        is_equivalent_to = {  # the event to which a change of the pod amounts
             "node taints changed": before.tolerations != after.tolerations,
             "node room changed": before.requests != after.requests,
             "pod labels changed": before.labels != after.labels,
         }
         plugins = self.queue.pods[key].refused_by
-        return not any(like.get(event) for plugin in plugins for event in self.retry_on[plugin])
+        return not any(is_equivalent_to.get(event) for plugin in plugins for event in self.retry_on[plugin])
 
-    def devices_changed(self, event: Event) -> None:
+    def on_device_event(self, event: Event) -> None:
         """Retry the pods that wait for a ResourceClaim or a DeviceClass."""
         gated, self.gated = self.gated, {}
         for key in gated:
             self.enqueue(self.informers["pods"].cache[key], event.because)
         self.retry_pods("devices changed", event.because)
 
-    def claim_changed(self, event: Event) -> None:
+    def on_claim_event(self, event: Event) -> None:
         """Bind the pods whose claims are now all bound, and retry others."""
-        for decided in list(self.waiting.values()):
-            self.bind_if_claims_are(decided)
+        for assumed in list(self.waiting_for_claims.values()):
+            self.bind_if_claims_are_bound(assumed)
         self.retry_pods("claim changed", event.because)
 
-    def volume_changed(self, event: Event) -> None:
+    def on_volume_event(self, event: Event) -> None:
         """Retry the pods that can now get a volume."""
         if event.new is None or get(event.new, "spec.claimRef"):
             self.volumes.chosen.pop(event.key, None)
         self.retry_pods("volume changed", event.because)
 
-    def class_changed(self, event: Event) -> None:
+    def on_class_event(self, event: Event) -> None:
         """Retry the pods that a StorageClass, or what its driver reports, may help."""
         self.retry_pods("class changed", event.because)
 
-    def bound_pod_changed(self, key: str, pod: Document, event: Event) -> None:
+    def on_bound_pod_event(self, key: str, pod: Document, event: Event) -> None:
         """Handle a new or changed pod that has a node."""
         snapshot, node = self.snapshot, pod["spec"]["nodeName"]
         is_new = snapshot.placed.get(key) != node or key in snapshot.assumed
-        if not is_new and event.old is not None and not differs(event.old, pod):
+        if not is_new and event.old is not None and not differs_for_scheduling(event.old, pod):
             snapshot.nodes[node].pods[key].document = pod  # only the status changed
             return
         before, placed = snapshot.find(key), PodInfo(pod)
@@ -287,11 +289,11 @@ class Scheduler(Component):
         cycle, limit = self.new_cycle(), meter.spent + HINTS_COST_MAX
 
         def may_help(key: str, plugin: str) -> bool:
-            if changed is None or key not in self.refused or meter.spent > limit:
+            if changed is None or key not in self.unschedulable or meter.spent > limit:
                 return True
             try:
                 with budget(HINTS_COST_MAX):
-                    return self.framework.may_help(plugin, self.refused[key], changed, cycle)
+                    return self.framework.may_help(plugin, self.unschedulable[key], changed, cycle)
             except TooExpensive:
                 return True
 
@@ -320,100 +322,94 @@ class Scheduler(Component):
         if document is not None and document["metadata"]["uid"] == queued.uid:
             pod = PodInfo(document)
             cycle = self.new_cycle()
-            held = self.reserve_nominated(pod) if self.nominated else []
+            reserved = self.reserve_nominated(pod) if self.nominated else []
             try:
                 with budget(EVENT_COST_MAX):
                     outcome = self.framework.choose(pod, cycle, self.nominated.get(pod.key, (pod, ""))[1])
             except TooExpensive:
                 outcome = NoFit(TOO_EXPENSIVE, ())
-            addition = "" if isinstance(outcome, Choice) else self.preempt(pod, queued, outcome, cycle)
-            for key in held:
+            preemption_message = (
+                "" if isinstance(outcome, Choice) else self.preempt(pod, queued, outcome, cycle)
+            )
+            for key in reserved:
                 self.snapshot.remove(key)
             if isinstance(outcome, Choice):
                 self.nominated.pop(pod.key, None)
                 self.assume(pod, queued, outcome, cycle.prepared.get("claims", []))
             else:
-                self.mark_unschedulable(pod, queued, outcome, addition)
+                self.mark_unschedulable(pod, queued, outcome, preemption_message)
         self.start_cycle()
 
     def assume(self, pod: PodInfo, queued: QueuedPod, choice: Choice, claims: list[Document]) -> None:
         """Count the pod on its node, and bind it when its claims are bound."""
         # A pod that is older than the election was waiting for a leader, so that is a cause as well.
-        able = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
-        waited = able if able > queued.because[:1] else ()
-        because = self.record(
-            PodScheduledTo(
-                pod.key,
-                choice.node,
-                choice.table,
-                refusals(choice.verdicts),
-                self.address,
-                queued.attempts,
-            ),
-            merge(queued.because, waited),
-        )
+        able_since = max(self.elected_by, self.changed_since(0, self.address))  # or it was resumed
+        wait_causes = able_since if able_since > queued.because[:1] else ()
+        refusals = summarize_verdicts(choice.verdicts)
+        fact = PodScheduledTo(pod.key, choice.node, choice.table, refusals, self.address, queued.attempts)
+        number = self.record(fact, merge(queued.because, wait_causes))
         decisions = self.volumes.decide(claims, self.snapshot.nodes[choice.node]) if claims else None
         self.snapshot.place(pod, choice.node, is_assumed=True)
-        decided = AssumedPod(pod, queued, choice.node, (because,))
+        assumed = AssumedPod(pod, queued, choice.node, (number,))
         if decisions:
-            self.bind_claims(decided, decisions)
+            self.bind_claims(assumed, decisions)
         else:
-            self.bind(decided)
+            self.bind(assumed)
 
-    def bind_claims(self, decided: AssumedPod, decisions: list[Decision]) -> None:
+    def bind_claims(self, assumed: AssumedPod, decisions: list[Decision]) -> None:
         """Reserve volumes for the claims of a pod, or request their provisioning on its node."""
-        self.waiting[decided.pod.key] = decided
+        self.waiting_for_claims[assumed.pod.key] = assumed
         for decision in decisions:
-            resource, document, changes = self.volumes.changes(decision, decided.node)
+            resource, document, changes = self.volumes.changes(decision, assumed.node)
             self.client.patch(
                 resource,
                 document["metadata"]["name"],
                 document["metadata"].get("namespace"),
                 changes,
-                then=self.claim_answered,
-                argument=decided,
-                because=decided.because,
+                then=self.on_claim_reply,
+                argument=assumed,
+                because=assumed.because,
             )
         self.arm(
-            f"volumes: {decided.pod.key}",
+            f"volumes: {assumed.pod.key}",
             VOLUMES_TIMEOUT,
-            self.volumes_overdue,
-            decided,
-            decided.because,
-            f"Then it stops waiting for the volumes of {decided.pod.key}.",
+            self.on_volumes_timeout,
+            assumed,
+            assumed.because,
+            f"Then it stops waiting for the volumes of {assumed.pod.key}.",
         )
 
-    def claim_answered(self, reply: Reply, decided: AssumedPod) -> None:
+    def on_claim_reply(self, reply: Reply, assumed: AssumedPod) -> None:
         """Handle the reply to a decision about a claim."""
-        if not reply.ok and self.waiting.pop(decided.pod.key, None) is not None:
-            self.disarm(f"volumes: {decided.pod.key}")
-            self.volumes.forget(decided.pod)
-            self.binding_failed(decided, reply.message or reply.reason)
+        if not reply.ok and self.waiting_for_claims.pop(assumed.pod.key, None) is not None:
+            self.disarm(f"volumes: {assumed.pod.key}")
+            self.volumes.forget(assumed.pod)
+            self.fail_binding(assumed, reply.message or reply.reason)
 
-    def volumes_overdue(self, decided: AssumedPod) -> None:
+    def on_volumes_timeout(self, assumed: AssumedPod) -> None:
         """Give up on a pod whose claims were not bound in time."""
-        if self.waiting.pop(decided.pod.key, None) is not None:
-            self.volumes.forget(decided.pod)
-            self.binding_failed(decided, "binding volumes: context deadline exceeded")
+        if self.waiting_for_claims.pop(assumed.pod.key, None) is not None:
+            self.volumes.forget(assumed.pod)
+            self.fail_binding(assumed, "binding volumes: context deadline exceeded")
 
-    def bind_if_claims_are(self, decided: AssumedPod) -> None:
+    def bind_if_claims_are_bound(self, assumed: AssumedPod) -> None:
         """Bind a pod if all its claims are bound."""
         claims = self.volumes.cached(CLAIMS)
-        keys = [f"{decided.pod.namespace}/{name}" for name in claim_names(decided.pod.document)]
+        keys = [f"{assumed.pod.namespace}/{name}" for name in claim_names(assumed.pod.document)]
         if all(key in claims and is_bound(claims[key]) for key in keys):
-            del self.waiting[decided.pod.key]
-            self.disarm(f"volumes: {decided.pod.key}")
-            self.bind(decided)
+            del self.waiting_for_claims[assumed.pod.key]
+            self.disarm(f"volumes: {assumed.pod.key}")
+            self.bind(assumed)
 
-    def bind(self, decided: AssumedPod) -> None:
+    def bind(self, assumed: AssumedPod) -> None:
         """Send the binding of a pod to the API server."""
-        pod = decided.pod
+        pod = assumed.pod
         namespace, name = split_key(pod.key)
         binding = {
             "apiVersion": "v1",
             "kind": "Binding",
             "metadata": {"name": name, "namespace": namespace, "uid": pod.uid},
-            "target": {"apiVersion": "v1", "kind": "Node", "name": decided.node},
+            "target": {"apiVersion": "v1", "kind": "Node", "name": assumed.node},
         }
         self.client.create(
             "pods",
@@ -421,14 +417,14 @@ class Scheduler(Component):
             namespace,
             name,
             "binding",
-            then=self.binding_answered,
-            argument=decided,
-            because=decided.because,
+            then=self.on_binding_reply,
+            argument=assumed,
+            because=assumed.because,
         )
 
-    def binding_answered(self, reply: Reply, decided: AssumedPod) -> None:
+    def on_binding_reply(self, reply: Reply, assumed: AssumedPod) -> None:
         """Handle the reply to a binding."""
-        pod, _, node, because = decided
+        pod, _, node, because = assumed
         if reply.ok:
             self.events.record(
                 with_kind(pod.document),
@@ -438,11 +434,11 @@ class Scheduler(Component):
                 merge(reply.because, because),
             )
         else:
-            self.binding_failed(decided, reply.message or reply.reason)
+            self.fail_binding(assumed, reply.message or reply.reason)
 
-    def binding_failed(self, decided: AssumedPod, why: str) -> None:
+    def fail_binding(self, assumed: AssumedPod, why: str) -> None:
         """Remove a pod from its node, and schedule it again after a back-off."""
-        pod, queued, node, because = decided
+        pod, queued, node, because = assumed
         if pod.key not in self.snapshot.assumed:
             # meanwhile the informer saw the binding or the deletion of the pod
             return
@@ -456,16 +452,10 @@ class Scheduler(Component):
         delay = self.queue.add_failed(
             queued._replace(because=merge(queued.because, (number,))), self.world.now
         )
-        self.arm(
-            f"back-off: {pod.key}",
-            delay,
-            self.recover,
-            pod.key,
-            (number,),
-            f"Then it tries again to place {pod.key}.",
-        )
+        then = f"Then it tries again to place {pod.key}."
+        self.arm(f"back-off: {pod.key}", delay, self.end_back_off, pod.key, because=(number,), then=then)
 
-    def recover(self, key: str) -> None:
+    def end_back_off(self, key: str) -> None:
         """End the back-off after a failed binding."""
         if self.queue.recover(key):
             self.start_cycle()
@@ -473,15 +463,15 @@ class Scheduler(Component):
     def reserve_nominated(self, pod: PodInfo) -> list[str]:
         """Count nominated pods on their nodes, so that `pod` does not take their room, except those of lower
         priority. Returns their keys."""
-        held = []
+        reserved = []
         for key, (other, node) in list(self.nominated.items()):
             if key not in self.informers["pods"].cache or key in self.snapshot.placed:
                 del self.nominated[key]
             elif key != pod.key and other.priority >= pod.priority and node in self.snapshot.nodes:
                 self.snapshot.forget_counts()
                 self.snapshot.place(other, node)
-                held.append(key)
-        return held
+                reserved.append(key)
+        return reserved
 
     def preempt(self, pod: PodInfo, queued: QueuedPod, outcome: NoFit, cycle: Cycle) -> str:
         """Delete pods of lower priority if this makes room for `pod`. Otherwise return the reason, which is
@@ -491,8 +481,8 @@ class Scheduler(Component):
         pods = self.informers["pods"].cache
         if pod.key in self.nominated:
             node = self.snapshot.nodes.get(self.nominated[pod.key][1])
-            there = node.pods.values() if node is not None else ()
-            if any(each.is_terminating and each.priority < pod.priority for each in there):
+            neighbours = node.pods.values() if node is not None else ()
+            if any(other.is_terminating and other.priority < pod.priority for other in neighbours):
                 return f" preemption: {WAITING}"
             del self.nominated[pod.key]
         budgets = list(self.informers[BUDGETS].cache.values())
@@ -507,7 +497,7 @@ class Scheduler(Component):
                 self.evict(pods[key], f"Preempted by pod {pod.uid} on node {candidate.node}", number)
         return ""
 
-    def evict(self, victim: Document, why: str, number: int) -> None:
+    def evict(self, victim: Document, why: str, cause: int) -> None:
         """Delete a pod to make room."""
         namespace, name = split_key(key_of(victim))
         condition = {
@@ -520,39 +510,37 @@ class Scheduler(Component):
             "lastTransitionTime": timestamp(self.clock),
         }
         changes = {"status": {"conditions": with_condition(victim, condition)}}
-        self.client.patch("pods", name, namespace, changes, "status", because=(number,))
+        self.client.patch("pods", name, namespace, changes, "status", because=(cause,))
         options = {"preconditions": {"uid": victim["metadata"]["uid"]}}
-        self.client.delete("pods", name, namespace, options, because=(number,))
-        self.events.record(with_kind(victim), "Normal", "Preempted", why, (number,))
+        self.client.delete("pods", name, namespace, options, because=(cause,))
+        self.events.record(with_kind(victim), "Normal", "Preempted", why, (cause,))
 
-    def mark_unschedulable(self, pod: PodInfo, queued: QueuedPod, outcome: NoFit, addition: str) -> None:
+    def mark_unschedulable(
+        self, pod: PodInfo, queued: QueuedPod, outcome: NoFit, preemption_message: str
+    ) -> None:
         """Put an unschedulable pod back into the queue and write the reason into its status.
 
-        `addition`: the message of preemption, if it is not possible.
+        `preemption_message`: the message of preemption, if it is not possible.
         """
-        message, nominated = outcome.message + addition, self.nominated.get(pod.key, (pod, None))[1]
+        message = outcome.message + preemption_message
+        _, nominated = self.nominated.get(pod.key, (pod, None))
         plugins = tuple(dict.fromkeys(verdict.plugin for verdict in outcome.verdicts)) or tuple(self.retry_on)
-        self.refused[pod.key] = pod
+        self.unschedulable[pod.key] = pod
         self.queue.add_unschedulable(queued, plugins, self.world.now)
         if self.due("scheduler: flush") is None:
             self.arm("scheduler: flush", FLUSH_PERIOD, self.flush, then=THEN_FLUSH)
-        current, generation = (
-            find_condition(pod.document, "PodScheduled"),
-            get(pod.document, "metadata.generation"),
-        )
+        current = find_condition(pod.document, "PodScheduled") or {}
+        generation = get(pod.document, "metadata.generation")
+        was_unschedulable = current.get("status") == "False"
         if (
-            current is not None
-            and current.get("status") == "False"
+            was_unschedulable
             and (current.get("message"), current.get("observedGeneration")) == (message, generation)
             and nominated == pod.document["status"].get("nominatedNodeName")
         ):
             return
-        number = self.record(
-            PodUnschedulable(
-                pod.key, outcome.message, refusals(outcome.verdicts), self.address, queued.attempts
-            ),
-            queued.because,
-        )
+        refusals = summarize_verdicts(outcome.verdicts)
+        fact = PodUnschedulable(pod.key, outcome.message, refusals, self.address, queued.attempts)
+        number = self.record(fact, queued.because)
         self.events.record(with_kind(pod.document), "Warning", "FailedScheduling", message, (number,))
         now = timestamp(self.clock)
         condition = {
@@ -562,22 +550,13 @@ class Scheduler(Component):
             "observedGeneration": generation,
             "message": message,
             "lastProbeTime": None,
-            "lastTransitionTime": current.get("lastTransitionTime", now)
-            if current and current.get("status") == "False"
-            else now,
+            "lastTransitionTime": current.get("lastTransitionTime", now) if was_unschedulable else now,
         }
         changes: Document = {"conditions": with_condition(pod.document, condition)}
         if nominated != pod.document["status"].get("nominatedNodeName"):
             changes["nominatedNodeName"] = nominated
         namespace, name = split_key(pod.key)
-        self.client.patch(
-            "pods",
-            name,
-            namespace,
-            {"status": changes},
-            "status",
-            because=(number,),
-        )
+        self.client.patch("pods", name, namespace, {"status": changes}, "status", because=(number,))
 
     def flush(self, _: None) -> None:
         """Retry the pods that have been unschedulable for five minutes."""
@@ -587,7 +566,7 @@ class Scheduler(Component):
             self.arm("scheduler: flush", FLUSH_PERIOD, self.flush, then=THEN_FLUSH)
 
 
-def refusals(verdicts: tuple[Verdict, ...]) -> tuple[tuple[str, str, str], ...]:
+def summarize_verdicts(verdicts: tuple[Verdict, ...]) -> tuple[tuple[str, str, str], ...]:
     """Return (node, plugin, reasons) for each verdict, as the facts store them."""
     return tuple(
         (verdict.node, verdict.plugin, shortened(", ".join(verdict.reasons), REASONS_MAX))
@@ -595,7 +574,7 @@ def refusals(verdicts: tuple[Verdict, ...]) -> tuple[tuple[str, str, str], ...]:
     )
 
 
-def differs(old: Document, new: Document) -> bool:
+def differs_for_scheduling(old: Document, new: Document) -> bool:
     """Return whether two versions of a pod differ in a field that the scheduler reads."""
     if old["metadata"]["uid"] != new["metadata"]["uid"]:
         return True

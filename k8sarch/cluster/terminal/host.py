@@ -60,7 +60,7 @@ class Host:
     def wake(self, task: Task) -> None:
         """Call the paused command of a task again."""
         task.wakes = 0
-        self.terminal.after(0, self.script.go_on)
+        self.terminal.after(0, self.script.resume)
 
     @property
     def stand_in(self) -> Program:
@@ -100,7 +100,7 @@ class Host:
         verb = next((each for each in self.terminal.running if request.port in each.ports), None)
         if verb is None:
             return None
-        asked = LocalRequest(request, Later(), self.terminal, self.script.go_on, self.terminal.world.now)
+        asked = LocalRequest(request, Later(), self.terminal, self.script.resume, self.terminal.world.now)
         self.terminal.after(0, verb.serve, asked)
         return asked.reply
 

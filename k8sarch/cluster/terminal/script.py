@@ -72,7 +72,7 @@ def end_jobs(call: Call) -> int:
         owner = next((each for each in script.terminal.scripts if each.has_process(word)), script)
         status = kill_named(call, owner.tasks, word) or status
         script.terminal.drop(owner)
-        script.terminal.after(0, owner.go_on)
+        script.terminal.after(0, owner.resume)
     return status
 
 
@@ -178,9 +178,9 @@ class Script:
             return
         self.root.parent, self.root.background = 0, self.shell.task.background
         credit.spend(meter.spent - before)
-        self.go_on()
+        self.resume()
 
-    def go_on(self, _: object = None) -> None:
+    def resume(self, _: object = None) -> None:
         """Run the programs until all of them wait."""
         if self not in self.terminal.scripts:
             return
@@ -248,7 +248,7 @@ class Script:
         """Continue after a pause."""
         if self.wakes == wake:
             self.wakes = None
-            self.go_on()
+            self.resume()
 
     def has_process(self, number: str) -> bool:
         """Return whether one of the line's processes has this number."""

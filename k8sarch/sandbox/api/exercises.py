@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import (
     Solved,
     Tape,
-    spec_from,
+    parse_spec,
 )
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.api.owners import remove
@@ -36,7 +36,7 @@ def find_for_exercise(owner: str, key: str) -> UUID | None:
 def get_or_create_for_exercise(owner: str, key: str, name: str, spec: dict[str, Any]) -> UUID:
     """Return this person's sandbox for an exercise. Only those that were used last are kept."""
     kind = SandboxRecord.EXERCISE
-    record = store.get_or_create(owner=owner, kind=kind, lesson=key, name=name, spec=spec_from(spec))
+    record = store.get_or_create(owner=owner, kind=kind, lesson=key, name=name, spec=parse_spec(spec))
     others = SandboxRecord.objects.filter(owner=owner, kind=kind).exclude(id=record.id).order_by("-used_at")
     remove(
         [other.id for other in others[limits.EXERCISES_KEPT - 1 :] if not get_policy().export_refusal(other)]
@@ -99,7 +99,7 @@ async def assess_tape(
 def _capture_shown_instant(sandbox: Sandbox) -> tuple[Tape, Checkpoint]:
     sandbox.absorb()
     cluster = sandbox.cluster
-    tape = replace(sandbox.tape, lines=sandbox.tape.lines[: cluster.given], end=cluster.now)
+    tape = replace(sandbox.tape, lines=sandbox.tape.lines[: cluster.command_count], end=cluster.now)
     return tape, take_checkpoint(cluster, sandbox.projection, tape)
 
 

@@ -8,7 +8,7 @@ from uuid import UUID, uuid5
 
 from asgiref.sync import sync_to_async
 
-from k8sarch.cluster import ByInstructor, Tape, spec_from
+from k8sarch.cluster import ByInstructor, Tape, parse_spec
 from k8sarch.sandbox.api.positions import Position, load_tape
 from k8sarch.sandbox.checks import Incident, Located, locate
 from k8sarch.sandbox.checks.incidents import baseline_length
@@ -32,7 +32,7 @@ def get_or_create_for_lesson(owner: str, lesson: str, name: str, spec: dict[str,
     A role or an incident works only in the cluster that was prepared for it. So a sandbox from an earlier
     version of such a lesson becomes an ordinary one, and the lesson gets a new one.
     """
-    cluster_spec = spec_from(spec)
+    cluster_spec = parse_spec(spec)
     get_or_create = partial(
         store.get_or_create,
         owner=owner,
@@ -42,7 +42,7 @@ def get_or_create_for_lesson(owner: str, lesson: str, name: str, spec: dict[str,
         spec=cluster_spec,
     )
     record = get_or_create()
-    if (cluster_spec.role or cluster_spec.hidden) and spec_from(record.spec) != cluster_spec:
+    if (cluster_spec.role or cluster_spec.hidden) and parse_spec(record.spec) != cluster_spec:
         owners.change(record, kind=SandboxRecord.OWN, lesson="")
         return get_or_create()
     return record
@@ -51,7 +51,7 @@ def get_or_create_for_lesson(owner: str, lesson: str, name: str, spec: dict[str,
 def warm_up(spec: dict[str, Any]) -> Iterator[None]:
     """Prepare the cluster that every new sandbox of this spec is cloned from, so that nobody has to wait for
     it. That can take some seconds, in steps of some milliseconds."""
-    template = host.worker.template(spec_from(spec))
+    template = host.worker.template(parse_spec(spec))
     while not template.is_ready:
         template.warm_up()
         yield
@@ -83,7 +83,7 @@ def open_fresh_for_lesson(owner: str, lesson: str, name: str, spec: dict[str, An
     for earlier_id in records.values_list("id", flat=True):
         store.delete(earlier_id)
     return store.get_or_create(
-        owner=owner, kind=SandboxRecord.AGAIN, lesson=lesson, name=name, spec=spec_from(spec)
+        owner=owner, kind=SandboxRecord.AGAIN, lesson=lesson, name=name, spec=parse_spec(spec)
     )
 
 

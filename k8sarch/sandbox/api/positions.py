@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ByInstructor, CommandError, Tape, command_from, spec_from
+from k8sarch.cluster import ByInstructor, CommandError, Tape, command_from, parse_spec
 from k8sarch.sandbox.engine.core.frames import summarize_sandbox
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
@@ -38,7 +38,7 @@ def load_position(sandbox_id: UUID) -> Position | None:
     record = load_record(sandbox_id)
     if record is None:
         return None
-    return Position(record.attempt, record.branch, record.position or spec_from(record.spec).arrival)
+    return Position(record.attempt, record.branch, record.position or parse_spec(record.spec).arrival)
 
 
 def load_tape(sandbox: UUID, position: Position) -> Tape:

@@ -14,8 +14,8 @@ from k8sarch.cluster import (
     RequestFailed,
     TerminalPrinted,
     WorldSnapshot,
+    parse_spec,
     seconds,
-    spec_from,
 )
 from k8sarch.explain import Scope
 from k8sarch.explain.script import Execute, Runner, Wait, parse_script
@@ -63,7 +63,7 @@ class HeadlessCluster:
         """Return the cluster of an exercise when the learner arrives. Raises SpecError."""
         machines = {key: value for key, value in spec.items() if key not in ("past", "warm_up")}
         headless = _boot(orjson.dumps(machines, option=orjson.OPT_SORT_KEYS)).copy()
-        headless.cluster.adopt(spec_from(dict(spec)))
+        headless.cluster.adopt(parse_spec(dict(spec)))
         headless.evidence.arrival = headless.cluster.spec.arrival
         headless.runner.run_until(headless.cluster.spec.arrival)
         return headless
@@ -147,6 +147,6 @@ class HeadlessCluster:
 @lru_cache(maxsize=8)
 def _boot(spec_json: bytes) -> HeadlessCluster:
     """Return a cluster just before its setup. Exercises with the same machines share it."""
-    headless = HeadlessCluster.create(spec_from(orjson.loads(spec_json)))
+    headless = HeadlessCluster.create(parse_spec(orjson.loads(spec_json)))
     headless.runner.run_until(seconds(SETUP_BEGINS) - 1)
     return headless

@@ -65,8 +65,8 @@ from k8sarch.cluster import (
     RouteChanged,
     RulesSynced,
     TerminalPrinted,
+    abbreviate_line,
     condition_status,
-    in_short,
     machine_of,
     seconds,
     typed_in,
@@ -294,7 +294,7 @@ class TurningPoints:
                 self.command, self.is_refused = change.number, False
                 self.before = {name: getattr(self, name) for name in ("seen", "begun", "is_failing", "line")}
                 self.seen, self.begun, self.is_failing = set(), change.at, False
-                self.line = shortened(in_short(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
+                self.line = shortened(abbreviate_line(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
                 self.add(change, COMMAND, Point("", f"{fact.describes}."))
             return
         self.now = change.at

@@ -4,7 +4,7 @@ from typing import Any
 
 import orjson
 
-from k8sarch.cluster import NotYaml, documents_in_yaml
+from k8sarch.cluster import NotYaml, parse_yaml_documents
 from k8sarch.sandbox.protocol.requests import RequestError
 
 APPLY = "kubectl apply -f - ["  # how the command of a manifest begins; a JSON array follows
@@ -23,4 +23,4 @@ def command_line(text: str) -> str:
 
 def _objects_in(text: str) -> list[Any]:
     """Return the documents of a manifest without the empty ones, as kubectl reads them. Raises NotYaml."""
-    return [document for document in documents_in_yaml(text) if document is not None]
+    return [document for document in parse_yaml_documents(text) if document is not None]

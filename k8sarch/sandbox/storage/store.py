@@ -10,7 +10,7 @@ from django.db.models.functions import Length
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ClusterSpec, Tape, release, spec_from
+from k8sarch.cluster import ClusterSpec, Tape, parse_spec, release
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
@@ -123,7 +123,7 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
     record = RECORD.first(id=sandbox_id)
     if record is None:
         return None
-    spec = spec_from(record.spec)
+    spec = parse_spec(record.spec)
     branches = {
         row.letter: _build_branch(row, Tape(spec, lines, record.release))
         for row, lines in _load_histories(record, record.attempt)
@@ -208,7 +208,7 @@ def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     if not histories:
         return None
     _row, lines = next((history for history in histories if not history.row.dropped), histories[-1])
-    return Tape(spec_from(record.spec), lines, record.release)
+    return Tape(parse_spec(record.spec), lines, record.release)
 
 
 def shown_tape(sandbox_id: UUID) -> Tape | None:
@@ -219,7 +219,7 @@ def shown_tape(sandbox_id: UUID) -> Tape | None:
     histories = [history for history in _load_histories(record, record.attempt) if not history.row.dropped]
     row, lines = next((history for history in histories if history.row.letter == record.branch), histories[0])
     last_command_at = lines[-1][0] if lines else 0
-    spec = spec_from(record.spec)
+    spec = parse_spec(record.spec)
     return Tape(spec, lines, record.release, end=max(spec.arrival, row.end, last_command_at))
 
 

@@ -19,7 +19,7 @@ from k8sarch.cluster.api.selectors import parse_fields, parse_labels, selects, s
 from k8sarch.cluster.apiserver.authentication import is_controller
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.apiserver.messages import Request, Response
-from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
+from k8sarch.cluster.apiserver.storage import FOLDERS, parse_key
 from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.client.informer import Informer
 from k8sarch.cluster.client.leader_election import LEASE_DURATION
@@ -100,7 +100,7 @@ class Known:
         self.updates: dict[tuple, tuple[str, int]] = {}
         _, settings = self.control_planes[0].programs["etcd"]
         for stored in settings["content"]:
-            if place := place_of(stored.key):
+            if place := parse_key(stored.key):
                 self.add_first_object(*place, stored)
 
     def add_first_object(self, plural: str, key: str, stored: KeyValue) -> None:
@@ -201,7 +201,7 @@ def notes_lasting_trouble(known: Known) -> None:
         if machine.role != "worker" and (
             not machine.power
             or machine.name in world.links.cuts
-            or machine.name in world.links.slowness
+            or machine.name in world.links.extra_latencies
             or machine.impairments
             or any(
                 process not in machine.components or machine.components[process].alive != RUNNING
@@ -511,7 +511,7 @@ def etcd_holds(known: Known) -> Violations:
     while known.etcd_revision + 1 in revisions:
         known.etcd_revision += 1
         for event in revisions[known.etcd_revision]:
-            place = place_of(event.key_value.key)
+            place = parse_key(event.key_value.key)
             if place is not None:
                 plural, key = place
                 numbers, values = known.history[plural].setdefault(key, ([], []))
@@ -773,7 +773,7 @@ def manifests_run_and_are_mirrored(known: Known) -> Violations:
             pod = parse_manifest(machine.files.content(path), path, machine.name)
             metadata, process = (
                 pod["metadata"],
-                machine.process_of(pod["spec"]["containers"][0]["command"][0]),
+                machine.find_program(pod["spec"]["containers"][0]["command"][0]),
             )
             wanted.append((f"{metadata['namespace']}/{metadata['name']}", metadata["uid"]))
             if process not in machine.components or machine.components[process].alive != RUNNING:

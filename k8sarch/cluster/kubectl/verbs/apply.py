@@ -7,7 +7,7 @@ Source: `k8s.io/kubectl/pkg/cmd/apply` (apply.go, patcher.go, prune.go, apply_vi
 apply_set_last_applied.go), `pkg/util/prune/prune.go`.
 """
 
-from typing import ClassVar
+from typing import ClassVar, NamedTuple
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document, get, replaced, without
@@ -20,7 +20,7 @@ from ..deletion import DELETE_FLAGS, Deletion
 from ..descriptions.text import LAST_APPLIED
 from ..last_applied import ANNOTATION, annotation_for, last_applied, three_way_patch, with_last_applied
 from ..output import MANAGED_FIELDS
-from ..parser import UsageError, kind_named, kind_of, lacking
+from ..parser import UsageError, kind_named, kind_of, unsupported_error
 from ..printers import document_text, go_json
 from ..refusals import when
 from ..verb import FILE_FLAGS, WRITE_FLAGS, Reference, reference
@@ -42,8 +42,19 @@ NO_ANNOTATION = (
     "be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The "
     "missing annotation will be patched automatically."
 )
-PRUNED = "cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv"  # without --prune-allowlist
+DEFAULT_PRUNED_KINDS = (
+    "cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv"  # without --prune-allowlist
+)
 APPLY_FLAGS = (*FILE_FLAGS, "selector", "server-side", "force-conflicts", "field-manager")
+
+
+class PendingWrite(NamedTuple):
+    """A request that applies one manifest."""
+
+    target: Reference
+    operation: str  # printed on success, such as "created"
+    live: Document | None = None  # the object before the request
+    error_context: str = ""  # printed before the error of the server
 
 
 class Apply(CreatingVerb):
@@ -69,7 +80,7 @@ class Apply(CreatingVerb):
         self.results: list[Document] = []
         self.has_pruned = False
         if self.action == "edit-last-applied":
-            raise lacking(f"kubectl {arguments.path}")
+            raise unsupported_error(f"kubectl {arguments.path}")
         if self.action:
             self.set_targets(arguments.words[1:])
             return
@@ -80,13 +91,14 @@ class Apply(CreatingVerb):
         self.check_flags()
         self.deletion = Deletion(self)
         self.wanted = self.manifests()
-        self.pruned_kinds = [allowed_kind(each) for each in arguments.values("prune-allowlist")]
+        self.pruned_kinds = [parse_allowlist_kind(text) for text in arguments.values("prune-allowlist")]
         if arguments.has("prune") and not self.pruned_kinds:
-            self.pruned_kinds = [kind_named(word) for word in PRUNED.split()]
+            self.pruned_kinds = [kind_named(word) for word in DEFAULT_PRUNED_KINDS.split()]
 
     def check_flags(self) -> None:
         """Raise UsageError for flags that contradict each other."""
-        has, is_server_side = self.arguments.has, self.arguments.has("server-side")
+        has = self.arguments.has
+        is_server_side = has("server-side")
         mistakes = {
             "--force-conflicts only works with --server-side": has("force-conflicts") and not is_server_side,
             "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)": (
@@ -102,8 +114,8 @@ class Apply(CreatingVerb):
             "--subresource can only be specified for --server-side": has("subresource")
             and not is_server_side,
         }
-        for text, is_made in mistakes.items():
-            if is_made:
+        for text, applies in mistakes.items():
+            if applies:
                 raise UsageError(f"error: {text}")
 
     def begin(self) -> None:
@@ -114,29 +126,29 @@ class Apply(CreatingVerb):
 
     def send(self, target: Reference) -> None:
         """Send the manifest, or get the object to find out whether it exists."""
-        prefix = get(target.manifest or {}, "metadata.generateName")
-        if not target.name and prefix:
-            self.print_error(f"error: from {prefix}: cannot use generate name with apply")
+        generate_name = get(target.manifest or {}, "metadata.generateName")
+        if not target.name and generate_name:
+            self.print_error(f"error: from {generate_name}: cannot use generate name with apply")
         elif not target.name:
-            self.print_error(f"error: {when_retrieving(target)}resource name may not be empty")
+            self.print_error(f"error: {retrieval_error_context(target)}resource name may not be empty")
         elif self.arguments.has("server-side"):
-            self.send_manifest(target, None)
+            self.send_manifest(target, live=None)
         else:
-            self.fetch(target, self.found)
+            self.fetch(target, self.on_get_reply)
 
     def send_manifest(self, target: Reference, live: Document | None) -> None:
         """Let the server apply the manifest."""
         options = {**self.write_options, "patchType": "apply", "force": self.arguments.has("force-conflicts")}
-        asked, manifest = (target, "serverside-applied", live, ""), self.recorded(target.manifest or {})
-        self.request(
-            "patch", target, self.applied, asked, manifest, options, self.arguments.flags.get("subresource")
-        )
+        write = PendingWrite(target, "serverside-applied", live)
+        manifest = self.recorded(target.manifest or {})
+        subresource = self.arguments.flags.get("subresource")
+        self.request("patch", target, self.on_write_reply, write, manifest, options, subresource)
 
-    def configuration(self, target: Reference) -> Document:
+    def desired_object(self, target: Reference) -> Document:
         """Return what the object should become."""
         return with_last_applied(self.recorded(target.manifest or {}))
 
-    def found(self, reply: Reply, target: Reference) -> None:
+    def on_get_reply(self, reply: Reply, target: Reference) -> None:
         """Create the object if it does not exist, or else patch it."""
         with self.printing():
             if reply.ok and self.action:
@@ -144,19 +156,19 @@ class Apply(CreatingVerb):
             elif reply.ok:
                 self.update(target, reply.body)
             elif reply.reason == "NotFound" and not self.action:
-                self.add(target, "created")
+                self.create_object(target, "created")
             else:
-                self.print_refusal(reply, when_retrieving(target))
+                self.print_refusal(reply, retrieval_error_context(target))
         self.request_done()
 
-    def add(self, target: Reference, operation: str) -> None:
+    def create_object(self, target: Reference, operation: str) -> None:
         """Create an object."""
-        document = self.configuration(target)
+        document = self.desired_object(target)
         if self.dry_run == "client":
-            self.done(target, operation, None, document)
+            self.report_applied(target, operation, live=None, result=document)
         else:
-            asked = (target, operation, None, when("creating", target.source))
-            self.request("create", target, self.applied, asked, document, self.write_options)
+            write = PendingWrite(target, operation, error_context=when("creating", target.source))
+            self.request("create", target, self.on_write_reply, write, document, self.write_options)
 
     def update(self, target: Reference, live: Document) -> None:
         """Patch an object that exists."""
@@ -164,41 +176,44 @@ class Apply(CreatingVerb):
         self.check_live(target, live)
         is_custom = issubclass(kind, CustomResource)
         shape = ANY if is_custom else shapes().get(kind.kind, ANY)
-        patch = three_way_patch(last_applied(live), self.configuration(target), live, shape)
+        patch = three_way_patch(last_applied(live), self.desired_object(target), live, shape)
         patch_type = "merge" if is_custom else "strategic"
         if self.dry_run == "client":
-            self.done(target, "configured", live, patched(kind.kind, live, patch, patch_type))
+            self.report_applied(target, "configured", live, patched(kind.kind, live, patch, patch_type))
         elif not patch:
-            self.done(target, "unchanged", live, live)
+            self.report_applied(target, "unchanged", live, live)
         else:
-            context = f"error when applying patch:\n{go_json(patch)}\nto:\n{identity_of(target)}\n"
+            context = f"error when applying patch:\n{go_json(patch)}\nto:\n{describe_target(target)}\n"
             context += f'for: "{target.source}": {when("patching", target.source)}'
             options = {**self.write_options, "patchType": patch_type}
-            self.request("patch", target, self.applied, (target, "configured", live, context), patch, options)
+            write = PendingWrite(target, "configured", live, context)
+            self.request("patch", target, self.on_write_reply, write, patch, options)
 
     def check_live(self, target: Reference, live: Document) -> None:
         """Warn about an object that was not applied before."""
         if get(live, ANNOTATION) is None:
             self.warn(f"resource {target.kind.plural.partition('.')[0]}/{target.name} {NO_ANNOTATION}")
 
-    def applied(self, reply: Reply, asked: tuple[Reference, str, Document | None, str]) -> None:
-        """Handle the reply for one object. `asked`: also the object before, and the context of an error."""
-        target, operation, live, context = asked
+    def on_write_reply(self, reply: Reply, write: PendingWrite) -> None:
+        """Report the result for one object. With --force, replace an object that cannot be patched."""
+        target, operation, live, context = write
         if reply.ok:
-            self.done(target, operation, live, reply.body)
+            self.report_applied(target, operation, live, reply.body)
         elif reply.reason == "Conflict" and self.arguments.has("server-side"):
             self.refusal_causes = reply.because
             self.print_error(f"error: {reply.message}{CONFLICT_ADVICE}")
         elif live is not None and reply.reason in ("Conflict", "Invalid") and self.arguments.has("force"):
-            self.deletion.delete_and_wait(target, self.add_again)
+            self.deletion.delete_and_wait(target, self.recreate_object)
         else:
             self.print_refusal(reply, context)
         self.request_done()
 
-    def add_again(self, target: Reference) -> None:
-        self.add(target, "configured")
+    def recreate_object(self, target: Reference) -> None:
+        self.create_object(target, "configured")
 
-    def done(self, target: Reference, operation: str, live: Document | None, result: Document) -> None:
+    def report_applied(
+        self, target: Reference, operation: str, live: Document | None, result: Document
+    ) -> None:
         """Report an object that was applied."""
         if get(result, "metadata.deletionTimestamp"):
             self.warn(f"Detected changes to resource {target.name} which is currently being deleted.")
@@ -210,7 +225,7 @@ class Apply(CreatingVerb):
         """Prune, and then print the objects."""
         if self.arguments.has("prune") and not (self.has_pruned or self.has_failed):
             self.has_pruned = True
-            self.send_each(self.list_prunable, self.prunable())
+            self.send_each(self.list_prunable, self.prunable_collections())
             return
         if self.format.shows_objects and self.results:
             with self.printing():
@@ -219,9 +234,9 @@ class Apply(CreatingVerb):
 
     # --prune: delete what was applied earlier, and is missing from the manifests now
 
-    def prunable(self) -> list[Reference]:
+    def prunable_collections(self) -> list[Reference]:
         """Return the collections to look through."""
-        namespaces = sorted({each.namespace for each in self.wanted if each.namespace})
+        namespaces = sorted({target.namespace for target in self.wanted if target.namespace})
         kinds = self.pruned_kinds
         return [
             *(Reference(kind, "", name) for name in namespaces for kind in kinds if kind.namespaced),
@@ -229,23 +244,25 @@ class Apply(CreatingVerb):
         ]
 
     def list_prunable(self, target: Reference) -> None:
-        self.request("list", target, self.prune, target.kind, options=self.selectors)
+        self.request("list", target, self.on_list_reply, target.kind, options=self.selectors)
 
-    def prune(self, reply: Reply, kind: type[Resource]) -> None:
-        kept = {get(each, "metadata.uid") for each in self.results}
+    def on_list_reply(self, reply: Reply, kind: type[Resource]) -> None:
+        """Delete the listed objects that were applied earlier, but not by this command."""
+        applied_uids = {get(result, "metadata.uid") for result in self.results}
         if not reply.ok:
             self.print_failure(reply, f"error pruning {kind.api_version}, Kind={kind.kind}: ")
-        for document in reply.body["items"] if reply.ok else ():
-            if get(document, ANNOTATION) is None or document["metadata"]["uid"] in kept:
+        documents = reply.body["items"] if reply.ok else ()
+        for document in documents:
+            if get(document, ANNOTATION) is None or document["metadata"]["uid"] in applied_uids:
                 continue
             if self.dry_run == "client":
                 self.show(kind, document, "pruned")
             else:
                 target = reference(kind, document)._replace(manifest=document)
-                self.request("delete", target, self.pruned, target, options=self.deletion.options)
+                self.request("delete", target, self.on_delete_reply, target, options=self.deletion.options)
         self.request_done()
 
-    def pruned(self, reply: Reply, target: Reference) -> None:
+    def on_delete_reply(self, reply: Reply, target: Reference) -> None:
         if reply.ok:
             self.show(target.kind, without(target.manifest or {}, MANAGED_FIELDS), "pruned")
         else:
@@ -272,7 +289,7 @@ class Apply(CreatingVerb):
         self.change(target.kind, live, patch, "configured", patch_type="merge")
 
 
-def allowed_kind(text: str) -> type[Resource]:
+def parse_allowlist_kind(text: str) -> type[Resource]:
     """Parse a value of --prune-allowlist, such as core/v1/ConfigMap. Raises UsageError."""
     version, _, kind = text.rpartition("/")
     if text.count("/") != 2:
@@ -282,21 +299,19 @@ def allowed_kind(text: str) -> type[Resource]:
     return kind_of({"apiVersion": version.removeprefix("core/"), "kind": kind})
 
 
-def identity_of(target: Reference) -> str:
+def describe_target(target: Reference) -> str:
     """Return how the errors of apply name an object."""
     kind = target.kind
-    version, plural = (
-        kind.api_version if kind.group() else f"/{kind.api_version}",
-        kind.plural.partition(".")[0],
-    )
+    version = kind.api_version if kind.group() else f"/{kind.api_version}"
+    plural = kind.plural.partition(".")[0]
     return (
         f'Resource: "{version}, Resource={plural}", GroupVersionKind: "{version}, Kind={kind.kind}"\n'
         f'Name: "{target.name}", Namespace: "{target.namespace or ""}"'
     )
 
 
-def when_retrieving(target: Reference) -> str:
+def retrieval_error_context(target: Reference) -> str:
     return (
-        f"error when retrieving current configuration of:\n{identity_of(target)}\n"
+        f"error when retrieving current configuration of:\n{describe_target(target)}\n"
         f'from server for: "{target.source}": '
     )

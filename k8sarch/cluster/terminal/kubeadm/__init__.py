@@ -132,7 +132,7 @@ def read_flags(call: Call, declared: str) -> dict[str, str]:
 def kubeadm(call: Call) -> Outcome:
     """kubeadm"""
     if isinstance(call.memory, Run):
-        return call.memory.go_on(call)
+        return call.memory.resume(call)
     _, words = build_syntax(ALL_FLAGS).parse(call, call.arguments)  # flags can precede their command
     if words[:1] == ["certs"] and words[1:] != ["certificate-key"]:
         read_flags(call, CERTS_FLAGS)
@@ -151,7 +151,7 @@ def kubeadm(call: Call) -> Outcome:
             call.print("\n  ".join((f"\n{title}:", *lines)) + "\n" if lines else "")
         return 0
     try:
-        return Run(call, command, flags, words[name.count(" ") + 1 :]).go_on(call)
+        return Run(call, command, flags, words[name.count(" ") + 1 :]).resume(call)
     except KubeadmError as error:
         return fail(call, str(error))
 

@@ -16,7 +16,7 @@ from k8sarch.cluster import (
     Tape,
     TerminalPrinted,
     TerminalWrote,
-    in_short,
+    abbreviate_line,
 )
 from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.core.cpu_shares import Account
@@ -255,7 +255,7 @@ class Sandbox:
         if not asked and not self.disclosure.shows_output(self.tape.spec, fact.line):
             return
         request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
-        line = in_short(fact.line)[0]
+        line = abbreviate_line(fact.line)[0]
         for earlier in self.output.notices if more else ():
             if (
                 earlier["kind"] == "printed"

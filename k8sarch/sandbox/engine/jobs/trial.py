@@ -8,7 +8,7 @@ from itertools import pairwise
 from typing import Any
 from uuid import UUID
 
-from k8sarch.cluster import Solved, Tape, spec_from
+from k8sarch.cluster import Solved, Tape, parse_spec
 from k8sarch.explain.script import Execute, Runner, Wait, parse_script
 from k8sarch.sandbox.checks import Evidence, Incident, IncidentMark
 from k8sarch.sandbox.checks.accidents import right_cause
@@ -35,7 +35,7 @@ class Trial:
     ) -> None:
         worker = Worker()
         worker.templates = templates
-        sandbox = self.sandbox = worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
+        sandbox = self.sandbox = worker.open(UUID(int=1), Tape(parse_spec(dict(spec))), 0)
         if asked is not None:
             worker.watch_task(sandbox, asked)
         self.runner = Runner(

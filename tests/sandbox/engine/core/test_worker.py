@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds, spec_from
+from k8sarch.cluster import ClusterSpec, Tape, command_from, parse_spec, seconds
 from k8sarch.sandbox.engine.core import worker as worker_module
 from k8sarch.sandbox.engine.core.frames import list_faults, projection_of, take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
@@ -40,14 +40,14 @@ def test_new_sandbox_opens_with_the_shop_running():
 
 
 def test_sandbox_opens_after_its_custom_warm_up():
-    spec = spec_from(
+    spec = parse_spec(
         {"control_planes": 1, "workers": 2, "warm_up": 45, "past": ["@40s kubectl cordon worker-2"]}
     )
 
     sandbox = new_worker().open(UUID(int=1), Tape(spec), 0)
 
     assert sandbox.cluster.now == seconds(45)
-    assert sandbox.cluster.given == 0
+    assert sandbox.cluster.command_count == 0
     assert sandbox.projection.tables["nodes"]["worker-2"]["unschedulable"]
 
 
@@ -218,7 +218,7 @@ def test_bug_stops_only_its_own_sandbox(caplog):
     broken = worker.open(UUID(int=1), Tape(SPEC), 0)
     healthy = worker.open(UUID(int=2), Tape(SPEC), 0)
     broken.viewers = healthy.viewers = 1
-    broken.cluster.world.enter(1, broken.cluster.world, len, 7, ())  # len(7) raises inside the world
+    broken.cluster.world.schedule(1, broken.cluster.world, len, 7, ())  # len(7) raises inside the world
     for _ in range(20):
         frames = worker.tick(0.05)
 

@@ -18,14 +18,3 @@ def address_of(cluster: Cluster, of: str) -> str:
     if parts[2] not in machine.programs:
         raise UnknownPlace(f"The machine {parts[1]} has no program {parts[2][:40]!r}.")
     return f"{parts[1]}/{parts[2]}"
-
-
-def unpowered(cluster: Cluster, address: str) -> str:
-    """Return a sentence that says why the program does not run; "" if it runs."""
-    world = cluster.world
-    name, _, program = address.partition("/")
-    if world.process(address) is not None:
-        return ""
-    if not world.machines[name].power:
-        return f"{name} has no power: its memory is gone, its disk kept what was synced."
-    return f"{program} on {name} is stopped: its memory is gone, what it had written is on the disk."

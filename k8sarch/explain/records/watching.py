@@ -1,6 +1,5 @@
 """Compares the informers of a client with the watch cache of the most up-to-date API server."""
 
-from collections.abc import Sequence
 from typing import Any
 
 from k8sarch.cluster.api.resource import Resource
@@ -8,7 +7,6 @@ from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.api.selectors import parse_fields, parse_labels
 from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.apiserver.watch_cache import Selection, Watcher
-from k8sarch.cluster.client.client import Client
 from k8sarch.cluster.client.informer import Informer
 from k8sarch.cluster.cluster import Cluster
 
@@ -43,48 +41,3 @@ def events_for(server: APIServer, informer: Informer) -> list[dict[str, Any]]:
                 }
             )
     return found
-
-
-def seen(cluster: Cluster, informers: Sequence[Informer]) -> list[dict[str, Any]]:
-    """Return a row for each informer that has not got all events, and one for all others."""
-    server = freshest(cluster)
-    if server is None or not informers:
-        return []
-    rows, even = [], []
-    for informer in informers:
-        version = int(informer.version or 0)
-        missed = [event for event in events_for(server, informer) if event["revision"] > version]
-        if missed:
-            count = len(missed)
-            rows.append(
-                {
-                    "what": f"its copy of the {informer.resource}",
-                    "believed": f"rev {version}",
-                    "so": f"rev {missed[-1]['revision']}, {count} event{'' if count == 1 else 's'} later",
-                    "differs": True,
-                }
-            )
-        else:
-            even.append(informer.resource)
-    if even:
-        rows.append(
-            {
-                "what": f"its copy of {listed(even)}",
-                "so": "as it is",
-                "believed": "as it is",
-                "differs": False,
-            }
-        )
-    return rows
-
-
-def listed(names: list[str]) -> str:
-    """`a, b and c`."""
-    return names[0] if len(names) == 1 else f"{', '.join(names[:-1])} and {names[-1]}"
-
-
-def connection(client: Client) -> list[str]:
-    """Return the row that says which API server a client uses."""
-    if client.server:
-        return ["API server", client.server.partition("/")[0]]
-    return ["API server", "none just now"]

@@ -83,7 +83,7 @@ async def test_shared_replay_has_the_outage_of_the_test():
     assert address in page and not state["is_done"] and "create quota" not in page
 
     sandbox = (await stranger.post(address)).url.split("/")[2]
-    tape = await sync_to_async(store.tape_of)(sandbox, 1, "A")
+    tape = await sync_to_async(store.load_tape)(sandbox, 1, "A")
     start = (await sync_to_async(sandboxes.load_record)(sandbox)).position
     changes = tape.play(start + seconds(60)).world.journal.recent()
     first_error = next(each.at for each in changes if isinstance(each.fact, RequestFailed))

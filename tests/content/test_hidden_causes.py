@@ -254,8 +254,8 @@ def opened_lesson(number: str) -> tuple[Client, Lesson, SandboxRecord]:
 async def test_export_has_only_own_commands_until_the_task_is_done():
     client, lesson, record = await sync_to_async(opened_lesson)("8.1")
     export = sync_to_async(lambda: client.get("/me/export/").content.decode())
-    await host.act(record.id, command_from("kubectl get pods"))
-    await host.act(record.id, command_from("instructor kubectl get networkpolicies"))
+    await host.execute(record.id, command_from("kubectl get pods"))
+    await host.execute(record.id, command_from("instructor kubectl get networkpolicies"))
 
     hidden = await export()
     (await host.open(record.id)).reveal()

@@ -29,7 +29,7 @@ from k8sarch.sandbox.checks.general import recorded
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.history import is_inspection
 from k8sarch.sandbox.checks.incidents import baseline_length
-from k8sarch.sandbox.engine.core.frames import verdict_of
+from k8sarch.sandbox.engine.core.frames import judge_task
 from k8sarch.sandbox.engine.core.tasks import OpenTask
 from k8sarch.sandbox.engine.jobs.trial import Trial
 from k8sarch.sandbox.projection.pod_names import short_name
@@ -66,7 +66,7 @@ def sandbox_after(lesson, lines):
 
 def played(lesson, lines):
     """The last verdict after `lines`, as a learner's sandbox gives it."""
-    return verdict_of(sandbox_after(lesson, tuple(lines)), always=True)
+    return judge_task(sandbox_after(lesson, tuple(lines)), always=True)
 
 
 def cards_of(lesson, lines, seed=SEED):
@@ -328,7 +328,7 @@ def test_predicted_number_counts_from_the_event_of_its_question():
     assert played(lesson, lesson.task.answer[:crash])["begun"] is None
     sandbox = sandbox_after(lesson, (*lesson.task.answer[: crash + 1], "run 2s"))
     stopped = sandbox.task.evidence.of(ProcessStopped)[-1]
-    assert verdict_of(sandbox, always=True)["begun"] == stopped.at
+    assert judge_task(sandbox, always=True)["begun"] == stopped.at
 
 
 @pytest.mark.slow

@@ -252,8 +252,8 @@ class Term:
         variant = await sync_to_async(attempts.variant_of)(task)
         sandbox = await host.open(await sync_to_async(attempts.open_sandbox)(task))
         for line in variant.solution if is_right else variant.wrong:
-            await host.act(sandbox.id, parse_step(line, awaits=True).parse_command())
-            host.worker.run_folding(sandbox, sandbox.cluster.now + seconds(2))
+            await host.execute(sandbox.id, parse_step(line, awaits=True).parse_command())
+            host.worker.run_until(sandbox, sandbox.cluster.now + seconds(2))
         if student.habit != "late":  # whose time runs out
             await sync_to_async(student.browser.post)(f"{sitting.url}end/")
         student.points[self.exam.assignment] = 100 * is_right

@@ -21,7 +21,7 @@ from k8sarch.cluster import (
 from k8sarch.cluster.kernel.files import FileFault
 from k8sarch.explain import ClusterView
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.template import Template
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
@@ -124,7 +124,7 @@ class Target:
             pass
         with suppress(CommandError):
             command = self.step("reading a command", command_from, line)
-            self.step("a command", self.worker.give, self.sandbox, command, "a")
+            self.step("a command", self.worker.execute, self.sandbox, command, "a")
         self.run(0.1)
 
     def run(self, duration: float) -> None:
@@ -143,8 +143,8 @@ class Target:
 
     def show(self) -> None:
         """Do what the server does for a page that shows the cluster."""
-        sandbox, explain = self.sandbox, self.worker.explain
-        self.step("the projection", lambda: encode(projection_of(sandbox)))
+        sandbox, explain = self.sandbox, self.worker.answer_within_budget
+        self.step("the projection", lambda: encode(build_projection(sandbox)))
         self.step("a snapshot", WorldSnapshot, (self.cluster, sandbox.projection))
         for name in SCENES:
             with suppress(RequestError):
@@ -152,7 +152,7 @@ class Target:
         for key in list(sandbox.projection.tables["pods"])[-2:]:
             with suppress(RequestError):
                 # without older history, which the server replays in many small steps
-                question = self.worker.because, sandbox, f"pods/{key}", lambda *_: []
+                question = self.worker.explain_state, sandbox, f"pods/{key}", lambda *_: []
                 self.step("a question", explain, sandbox, *question)
 
     def close(self) -> None:

@@ -89,7 +89,7 @@ async def test_only_writes_go_on_the_tape_and_without_the_key():
         assert (await call("GET", server, NAMESPACES))[0] == 200
         assert not await lines()
 
-        await host.pace(record.id, Pause())
+        await host.change_playback(record.id, Pause())
         code, document = await call("POST", server, NAMESPACES, NEW)  # the paused clock runs for the response
         assert code == 201 and document["metadata"]["name"] == "mine"
         assert host.worker.sandboxes[record.id].playback.is_paused

@@ -86,7 +86,7 @@ def test_step_reported_as_stuck_is_undone_unless_it_finished(is_saved_later):
     store.append(record.id, store.load(record.id).branches["A"], 7, "kubectl get pods")
     StuckStep.objects.create(sandbox=record, branch="A", commands=1, at=7, seen_at=timezone.now())
     if is_saved_later:
-        store.remember_places({record.id: store.Place(1, "A", 7, 1, True, {})})
+        store.save_positions({record.id: store.SandboxPosition(1, "A", 7, 1, True, {})})
 
     store.undo_stuck_command(record.id)
 

@@ -97,9 +97,9 @@ async def sandbox_after(*commands: tuple[int, str], until: int) -> SandboxRecord
     record = await sandbox_of("learner", SMALL)
     sandbox = await host.open(record.id)
     for at, line in commands:
-        host.worker.run_folding(sandbox, at * SECOND)
-        await host.act(record.id, command_from(line))
-    host.worker.run_folding(sandbox, until * SECOND)
+        host.worker.run_until(sandbox, at * SECOND)
+        await host.execute(record.id, command_from(line))
+    host.worker.run_until(sandbox, until * SECOND)
     return record
 
 
@@ -115,8 +115,8 @@ async def create_moment(*, until: int = 31_000_000) -> Moment:
     """Save a moment of the owner "a", in a small cluster in which worker-2 lost its power at 30 s."""
     record = await sandbox_of("a", SMALL)
     sandbox = await host.open(record.id)
-    await host.act(record.id, command_from(CUT))
-    host.worker.run_folding(sandbox, until)
+    await host.execute(record.id, command_from(CUT))
+    host.worker.run_until(sandbox, until)
     return await engine_moments.keep(host, record.id, "a", "nodes/worker-2")
 
 
@@ -139,8 +139,8 @@ async def post_and_wait(client: AsyncClient, url: str, form: dict | None = None)
 async def execute_at(record: SandboxRecord, commands: dict[int, str]) -> None:
     """Give each command at its second."""
     for second, line in commands.items():
-        host.worker.run_folding(await host.open(record.id), seconds(second))
-        await host.act(record.id, command_from(line))
+        host.worker.run_until(await host.open(record.id), seconds(second))
+        await host.execute(record.id, command_from(line))
 
 
 async def travel_to(record: SandboxRecord, second: int) -> None:

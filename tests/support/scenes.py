@@ -13,7 +13,7 @@ from courses.catalogue.tour import TourStep, tour_of
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import parse_duration
 from k8sarch.sandbox.checks import locate
-from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.engine.jobs.tours import record_tour
 from k8sarch.sandbox.engine.jobs.trial import Trial
@@ -24,7 +24,7 @@ from k8sarch.sandbox.protocol.requests import ShowScene
 def sample(trial: Trial, scene: str, focus: str = "", *, system: bool = False) -> dict[str, Any]:
     """Return the input of a scene for the present instant of a trial, without its size."""
     sandbox = trial.sandbox
-    message = projection_of(sandbox)
+    message = build_projection(sandbox)
     found = {
         "scene": scene,
         "focus": focus,

@@ -34,7 +34,7 @@ def opened(spec=SPEC, lines=(), position=0):
 
 
 def act(worker, sandbox, line):
-    return worker.give(sandbox, command_from(line))
+    return worker.execute(sandbox, command_from(line))
 
 
 def replay(tape: Tape, at: int, earlier: Replayed | None = None) -> Replayed:

@@ -26,12 +26,12 @@ from k8sarch.sandbox.web.rights import DRIVE, right_to
 def may_drive(request: HttpRequest, sandbox_id: UUID) -> bool:
     """Whether the sender of a request may change the sandbox with other means than its page."""
     right = right_to(sandbox_id, known_owner(request.session), request.user)
-    return right == DRIVE and not store.export_refusal(sandbox_id)
+    return right == DRIVE and not store.find_export_refusal(sandbox_id)
 
 
 def load_owner(sandbox_id: UUID) -> str:
     """Return the owner ID of a sandbox, or "" if it does not exist."""
-    return store.owner_of(sandbox_id)
+    return store.load_owner(sandbox_id)
 
 
 def get_watched_sandbox(sandbox_id: UUID) -> Sandbox | None:
@@ -42,7 +42,7 @@ def get_watched_sandbox(sandbox_id: UUID) -> Sandbox | None:
 
 def is_open(sandbox: Sandbox) -> bool:
     """Whether this object is still in use. It is replaced when the sandbox starts over or is loaded again."""
-    return host.worker.has(sandbox)
+    return host.worker.is_open(sandbox)
 
 
 async def wait_for_undo(sandbox_id: UUID) -> None:
@@ -53,7 +53,7 @@ async def wait_for_undo(sandbox_id: UUID) -> None:
 
 async def execute(sandbox_id: UUID, command: Command) -> None:
     """Save a command and carry it out. Raises RequestError."""
-    await host.act(sandbox_id, command)
+    await host.execute(sandbox_id, command)
 
 
 def execute_in_background(sandbox_id: UUID, command: Command) -> None:
@@ -61,7 +61,7 @@ def execute_in_background(sandbox_id: UUID, command: Command) -> None:
 
     async def run() -> None:
         with suppress(RequestError):
-            await host.act(sandbox_id, command)
+            await host.execute(sandbox_id, command)
 
     host.spawn_with_clocks(run())
 

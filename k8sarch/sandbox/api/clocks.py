@@ -32,4 +32,4 @@ def release_clocks(owners: list[str], lessons: list[str]) -> None:
 
 def list_held_clocks(owners: list[str]) -> list[tuple[str, str]]:
     """Return (owner, lesson) for each sandbox whose clock an instructor holds."""
-    return store.held_clocks(owners)
+    return store.list_held_clocks(owners)

@@ -30,7 +30,7 @@ async def copy_at(
     """Start to copy a sandbox at a position, and wait a moment for the end. For the other arguments, see
     `copies.start_copy`. Raises JobError."""
     try:
-        whole_tape = await sync_to_async(store.tape_of)(source, position.attempt, position.branch)
+        whole_tape = await sync_to_async(store.load_tape)(source, position.attempt, position.branch)
     except SpecError as error:
         raise JobFailed(str(error)) from error
     if whole_tape is None:
@@ -69,7 +69,7 @@ async def send_branch(*, copy: UUID, source: UUID, position: Position, name: str
     """Send the commands that were given in a copy of `source`, made at `position`, back as a new branch of
     `source`. If that is not possible, they become a new sandbox of its owner, called `name`. Raises
     CannotSend, RequestError."""
-    if refusal := await sync_to_async(store.export_refusal)(source):
+    if refusal := await sync_to_async(store.find_export_refusal)(source):
         raise CannotSend(refusal)
     fork = await copies.fork_of(host, copy, position.at)
     sent = await copies.send_branch(
@@ -81,7 +81,7 @@ async def send_branch(*, copy: UUID, source: UUID, position: Position, name: str
 
 async def show_branch(sandbox_id: UUID, branch: str, at: int) -> None:
     """Move a sandbox to the instant `at` of a branch, as if its owner had gone there. Raises RequestError."""
-    if refusal := await sync_to_async(store.command_refusal)(sandbox_id):
+    if refusal := await sync_to_async(store.find_command_refusal)(sandbox_id):
         raise RequestError(refusal)
     if (await host.open(sandbox_id)).playback.is_held:
         raise RequestError(_("Your instructor controls the clock. Open it when you control the clock again."))

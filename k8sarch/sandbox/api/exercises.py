@@ -53,7 +53,7 @@ async def collect_tape(sandbox_id: UUID) -> Tape | None:
         elif not sandbox.stopped:
             sandbox.playback.pause(sandbox.now)
             await host.saver.save_places([sandbox])
-        return await sync_to_async(store.shown_tape)(sandbox_id)
+        return await sync_to_async(store.load_shown_tape)(sandbox_id)
 
 
 async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str) -> Assessment:
@@ -61,7 +61,7 @@ async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str)
     nothing is hidden any more. Raises RequestError."""
     sandbox = await host.open(sandbox_id, network=network)
     await sandbox.wait_for_arrival()
-    await host.turn(sandbox)
+    await host.wait_for_turn(sandbox)
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
     branch = sandbox.branch
@@ -76,8 +76,8 @@ async def assess(sandbox_id: UUID, criteria: Criteria, owner: str, network: str)
         )
     except JobError as error:
         raise RequestError(str(error)) from error
-    if assessment.is_passed and host.worker.has(sandbox) and sandbox.branch is branch:
-        await host.act(sandbox_id, Solved())
+    if assessment.is_passed and host.worker.is_open(sandbox) and sandbox.branch is branch:
+        await host.execute(sandbox_id, Solved())
         sandbox.reveal()
         if not sandbox.playback.is_held:  # the copy was ahead, so the picture has yet to show the success
             sandbox.playback.play(sandbox.now)

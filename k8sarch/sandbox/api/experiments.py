@@ -104,6 +104,6 @@ def open_design_test(
     end = max(position.at, tape.spec.arrival) + experiment.length
     start = end - seconds(max(map(len, recording.series.values())))
     try:
-        return store.create_played(owner=owner, name=name, tape=tape, position=start, end=end).id
+        return store.create_from_tape(owner=owner, name=name, tape=tape, position=start, end=end).id
     except store.TooMany as error:
         raise RequestError(str(error)) from error

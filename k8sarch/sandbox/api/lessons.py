@@ -12,7 +12,7 @@ from k8sarch.cluster import ByInstructor, Tape, parse_spec
 from k8sarch.sandbox.api.positions import Position, load_tape
 from k8sarch.sandbox.checks import Incident, Located, locate
 from k8sarch.sandbox.checks.incidents import baseline_length
-from k8sarch.sandbox.engine.core.frames import verdict_of
+from k8sarch.sandbox.engine.core.frames import judge_task
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.host.host import host
@@ -51,7 +51,7 @@ def get_or_create_for_lesson(owner: str, lesson: str, name: str, spec: dict[str,
 def warm_up(spec: dict[str, Any]) -> Iterator[None]:
     """Prepare the cluster that every new sandbox of this spec is cloned from, so that nobody has to wait for
     it. That can take some seconds, in steps of some milliseconds."""
-    template = host.worker.template(parse_spec(spec))
+    template = host.worker.get_template(parse_spec(spec))
     while not template.is_ready:
         template.warm_up()
         yield
@@ -111,7 +111,7 @@ def watch_task(
         host.worker.watch_task(sandbox, asked)
     host.verdicts.listen(sandbox_id, connection, listener)
     with suppress(RequestError):  # the sandbox has stopped, and its projection says so
-        return host.worker.change(sandbox, partial(verdict_of, always=True), sandbox)
+        return host.worker.change(sandbox, partial(judge_task, always=True), sandbox)
     return None
 
 
@@ -127,7 +127,7 @@ def locate_shape(sandbox_id: UUID, fact: str, where: Any, shape: str) -> Located
 def make_chain_cards(sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
     """Return the causal chain of the task as cards, in an order that depends on the seed, or None. See
     `k8sarch.sandbox.checks.question`."""
-    return host.worker.cards(sandbox_id, seed)
+    return host.worker.build_chain_cards(sandbox_id, seed)
 
 
 async def judge_incident(

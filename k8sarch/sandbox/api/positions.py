@@ -43,7 +43,7 @@ def load_position(sandbox_id: UUID) -> Position | None:
 
 def load_tape(sandbox: UUID, position: Position) -> Tape:
     """Return the tape of a sandbox up to a position. Raises RequestError if it was deleted."""
-    tape = store.tape_of(sandbox, position.attempt, position.branch)
+    tape = store.load_tape(sandbox, position.attempt, position.branch)
     if tape is None:
         raise RequestError(_("This cluster no longer exists."))
     return tape.cut(position.at)
@@ -90,7 +90,7 @@ def load_summaries(owners: list[str]) -> dict[str, dict[str, Any]]:
     attempt, branch, control_planes, workers, success, ready, desired, at}. `is_open` says whether a page
     shows it. This reads only the database, which has the position; `add_live_state` adds the rest."""
     summaries = {}
-    for owner, record in store.owners_sandboxes(owners).items():
+    for owner, record in store.load_latest_sandboxes(owners).items():
         summaries[owner] = {
             "sandbox_id": record.id,
             "name": record.name,

@@ -32,7 +32,7 @@ class Disclosure:
 
     def projection(self, projection: Projection) -> Projection:
         """Return the projection whose tables may be shown."""
-        return projection.seen(self.hides)
+        return projection.get_visible(self.hides)
 
     def spec(self, spec: Mapping[str, Any]) -> dict[str, Any]:
         """Return the part of a spec, as plain data, that may be shown."""

@@ -131,7 +131,7 @@ class Projection:
         known_patch = self.known.take_patch()
         return known_patch if hides else patch
 
-    def seen(self, hides: bool) -> "Projection":
+    def get_visible(self, hides: bool) -> "Projection":
         """Return what a page may show: this projection, or what the cluster can know."""
         return self.known if hides and self.known is not None else self
 
@@ -169,7 +169,7 @@ class Projection:
             str(change.number),
             number=change.number,
             at=change.at,
-            text=text or self.called(shortened(change.fact.describe())),
+            text=text or self.insert_pod_names(shortened(change.fact.describe())),
             kind=kind,
             subject=subject,
             type="Warning" if warning else "Normal",
@@ -180,21 +180,21 @@ class Projection:
 
     # Names of pods
 
-    def called(self, sentence: str) -> str:
+    def insert_pod_names(self, sentence: str) -> str:
         """Replace the keys of the shop's pods by their names. Typed commands stay unchanged."""
         if "/" not in sentence or TYPED_COMMAND.match(
             sentence
         ):  # a key has a slash; most sentences have none
             return sentence
-        return POD_KEY.sub(lambda match: self.name_of(match[0]), sentence)
+        return POD_KEY.sub(lambda match: self.get_pod_name(match[0]), sentence)
 
-    def with_short_names(self, sentence: str) -> str:
+    def insert_short_pod_names(self, sentence: str) -> str:
         """Replace the keys of the shop's pods by their short names, for places with little room."""
         return POD_KEY.sub(
             lambda match: short_name(match[0]) if match[0] in self.shop_pods else match[0], sentence
         )
 
-    def name_of(self, key: str) -> str:
+    def get_pod_name(self, key: str) -> str:
         """Return the name of a pod of the shop, existing or gone; any other key unchanged."""
         return self.shop_pods.get(key, key)
 
@@ -225,10 +225,10 @@ class Projection:
             self.older[track] = [*self.older.get(track, []), *older][-SEGMENTS_KEPT:]
         self.set("bands", track, segments=segments[-SEGMENTS_SHOWN:])
 
-    def whole_bands(self) -> dict[str, Any]:
+    def collect_bands(self) -> dict[str, Any]:
         """Return every track with all its segments, as it is saved with a branch. The key `visitors` has
         their runs as segments, and `turning_points` the recorded rows."""
-        shown = self.seen(hides=True)
+        shown = self.get_visible(hides=True)
         tracks: dict[str, Any] = {
             track: {"segments": [*shown.older.get(track, []), *row["segments"]]}
             for track, row in shown.tables["bands"].items()

@@ -42,7 +42,7 @@ def scene_tables(cluster: Cluster, projection: Projection, request: ShowScene, h
     `hides`: only what the cluster can know."""
     options = {"system": request.system} if request.name in LISTING_SCENES else {}
     tables = SCENES[request.name](cluster, request.focus, hides=hides, **options)
-    shown = projection.seen(hides)
+    shown = projection.get_visible(hides)
     scope, subject = shown.scope, tables["subject"]["node"] if request.name == "node" else None
     is_needed = subject and (scope.omits_node(subject["machine"]) or scope.omits_object(subject["pod"]))
     if request.system or is_needed or scope.system_pods == "all":

@@ -237,10 +237,10 @@ def _row_of(projection: Projection, timer: Timer, is_tied: bool) -> TimerRow:
     """Return a timer as the page shows it, with pods by their names."""
     return {
         "owner": timer.owner,
-        "text": projection.called(_text_of(timer)),
+        "text": projection.insert_pod_names(_text_of(timer)),
         "armed": timer.since,
         "due": timer.due,
-        "then": projection.called(timer.then),
+        "then": projection.insert_pod_names(timer.then),
         "tied": is_tied,
         "kind": timer.kind,
         "about": timer.about,

@@ -44,7 +44,7 @@ def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = Fals
 def _named(content: Any, projection: Projection) -> Any:
     """Replace the keys of pods by their names in all texts, and cut those that are very long."""
     if isinstance(content, str):
-        return projection.called(shortened(content, 2 * LINE_LETTERS_MAX))
+        return projection.insert_pod_names(shortened(content, 2 * LINE_LETTERS_MAX))
     if isinstance(content, list):
         return [_named(each, projection) for each in content]
     if isinstance(content, dict):

@@ -30,7 +30,7 @@ def build_command(request: requests.CommandRequest, files: Mapping[str, str]) ->
             case requests.RunLine(line):
                 return _build_terminal_command(line, files)
             case requests.Apply(text):
-                return command_from(manifest.command_line(text))
+                return command_from(manifest.build_apply_line(text))
             case requests.InterruptLine(line):
                 return Interrupt(command_typed(line).typed)
             case requests.SayCause(line):

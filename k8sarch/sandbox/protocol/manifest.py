@@ -10,10 +10,10 @@ from k8sarch.sandbox.protocol.requests import RequestError
 APPLY = "kubectl apply -f - ["  # how the command of a manifest begins; a JSON array follows
 
 
-def command_line(text: str) -> str:
+def build_apply_line(text: str) -> str:
     """Return the `kubectl apply` command for a manifest. Raises RequestError with kubectl's message."""
     try:
-        written = orjson.dumps(_objects_in(text))
+        written = orjson.dumps(_parse_documents(text))
     except NotYaml as error:
         raise RequestError(
             f"error: error parsing STDIN: error converting YAML to JSON: yaml: {error}"
@@ -21,6 +21,6 @@ def command_line(text: str) -> str:
     return APPLY + written.decode().removeprefix("[")
 
 
-def _objects_in(text: str) -> list[Any]:
+def _parse_documents(text: str) -> list[Any]:
     """Return the documents of a manifest without the empty ones, as kubectl reads them. Raises NotYaml."""
     return [document for document in parse_yaml_documents(text) if document is not None]

@@ -53,7 +53,7 @@ def finish(sandbox_id: UUID, branch: Branch, at: int, lines: list[str]) -> None:
         if not lines:
             return
         record = SandboxRecord.objects.get(id=sandbox_id)
-        row = store.branch_of(record, branch.letter)
+        row = store.load_branch(record, branch.letter)
         first = len(branch.tape.lines)
         TapeLine.objects.bulk_create(
             TapeLine(branch=row, index=first + index, at=at, line=line) for index, line in enumerate(lines)

@@ -54,7 +54,7 @@ COMMAND_COUNT = Prepared(
 STUCK = Prepared(lambda sandbox: StuckStep.objects.filter(sandbox=sandbox))
 
 
-def sandbox_limit_text() -> str:
+def describe_sandbox_limit() -> str:
     return _("You have {count} sandboxes, the maximum. Delete one to open another.").format(
         count=SANDBOXES_A_PERSON
     )
@@ -198,7 +198,7 @@ def _load_histories(record: SandboxRecord, attempt: int) -> list[History]:
     return list(by_id.values())
 
 
-def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
+def load_tape(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     """Return the tape of a branch, or None if there is no such branch. This also finds dropped branches: the
     last one with that letter. Raises SpecError if this release cannot build its machines."""
     record = SandboxRecord.objects.filter(id=sandbox_id).first()
@@ -211,7 +211,7 @@ def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     return Tape(parse_spec(record.spec), lines, record.release)
 
 
-def shown_tape(sandbox_id: UUID) -> Tape | None:
+def load_shown_tape(sandbox_id: UUID) -> Tape | None:
     """Return the whole tape of the branch that is shown, with its end. Raises SpecError."""
     record = RECORD.first(id=sandbox_id)
     if record is None:
@@ -230,7 +230,7 @@ def create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str =
     """Create a sandbox. Raises TooMany if the person already has SANDBOXES_A_PERSON of them."""
     with transaction.atomic():
         if kind == SandboxRecord.OWN and not has_room(owner):
-            raise TooMany(sandbox_limit_text())
+            raise TooMany(describe_sandbox_limit())
         record = SandboxRecord.objects.create(
             owner=owner, kind=kind, lesson=lesson, name=name, spec=spec.plain(), release=release()
         )
@@ -238,7 +238,7 @@ def create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str =
         return record
 
 
-def create_played(
+def create_from_tape(
     *,
     owner: str,
     name: str,
@@ -254,7 +254,7 @@ def create_played(
     with transaction.atomic():
         record = create(owner=owner, kind=kind, lesson=lesson, name=name, spec=tape.spec)
         _save_fields(record, position=position, paused=True, is_revealed=is_revealed)
-        branch = branch_of(record, record.branch)
+        branch = load_branch(record, record.branch)
         _save_fields(branch, end=max(position, end))
         TapeLine.objects.bulk_create(
             TapeLine(branch=branch, index=index, at=at, line=line)
@@ -286,7 +286,7 @@ def get_or_create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson
     return record
 
 
-def branch_of(record: SandboxRecord, letter: str) -> BranchRecord:
+def load_branch(record: SandboxRecord, letter: str) -> BranchRecord:
     """Return the branch with that letter in the current attempt. Raises DoesNotExist."""
     branch = BRANCH.first(sandbox=record.id, attempt=record.attempt, letter=letter)
     if branch is None:
@@ -334,11 +334,11 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
                 sandbox=record,
                 attempt=record.attempt,
                 letter=branch.letter,
-                parent=branch_of(record, branch.parent),
+                parent=load_branch(record, branch.parent),
                 forked_at=branch.forked_at,
                 shared=branch.own_from,
             )
-        row = branch_of(record, branch.letter)
+        row = load_branch(record, branch.letter)
         TapeLine.objects.create(branch=row, index=len(branch.tape.lines), at=at, line=line)
         branch_values = {"end": max(row.end, at), "digest": "", "id": row.id}
         _update_rows(BranchRecord, ("end", "digest"), ("id",), [branch_values])
@@ -405,7 +405,7 @@ def has_gone_past(place: StepPlace) -> bool:
     record = SandboxRecord.objects.filter(id=place.sandbox_id).first()
     if record is None:
         return True
-    tape = tape_of(record.id, record.attempt, place.branch)
+    tape = load_tape(record.id, record.attempt, place.branch)
     return tape is None or record.position > place.at or len(tape.lines) > place.commands
 
 
@@ -457,7 +457,7 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
 # Positions and clocks
 
 
-class End(NamedTuple):
+class BranchEnd(NamedTuple):
     """The end of a branch. `digest` can be empty, and `bands` are None if they are unchanged."""
 
     at: int
@@ -467,7 +467,7 @@ class End(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class SandboxPosition:
     """The position of a sandbox, its clock, and the ends of its branches by letter."""
 
     attempt: int
@@ -475,11 +475,11 @@ class Place:
     position: int
     speed: float
     is_paused: bool
-    ends: dict[str, End]
+    ends: dict[str, BranchEnd]
     is_revealed: bool = False
 
 
-def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None:
+def save_positions(places: dict[UUID, SandboxPosition], *, are_used: bool = True) -> None:
     """Save the positions and clocks of sandboxes. With `are_used`, also mark them as used now. This runs
     often, so it uses two prepared statements. Rows of sandboxes that were deleted or restarted meanwhile
     do not match."""
@@ -557,11 +557,11 @@ def _update_rows(
 def drop_branch(sandbox_id: UUID, letter: str) -> None:
     """Drop a branch. Commands that its forks share with it stay."""
     with transaction.atomic():
-        row = branch_of(SandboxRecord.objects.get(id=sandbox_id), letter)
+        row = load_branch(SandboxRecord.objects.get(id=sandbox_id), letter)
         _save_fields(row, dropped=True)
 
 
-def remember_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
+def save_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
     row = {"speed": speed, "paused": paused, "undone": "", "id": sandbox_id}
     values = ("speed", "paused") if paused else ("speed", "paused", "undone")
@@ -595,7 +595,7 @@ def _set_held(owners: list[str], lessons: list[str], **clock: bool | float) -> l
         return ids
 
 
-def held_clocks(owners: list[str]) -> list[tuple[str, str]]:
+def list_held_clocks(owners: list[str]) -> list[tuple[str, str]]:
     """Return (owner, lesson) for each of these people's sandboxes whose clock an instructor holds."""
     rows = SandboxRecord.objects.filter(owner__in=owners, held=True)
     return list(rows.values_list("owner", "lesson").order_by("owner", "lesson"))
@@ -647,36 +647,36 @@ def delete_all(sandbox_ids: list[UUID]) -> None:
 # Queries
 
 
-def of_owner(owner: str | None) -> list[SandboxRecord]:
+def list_own_sandboxes(owner: str | None) -> list[SandboxRecord]:
     """Return the sandboxes that a person opened, newest first."""
     if not owner:
         return []
     return list(SandboxRecord.objects.filter(owner=owner, kind=SandboxRecord.OWN).order_by("-created_at"))
 
 
-def owner_of(sandbox_id: UUID) -> str:
+def load_owner(sandbox_id: UUID) -> str:
     """Return the owner of a sandbox; "" if it does not exist."""
     return SandboxRecord.objects.filter(id=sandbox_id).values_list("owner", flat=True).first() or ""
 
 
-def kind_of(sandbox_id: UUID) -> str:
+def load_kind(sandbox_id: UUID) -> str:
     """Return the kind of a sandbox; "" if it does not exist."""
     return SandboxRecord.objects.filter(id=sandbox_id).values_list("kind", flat=True).first() or ""
 
 
-def command_refusal(sandbox_id: UUID) -> str:
+def find_command_refusal(sandbox_id: UUID) -> str:
     """Return why the sandbox takes no more commands, or ""."""
     record = RECORD.first(id=sandbox_id)
     return get_policy().command_refusal(record) if record else ""
 
 
-def export_refusal(sandbox_id: UUID) -> str:
+def find_export_refusal(sandbox_id: UUID) -> str:
     """Return why the history of the sandbox may not leave the server, or ""."""
     record = RECORD.first(id=sandbox_id)
     return get_policy().export_refusal(record) if record else ""
 
 
-def owners_sandboxes(owners: list[str]) -> dict[str, Any]:
+def load_latest_sandboxes(owners: list[str]) -> dict[str, Any]:
     """Map each owner to the sandbox that they used last: {id, name, lesson, attempt, branch, position}. Loads
     no more, because a wall reads a hundred of them every second. If two are open at once, a lesson's sandbox
     wins."""

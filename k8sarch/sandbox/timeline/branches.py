@@ -180,7 +180,7 @@ class Branch:
         for change in cluster.take_changes():
             projection.fold(change)
         self.head = (cluster, projection)
-        self.end, self.digest, self.bands = cluster.now, cluster.digest, projection.whole_bands()
+        self.end, self.digest, self.bands = cluster.now, cluster.digest, projection.collect_bands()
         self.note_digest(cluster)
         self.is_saved = False
 

@@ -368,7 +368,7 @@ class Timeline:
         `hides`: only what the cluster can know."""
         now = self.cluster.now
         if what == "event":
-            events = self.projection.seen(hides).tables["events"].values()
+            events = self.projection.get_visible(hides).tables["events"].values()
             return max(
                 (row["at"] for row in events if row["at"] < now and row["kind"] in ("node", "pod", "leader")),
                 default=0,

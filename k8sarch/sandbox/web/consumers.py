@@ -138,14 +138,14 @@ class SandboxConsumer(PromptConsumer):
         """Return the sandbox of this socket, and what its viewer may do. Raises RequestError."""
         sandbox_id = self.scope["url_route"]["kwargs"]["sandbox_id"]
         viewer = known_owner(self.scope["session"])
-        owner = await sync_to_async(store.owner_of)(sandbox_id)
+        owner = await sync_to_async(store.load_owner)(sandbox_id)
         # registered before the check, so that losing the right at any time closes the socket
         if owner != viewer:
             open_sockets.register(self.scope, open_sockets.watching_name(owner))
         right = await sync_to_async(right_to)(sandbox_id, viewer, self.scope["user"])
         if right is None:
             raise RequestError(_("This sandbox does not exist, or you do not have access to it."))
-        kind = await sync_to_async(store.kind_of)(sandbox_id)
+        kind = await sync_to_async(store.load_kind)(sandbox_id)
         self.is_copy = kind == SandboxRecord.HELP
         self.is_exercise = kind == SandboxRecord.EXERCISE
         return sandbox_id, right
@@ -175,7 +175,7 @@ class SandboxConsumer(PromptConsumer):
         open_sockets.register(self.scope, group)
 
     def _check_viewer_count(self) -> None:
-        if len(host.connections.of(self.sandbox_id)) >= SOCKETS_A_SANDBOX:
+        if len(host.connections.get_viewers(self.sandbox_id)) >= SOCKETS_A_SANDBOX:
             message = _("{count} people are already watching this sandbox, the maximum. Try again later.")
             raise LimitReached(message.format(count=SOCKETS_A_SANDBOX))
 
@@ -219,7 +219,7 @@ class SandboxConsumer(PromptConsumer):
     def _run_step(self, function: Callable[..., Result], *arguments: Any) -> Result:
         """Call a function that reads the page's input, at the cost of its account. Raises StepFailed."""
         place = Place(self.sandbox_id, FIRST, commands=0, at=0)  # no command is to blame
-        return host.worker.step(self._account, place, function, *arguments, charged_from=0.0)
+        return host.worker.run_step(self._account, place, function, *arguments, charged_from=0.0)
 
     @property
     def _account(self) -> Account:
@@ -245,13 +245,13 @@ class SandboxConsumer(PromptConsumer):
 
     async def _check_exam(self, request: Request) -> None:
         """Raise RequestError after the end of an exam, and for a command that would fail its task unseen."""
-        if refusal := await sync_to_async(store.command_refusal)(self.sandbox_id):
+        if refusal := await sync_to_async(store.find_command_refusal)(self.sandbox_id):
             raise RequestError(refusal)
         if isinstance(request, requests.CommandRequest | requests.AddWorker):
             sandbox = await host.open(self.sandbox_id)
             await sandbox.wait_for_arrival()
             is_before_task = sandbox.now < sandbox.tape.spec.arrival
-            if is_before_task and await sync_to_async(store.export_refusal)(self.sandbox_id):
+            if is_before_task and await sync_to_async(store.find_export_refusal)(self.sandbox_id):
                 raise RequestError(_("This is before the task began. Return to the present first."))
 
     async def handle(self, request: Request) -> None:
@@ -264,7 +264,7 @@ class SandboxConsumer(PromptConsumer):
                 if has_caught_up:
                     await self._resynchronize()
             case requests.Attend(level):
-                await host.attend(self.sandbox_id, self.connection, level)
+                await host.set_detail_level(self.sandbox_id, self.connection, level)
             case requests.RunLine() | requests.Apply():
                 await self.execute(self._build_command(request), request.id)
             case requests.CommandRequest():
@@ -275,7 +275,7 @@ class SandboxConsumer(PromptConsumer):
             case requests.StartOver():
                 await host.start_over(self.sandbox_id)
             case requests.PlaybackRequest():
-                await host.pace(self.sandbox_id, request)
+                await host.change_playback(self.sandbox_id, request)
             case requests.TravelRequest():
                 await host.travel(self.sandbox_id, request)
             case requests.Undo(at):
@@ -300,7 +300,7 @@ class SandboxConsumer(PromptConsumer):
         the fork sees who gave it."""
         if self.is_copy:
             command = ByInstructor(command)
-        await host.act(self.sandbox_id, command, request_id)
+        await host.execute(self.sandbox_id, command, request_id)
 
     def _build_command(self, request: requests.CommandRequest) -> Command:
         """Return the command of a request. Raises RequestError."""
@@ -319,7 +319,9 @@ class SandboxConsumer(PromptConsumer):
         if not self.read_bucket.takes(time.monotonic()):
             raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
         sandbox = await host.open(self.sandbox_id)
-        await self.send_message(host.worker.explain(sandbox, _answer_read_request, sandbox, request))
+        await self.send_message(
+            host.worker.answer_within_budget(sandbox, _answer_read_request, sandbox, request)
+        )
 
     async def _keep_moment(self, request: requests.KeepMoment) -> None:
         """Save the instant that is shown as a moment, and send its link. Raises RequestError."""
@@ -357,9 +359,11 @@ class SandboxConsumer(PromptConsumer):
             return
         self.has_joined = True
         await self.before_projection(sandbox)
-        if self.is_exercise and await sync_to_async(store.command_refusal)(self.sandbox_id):
+        if self.is_exercise and await sync_to_async(store.find_command_refusal)(self.sandbox_id):
             sandbox.playback.pause(sandbox.now)
-        if self.connection not in host.connections.of(self.sandbox_id):  # handed over or deleted meanwhile
+        if self.connection not in host.connections.get_viewers(
+            self.sandbox_id
+        ):  # handed over or deleted meanwhile
             return
         if not await self._resume_stream(hello):
             await self._send_projection(sandbox, hello.since)
@@ -394,7 +398,7 @@ class SandboxConsumer(PromptConsumer):
 
     async def _send_projection(self, sandbox: Sandbox, since: int | None) -> None:
         """Send the whole projection. `since` is the number of the last change that the page has shown."""
-        projection = host.worker.projection(sandbox)
+        projection = host.worker.build_projection(sandbox)
         number = projection["number"]
         resumed: Resumed | None = None
         if since is not None and since <= number:

@@ -70,7 +70,7 @@ async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             content_type="text/plain; charset=utf-8",
         )
     try:
-        await host.turn(sandbox)
+        await host.wait_for_turn(sandbox)
         view, tables = ClusterView(sandbox.cluster), sandbox.shown.tables
         drawing = host.worker.answer(sandbox, ownership, view, tables, reference)
     except RequestError as error:

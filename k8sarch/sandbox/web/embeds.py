@@ -92,9 +92,9 @@ class EmbedConsumer(SandboxConsumer):
         await super().connect()
 
     async def resolve_sandbox(self) -> tuple[UUID, Right]:
-        if not await sync_to_async(store.of_owner)(self.owner):
+        if not await sync_to_async(store.list_own_sandboxes)(self.owner):
             await self._create_sandbox()
-        return (await sync_to_async(store.of_owner)(self.owner))[0].id, DRIVE
+        return (await sync_to_async(store.list_own_sandboxes)(self.owner))[0].id, DRIVE
 
     async def _create_sandbox(self) -> None:
         """Raises RequestError."""

@@ -96,7 +96,7 @@ async def continue_from(request: HtmxRequest, token: str) -> HttpResponse:
     moment = await sync_to_async(moment_or_404)(token)
     owner = await sync_to_async(owner_of)(request.session)
     if not await sync_to_async(store.has_room)(owner):
-        return await sync_to_async(render_refusal)(request, moment, token, store.sandbox_limit_text())
+        return await sync_to_async(render_refusal)(request, moment, token, store.describe_sandbox_limit())
     try:
         network = await network_of_visitor(request)
         name = f"{moment.name[:60]} ({moment.at / 1_000_000:.0f} s)"
@@ -186,7 +186,7 @@ async def upload_tape(request: HtmxRequest) -> HttpResponse:
     owner = await sync_to_async(owner_of)(request.session)
     form = TapeFileForm(request.POST, request.FILES)
     if not await sync_to_async(store.has_room)(owner):
-        return await sync_to_async(mine_page)(request, brought=form, refusal=store.sandbox_limit_text())
+        return await sync_to_async(mine_page)(request, brought=form, refusal=store.describe_sandbox_limit())
     if not await sync_to_async(form.is_valid)():  # reads the whole file
         return await sync_to_async(mine_page)(request, brought=form)
     tape = form.cleaned_data["file"]

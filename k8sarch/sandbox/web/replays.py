@@ -19,7 +19,9 @@ def start_import(tape: Tape, until: int, *, name: str, owner: str, network: str)
 
     def save(replay: Replay) -> Destination:
         try:  # nothing is hidden from somebody who has the tape
-            record = store.create_played(owner=owner, name=name, tape=tape, position=until, is_revealed=True)
+            record = store.create_from_tape(
+                owner=owner, name=name, tape=tape, position=until, is_revealed=True
+            )
         except store.TooMany as error:
             raise JobFailed(str(error)) from error
         checkpoints.write(record.id, replay.checkpoint)

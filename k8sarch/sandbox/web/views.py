@@ -54,7 +54,7 @@ def mine_page(
         {
             "form": form or NewSandboxForm(None, initial={}),
             "brought": brought or TapeFileForm(),
-            "sandboxes": store.of_owner(owner),
+            "sandboxes": store.list_own_sandboxes(owner),
             "moments": [(moment, moments.token_of(moment)) for moment in moments.of_owner(owner)],
             "kept_days": settings.KEPT_DAYS["moments"],
             "refusal": refusal,
@@ -91,7 +91,7 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
 async def delete(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Delete one of the visitor's sandboxes."""
     await sync_to_async(_mine_or_404)(request, sandbox_id)
-    if refusal := await sync_to_async(store.export_refusal)(sandbox_id):
+    if refusal := await sync_to_async(store.find_export_refusal)(sandbox_id):
         raise PermissionDenied(refusal)
     await sync_to_async(store.delete)(sandbox_id)
     await host.lifecycle.close_deleted(sandbox_id)
@@ -102,7 +102,7 @@ async def delete(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
 async def start_over(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Restart one of the visitor's sandboxes with the same seed. Open pages show it at once."""
     await sync_to_async(_mine_or_404)(request, sandbox_id)
-    if refusal := await sync_to_async(store.command_refusal)(sandbox_id):
+    if refusal := await sync_to_async(store.find_command_refusal)(sandbox_id):
         raise PermissionDenied(refusal)
     await host.start_over(sandbox_id)
     return redirect("sandbox:show", sandbox_id=sandbox_id)

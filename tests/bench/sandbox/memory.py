@@ -59,7 +59,7 @@ def print_hours(count: int) -> None:
     """Print the resident bytes of this process as JSON: at the start, then after every hour."""
     worker, collector = Worker(), Collector()
     file = SnapshotFile(Path(tempfile.gettempdir()))
-    worker.template(ClusterSpec()).finish()
+    worker.get_template(ClusterSpec()).finish()
     sizes = [resident()]
     sandboxes = [worker.open(UUID(int=number), Tape(ClusterSpec()), 0) for number in range(count)]
     for second in range(HOURS * 3600):
@@ -67,13 +67,13 @@ def print_hours(count: int) -> None:
             number, since = divmod(second - index, ACT_PERIOD)  # one sandbox a second
             if since == 0 and number >= 0:
                 line = COMMANDS[number % len(COMMANDS)]
-                worker.give(sandbox, command_from(line))
+                worker.execute(sandbox, command_from(line))
             run_second(worker, sandbox)
         for _ in range(SNAPSHOTS_PACKED):
-            snapshot = worker.snapshot_to_pack()
+            snapshot = worker.find_snapshot_to_pack()
             if snapshot is not None:
                 snapshot.world = file.store(snapshot.world)
-        collector.collect(worker.closed, is_idle=False)
+        collector.collect(worker.closed_count, is_idle=False)
         if (second + 1) % 3600 == 0:
             sizes.append(resident())
     print(json.dumps(sizes))
@@ -84,5 +84,5 @@ def run_second(worker: Worker, sandbox: Sandbox) -> None:
     until = sandbox.playback.target = sandbox.cluster.now + seconds(1)
     while sandbox.cluster.now < until:
         worker.run_slice(sandbox, time.perf_counter() + 1)
-    worker.framed(sandbox, time.perf_counter())
+    worker.take_update(sandbox, time.perf_counter())
     sandbox.output.notices.clear()

@@ -43,13 +43,15 @@ def busy_hour() -> tuple[Worker, Sandbox]:
     place = 0
     while sandbox.cluster.now < HOUR:
         line = BUSY[place % len(BUSY)]
-        worker.give(sandbox, command_from(line))
+        worker.execute(sandbox, command_from(line))
         until = sandbox.cluster.now + EACH
         while sandbox.cluster.now < until:
             sandbox.playback.target = min(until, sandbox.cluster.now + seconds(5))
             worker.run_slice(sandbox, time.perf_counter() + 1)
         sandbox.absorb()
-        while (snapshot := worker.snapshot_to_pack()) is not None:  # as the host does it beside the frames
+        while (
+            snapshot := worker.find_snapshot_to_pack()
+        ) is not None:  # as the host does it beside the frames
             snapshot.world = file.store(snapshot.world)
         place += 1
     return worker, sandbox
@@ -58,7 +60,7 @@ def busy_hour() -> tuple[Worker, Sandbox]:
 def seek(worker: Worker, sandbox: Sandbox, at: int) -> tuple[float, float]:
     """CPU seconds and real seconds from a click on the timeline to the projection as text."""
     wall, begun = time.perf_counter(), time.process_time()
-    worker.go(sandbox, at)
+    worker.seek(sandbox, at)
     while sandbox.timeline.seek is not None:
         worker.run_slice(sandbox, time.perf_counter() + 1)
     orjson.dumps(take_projection_after_jump(sandbox))
@@ -115,6 +117,6 @@ def figures(heap: float) -> Iterator[Figure]:
     assert fork is not None, "all letters are taken"
     sandbox.timeline.enter(fork)
     sandbox.playback.leave_past()
-    worker.give(sandbox, command_from(BUSY[3]))
+    worker.execute(sandbox, command_from(BUSY[3]))
     cpu = time.process_time() - begun
     yield Figure("acting in the middle of the hour: a fork", cpu * 1e3, "ms CPU", cpu / heap, "heap")

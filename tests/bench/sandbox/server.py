@@ -268,7 +268,7 @@ def open_sandboxes() -> tuple[float, float]:
         worker.open(UUID(int=number), tape, 0)
     cpu = time.process_time() - begun
     for sandbox in worker.sandboxes.values():
-        worker.run_folding(sandbox, seconds(90))
+        worker.run_until(sandbox, seconds(90))
     gc.collect()
     return (resident() - before) / SANDBOXES, cpu / SANDBOXES
 

@@ -10,7 +10,7 @@ from courses.authoring.proofs import run_proof
 from courses.authoring.recording_views import analyse
 from k8sarch.cluster import Cluster, ClusterSpec, Interrupt, Tape, TerminalPrinted, seconds
 from k8sarch.explain.script import parse_step
-from k8sarch.sandbox.protocol.manifest import command_line
+from k8sarch.sandbox.protocol.manifest import build_apply_line
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -130,7 +130,7 @@ async def test_new_objects_are_checked_for_what_was_typed():
     ines = Instructor()
     ines.do("kubectl create configmap old")
     ines.start()
-    ines.do(command_line("{apiVersion: v1, kind: ConfigMap, metadata: {name: new}, data: {mode: fast}}"))
+    ines.do(build_apply_line("{apiVersion: v1, kind: ConfigMap, metadata: {name: new}, data: {mode: fast}}"))
     ines.do("kubectl delete configmap old")
     ines.do("kubectl create deployment web --image=nginx --replicas=2 --dry-run=client -o yaml > web.yaml")
     ines.do("kubectl apply -f web.yaml")

@@ -163,7 +163,7 @@ async def test_model_follows_clusters_after_a_fault(pages, room, instructor, num
     await pages.after(class_faults.show, class_fault=fault, curves=True)
     before, outcome = pages.shown, await fault.outcomes.aget()
     sandbox = host.worker.sandboxes[outcome.sandbox]
-    host.worker.run_folding(sandbox, sandbox.cluster.now + 30 * SECOND)
+    host.worker.run_until(sandbox, sandbox.cluster.now + 30 * SECOND)
     pages.model.curves_due = 0
     await pages.check()
     assert pages.shown["projector"] != before["projector"]

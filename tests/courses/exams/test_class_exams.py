@@ -71,8 +71,8 @@ def task(exam, amara) -> ExerciseAttempt:
 async def work(task, *lines: str):
     sandbox = await host.open(await sync_to_async(attempts.open_sandbox)(task))
     for line in lines:
-        await host.act(sandbox.id, command_from(line))
-        host.worker.run_folding(sandbox, sandbox.cluster.now + seconds(1))
+        await host.execute(sandbox.id, command_from(line))
+        host.worker.run_until(sandbox, sandbox.cluster.now + seconds(1))
     return sandbox
 
 

@@ -33,7 +33,7 @@ def solve(owner, lesson, lines) -> None:
     commands = [line for line in lines if line != "solved"]
     sandbox = Trial(catalogue.current().clusters[lesson.cluster], None, commands, lesson.files).sandbox
     tape = replace(sandbox.tape.with_line(sandbox.now, "solved"), end=sandbox.now)
-    record = store.create_played(owner=owner, name=lesson.title, tape=tape, position=tape.end)
+    record = store.create_from_tape(owner=owner, name=lesson.title, tape=tape, position=tape.end)
     position = Position(1, "A", tape.end)
     progress.pass_task(
         owner=owner, lesson=lesson, task=lesson.task.name, sandbox=str(record.id), position=position

@@ -39,7 +39,7 @@ def post(client, action: str) -> str:
 async def repaired(attempt):
     sandbox = await host.open(await sync_to_async(attempts.open_sandbox)(attempt))
     for line in attempts.variant_of(attempt).solution:
-        await host.act(sandbox.id, parse_step(line, awaits=True).parse_command())
+        await host.execute(sandbox.id, parse_step(line, awaits=True).parse_command())
     return sandbox
 
 
@@ -77,14 +77,14 @@ async def test_solution_comes_after_the_hints_and_then_the_variant_does_not_coun
 
 async def test_going_back_to_before_the_setup_solves_nothing(attempt):
     sandbox = await host.open(await sync_to_async(attempts.open_sandbox)(attempt))
-    host.worker.go(sandbox, 5_000_000)
+    host.worker.seek(sandbox, 5_000_000)
     while sandbox.timeline.seek is not None:
-        host.worker.travel(sandbox, float("inf"))
+        host.worker.continue_seek(sandbox, float("inf"))
     await attempts.assess(attempt, "")
     assert "before the task began" in attempt.result["message"]
 
-    await host.act(sandbox.id, parse_step("kubectl cordon worker-1", awaits=True).parse_command())
-    host.worker.run_folding(sandbox, sandbox.tape.spec.arrival)
+    await host.execute(sandbox.id, parse_step("kubectl cordon worker-1", awaits=True).parse_command())
+    host.worker.run_until(sandbox, sandbox.tape.spec.arrival)
     await attempts.assess(attempt, "")
     assert "before the task began" in attempt.result["message"]
 

@@ -9,7 +9,7 @@ import pytest
 from k8sarch.cluster import Tape, command_from, seconds
 from k8sarch.sandbox.checks import Named, Part
 from k8sarch.sandbox.engine.actions import undo
-from k8sarch.sandbox.engine.core.frames import verdict_of
+from k8sarch.sandbox.engine.core.frames import judge_task
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.engine.host.host import host
@@ -37,14 +37,14 @@ class Task:
 
     def act(self, line: str, wait: int = 0) -> int:
         """Give a command, let so many seconds pass, and return the instant of the command."""
-        self.worker.give(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, command_from(line))
         at = self.sandbox.cluster.now
-        self.worker.run_folding(self.sandbox, at + seconds(wait))
+        self.worker.run_until(self.sandbox, at + seconds(wait))
         return at
 
     @property
     def parts(self) -> list[dict]:
-        return verdict_of(self.sandbox, always=True)["parts"]
+        return judge_task(self.sandbox, always=True)["parts"]
 
     @property
     def states(self) -> list[str]:
@@ -57,7 +57,7 @@ def test_parts_are_completed_in_order_and_stay_done():
 
     cut = task.act(CUT, 20)
     assert task.states == ["done", "working"]
-    task.worker.run_folding(task.sandbox, cut + seconds(400))
+    task.worker.run_until(task.sandbox, cut + seconds(400))
     assert task.states == ["done", "done", "todo"]
     healed = task.act(HEAL, 30)
 
@@ -224,7 +224,7 @@ async def test_undo_forks_without_the_command_and_keeps_the_old_branch():
 
     assert (sandbox.branch.letter, sandbox.is_past) == ("B", False)
     assert [line for _, line in sandbox.tape.lines] == [CUT]
-    host.worker.run_folding(sandbox, 120 * SECOND)
+    host.worker.run_until(sandbox, 120 * SECOND)
     assert not sandbox.projection.tables["machines"]["worker-2"]["power"]
     assert [line for _, line in sandbox.timeline.branches["A"].tape.lines] == [CUT, HEAL]
 
@@ -236,7 +236,7 @@ async def test_undo_is_repeatable_but_needs_an_existing_instant():
     sandbox = host.worker.sandboxes[record.id]
     for _ in range(6):
         await undo_command(record, sandbox.tape.lines[-1][0])
-        await host.act(record.id, command_from(CUT))
+        await host.execute(record.id, command_from(CUT))
 
     assert len(sandbox.timeline.branches) == 4
     with pytest.raises(RequestError, match="no history at that instant"):

@@ -61,18 +61,18 @@ def without_numbers(value: Any) -> Any:
 def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
     """Return what a page receives in two minutes: the final tables, the messages and the responses."""
     worker, sandbox = opened(cause)
-    sent = [without_numbers(frames.projection_of(sandbox))]
+    sent = [without_numbers(frames.build_projection(sandbox))]
     for second in range(31, 150):
-        worker.run_folding(sandbox, seconds(second))
+        worker.run_until(sandbox, seconds(second))
         sent.append(without_numbers(frames.take_frame(sandbox, float(second))))
-    answers = [worker.because(sandbox, of) for of in REFERENCES]
+    answers = [worker.explain_state(sandbox, of) for of in REFERENCES]
     answers += [
         answer_to(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
     ]
     answers.append(view_of(sandbox, ComponentView("messages", "components/worker-2/kubelet")))
     focuses = ("", "machines/worker-2")
     answers += [tables_of(sandbox, ShowScene(name, focus)) for name in SCENES for focus in focuses]
-    tables = frames.projection_of(sandbox)["tables"]
+    tables = frames.build_projection(sandbox)["tables"]
     return (
         without_numbers(tables),
         [*sent, without_numbers(frames.describe_branches(sandbox))],
@@ -98,10 +98,12 @@ def test_kubelet_crash_differs_only_in_visitor_traffic():
 
 def test_causal_chain_ends_before_hidden_changes():
     worker, sandbox = opened(CABLE)
-    worker.run_folding(sandbox, seconds(100))
+    worker.run_until(sandbox, seconds(100))
 
-    unknown = worker.because(sandbox, "nodes/worker-2")
-    failed = worker.because(sandbox, f"change/{sandbox.projection.tables['metrics']['shop']['last_failure']}")
+    unknown = worker.explain_state(sandbox, "nodes/worker-2")
+    failed = worker.explain_state(
+        sandbox, f"change/{sandbox.projection.tables['metrics']['shop']['last_failure']}"
+    )
 
     assert [link["fact"] for link in unknown["links"]] == ["ObjectStored", "NodeSilent", "RoutineStored"]
     assert "hidden until the task is done" in failed["missing"]
@@ -111,9 +113,9 @@ def test_machines_are_revealed_when_the_task_is_done():
     worker, sandbox = opened(CABLE)
     worker.watch_task(sandbox, Asked((Part("power_cut", {"machine": "worker-3"}),)))
     frames.take_frame(sandbox, 1.0)
-    assert frames.projection_of(sandbox)["tables"]["machines"]["worker-2"]["cable"]
+    assert frames.build_projection(sandbox)["tables"]["machines"]["worker-2"]["cable"]
 
-    worker.give(sandbox, command_from("fault power_off machine=worker-3"))
+    worker.execute(sandbox, command_from("fault power_off machine=worker-3"))
     frames.take_frame(sandbox, 9.0)
 
     assert sandbox.timeline.has_jumped  # so the next frame is a whole projection

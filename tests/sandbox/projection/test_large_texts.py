@@ -7,7 +7,7 @@ import pytest
 
 from k8sarch.cluster import ApiCall, ClusterSpec, Say, Tape, cost, seconds
 from k8sarch.explain.records.differences import differences
-from k8sarch.sandbox.engine.core.frames import describe_branches, projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection, describe_branches
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.engine.host.host import host
@@ -28,11 +28,11 @@ def test_search_for_pod_names_is_linear():
 
 
 def test_long_command_does_not_grow_the_projection(sandbox):
-    before = len(encode(projection_of(sandbox))) + len(encode(describe_branches(sandbox)))
+    before = len(encode(build_projection(sandbox))) + len(encode(describe_branches(sandbox)))
 
-    host.worker.give(sandbox, Say("x" * 30_000))
+    host.worker.execute(sandbox, Say("x" * 30_000))
 
-    assert len(encode(projection_of(sandbox))) + len(encode(describe_branches(sandbox))) < before + 3_000
+    assert len(encode(build_projection(sandbox))) + len(encode(describe_branches(sandbox))) < before + 3_000
 
 
 def test_number_beyond_64_bits_is_sent():
@@ -51,7 +51,7 @@ def test_comparison_of_huge_objects_is_refused(sandbox):
     old, new = ({"items": [number] * ANSWER_COST_MAX} for number in (1, 2))
 
     with pytest.raises(RequestError, match="too large"):
-        host.worker.explain(sandbox, list, differences(old, new))
+        host.worker.answer_within_budget(sandbox, list, differences(old, new))
     assert cost.units_left() > ANSWER_COST_MAX
 
 
@@ -59,8 +59,8 @@ def test_node_that_a_user_marks_as_unknown_is_a_turning_point(sandbox):
     status = {"status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}
     path = "/api/v1/nodes/worker-1/status"
 
-    host.worker.give(sandbox, ApiCall(1, "PATCH", path, status, "application/strategic-merge-patch+json"))
-    host.worker.run_folding(sandbox, sandbox.cluster.now + seconds(1))
+    host.worker.execute(sandbox, ApiCall(1, "PATCH", path, status, "application/strategic-merge-patch+json"))
+    host.worker.run_until(sandbox, sandbox.cluster.now + seconds(1))
 
     assert "worker-1 is now Unknown." in [
         row["message"] for row in sandbox.projection.turning_points.rows.values()

@@ -7,7 +7,7 @@ import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, seconds
 from k8sarch.explain.scenes import SCENES
-from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.protocol.requests import ShowScene
 from tests.support.workers import new_worker
@@ -29,12 +29,12 @@ class Page:
         self.sandbox = self.worker.open(UUID(int=1), Tape(spec), 0)
 
     def give(self, line, wait=5):
-        self.worker.give(self.sandbox, (command_from if line.startswith("fault") else command_typed)(line))
-        self.worker.run_folding(self.sandbox, self.sandbox.cluster.now + seconds(wait))
+        self.worker.execute(self.sandbox, (command_from if line.startswith("fault") else command_typed)(line))
+        self.worker.run_until(self.sandbox, self.sandbox.cluster.now + seconds(wait))
 
     @property
     def tables(self):
-        return projection_of(self.sandbox)["tables"]
+        return build_projection(self.sandbox)["tables"]
 
     @property
     def stops(self):
@@ -44,7 +44,7 @@ class Page:
         return tables_of(self.sandbox, ShowScene(name, focus, system))
 
     def why(self, of):
-        return self.worker.because(self.sandbox, of)
+        return self.worker.explain_state(self.sandbox, of)
 
 
 def test_nothing_about_system_pods_is_sent_unasked():

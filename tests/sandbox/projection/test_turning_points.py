@@ -8,7 +8,7 @@ import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.core.frames import projection_of, take_turning_points_patch, verdict_of
+from k8sarch.sandbox.engine.core.frames import build_projection, judge_task, take_turning_points_patch
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host import travel_requests
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
@@ -143,7 +143,7 @@ class Clock:
         self.sandbox.turning_points = named
 
     def act(self, line: str) -> int:
-        self.worker.give(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, command_from(line))
         return self.sandbox.cluster.now
 
     def approach(self, real_seconds: int = 4, *, looks_first: bool = False) -> int:
@@ -161,7 +161,7 @@ class Clock:
     @property
     def point(self) -> dict:
         """The newest turning point that a page is shown."""
-        return list(projection_of(self.sandbox)["tables"]["turning_points"].values())[-1]
+        return list(build_projection(self.sandbox)["tables"]["turning_points"].values())[-1]
 
 
 @pytest.fixture
@@ -200,7 +200,7 @@ def test_lesson_defines_its_own_turning_points_and_messages():
     assert clock.point["message"] == "Nobody comes in there."
     clock.approach()
     assert clock.point["event"] == "node_tainted"
-    shown = projection_of(clock.sandbox)["tables"]["turning_points"].values()
+    shown = build_projection(clock.sandbox)["tables"]["turning_points"].values()
     assert [row["event"] for row in shown] == ["command", "entry_left", "node_tainted"]
 
 
@@ -213,7 +213,7 @@ def test_own_sentence_is_told_once_after_a_command_and_names_its_pod(short_look_
         assert clock.point["message"] == f"{short_name(clock.point['of'])} is the first."
         clock.approach()
         assert clock.sandbox.playback.is_over
-        clock.worker.run_folding(clock.sandbox, clock.sandbox.cluster.now + seconds(20))
+        clock.worker.run_until(clock.sandbox, clock.sandbox.cluster.now + seconds(20))
 
 
 @pytest.mark.parametrize("real_seconds", [4, 0])
@@ -225,7 +225,7 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(shor
 
     clock.approach(real_seconds, looks_first=True)
 
-    [state] = verdict_of(clock.sandbox, always=True)["parts"]
+    [state] = judge_task(clock.sandbox, always=True)["parts"]
     assert (state["state"], state["at"]) == ("done", clock.sandbox.cluster.now)
     clock.approach(real_seconds)
     assert clock.sandbox.playback.is_over
@@ -274,11 +274,11 @@ def test_patches_deliver_the_same_turning_points_as_the_projection():
     clock.act(CUT)
     sandbox.viewers = 1
     for _ in range(8):
-        clock.worker.run_folding(sandbox, sandbox.cluster.now + seconds(1))
+        clock.worker.run_until(sandbox, sandbox.cluster.now + seconds(1))
         for table, key, row in take_turning_points_patch(sandbox):
             assert table == "turning_points"
             shown[key] = row
-        assert shown == projection_of(sandbox)["tables"]["turning_points"]
+        assert shown == build_projection(sandbox)["tables"]["turning_points"]
 
     assert {row["event"] for row in shown.values()} == {"command", TIME, "request_failed"}
 
@@ -341,7 +341,7 @@ def test_kubectl_answers_while_paused_but_not_while_halted(is_halted):
     sandbox, at = clock.sandbox, clock.sandbox.cluster.now
     sandbox.playback.hold(at, is_halted=is_halted, speed=None)
 
-    clock.worker.give(sandbox, command_from("kubectl get nodes"), "asked")
+    clock.worker.execute(sandbox, command_from("kubectl get nodes"), "asked")
     for _ in range(20):
         clock.worker.tick(0.05)
 
@@ -356,7 +356,7 @@ def test_kubectl_answers_during_a_jump_to_the_next_turning_point(short_look_ahea
     clock.act(line)
     travel_requests.carry_out(clock.worker, clock.sandbox, Approach(0))
 
-    clock.worker.give(clock.sandbox, command_from("kubectl get nodes"), "asked")
+    clock.worker.execute(clock.sandbox, command_from("kubectl get nodes"), "asked")
     while not clock.sandbox.playback.is_paused:
         clock.worker.tick(0.05)
 

@@ -5,7 +5,7 @@ import pytest
 from k8sarch.cluster import ClusterSpec, Tape, command_from, command_typed, parse_yaml_documents
 from k8sarch.sandbox.limits import API_DEPTH_MAX
 from k8sarch.sandbox.models import SandboxRecord
-from k8sarch.sandbox.protocol.manifest import APPLY, command_line
+from k8sarch.sandbox.protocol.manifest import APPLY, build_apply_line
 from k8sarch.sandbox.protocol.requests import RequestError
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
@@ -40,7 +40,7 @@ def test_yaml_scalars_are_parsed_as_kubectl_does(written, expected):
 
 
 def test_several_documents_make_one_command_that_names_them():
-    line = command_line(
+    line = build_apply_line(
         "kind: Service\nmetadata: {name: web}\n---\n---\n"
         "kind: List\nitems:\n- {kind: Secret, metadata: {name: key}}\n- {kind: Pod, metadata: {name: a}}\n"
     )
@@ -63,12 +63,12 @@ def test_several_documents_make_one_command_that_names_them():
 )
 def test_invalid_yaml_is_refused_with_its_reason(text, message):
     with pytest.raises(RequestError) as refused:
-        command_line(text)
+        build_apply_line(text)
     assert message in str(refused.value)
 
 
 def test_tape_with_a_long_manifest_can_be_uploaded():
-    line = command_line(f"kind: ConfigMap\nmetadata: {{name: long}}\ndata: {{text: {'x' * 20_000}}}")
+    line = build_apply_line(f"kind: ConfigMap\nmetadata: {{name: long}}\ndata: {{text: {'x' * 20_000}}}")
     text = Tape(ClusterSpec(), ((40_000_000, line),)).text()
     assert tape_of(text.encode()).lines == ((40_000_000, line),)
 

@@ -76,7 +76,7 @@ class Driver:
         if self.sandbox.is_past:
             self.sandbox.timeline.enter(travel_requests.fork_of(self.sandbox))
             self.sandbox.playback.leave_past()
-        self.worker.give(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, command_from(line))
 
     def run_for(self, wait: float) -> None:
         """Advance the clock by `wait` seconds, in slices."""
@@ -324,7 +324,7 @@ def test_latest_seek_replaces_pending_seeks(fresh):
 
 def test_causal_chain_reaches_the_command_in_the_past(fresh):
     sandbox = fresh.move(Go(fresh.sandbox.tape.lines[0][0] + seconds(60)))
-    links = fresh.worker.because(sandbox, "nodes/worker-2")["links"]
+    links = fresh.worker.explain_state(sandbox, "nodes/worker-2")["links"]
 
     assert links[-1]["message"] == "You cut the power of worker-2"
     assert all(link["at"] <= fresh.now for link in links)
@@ -382,7 +382,7 @@ def test_snapshot_is_taken_in_its_own_slice(fresh, monkeypatch):
     def slices(cluster) -> list[tuple[bool, bool]]:
         """Return (took a snapshot, ran events) for each slice until the target is reached."""
         found = []
-        while fresh.worker.lags(sandbox):
+        while fresh.worker.has_work(sandbox):
             snapshots, work = len(sandbox.branch.snapshots.kept), branches.work_of(cluster)
             fresh.worker.run_slice(sandbox, time.perf_counter() + 0.001)
             assert len(found) < 20_000
@@ -434,7 +434,7 @@ def test_packed_snapshot_restores_the_same_cluster(fresh):
         fresh.run_for(20)
         snapshots.take(fresh.sandbox.cluster, fresh.sandbox.projection)
     newest, packed = snapshots.kept[-1], []
-    while (step := fresh.worker.snapshot_to_pack()) is not None:
+    while (step := fresh.worker.find_snapshot_to_pack()) is not None:
         step.world = step.world.packed()
         packed.append(step)
 
@@ -459,7 +459,7 @@ def test_snapshot_creates_no_cyclic_garbage(fresh):
 def test_total_snapshot_size_is_bounded(fresh, monkeypatch):
     other = fresh.worker.open(UUID(int=8), Tape(SMALL), 0)
     for _ in range(4):
-        fresh.worker.run_folding(other, other.now + seconds(5))
+        fresh.worker.run_until(other, other.now + seconds(5))
         other.branch.snapshots.take(other.cluster, other.projection)
         fresh.run_for(5)
         fresh.sandbox.branch.snapshots.take(fresh.sandbox.cluster, fresh.sandbox.projection)
@@ -484,7 +484,7 @@ def test_clock_runs_without_room_for_a_snapshot(fresh, monkeypatch, viewers):
     for _ in range(1_000):
         fresh.worker.run_slice(sandbox, float("inf"))
 
-    assert not fresh.worker.lags(sandbox)
+    assert not fresh.worker.has_work(sandbox)
 
 
 def test_large_sandbox_replays_the_end_of_another_branch(fresh, monkeypatch):

@@ -64,16 +64,16 @@ def test_snapshots_on_disk_take_no_memory_and_restore_correctly(file):
     worker, sandbox = after_four_minutes()
     snapshots = sandbox.branch.snapshots
     first, *old, newest = snapshots.kept
-    while (snapshot := worker.snapshot_to_pack()) is not None:
+    while (snapshot := worker.find_snapshot_to_pack()) is not None:
         snapshot.world = file.store(snapshot.world)
 
     assert len(old) >= 3 and snapshots.size() == first.world.size + newest.world.size
     reference, digests = worker.open(UUID(int=2), sandbox.tape, 0), {}
     for snapshot in old:
-        worker.run_folding(reference, snapshot.at + seconds(3))
+        worker.run_until(reference, snapshot.at + seconds(3))
         digests[reference.now] = reference.cluster.digest
     for at in reversed(digests):
-        worker.go(sandbox, at)
+        worker.seek(sandbox, at)
         while sandbox.timeline.seek is not None:
             worker.run_slice(sandbox, time.perf_counter() + 60)
         assert sandbox.cluster.digest == digests[at]

@@ -44,9 +44,9 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
         spec=SMALL,
     )
     sandbox = await host.open(record.id)
-    await host.act(record.id, command_from(CUT))
-    await host.act(record.id, command_from("kubectl scale deployment web --replicas=5 -n shop"))
-    host.worker.run_folding(sandbox, 90_000_000)
+    await host.execute(record.id, command_from(CUT))
+    await host.execute(record.id, command_from("kubectl scale deployment web --replicas=5 -n shop"))
+    host.worker.run_until(sandbox, 90_000_000)
     client = await client_of("a")
     file = (await client.get(f"/sandboxes/{record.id}/tape/")).content
     response = await post_and_wait(client, "/sandboxes/bring/", upload(file))

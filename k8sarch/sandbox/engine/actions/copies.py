@@ -43,7 +43,7 @@ async def pack_nearest_snapshot(
     if sandbox is None:
         return b""
     async with host.worker.cpu.computing(sandbox.account):
-        nearest = host.worker.nearest(sandbox_id, attempt, branch, at)
+        nearest = host.worker.restore_nearest_snapshot(sandbox_id, attempt, branch, at)
         checkpoint = take_checkpoint(*nearest, tape) if nearest else None
     return await asyncio.to_thread(checkpoint.pack) if checkpoint else b""
 
@@ -73,7 +73,7 @@ def start_copy(
             deleted = [record.id for record in copies[HELPS_A_PERSON - 1 :]]
             for sandbox_id in deleted:
                 store.delete(sandbox_id)
-            record = store.create_played(
+            record = store.create_from_tape(
                 owner=owner,
                 kind=SandboxRecord.HELP,
                 name=name,
@@ -118,7 +118,7 @@ async def fork_of(host: Host, sandbox_id: UUID, at: int) -> Fork:
             return Fork(branch.tape.lines, at, branch.end, branch.digest, branch.bands)
         await host.settle(sandbox)
         cluster = sandbox.cluster
-        return Fork(branch.tape.lines, at, cluster.now, cluster.digest, sandbox.projection.whole_bands())
+        return Fork(branch.tape.lines, at, cluster.now, cluster.digest, sandbox.projection.collect_bands())
 
 
 async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fork: Fork, name: str) -> Sent:
@@ -162,7 +162,7 @@ def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
     at = received_branches.shown_first(fork, min(fork.at, fork.end))
     tape = Tape(parse_spec(record.spec), fork.lines, release())
     try:
-        made = store.create_played(
+        made = store.create_from_tape(
             owner=record.owner,
             name=name,
             tape=tape,

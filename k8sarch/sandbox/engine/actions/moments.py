@@ -39,7 +39,7 @@ class SliceTimer:
     async def pause_if_over(self) -> None:
         if time.perf_counter() >= self.ends:
             await asyncio.sleep(SLICE)
-            await self._host.turn(self._sandbox)
+            await self._host.wait_for_turn(self._sandbox)
             self.ends = time.perf_counter() + SLICE
 
 
@@ -79,7 +79,7 @@ async def keep(
 
 
 async def _check_export(sandbox_id: UUID) -> None:
-    if refusal := await sync_to_async(store.export_refusal)(sandbox_id):
+    if refusal := await sync_to_async(store.find_export_refusal)(sandbox_id):
         raise Hidden(refusal)
 
 
@@ -105,7 +105,7 @@ async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
         sandbox.disclosure.check_history()
         if sandbox.stopped:  # because of a bug, for which this tape is the report
             return replace(_tape_so_far(sandbox), end=sandbox.now)
-        await host.turn(sandbox)
+        await host.wait_for_turn(sandbox)
         await host.settle(sandbox)
         return _finished_tape(sandbox)
 
@@ -126,7 +126,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     """Collect the arguments of `moments.create`. Only the answer about `of` may need a replay."""
     worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer(host, sandbox)
     tape = _finished_tape(sandbox)
-    projection = orjson.loads(encode(worker.projection(sandbox)))
+    projection = orjson.loads(encode(worker.build_projection(sandbox)))
     projection |= {
         "paused": True,
         "held": False,
@@ -153,8 +153,8 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         if selected is not None and reference == of:
             return selected
         begun = time.thread_time()
-        answer = worker.explain(
-            sandbox, worker.because, sandbox, reference, _no_history, charged_from=LONG_SLICE
+        answer = worker.answer_within_budget(
+            sandbox, worker.explain_state, sandbox, reference, _no_history, charged_from=LONG_SLICE
         )
         spent += time.thread_time() - begun
         return answer
@@ -171,7 +171,9 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
     caused = {}
     for number in acts[-MOMENT_ACTS_MAX:]:
-        caused[f"change/{number}"] = worker.explain(sandbox, worker.caused, sandbox, f"change/{number}")
+        caused[f"change/{number}"] = worker.answer_within_budget(
+            sandbox, worker.list_consequences, sandbox, f"change/{number}"
+        )
         await pauses.pause_if_over()
     shown = {"projection": projection, "of": of, "because": answered, "caused": caused}
     return {**fields, "shown": shown, "prints": prints}
@@ -183,7 +185,9 @@ async def _collect_scenes(host: Host, sandbox: Sandbox, shown: ShowScene, of: st
     for name in SCENES:
         request = shown if name == shown.name else ShowScene(name, of, shown.system)
         with suppress(RequestError):  # the scene then draws what the projection has
-            scenes[name] = host.worker.explain(sandbox, tables_of, sandbox, request, charged_from=LONG_SLICE)
+            scenes[name] = host.worker.answer_within_budget(
+                sandbox, tables_of, sandbox, request, charged_from=LONG_SLICE
+            )
         await pauses.pause_if_over()
     return scenes
 

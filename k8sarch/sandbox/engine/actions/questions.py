@@ -52,7 +52,7 @@ async def open_scene(host: Host, sandbox_id: UUID, connection: Connection, reque
 
 async def _joined(host: Host, sandbox_id: UUID, connection: Connection) -> Sandbox:
     """Return the sandbox of a connection. Raises RequestError if it has not joined."""
-    if connection not in host.connections.of(sandbox_id):
+    if connection not in host.connections.get_viewers(sandbox_id):
         raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
     return await host.open(sandbox_id)
 
@@ -72,8 +72,8 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:
         return []
 
     with _reasoning(sandbox):
-        answer = host.worker.explain(sandbox, host.worker.because, sandbox, of, none)
-    if not asked or not host.worker.may_replay(sandbox):
+        answer = host.worker.answer_within_budget(sandbox, host.worker.explain_state, sandbox, of, none)
+    if not asked or not host.worker.reserve_replay(sandbox):
         return answer
     older: list[Change] = []
 
@@ -83,11 +83,11 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> BecauseMessage:
             yield
 
     await host.slicer.run(replay(), sandbox.network)
-    await host.turn(sandbox)
+    await host.wait_for_turn(sandbox)
     # During the replay, the sandbox may have been closed, or moved to another instant or branch.
-    is_shown = sandbox.cluster is cluster and host.worker.has(sandbox)
+    is_shown = sandbox.cluster is cluster and host.worker.is_open(sandbox)
     return (
-        host.worker.explain(sandbox, host.worker.because, sandbox, of, lambda *_: older)
+        host.worker.answer_within_budget(sandbox, host.worker.explain_state, sandbox, of, lambda *_: older)
         if is_shown
         else answer
     )
@@ -97,7 +97,7 @@ async def caused(host: Host, sandbox_id: UUID, of: str) -> CausedMessage:
     """Return what a change has caused so far. Raises RequestError."""
     sandbox = await host.open(sandbox_id)
     with _reasoning(sandbox):
-        return host.worker.explain(sandbox, host.worker.caused, sandbox, of)
+        return host.worker.answer_within_budget(sandbox, host.worker.list_consequences, sandbox, of)
 
 
 @contextmanager

@@ -27,7 +27,7 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> F
     """Return the fact ApiAnswered for this call, or None if no API server answers within CLIENT_READ_WITHIN.
     The computing time is taken from `budget`. Raises RequestError."""
     await sandbox.wait_for_arrival()
-    await host.turn(sandbox)
+    await host.wait_for_turn(sandbox)
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
     return await host.slicer.run(reading(host, sandbox, call, budget), sandbox.network)

@@ -240,7 +240,7 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
                 if not _is_due(sandbox, fault):
                     return None  # the learner went elsewhere in the meantime
                 if not sandbox.stopped:  # finish everything else that is due here
-                    worker.run_guarded(sandbox, worker.run_folding, sandbox, sandbox.now)
+                    worker.run_guarded(sandbox, worker.run_until, sandbox, sandbox.now)
                 if sandbox.failed_at:
                     return None  # it comes here again after the undo
                 lines, message = _possible(sandbox, fault)
@@ -251,12 +251,12 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
             async with _turn(host.fault_lock):
                 with suppress(RequestError):  # the sandbox has stopped
                     for line in given:
-                        worker.change(sandbox, worker.give, sandbox, command_from(line))
+                        worker.change(sandbox, worker.execute, sandbox, command_from(line))
         finally:
             sandbox.is_saving = sandbox.is_fault_running = False
         end(sandbox, fault, is_done=bool(lines))
         await writing.written(
-            store.remember_pace, sandbox_id, sandbox.playback.speed, paused=sandbox.playback.is_paused
+            store.save_pace, sandbox_id, sandbox.playback.speed, paused=sandbox.playback.is_paused
         )
     state = DONE if lines else REFUSED
     return Outcome(fault.name, sandbox_id, state, message, sandbox.attempt, sandbox.branch.letter, prepared)

@@ -101,5 +101,5 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     playback.recover(sandbox.now)
     if sandbox.task is not None:
         sandbox.task.measured.clear()
-    await writing.written(store.remember_pace, sandbox.id, playback.speed, paused=playback.is_paused)
+    await writing.written(store.save_pace, sandbox.id, playback.speed, paused=playback.is_paused)
     await host.saver.save_places([sandbox])

@@ -54,7 +54,7 @@ class SandboxSummary(TypedDict):
 # Projections
 
 
-def projection_of(sandbox: Sandbox) -> ProjectionMessage:
+def build_projection(sandbox: Sandbox) -> ProjectionMessage:
     """Return everything that may be shown, for a connection that has nothing yet."""
     timeline, timers = sandbox.timeline, sandbox.output.timers
     if not timers.are_of(timeline.cluster) and not sandbox.stopped:
@@ -73,7 +73,7 @@ def projection_of(sandbox: Sandbox) -> ProjectionMessage:
         "reading": list(READING),
         "digest": sandbox.disclosure.digest(timeline.cluster.digest),
         "differs": sandbox.differs,
-        "verdict": verdict_of(sandbox, always=True),
+        "verdict": judge_task(sandbox, always=True),
         "end": timeline.end,
         "branch": timeline.branch.letter,
         **read_clock_state(sandbox),
@@ -92,7 +92,7 @@ def take_projection_after_jump(sandbox: Sandbox) -> ProjectionMessage:
     output.last_change = timeline.cluster.world.journal.count
     output.last_state = ()
     output.notices.append(describe_branches(sandbox))
-    return {**projection_of(sandbox), "jumped": True}
+    return {**build_projection(sandbox), "jumped": True}
 
 
 def list_faults(*, hides: bool = False) -> list[Fault]:
@@ -129,7 +129,7 @@ def take_frame(sandbox: Sandbox, now: float, evaluation_period: float = 0.0) -> 
         saved_verdict = task.take_settled()
         if now - task.evaluated_at >= max(STILL_PERIOD, evaluation_period):
             task.evaluated_at = now
-            new_verdict = verdict_of(sandbox)
+            new_verdict = judge_task(sandbox)
     state = read_clock_state(sandbox)
     comparison = _take_comparison_patch(sandbox)
 
@@ -226,7 +226,7 @@ def take_turning_points_patch(sandbox: Sandbox) -> list[RowPatch]:
 # Verdicts
 
 
-def verdict_of(sandbox: Sandbox, *, always: bool = False) -> Verdict | None:
+def judge_task(sandbox: Sandbox, *, always: bool = False) -> Verdict | None:
     """Judge the open task, and return the verdict if it is new, or `always`. A passed task reveals what the
     cluster hides. In the past the verdict stays as it was, and an instructor's branch has none."""
     task = sandbox.task
@@ -264,9 +264,9 @@ def _describe_branch(sandbox: Sandbox, branch: Branch) -> messages.Branch:
     if is_shown:
         end = timeline.end
         if not timeline.is_past:
-            bands = timeline.projection.whole_bands()
+            bands = timeline.projection.collect_bands()
     if comparison and comparison.branch is branch and comparison.cluster.now > branch.end:
-        end, bands = comparison.cluster.now, comparison.projection.whole_bands()
+        end, bands = comparison.cluster.now, comparison.projection.collect_bands()
     description: messages.Branch = {
         "letter": branch.letter,
         "parent": branch.parent,

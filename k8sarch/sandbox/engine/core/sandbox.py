@@ -232,7 +232,7 @@ class Sandbox:
         for change in self.cluster.take_changes():
             self.projection.fold(change)
             if condition is not None and not is_met and not (hides and not is_known(change)):
-                is_met = condition(self.projection.seen(hides), change)
+                is_met = condition(self.projection.get_visible(hides), change)
             self.note(change)
         return is_met
 

@@ -64,7 +64,10 @@ class OpenTask:
                 if isinstance(found, Begun):
                     self.begun = found.at
                 elif found is not None:
-                    self.measured[kind] = {**found.plain(), "message": projection.called(found.message)}
+                    self.measured[kind] = {
+                        **found.plain(),
+                        "message": projection.insert_pod_names(found.message),
+                    }
         latest = max((point["at"] for point in self.evidence.turning_points.values()), default=0)
         if self.judge.is_passed and not self.has_chain:
             self.has_chain = self.find_chain(find)
@@ -127,4 +130,6 @@ class OpenTask:
             return None
         find, asked = cluster.world.journal.find, self.asked.explained
         start = clock_start(projection.turning_points.rows, cluster.spec)
-        return question(find, self.evidence, asked, projection.with_short_names, seed, start, self.tried)
+        return question(
+            find, self.evidence, asked, projection.insert_short_pod_names, seed, start, self.tried
+        )

@@ -92,27 +92,27 @@ class Worker:
         self.cpu = CpuShares()
         self.slice_count = 0
         self.tick_count = 0
-        self.closed = 0  # closed sandboxes that are still in memory
+        self.closed_count = 0  # closed sandboxes that are still in memory
         self.moving_count = 0  # sandboxes whose clocks may run
         self.is_failing_over = False  # see `Failover.is_under_way`
-        self.shares = 1  # every quiet sandbox has a turn once in so many ticks
+        self.ticks_per_quiet_turn = 1  # every quiet sandbox has a turn once in so many ticks
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
-        self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
+        self.replayed_at: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
         self._look_aheads = approaches.LookAheads()
 
     # Opening and closing
 
     def open(self, *arguments: Any, since: int | None = None, **options: Any) -> Sandbox:
-        """Open a sandbox without a pause; see `opening` and `add`."""
-        steps = self.opening(*arguments, **options)
+        """Open a sandbox without a pause; see `open_in_steps` and `add`."""
+        steps = self.open_in_steps(*arguments, **options)
         while True:
             try:
                 next(steps)
             except StopIteration as stop:
                 return self.add(stop.value, since)
 
-    def opening(
+    def open_in_steps(
         self,
         sandbox_id: UUID,
         tape: Tape,
@@ -139,12 +139,12 @@ class Worker:
         is_past = position < branch.end
         if not is_past:
             branch.end = position = max(position, spec.arrival)
-        template = yield from self.warming_up(sandbox_id, spec, network)
+        template = yield from self.warm_up_in_steps(sandbox_id, spec, network)
         for any_branch in branches.values():
             any_branch.snapshots = template.snapshots_for(any_branch)
         if checkpoint is None:
             start = Place(sandbox_id, letter, commands=0, at=0)
-            cluster, projection = self.step(
+            cluster, projection = self.run_step(
                 account, start, self._create_start_state, branch, position, template
             )
         else:
@@ -160,15 +160,15 @@ class Worker:
         steps = playing_through(cluster, projection, branch, position)
         has_arrived: bool | None = False
         while not has_arrived:
-            has_arrived = self.compute(sandbox, lambda: next(steps, True))
+            has_arrived = self.run_sandbox_step(sandbox, lambda: next(steps, True))
             yield
         return sandbox
 
     def add(self, sandbox: Sandbox, since: int | None = None) -> Sandbox:
-        """Let a sandbox from `opening` run. It is first played up to the change `since`, which a page has
-        shown already. Raises StepFailed."""
+        """Let a sandbox from `open_in_steps` run. It is first played up to the change `since`, which a page
+        has shown already. Raises StepFailed."""
         if since is not None and not sandbox.is_past:
-            self.compute(sandbox, self._run_to_change, sandbox, since)
+            self.run_sandbox_step(sandbox, self._run_to_change, sandbox, since)
         sandbox.playback.jump(sandbox.now)
         sandbox.projection.take_patch()
         self.sandboxes[sandbox.id] = sandbox
@@ -184,8 +184,8 @@ class Worker:
             cluster.run(until, events_max=1)
             sandbox.absorb()
 
-    def template(self, spec: ClusterSpec) -> Template:
-        """Return the template of that spec. It may not be ready yet; see `warming_up`."""
+    def get_template(self, spec: ClusterSpec) -> Template:
+        """Return the template of that spec. It may not be ready yet; see `warm_up_in_steps`."""
         key = orjson.dumps(spec.plain())
         template = self.templates.pop(key, None) or Template(spec)
         self.templates[key] = template  # the last one is the latest used
@@ -196,14 +196,14 @@ class Worker:
             changes -= len(self.templates.pop(oldest).changes)
         return template
 
-    def warming_up(
+    def warm_up_in_steps(
         self, sandbox_id: UUID, spec: ClusterSpec, network: str
     ) -> Generator[None, None, Template]:
         """Prepare the template of that spec for a sandbox, in steps of some milliseconds, and return it."""
-        template = self.template(spec)
+        template = self.get_template(spec)
         while not template.is_ready:
             start = Place(sandbox_id, FIRST, commands=0, at=0)
-            self.step(network or sandbox_id, start, template.warm_up)
+            self.run_step(network or sandbox_id, start, template.warm_up)
             yield
         return template
 
@@ -224,7 +224,7 @@ class Worker:
         cluster.world.journal.recall(template.changes)
         return cluster, projection
 
-    def nearest(
+    def restore_nearest_snapshot(
         self, sandbox_id: UUID, attempt: int, letter: str, at: int
     ) -> tuple[Cluster, Projection] | None:
         """Restore the last snapshot of a branch before the instant `at`, with the changes that are still
@@ -241,7 +241,7 @@ class Worker:
         return cluster, projection
 
     @staticmethod
-    def run_folding(sandbox: Sandbox, until: int) -> None:
+    def run_until(sandbox: Sandbox, until: int) -> None:
         """Run up to the instant `until` without pauses, and bring the projection up to date."""
         while sandbox.cluster.run(until, events_max=EVENTS_PER_FOLD) == EVENTS_PER_FOLD:
             sandbox.absorb()
@@ -249,14 +249,14 @@ class Worker:
 
     def close(self, sandbox_id: UUID) -> Sandbox | None:
         """Remove a sandbox from memory and return it."""
-        self.replayed.pop(sandbox_id, None)
+        self.replayed_at.pop(sandbox_id, None)
         if sandbox_id in self.sandboxes:
-            self.closed += 1
+            self.closed_count += 1
         return self.sandboxes.pop(sandbox_id, None)
 
     # Commands and questions
 
-    def give(self, sandbox: Sandbox, command: Command, request_id: str = "") -> int:
+    def execute(self, sandbox: Sandbox, command: Command, request_id: str = "") -> int:
         """Carry out a command that is already saved, and return the number of its change."""
         assert not sandbox.is_past, "the past does not change: fork a branch first"
         branch, cluster = sandbox.branch, sandbox.cluster
@@ -288,7 +288,7 @@ class Worker:
         sandbox.absorb()
         return True
 
-    def leave_output(self, sandbox: Sandbox) -> None:
+    def step_past_output(self, sandbox: Sandbox) -> None:
         """Move a paused clock by a microsecond if something was printed at this instant. Otherwise the next
         command could print at the same instant, and the parts of a task compare instants."""
         cluster, playback = sandbox.cluster, sandbox.playback
@@ -303,7 +303,7 @@ class Worker:
         sandbox.task = OpenTask(asked, Evidence.opening(sandbox.cluster, sandbox.projection))
         sandbox.turning_points = asked.turning_points
 
-    def cards(self, sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
+    def build_chain_cards(self, sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
         """Return the cards for the question about causes of the open task, or None if there is no chain."""
         sandbox = self.sandboxes.get(sandbox_id)
         if sandbox is None or sandbox.task is None:
@@ -312,7 +312,7 @@ class Worker:
             return self.answer(sandbox, sandbox.task.cards, sandbox.cluster, sandbox.projection, seed)
         return None
 
-    def because(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> BecauseMessage:
+    def explain_state(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> BecauseMessage:
         """Explain the state of something at the instant that is shown. Changes that the journal no longer
         has come from `history`, or are replayed, at most once in OLDER_PERIOD for each sandbox."""
         history = history or partial(self._replay_at_once, sandbox)
@@ -320,17 +320,17 @@ class Worker:
 
     def _replay_at_once(self, sandbox: Sandbox, first: int, last: int) -> list[Change]:
         """Return the changes `first` to `last`, or none if the last such question was a moment ago."""
-        if not self.may_replay(sandbox):
+        if not self.reserve_replay(sandbox):
             return []
         return [change for batch in self.replay(sandbox, first, last) for change in batch]
 
-    def may_replay(self, sandbox: Sandbox) -> bool:
+    def reserve_replay(self, sandbox: Sandbox) -> bool:
         """Whether history may be replayed for this sandbox now. If so, the next time is OLDER_PERIOD
         later."""
         now = time.perf_counter()
-        if now - self.replayed.get(sandbox.id, -OLDER_PERIOD) < OLDER_PERIOD or self.rests(sandbox):
+        if now - self.replayed_at.get(sandbox.id, -OLDER_PERIOD) < OLDER_PERIOD or self.is_resting(sandbox):
             return False
-        self.replayed[sandbox.id] = now
+        self.replayed_at[sandbox.id] = now
         return True
 
     def replay(self, sandbox: Sandbox, first: int, last: int) -> Iterator[list[Change]]:
@@ -343,12 +343,12 @@ class Worker:
                 return
             yield changes
 
-    def caused(self, sandbox: Sandbox, of: str) -> CausedMessage:
+    def list_consequences(self, sandbox: Sandbox, of: str) -> CausedMessage:
         return why.caused(sandbox.cluster, sandbox.projection, of, hides=sandbox.hides)
 
     # Timeline
 
-    def go(self, sandbox: Sandbox, at: int, letter: str | None = None) -> None:
+    def seek(self, sandbox: Sandbox, at: int, letter: str | None = None) -> None:
         """Start a seek to the instant `at` of a branch, at most to its end. It takes one or more ticks."""
         timeline = sandbox.timeline
         branch = timeline.branches[letter] if letter else timeline.destination
@@ -384,16 +384,16 @@ class Worker:
 
     def tick(self, real_seconds: float, budget: float = TICK_BUDGET) -> dict[UUID, frames.Update]:
         """Let real time pass for all sandboxes without pauses; returns the new frames."""
-        return dict(filter(None, self.ticking(real_seconds, budget)))
+        return dict(filter(None, self.tick_in_steps(real_seconds, budget)))
 
-    def ticking(
+    def tick_in_steps(
         self, real_seconds: float, budget: float = TICK_BUDGET
     ) -> Iterator[tuple[UUID, frames.Update] | None]:
         """Let real time pass for all sandboxes, in pieces of some milliseconds. Yields the new frames, and
         None where other work may run; sandboxes may be changed or closed there. `budget`: real seconds in
         which their clocks may run."""
         now = time.perf_counter()
-        turns = self.whose_turn(real_seconds, now)
+        turns = self.choose_sandboxes_to_run(real_seconds, now)
         for sandbox in turns:
             sandbox.playback.grant(
                 sandbox.now, sandbox.waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past
@@ -402,9 +402,9 @@ class Worker:
             dormancy.wake_if_changed(sandbox)
         awake = [sandbox for sandbox in turns if not sandbox.is_dormant]
         # Decided now, or a neighbour in the network could use up the budget before each frame.
-        ready = [sandbox for sandbox in awake if sandbox.stopped or not self.rests(sandbox)]
+        ready = [sandbox for sandbox in awake if sandbox.stopped or not self.is_resting(sandbox)]
         ready.sort(key=_is_of_visitor)
-        yield from self.share_out(ready, budget)
+        yield from self.run_in_slices(ready, budget)
         yield from self._take_updates(ready, now)
 
     def _take_updates(
@@ -413,14 +413,16 @@ class Worker:
         """Yield the frames of these sandboxes, and None where other work may run."""
         since_pause = 0.0
         for sandbox in sandboxes:
-            if not self.has(sandbox) or (self.shares > 1 and not self._is_frame_due(sandbox, now)):
+            if not self.is_open(sandbox) or (
+                self.ticks_per_quiet_turn > 1 and not self._is_frame_due(sandbox, now)
+            ):
                 continue
             begun = time.perf_counter()
             frame = None
             if (begun < sandbox.rests_until or approaches.must_catch_up(sandbox)) and not sandbox.stopped:
                 continue
             if sandbox.timeline.has_jumped or (sandbox.viewers and sandbox.timeline.seek is None):
-                frame = self.framed(sandbox, now)
+                frame = self.take_update(sandbox, now)
                 if frame is None:
                     dormancy.note_empty_frame(sandbox, now)
                 meter.note("frame", time.perf_counter() - begun)
@@ -431,21 +433,21 @@ class Worker:
                 yield None
                 since_pause = 0.0
 
-    def whose_turn(self, real_seconds: float, now: float) -> list[Sandbox]:
+    def choose_sandboxes_to_run(self, real_seconds: float, now: float) -> list[Sandbox]:
         """Return the sandboxes that run in this tick: all, or in a crowd those that are in use or behind,
         and a share of the quiet ones. Each gets the time that has passed since its last turn."""
         self.tick_count += 1
         self.moving_count = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
         if self.is_failing_over:
-            self.shares = QUIET_TURN_MAX
+            self.ticks_per_quiet_turn = QUIET_TURN_MAX
         else:
-            self.shares = min(QUIET_TURN_MAX, ceil(self.moving_count / CROWD)) or 1
+            self.ticks_per_quiet_turn = min(QUIET_TURN_MAX, ceil(self.moving_count / CROWD)) or 1
         turns = []
         for index, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
             age = now - sandbox.acted_at
             is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
-            is_due = (index + self.tick_count) % self.shares == 0
+            is_due = (index + self.tick_count) % self.ticks_per_quiet_turn == 0
             if (
                 is_due
                 or is_in_use
@@ -460,20 +462,22 @@ class Worker:
         a scheduled fault gets few frames, because it would never arrive otherwise."""
         is_changing = bool(sandbox.output.notices) or sandbox.timeline.has_jumped
         is_in_use = now - sandbox.acted_at <= QUIET_AFTER or is_changing
-        is_due = (sandbox.id.int + self.tick_count) % min(self.shares, FAST_FRAME_MAX) == 0
+        is_due = (sandbox.id.int + self.tick_count) % min(self.ticks_per_quiet_turn, FAST_FRAME_MAX) == 0
         return is_in_use or is_due or (sandbox.is_steady and not sandbox.is_behind)
 
-    def projection(self, sandbox: Sandbox) -> ProjectionMessage:
+    def build_projection(self, sandbox: Sandbox) -> ProjectionMessage:
         """Return the whole projection. If that fails, the sandbox stops, and the projection says so."""
         with suppress(RequestError):
-            return self.change(sandbox, frames.projection_of, sandbox)
-        return self.answer(sandbox, frames.projection_of, sandbox)
+            return self.change(sandbox, frames.build_projection, sandbox)
+        return self.answer(sandbox, frames.build_projection, sandbox)
 
-    def framed(self, sandbox: Sandbox, now: float) -> frames.Update | None:
+    def take_update(self, sandbox: Sandbox, now: float) -> frames.Update | None:
         """Return its frame, or its projection after a jump. If the sandbox has stopped, its viewers get one
         last frame."""
         if not sandbox.stopped:
-            period = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
+            period = (
+                QUIET_CHECK_TURNS * self.ticks_per_quiet_turn * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
+            )
             with suppress(RequestError):
                 if sandbox.timeline.has_jumped:
                     return self.change(sandbox, frames.take_projection_after_jump, sandbox)
@@ -483,10 +487,10 @@ class Worker:
         sandbox.is_mute = True
         return frames.build_empty_frame(sandbox, frames.read_clock_state(sandbox))
 
-    def share_out(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
+    def run_in_slices(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
         """Run sandboxes in turn, slice by slice, until all are done or `budget` real seconds are used up,
         with pauses in between. Visitors get VISITORS_TICK_SHARE of the time while members need the rest."""
-        waiting = [sandbox for sandbox in sandboxes if self.lags(sandbox)]
+        waiting = [sandbox for sandbox in sandboxes if self.has_work(sandbox)]
         members = self._take_turns(sandbox for sandbox in waiting if not sandbox.network)
         visitors = self._take_turns(sandbox for sandbox in waiting if sandbox.network)
         since_pause = spent = spent_on_visitors = 0.0
@@ -526,21 +530,21 @@ class Worker:
         while queues:
             queue = queues.popleft()
             sandbox = queue.popleft()
-            if self.lags(sandbox):  # it may have been changed in a pause
+            if self.has_work(sandbox):  # it may have been changed in a pause
                 yield sandbox
                 queue.append(sandbox)
             if queue:
                 queues.append(queue)
 
-    def has(self, sandbox: Sandbox) -> bool:
+    def is_open(self, sandbox: Sandbox) -> bool:
         """Whether it is still open."""
         return self.sandboxes.get(sandbox.id) is sandbox
 
-    def lags(self, sandbox: Sandbox) -> bool:
+    def has_work(self, sandbox: Sandbox) -> bool:
         """Whether it may run and has something left to do."""
-        if sandbox.stopped or sandbox.is_saving or not self.has(sandbox):
+        if sandbox.stopped or sandbox.is_saving or not self.is_open(sandbox):
             return False
-        if self.rests(sandbox):
+        if self.is_resting(sandbox):
             return False
         if (
             sandbox.timeline.seek is not None
@@ -558,7 +562,7 @@ class Worker:
 
     # Steps. Whatever reads a user's text or cluster in the event loop runs in one.
 
-    def step(
+    def run_step(
         self,
         account: Account,
         place: Place,
@@ -591,16 +595,16 @@ class Worker:
                     if not sandbox.network:
                         self._busy_rest_until = now + BUSY_RESTS * cpu_seconds
 
-    def compute(
+    def run_sandbox_step(
         self,
         sandbox: Sandbox,
         function: Callable[..., Result],
         *arguments: Any,
         charged_from: float = LONG_SLICE,
     ) -> Result:
-        """Call `function` as a `step` of this sandbox."""
+        """Call `function` as a `run_step` of this sandbox."""
         place = Place(sandbox.id, sandbox.branch.letter, sandbox.timeline.computed.command_count, sandbox.now)
-        return self.step(
+        return self.run_step(
             sandbox.account, place, function, *arguments, charged_from=charged_from, sandbox=sandbox
         )
 
@@ -610,13 +614,13 @@ class Worker:
         """Call `function`, which only reads the sandbox, as a step. Raises RequestError; the sandbox goes
         on."""
         try:
-            return self.compute(sandbox, function, *arguments, charged_from=charged_from)
+            return self.run_sandbox_step(sandbox, function, *arguments, charged_from=charged_from)
         except CommandError as error:
             raise RequestError(str(error)) from error
         except StepFailed as error:
             raise RequestError(_(NOT_ANSWERED)) from error
 
-    def explain(
+    def answer_within_budget(
         self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
     ) -> Result:
         """Like `answer`, and within ANSWER_COST_MAX. `function` must not run a cluster: a budget would change
@@ -637,7 +641,7 @@ class Worker:
         """Call `function`, which changes the sandbox, as a step. If that fails, the sandbox stops until the
         host has undone the command that is to blame, and this raises RequestError."""
         try:
-            return self.compute(sandbox, function, *arguments, charged_from=charged_from)
+            return self.run_sandbox_step(sandbox, function, *arguments, charged_from=charged_from)
         except (StepFailed, CommandError) as error:
             log.error("sandbox %s stopped at %s: %r", sandbox.id, sandbox.now, error)
             place = error.place if isinstance(error, StepFailed) else None
@@ -651,12 +655,12 @@ class Worker:
 
     def run_guarded(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> None:
         """Like `change`, for work that no request waits for."""
-        try:  # noqa: SIM105 - see `step`
+        try:  # noqa: SIM105 - see `run_step`
             self.change(sandbox, function, *arguments, charged_from=LONG_SLICE)
         except RequestError:
             pass
 
-    def rests(self, sandbox: Sandbox) -> bool:
+    def is_resting(self, sandbox: Sandbox) -> bool:
         """Whether the sandbox has to wait: it had a long slice, shares its rest with other busy sandboxes, or
         its account has no time left."""
         now = time.perf_counter()
@@ -674,7 +678,7 @@ class Worker:
         it is as much work."""
         timeline = sandbox.timeline
         if timeline.seek is not None:
-            self.run_guarded(sandbox, self.travel, sandbox, deadline)
+            self.run_guarded(sandbox, self.continue_seek, sandbox, deadline)
         elif approaches.must_catch_up(sandbox):
             self.run_guarded(sandbox, timeline.catch_up, deadline)
         elif timeline.comparison is not None and timeline.comparison_lags:
@@ -698,7 +702,7 @@ class Worker:
         is_dense = self.moving_count <= SNAPSHOTS_DENSE_UP_TO
         return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense=is_dense)
 
-    def travel(self, sandbox: Sandbox, deadline: float) -> None:
+    def continue_seek(self, sandbox: Sandbox, deadline: float) -> None:
         """Continue the seek of a sandbox until the deadline."""
         seek = sandbox.timeline.seek
         assert seek is not None, "there is no seek"
@@ -739,7 +743,7 @@ class Worker:
             snapshots.kept = snapshots.kept[::2] if is_watched else snapshots.kept[:1]
             total -= size - snapshots.size()
 
-    def snapshot_to_pack(self) -> Snapshot | None:
+    def find_snapshot_to_pack(self) -> Snapshot | None:
         """Return a snapshot that should be compressed, or None."""
         branches = (
             branch for sandbox in self.sandboxes.values() for branch in sandbox.timeline.branches.values()

@@ -30,7 +30,7 @@ class ComponentFeed:
         """Compute the view again, and return its text if it is different."""
         request = self.request
         try:
-            view = worker.explain(sandbox, view_of, sandbox, request)
+            view = worker.answer_within_budget(sandbox, view_of, sandbox, request)
         except RequestError as error:
             view = absent(request.of, str(error))
         if view == self.view:
@@ -73,7 +73,7 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
             view = components.bytes_of(cluster, request.of, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
         view = absent(request.of, str(error))
-    return _with_pod_names(view, sandbox.projection.called)
+    return _with_pod_names(view, sandbox.projection.insert_pod_names)
 
 
 def absent(of: str, why: str) -> AbsentView:

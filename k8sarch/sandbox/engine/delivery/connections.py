@@ -31,7 +31,7 @@ class Connections:
     def __bool__(self) -> bool:
         return any(self.by_sandbox.values())
 
-    def of(self, sandbox_id: UUID) -> dict[Connection, None]:
+    def get_viewers(self, sandbox_id: UUID) -> dict[Connection, None]:
         """Return the connections that see the sandbox. Copy them for a loop that awaits."""
         return self.by_sandbox.get(sandbox_id, {})
 
@@ -39,7 +39,7 @@ class Connections:
         self.by_sandbox.setdefault(sandbox_id, {})[connection] = None
 
     def remove(self, sandbox_id: UUID, connection: Connection) -> None:
-        connections = self.of(sandbox_id)
+        connections = self.get_viewers(sandbox_id)
         connections.pop(connection, None)
         if not connections:
             self.by_sandbox.pop(sandbox_id, None)
@@ -48,7 +48,7 @@ class Connections:
 
     async def close_all(self, sandbox_id: UUID, code: int = TRY_AGAIN) -> None:
         """Close the sockets of a sandbox. With TRY_AGAIN, its pages reconnect."""
-        connections = list(self.of(sandbox_id))
+        connections = list(self.get_viewers(sandbox_id))
         for connection in connections:
             self._on_lost(sandbox_id, connection)
         for connection in connections:
@@ -67,7 +67,7 @@ class Connections:
 
     async def send(self, sandbox_id: UUID, connection: Connection, text: str) -> None:
         """Send an encoded message to one connection, unless it is closed or behind."""
-        if connection in self.of(sandbox_id) and not connection.is_behind:
+        if connection in self.get_viewers(sandbox_id) and not connection.is_behind:
             try:
                 await connection.send(text)
             except RuntimeError:  # it closed while we were sending
@@ -76,14 +76,14 @@ class Connections:
     async def broadcast(self, sandbox_id: UUID, message: ServerMessage) -> None:
         """Send a message to all connections of a sandbox."""
         text = encode(message)
-        for connection in list(self.of(sandbox_id)):
+        for connection in list(self.get_viewers(sandbox_id)):
             await self.send(sandbox_id, connection, text)
 
     async def send_projection(self, sandbox_id: UUID, projection: ProjectionMessage) -> None:
         """Send a whole projection to all connections. Later frames build on it."""
         streams = self.streams[sandbox_id]
         streams.restart()
-        for connection in self.of(sandbox_id):
+        for connection in self.get_viewers(sandbox_id):
             connection.shown = projection["number"]
         projection = {**projection, "stream": streams.id}
         await self.broadcast(sandbox_id, projection)
@@ -97,7 +97,7 @@ class Connections:
         streams.hurry()
         await self.send_frames(sandbox_id, now)
         for notice in map(streams.numbered, notices):
-            for connection in self.of(sandbox_id):
+            for connection in self.get_viewers(sandbox_id):
                 if notice["kind"] == "printed" and not connection.is_behind:
                     connection.printed = notice["print"]
             await self.broadcast(sandbox_id, notice)
@@ -109,7 +109,7 @@ class Connections:
         self.streams[sandbox_id].add(frame, now, self.get_detail_levels(sandbox_id))
 
     def get_detail_levels(self, sandbox_id: UUID) -> set[DetailLevel]:
-        return {connection.level for connection in self.of(sandbox_id)}
+        return {connection.level for connection in self.get_viewers(sandbox_id)}
 
     def list_due_sandboxes(self, now: float) -> list[UUID]:
         """Return the sandboxes for which `send_frames` has something to do."""
@@ -123,7 +123,7 @@ class Connections:
         for level, frame in streams.due(now):
             recipients = [
                 connection
-                for connection in self.of(sandbox_id)
+                for connection in self.get_viewers(sandbox_id)
                 # a frame needs a projection to build on
                 if connection.level == level and connection.shown is not None
             ]
@@ -131,13 +131,13 @@ class Connections:
                 continue
             text = encode(frame)
             for connection in recipients:
-                if connection in self.of(sandbox_id):  # it did not close in the meantime
+                if connection in self.get_viewers(sandbox_id):  # it did not close in the meantime
                     connection.shown = frame["number"]
                     await self.send(sandbox_id, connection, text)
 
     async def set_detail_level(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
         """Change the level of detail of a connection, and send it at once what it has missed."""
-        if connection not in self.of(sandbox_id) or connection.level == level:
+        if connection not in self.get_viewers(sandbox_id) or connection.level == level:
             return
         connection.level = level
         if connection.shown is None or connection.is_behind:

@@ -21,7 +21,7 @@ class Publisher:
     async def send_everything(self, sandbox_id: UUID) -> None:
         """Send the whole projection and all branches to every connection."""
         sandbox, connections = self._worker.sandboxes[sandbox_id], self._connections
-        await connections.send_projection(sandbox_id, self._worker.projection(sandbox))
+        await connections.send_projection(sandbox_id, self._worker.build_projection(sandbox))
         await connections.broadcast(sandbox_id, self._worker.answer(sandbox, describe_branches, sandbox))
         await connections.broadcast(sandbox_id, describe_comparison(sandbox))
 
@@ -50,7 +50,7 @@ class Publisher:
     async def send_result(self, sandbox: Sandbox) -> None:
         """Show the result of a command at once."""
         if sandbox.viewers and not sandbox.timeline.has_jumped and sandbox.timeline.seek is None:
-            frame = self._worker.framed(sandbox, time.perf_counter())
+            frame = self._worker.take_update(sandbox, time.perf_counter())
             if frame is not None:
                 now = time.monotonic()
                 await self.send_frame(sandbox.id, frame, now)

@@ -31,7 +31,7 @@ class SceneFeed:
         """Compute the rows again, and return a message with the difference, if there is one."""
         before, had_begun = self.tables, self.has_begun
         try:
-            self.tables = worker.explain(sandbox, tables_of, sandbox, self.request)
+            self.tables = worker.answer_within_budget(sandbox, tables_of, sandbox, self.request)
         except RequestError:
             self.tables = None
         self.has_begun = True

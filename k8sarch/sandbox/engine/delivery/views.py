@@ -106,7 +106,9 @@ class Views:
         in_memory = filter(None, map(self._worker.sandboxes.get, self.opened))
         sandboxes = [each for each in in_memory if self._may_have_news(each)]
         recording = [
-            each for each in sandboxes if each.output.messages is not None and not self._worker.rests(each)
+            each
+            for each in sandboxes
+            if each.output.messages is not None and not self._worker.is_resting(each)
         ]
         for each in sorted(recording, key=lambda each: bool(each.network)):
             self._fill(each, began + VIEWS_BUDGET / 2)
@@ -114,7 +116,7 @@ class Views:
             (sandbox, view)
             for sandbox in sandboxes
             for view in self.opened[sandbox.id].values()
-            if view.is_due(sandbox, began) and not self._worker.rests(sandbox)
+            if view.is_due(sandbox, began) and not self._worker.is_resting(sandbox)
         ]
         news = []
         for sandbox, view in sorted(waiting, key=lambda each: each[1].renewed_at):

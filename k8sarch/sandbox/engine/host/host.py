@@ -116,7 +116,7 @@ class Host:
             await self._catch_up(sandbox)
             return sandbox
 
-    async def turn(self, sandbox: Sandbox) -> None:
+    async def wait_for_turn(self, sandbox: Sandbox) -> None:
         """Wait until a request may compute for this sandbox: after its rest, when its account has time, and
         when its cluster has caught up with a recording."""
         rest_seconds = sandbox.rests_until - time.perf_counter()
@@ -128,7 +128,7 @@ class Host:
 
     async def _catch_up(self, sandbox: Sandbox) -> None:
         """If the sandbox plays a recording, compute its cluster in slices. Reading it would do so at once."""
-        while sandbox.timeline.player is not None and self.worker.has(sandbox) and not sandbox.stopped:
+        while sandbox.timeline.player is not None and self.worker.is_open(sandbox) and not sandbox.stopped:
             self.worker.run_guarded(sandbox, sandbox.timeline.catch_up, time.perf_counter() + SLICE)
             await asyncio.sleep(0)
 
@@ -137,7 +137,7 @@ class Host:
     async def join(self, sandbox_id: UUID, connection: Connection, since: int | None = None) -> Sandbox:
         """Connect a page to the sandbox, which is opened if necessary. Raises RequestError if it does not
         exist any more, and ServerFull if it has to wait for a place."""
-        if not self.connections.of(sandbox_id):
+        if not self.connections.get_viewers(sandbox_id):
             await self.admission.call_waiting()  # the queue comes first
             if not self.admission.has_place_for(sandbox_id, connection.network):
                 raise ServerFull
@@ -145,7 +145,7 @@ class Host:
             sandbox = await self.open(sandbox_id, since, connection.network)
         sandbox.network = connection.network
         self.connections.add(sandbox_id, connection)
-        sandbox.viewers = len(self.connections.of(sandbox_id))
+        sandbox.viewers = len(self.connections.get_viewers(sandbox_id))
         self.lifecycle.unwatched_since.pop(sandbox_id, None)
         self.start()
         return sandbox
@@ -163,7 +163,7 @@ class Host:
         self.admission.leave(sandbox_id, connection)
         self.connections.remove(sandbox_id, connection)
         self.verdicts.leave(sandbox_id, connection)
-        remaining = self.connections.of(sandbox_id)
+        remaining = self.connections.get_viewers(sandbox_id)
         sandbox = self.worker.sandboxes.get(sandbox_id)
         if sandbox is not None:
             sandbox.viewers = len(remaining)
@@ -174,7 +174,7 @@ class Host:
         if not remaining:
             self.failover.release_if_moved(sandbox_id, shard)
 
-    async def attend(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
+    async def set_detail_level(self, sandbox_id: UUID, connection: Connection, level: DetailLevel) -> None:
         """Change the level of detail of a connection."""
         if level == CLOSER and sandbox_id in self.worker.sandboxes:
             self.worker.sandboxes[sandbox_id].output.has_chatter = True  # a paused cluster has no next frame
@@ -182,7 +182,7 @@ class Host:
 
     # Commands
 
-    async def act(self, sandbox_id: UUID, command: Command, request_id: str = "") -> int:
+    async def execute(self, sandbox_id: UUID, command: Command, request_id: str = "") -> int:
         """Save the command and carry it out; in the past this opens a new branch. The output of kubectl
         carries `request_id`. Returns the number of the command's change. Raises RequestError."""
         # A closing socket cancels its task. A command that is saved must be carried out all the same.
@@ -194,10 +194,10 @@ class Host:
             raise RequestError(message) from error
 
     async def _save_and_execute(self, sandbox_id: UUID, command: Command, request_id: str) -> int:
-        """Do the work of `act`, which protects it from cancellation."""
+        """Do the work of `execute`, which protects it from cancellation."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             await sandbox.wait_for_arrival()
-            await self.turn(sandbox)
+            await self.wait_for_turn(sandbox)
             is_change = not is_read_only(command.line())
             _check_running(sandbox)
             if isinstance(command, ApiCall | HangUp):
@@ -210,7 +210,7 @@ class Host:
             sandbox.is_saving = True
             try:
                 await self.settle(sandbox)
-                self.worker.change(sandbox, self.worker.leave_output, sandbox)
+                self.worker.change(sandbox, self.worker.step_past_output, sandbox)
                 await self.settle(sandbox)
                 await self._save_command(sandbox, command, fork)
                 if fork is not None:
@@ -220,8 +220,8 @@ class Host:
                     sandbox.undone = ""
                     sandbox.playback.play(sandbox.now)
                 # Wait again: the commands of a whole network may have been saved together.
-                await self.turn(sandbox)
-                number = self.worker.change(sandbox, self.worker.give, sandbox, command, request_id)
+                await self.wait_for_turn(sandbox)
+                number = self.worker.change(sandbox, self.worker.execute, sandbox, command, request_id)
             finally:
                 sandbox.is_saving = False
             if is_change and sandbox.playback.is_held and not isinstance(command, ApiCall):
@@ -297,7 +297,7 @@ class Host:
 
     def _transfer_viewers(self, old: Sandbox, new: Sandbox) -> None:
         """Give a sandbox the viewers of the one that it replaces, with their turning points and task."""
-        new.viewers = len(self.connections.of(new.id))
+        new.viewers = len(self.connections.get_viewers(new.id))
         new.turning_points = old.turning_points
         if old.task is not None:
             self.worker.watch_task(new, old.task.asked)
@@ -321,7 +321,7 @@ class Host:
 
     # Time
 
-    async def pace(self, sandbox_id: UUID, request: PlaybackRequest) -> None:
+    async def change_playback(self, sandbox_id: UUID, request: PlaybackRequest) -> None:
         """Change the speed, pause or play, and save it."""
         sandbox = await self.open(sandbox_id)
         now, playback = sandbox.now, sandbox.playback
@@ -347,7 +347,7 @@ class Host:
             await sandbox.wait_for_arrival()  # a step starts where the last seek ends
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             if not is_absolute:
-                await self.turn(sandbox)
+                await self.wait_for_turn(sandbox)
             _check_running(sandbox)
             if isinstance(request, Go | Step | ToBranch) and sandbox.timeline.is_live:
                 await self.settle(sandbox)  # the end of a branch is kept with all events of its instant
@@ -372,7 +372,7 @@ class Host:
         try:
             while not sandbox.stopped and not self.worker.change(sandbox, self.worker.settle, sandbox):
                 await asyncio.sleep(0)
-                await self.turn(sandbox)
+                await self.wait_for_turn(sandbox)
         finally:
             sandbox.is_saving = was_saving
         _check_running(sandbox)
@@ -381,12 +381,12 @@ class Host:
         """Restart with the same machines and seed, and an empty tape."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             _check_writable(sandbox)
-            await self.turn(sandbox)
+            await self.wait_for_turn(sandbox)
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
             attempt = await sync_to_async(store.start_over)(sandbox_id)
             spec, network, playback = sandbox.tape.spec, sandbox.network, sandbox.playback
             try:
-                await self.slicer.run(self.worker.warming_up(sandbox_id, spec, network), network)
+                await self.slicer.run(self.worker.warm_up_in_steps(sandbox_id, spec, network), network)
             except StepFailed as error:
                 self.lifecycle.discard(sandbox_id)
                 await self.connections.close_all(sandbox_id)
@@ -423,7 +423,7 @@ class Host:
     def is_idle(self) -> bool:
         """Whether ticks have nothing to do, and no request has come lately."""
         return time.monotonic() - self._requested_at > QUIET_AFTER and all(
-            sandbox.is_dormant or not (sandbox.is_moving or self.worker.lags(sandbox))
+            sandbox.is_dormant or not (sandbox.is_moving or self.worker.has_work(sandbox))
             for sandbox in self.worker.sandboxes.values()
         )
 
@@ -489,7 +489,7 @@ class Host:
         """Let `elapsed` real seconds pass for all sandboxes, and send what has changed."""
         self.worker.is_failing_over = self.failover.is_under_way
         budget = TICK_BUDGET_IN_FAILOVER if self.worker.is_failing_over else TICK_BUDGET - self.views.spent
-        for result in self.worker.ticking(elapsed, budget):
+        for result in self.worker.tick_in_steps(elapsed, budget):
             if result is None:  # other work may run here
                 await asyncio.sleep(0)
                 await self.worker.cpu.pause()
@@ -509,7 +509,7 @@ class Host:
         await self.lifecycle.unload_idle()
         await self.lifecycle.unload_surplus()
         if not self.failover.postpones_collection:
-            self.collector.collect(self.worker.closed, is_idle=True)
+            self.collector.collect(self.worker.closed_count, is_idle=True)
 
     async def _do_upkeep(self, now: float) -> None:
         """Do what is due once a second: free memory, close silent sockets, admit waiting pages, and save."""
@@ -518,7 +518,7 @@ class Host:
         if self.failover.postpones_collection:
             collector.freeze()
         else:
-            self.collector.collect(self.worker.closed, is_idle=False)
+            self.collector.collect(self.worker.closed_count, is_idle=False)
         self._bound_memory()
         await self.connections.close_silent(now)
         await self.admission.call_waiting()

@@ -164,7 +164,7 @@ class Lifecycle:
 
     async def _replay(self, sandbox_id: UUID, saved: store.SavedSandbox, network: str) -> Sandbox:
         """Play a saved sandbox up to its position. Raises StepFailed."""
-        steps = self._worker.opening(
+        steps = self._worker.open_in_steps(
             sandbox_id,
             saved.tape,
             saved.position,
@@ -249,7 +249,7 @@ class Lifecycle:
                     sandbox.drop_copies()
         for sandbox in memory.surplus(self._worker.sandboxes.values()):
             async with self.lock(sandbox.id):
-                if not self._worker.has(sandbox):
+                if not self._worker.is_open(sandbox):
                     continue
                 await self._connections.broadcast(sandbox.id, {"kind": "error", "message": _(NO_MEMORY)})
                 await self._connections.close_all(sandbox.id, FULL)
@@ -321,7 +321,7 @@ class Lifecycle:
         shown.dispose()
         for number, cluster in enumerate(others, start=1):
             asyncio.get_running_loop().call_later(number * DISPOSED_APART, cluster.dispose)
-        self._worker.closed -= 1
+        self._worker.closed_count -= 1
 
     def _drop_state(self, sandbox_id: UUID) -> None:
         self.unwatched_since.pop(sandbox_id, None)

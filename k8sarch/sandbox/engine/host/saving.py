@@ -101,7 +101,7 @@ class Saver:
         one transaction. No checkpoint is written if the `last` one is recent."""
         async with self.one_write:  # wait for pending writes, which could overwrite this position
             pass
-        await writing.written(store.remember_places, {sandbox.id: place_of(sandbox)})
+        await writing.written(store.save_positions, {sandbox.id: place_of(sandbox)})
         if last is None or work_since(last, sandbox) >= CHECKPOINT_WORK:
             await self.write_checkpoint(sandbox)
 
@@ -136,7 +136,7 @@ class Saver:
     async def _save_due_places(self) -> None:
         """Save the positions. In a crowd, those of quiet sandboxes wait for some seconds: after a crash they
         are soon computed again, up to what their pages have shown. While all sandboxes are dormant,
-        only the time of their last use changes. All get the same one; see `store.owners_sandboxes`."""
+        only the time of their last use changes. All get the same one; see `store.load_latest_sandboxes`."""
         moving, earlier = self.moving(), self._were_steady
         self._were_steady = {each.id: each.is_steady for each in moving}
         since, self._saved_at = self._saved_at, time.perf_counter()
@@ -161,7 +161,7 @@ class Saver:
                 for each in moving
                 if each.acted_at > since or not (each.is_steady and earlier.get(each.id))
             ]
-        await self.save_places([each for each in urgent if self.worker.has(each)], are_used=False)
+        await self.save_places([each for each in urgent if self.worker.is_open(each)], are_used=False)
 
     async def save_clocks(self) -> None:
         """Save the position of every sandbox that somebody watches."""
@@ -171,7 +171,7 @@ class Saver:
     async def save_pace(sandbox: Sandbox) -> None:
         """Save the speed of its clock, and whether it is paused."""
         playback = sandbox.playback
-        await sync_to_async(store.remember_pace)(sandbox.id, playback.speed, paused=playback.is_paused)
+        await sync_to_async(store.save_pace)(sandbox.id, playback.speed, paused=playback.is_paused)
 
     async def save_places(self, sandboxes: list[Sandbox], *, are_used: bool = True) -> None:
         if sandboxes:
@@ -180,7 +180,7 @@ class Saver:
                 unsaved = [branch for branch in branches if not branch.is_saved]
                 places = {sandbox.id: place_of(sandbox) for sandbox in sandboxes}
                 try:
-                    await sync_to_async(store.remember_places)(places, are_used=are_used)
+                    await sync_to_async(store.save_positions)(places, are_used=are_used)
                 except DatabaseError:
                     for branch in unsaved:
                         branch.is_saved = False
@@ -197,13 +197,15 @@ class Saver:
         }
         due = [sandboxes[name] for name, work in works.items() if work >= CHECKPOINT_WORK / crowding]
         due.sort(key=lambda each: works[each.id], reverse=True)
-        return [each for each in due if not (each.stopped or each.timeline.player or self.worker.rests(each))]
+        return [
+            each for each in due if not (each.stopped or each.timeline.player or self.worker.is_resting(each))
+        ]
 
     async def save_checkpoints(self) -> None:
         """Write the most urgent checkpoints, if any are due."""
         for sandbox in self.due_checkpoints()[:CHECKPOINTS_A_SECOND]:
             if (
-                self.worker.has(sandbox)
+                self.worker.is_open(sandbox)
                 and sandbox.id in self.checkpoints
                 and not self.worker.is_failing_over
             ):
@@ -243,33 +245,33 @@ class Saver:
     async def _pack_snapshots(self) -> None:
         """Move some old snapshots to the disk. They would take most of the memory of a class."""
         for _snapshot in range(SNAPSHOTS_PACKED):
-            snapshot = self.worker.snapshot_to_pack()
+            snapshot = self.worker.find_snapshot_to_pack()
             if snapshot is None or self.worker.is_failing_over:
                 return
             move = sync_to_async(self.snapshot_file.store, thread_sensitive=False)
             snapshot.world = await move(snapshot.world)
 
 
-def place_of(sandbox: Sandbox) -> store.Place:
+def place_of(sandbox: Sandbox) -> store.SandboxPosition:
     """Return the position of the sandbox and the unsaved ends of its branches."""
     timeline, playback = sandbox.timeline, sandbox.playback
-    ends: dict[str, store.End] = {}
+    ends: dict[str, store.BranchEnd] = {}
     for branch in timeline.branches.values():
         if not branch.is_saved:
-            ends[branch.letter] = store.End(branch.end, branch.digest, branch.digests, branch.bands)
+            ends[branch.letter] = store.BranchEnd(branch.end, branch.digest, branch.digests, branch.bands)
             branch.is_saved = True
     if not timeline.is_past:
         branch = timeline.branch
         if not sandbox.stopped:  # perhaps in the middle of an event
             branch.note_digest(timeline.computed)
         bands = branch.bands if branch.letter in ends else None
-        ends[branch.letter] = store.End(timeline.now, "", branch.digests, bands)
+        ends[branch.letter] = store.BranchEnd(timeline.now, "", branch.digests, bands)
     other = timeline.comparison
     if other is not None and other.cluster.now > other.branch.end:
-        ends[other.branch.letter] = store.End(
-            other.cluster.now, "", other.branch.digests, other.projection.whole_bands()
+        ends[other.branch.letter] = store.BranchEnd(
+            other.cluster.now, "", other.branch.digests, other.projection.collect_bands()
         )
-    return store.Place(
+    return store.SandboxPosition(
         sandbox.attempt,
         timeline.branch.letter,
         timeline.now,

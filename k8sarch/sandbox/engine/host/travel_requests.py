@@ -61,12 +61,12 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: TravelRequest) -> None:
 
 
 def go_live(worker: Worker, sandbox: Sandbox) -> None:
-    worker.go(sandbox, max(sandbox.timeline.end, sandbox.timeline.destination.end))
+    worker.seek(sandbox, max(sandbox.timeline.end, sandbox.timeline.destination.end))
 
 
 def visit(worker: Worker, sandbox: Sandbox, at: int, letter: str | None = None) -> None:
     """Show another instant. In the past the clock is paused until somebody plays."""
-    worker.go(sandbox, at, letter)
+    worker.seek(sandbox, at, letter)
     if not sandbox.timeline.is_live:
         sandbox.playback.visit_past()
 

@@ -9,7 +9,7 @@ import brotli
 from k8sarch.cluster import Change, Cluster, Command, CommandError, Tape
 from k8sarch.explain.scenes import SCENES
 from k8sarch.explain.script import Runner
-from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.playback import Playback
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
@@ -42,7 +42,11 @@ def compare_moment(tape: Tape, change_count: int, hashes: Mapping[int, bytes]) -
         return {"same": True}
     if differing:
         [first] = differing
-        return {"differs": first.number, "at": first.at, "message": projection.called(first.fact.describe())}
+        return {
+            "differs": first.number,
+            "at": first.at,
+            "message": projection.insert_pod_names(first.fact.describe()),
+        }
     return {"differs": min(cluster.world.journal.count, change_count, *hashes)}
 
 
@@ -104,4 +108,6 @@ class MomentRecorder(Runner):
         timeline = Timeline(Branch(FIRST, self._tape), self.cluster, self._projection)
         sandbox = Sandbox(UUID(int=1), timeline, Playback(self.cluster.now, is_paused=True), is_revealed=True)
         scenes = {name: tables_of(sandbox, ShowScene(name, self._focuses[name])) for name in SCENES}
-        self.frames.append(encode({"projection": projection_of(sandbox) | {"faults": []}, "scenes": scenes}))
+        self.frames.append(
+            encode({"projection": build_projection(sandbox) | {"faults": []}, "scenes": scenes})
+        )

@@ -6,7 +6,7 @@ from typing import Any
 import orjson
 
 from k8sarch.explain.script import Execute, Wait, WaitUntil, parse_script
-from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
 from k8sarch.sandbox.engine.jobs.trial import Trial
@@ -46,7 +46,7 @@ def record_tour(spec: Mapping[str, Any], setup: Sequence[str], shots: Sequence[S
 def make_frame(sandbox: Sandbox, scene: str, focus: str) -> dict[str, Any]:
     """Return the input of a scene, without its size. It shares nothing with the running cluster."""
     sandbox.output.timers.look(sandbox.cluster, sandbox.projection, sandbox.hides)
-    message = projection_of(sandbox)
+    message = build_projection(sandbox)
     tables = {name: rows for name, rows in message["tables"].items() if name not in UNDRAWN_TABLES}
     projection = {"tables": tables, "at": message["at"], "number": message["number"]}
     return {

@@ -16,7 +16,7 @@ from k8sarch.sandbox.checks.evidence import DONE
 from k8sarch.sandbox.checks.exercises import Assessment
 from k8sarch.sandbox.checks.headless import HeadlessCluster
 from k8sarch.sandbox.checks.incidents import Baseline, judge
-from k8sarch.sandbox.engine.core.frames import verdict_of
+from k8sarch.sandbox.engine.core.frames import judge_task
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, told
@@ -76,7 +76,7 @@ class Trial:
     @property
     def verdict(self) -> Verdict:
         """What the sandbox reports about the task; see OpenTask.look."""
-        verdict = verdict_of(self.sandbox, always=True)
+        verdict = judge_task(self.sandbox, always=True)
         assert verdict is not None, "a trial is no instructor's branch"
         return verdict
 

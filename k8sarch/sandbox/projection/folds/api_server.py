@@ -106,7 +106,7 @@ def _pod_stored(
     if fact.verb == "deleted":
         projection.evictions.pop(key, None)
         if key in projection.tables["pods"]:
-            projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.name_of(key)} is gone")
+            projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.get_pod_name(key)} is gone")
         projection.remove("pods", key)
         _count_ready(projection)
         return
@@ -125,12 +125,12 @@ def _pod_stored(
             change,
             "pod",
             f"pods/{key}",
-            f"Pod {projection.name_of(key)} is marked for deletion",
+            f"Pod {projection.get_pod_name(key)} is marked for deletion",
             warning=True,
         )
     if node and not before["node"]:
         projection.add_event(
-            change, "pod", f"pods/{key}", f"Pod {projection.name_of(key)} is bound to {node}"
+            change, "pod", f"pods/{key}", f"Pod {projection.get_pod_name(key)} is bound to {node}"
         )
         projection.set("pods", key, bound=change.at)
     if ready != before["ready"]:
@@ -138,7 +138,7 @@ def _pod_stored(
             change,
             "pod",
             f"pods/{key}",
-            f"Pod {projection.name_of(key)} is {'ready' if ready else 'not ready'}",
+            f"Pod {projection.get_pod_name(key)} is {'ready' if ready else 'not ready'}",
             warning=not ready,
         )
     states = status.get("containerStatuses", [])
@@ -226,7 +226,7 @@ def _add_pod(
         change=change.number,
         born=change.number,
     )
-    projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.name_of(key)} was created")
+    projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.get_pod_name(key)} was created")
     return projection.tables["pods"][key].copy()
 
 

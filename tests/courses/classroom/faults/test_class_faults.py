@@ -154,7 +154,7 @@ async def test_one_button_undoes_a_fault_for_everybody(class_of_three, signed_in
     class_fault = await ClassFault.objects.aget()
     records = [record async for record in SandboxRecord.objects.all()]
     acts_on = records[0]
-    await host.act(acts_on.id, command_from("fault power_off machine=cp-1"))
+    await host.execute(acts_on.id, command_from("fault power_off machine=cp-1"))
 
     await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
@@ -218,16 +218,16 @@ async def go_back(sandbox_id, at: int) -> None:
     await host.travel(sandbox_id, Go(at))
     sandbox = host.worker.sandboxes[sandbox_id]
     while sandbox.timeline.seek is not None:
-        host.worker.travel(sandbox, float("inf"))
+        host.worker.continue_seek(sandbox, float("inf"))
 
 
 async def open_every_branch(record, at: int) -> None:
     """Fork three times after the instant `at`, with an act of the learner's own in each branch."""
     sandbox = await host.open(record)
-    host.worker.run_folding(sandbox, at + 9 * SECOND)
+    host.worker.run_until(sandbox, at + 9 * SECOND)
     for seconds in (3, 2, 1):
         await go_back(record, at + seconds * SECOND)
-        await host.act(record, command_from("fault power_off machine=cp-1"))
+        await host.execute(record, command_from("fault power_off machine=cp-1"))
 
 
 async def test_undo_reports_cluster_without_free_branch(class_of_three, signed_in):
@@ -284,7 +284,7 @@ async def test_undo_does_not_move_learner_on_other_branch(class_of_one, signed_i
     class_fault = await ClassFault.objects.aget()
     record = await SandboxRecord.objects.afirst()
     await go_back(record.id, class_fault.at - SECOND)
-    await host.act(record.id, command_from("fault power_off machine=cp-1"))
+    await host.execute(record.id, command_from("fault power_off machine=cp-1"))
 
     await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
@@ -313,7 +313,7 @@ async def test_only_own_action_closes_prediction(class_of_one, signed_in, number
     await until(is_over)
     record = await SandboxRecord.objects.aget(owner=owner)
 
-    await host.act(record.id, command_from("fault power_off machine=cp-1"))
+    await host.execute(record.id, command_from("fault power_off machine=cp-1"))
 
     with pytest.raises(progress.PredictionClosed):
         await sync_to_async(progress.commit_prediction)(owner=owner, lesson=number_lesson, number=300)
@@ -536,7 +536,7 @@ async def test_zone_is_resolved_in_each_cluster(room, join, number_lesson, signe
     record = await sync_to_async(sandboxes.get_or_create_for_lesson)(
         owner, number_lesson.number, "x", spec.plain()
     )
-    await host.act(record.id, command_from("machine add worker-3 zone=b"))
+    await host.execute(record.id, command_from("machine add worker-3 zone=b"))
     fault = build_fault({"fault": "power_off", "where": "zone:b"})
     at = await sandboxes.reserve_instant([record.id])
     await sandboxes.schedule_fault([record.id], name="other/1", lines=fault.lines, at=at)
@@ -607,7 +607,7 @@ async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three
     near = await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/")
     record = await SandboxRecord.objects.aget(owner=member.learner_id)
     sandbox = await host.open(record.id)
-    host.worker.run_folding(sandbox, 700 * SECOND)
+    host.worker.run_until(sandbox, 700 * SECOND)
     far = await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/")
     sends = {"fault": "power_off", "where": "worker-1", "at": "120"}
     refused = await post_to_class(signed_in, room, **sends)
@@ -714,7 +714,7 @@ async def test_next_event_of_a_locked_class_needs_no_fault(class_of_one, signed_
     member = await room.memberships.afirst()
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
     record = await sync_to_async(class_faults.open_cluster)(member, number_lesson)
-    await host.act(record, command_from("fault power_off machine=worker-2"))
+    await host.execute(record, command_from("fault power_off machine=worker-2"))
     sandbox = await host.open(record)
 
     assert "Next event" in await page_of(signed_in, room)
@@ -795,7 +795,7 @@ async def test_learner_who_had_caused_the_fault_is_in_a_group_of_their_own(
 ):
     room, _clients = class_of_three
     early = await sync_to_async(class_faults.open_cluster)(await room.memberships.afirst(), number_lesson)
-    await host.act(early, command_from("fault power_off machine=cp-1"))
+    await host.execute(early, command_from("fault power_off machine=cp-1"))
 
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -817,7 +817,7 @@ async def test_projector_drops_a_cluster_that_gets_a_learners_own_words(class_of
     await socket.send_json_to({"do": "hello", "since": None})
     projection = await receive_kind(socket, "projection")
 
-    await host.act(shown.sandbox, command_from("kubectl create namespace my-own-words"))
+    await host.execute(shown.sandbox, command_from("kubectl create namespace my-own-words"))
 
     assert (projection["rights"], projection["tables"]["machines"]["worker-2"]["power"]) == ("watch", False)
     assert await close_code(socket) == TRY_AGAIN

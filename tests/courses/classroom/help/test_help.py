@@ -201,7 +201,7 @@ def make_fork(room, signed_in, amara, *, acts=(HEAL,)) -> Help:
 
     async def act():
         for line in acts:
-            await host.act(made.sandbox, command_from(line))
+            await host.execute(made.sandbox, command_from(line))
 
     asyncio.run(act())
     return Help.objects.get(pk=made.pk)

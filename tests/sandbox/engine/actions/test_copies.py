@@ -8,7 +8,7 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.api import CannotSend, JobFailed, Position
 from k8sarch.sandbox.checks import Part
-from k8sarch.sandbox.engine.core.frames import describe_branches, verdict_of
+from k8sarch.sandbox.engine.core.frames import describe_branches, judge_task
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
@@ -71,8 +71,8 @@ async def test_copy_is_identical_and_paused():
     assert copy.projection.tables == source.projection.tables
     assert copy.playback.is_paused and not copy.is_past
     assert (
-        host.worker.because(copy, "machines/worker-2")["links"]
-        == (host.worker.because(source, "machines/worker-2")["links"])
+        host.worker.explain_state(copy, "machines/worker-2")["links"]
+        == (host.worker.explain_state(source, "machines/worker-2")["links"])
     )
 
 
@@ -80,8 +80,8 @@ async def test_copy_of_a_running_sandbox_starts_from_the_nearest_snapshot():
     record = await sandbox_after((40, CUT), until=100)
     source = host.worker.sandboxes[record.id]
     source.branch.snapshots.take(source.cluster, source.projection)
-    await host.act(record.id, command_from(HEAL))
-    host.worker.run_folding(source, 110 * SECOND)
+    await host.execute(record.id, command_from(HEAL))
+    host.worker.run_until(source, 110 * SECOND)
     # This invalid line would be refused if the tape before the snapshot were replayed.
     await TapeLine.objects.filter(line=CUT).aupdate(line="fault nothing machine=nowhere")
 
@@ -131,8 +131,8 @@ async def test_commands_in_a_copy_do_not_change_the_source():
     before = source.cluster.digest, await sync_to_async(lines_of)(record.id), source.cluster.now
     copy = await open_copy(record, sandboxes.load_position(record.id))
 
-    await host.act(copy.id, command_from(HEAL))
-    host.worker.run_folding(copy, 100 * SECOND)
+    await host.execute(copy.id, command_from(HEAL))
+    host.worker.run_until(copy, 100 * SECOND)
 
     assert (source.cluster.digest, await sync_to_async(lines_of)(record.id), source.cluster.now) == before
     assert await sync_to_async(lines_of)(copy.id) == [CUT, HEAL]
@@ -165,11 +165,11 @@ async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.act(copy.id, command_from(HEAL))
-    host.worker.run_folding(copy, 100 * SECOND)
-    host.worker.run_folding(host.worker.sandboxes[record.id], 70 * SECOND)
+    await host.execute(copy.id, command_from(HEAL))
+    host.worker.run_until(copy, 100 * SECOND)
+    host.worker.run_until(host.worker.sandboxes[record.id], 70 * SECOND)
     # the learner went on meanwhile
-    await host.act(record.id, command_from("kubectl delete pod -n shop --all"))
+    await host.execute(record.id, command_from("kubectl delete pod -n shop --all"))
     before = host.worker.sandboxes[record.id].cluster.digest
     if not is_alive:
         await host.lifecycle.unload(record.id)
@@ -196,7 +196,7 @@ async def test_sent_fork_includes_commands_given_while_paused(started_over):
     assert copy.playback.is_paused
     copy.viewers = 1
     for line in ("kubectl get nodes", "ssh worker-1 systemctl status kubelet", HEAL):
-        await host.act(copy.id, command_from(line), "asked")
+        await host.execute(copy.id, command_from(line), "asked")
         while copy.playback.search is not None:  # the clock moves until kubectl has its response
             host.worker.tick(0.05)
     if started_over:
@@ -212,13 +212,13 @@ async def test_sent_fork_is_durable_and_accepts_commands():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.act(copy.id, command_from(HEAL))
-    host.worker.run_folding(copy, 100 * SECOND)
+    await host.execute(copy.id, command_from(HEAL))
+    host.worker.run_until(copy, 100 * SECOND)
     await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
 
     host.worker.close(record.id)  # as a killed server leaves it
     source = await travel(await host.open(record.id), ToBranch("B"), Live())
-    await host.act(record.id, command_from(CUT))
+    await host.execute(record.id, command_from(CUT))
 
     assert [line for _at, line in source.tape.lines] == [CUT, HEAL, CUT]
     row = await sync_to_async(BranchRecord.objects.get)(sandbox=record.id, letter="B")
@@ -229,7 +229,7 @@ async def test_fork_without_commands_is_not_sent():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    host.worker.run_folding(copy, 100 * SECOND)
+    host.worker.run_until(copy, 100 * SECOND)
 
     with pytest.raises(CannotSend, match="Do something in it"):
         await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
@@ -239,8 +239,8 @@ async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.act(copy.id, command_from(HEAL))
-    host.worker.run_folding(copy, 100 * SECOND)
+    await host.execute(copy.id, command_from(HEAL))
+    host.worker.run_until(copy, 100 * SECOND)
     await host.start_over(record.id)
 
     sent = await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="From Ines")
@@ -260,11 +260,11 @@ async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
     places = []
     own = limits.SANDBOXES_A_PERSON - 1  # the learner's sandbox that is copied is one of the learner's own
     for number in range(limits.BRANCHES_MAX - 1 + own):
-        await host.act(copy.id, command_from(f"kubectl scale deployment web --replicas={number} -n shop"))
+        await host.execute(copy.id, command_from(f"kubectl scale deployment web --replicas={number} -n shop"))
         places.append(
             await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
         )
-    await host.act(copy.id, command_from(HEAL))
+    await host.execute(copy.id, command_from(HEAL))
 
     with pytest.raises(CannotSend, match="no room"):
         await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
@@ -277,7 +277,7 @@ async def test_viewers_see_a_sent_branch_at_once():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.act(copy.id, command_from(HEAL))
+    await host.execute(copy.id, command_from(HEAL))
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("learner")) as viewer:
         await viewer.send({"do": "hello"})
         assert [branch["letter"] for branch in (await viewer.receive("branches"))["branches"]] == ["A"]
@@ -354,21 +354,23 @@ async def test_instructor_branch_is_flagged_and_gets_no_verdict():
     record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.load_position(record.id)
     copy = await open_copy(record, position)
-    await host.act(copy.id, command_from(f"instructor {HEAL}"))
-    host.worker.run_folding(copy, 100 * SECOND)
+    await host.execute(copy.id, command_from(f"instructor {HEAL}"))
+    host.worker.run_until(copy, 100 * SECOND)
     await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
     source = await host.open(record.id)
     host.worker.watch_task(source, Asked((Part("power_cut", {"machine": "worker-2"}),)))
 
-    counts = {"A": verdict_of(source, always=True) is not None}
+    counts = {"A": judge_task(source, always=True) is not None}
     await travel(source, ToBranch("B"), Live())
-    counts["B"] = verdict_of(source, always=True) is not None
+    counts["B"] = judge_task(source, always=True) is not None
     await travel(source, Go(80 * SECOND))
-    await host.act(record.id, command_from(CUT))  # the learner goes on from there, in a branch of their own
-    counts["C"] = verdict_of(source, always=True) is not None
+    await host.execute(
+        record.id, command_from(CUT)
+    )  # the learner goes on from there, in a branch of their own
+    counts["C"] = judge_task(source, always=True) is not None
     await travel(source, ToBranch("A"), Go(50 * SECOND))
-    await host.act(record.id, command_from(HEAL))
-    counts["D"] = verdict_of(source, always=True) is not None
+    await host.execute(record.id, command_from(HEAL))
+    counts["D"] = judge_task(source, always=True) is not None
 
     counted = {
         branch["letter"]: not branch["instructors"] for branch in describe_branches(source)["branches"]

@@ -110,7 +110,7 @@ async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
     moment = await create_moment()
     before = moments.shown_of(moment)
     sandbox = host.worker.sandboxes[moment.sandbox]
-    host.worker.run_folding(sandbox, 40_000_000)
+    host.worker.run_until(sandbox, 40_000_000)
     await sync_to_async(store.delete)(moment.sandbox)
     await host.lifecycle.close_deleted(moment.sandbox)
 
@@ -126,7 +126,7 @@ async def test_moment_records_the_shown_instant_and_branch():
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.05)
     past = await engine_moments.keep(host, moment.sandbox, "a", "nodes/worker-2")
-    await host.act(moment.sandbox, command_from("heal power_off machine=worker-2"))
+    await host.execute(moment.sandbox, command_from("heal power_off machine=worker-2"))
     fork = await engine_moments.keep(host, moment.sandbox, "a", None)
     walk = moments.shown_of(past)["because"]
     chain = [walk["links"][place] for place in walk["answers"]["nodes/worker-2"]["links"]]
@@ -223,7 +223,7 @@ async def test_continuing_a_moment_opens_an_independent_paused_sandbox():
     assert (sandbox.cluster.now, sandbox.cluster.digest) == (moment.at, moment.digest)
     assert sandbox.projection.tables == host.worker.sandboxes[moment.sandbox].projection.tables
     assert sandbox.tape.lines == ((30_000_000, CUT),) and sandbox.playback.is_paused
-    await host.act(record.id, command_from("heal power_off machine=worker-2"))
+    await host.execute(record.id, command_from("heal power_off machine=worker-2"))
     assert len(host.worker.sandboxes[moment.sandbox].tape.lines) == 1
 
 
@@ -254,7 +254,7 @@ async def test_moment_without_a_selection_replays_no_history(all_answers):
 
     await engine_moments.keep(host, moment.sandbox, "a", None)
 
-    assert moment.sandbox not in host.worker.replayed
+    assert moment.sandbox not in host.worker.replayed_at
 
 
 async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
@@ -310,7 +310,7 @@ async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(moment.shown) * 2)
     line = "kubectl annotate node worker-1 a=" + "x" * 1900
     for _ in range(len(moment.shown) // 900):
-        await host.act(moment.sandbox, command_from(line))
+        await host.execute(moment.sandbox, command_from(line))
 
     with pytest.raises(moments.NoMoment, match="download the tape"):
         await engine_moments.keep(host, moment.sandbox, "a", None)

@@ -65,7 +65,7 @@ async def lines_of(record) -> list[tuple[int, str]]:
 async def test_fault_hits_loaded_and_unloaded_sandboxes_at_the_same_instant(outcomes):
     unloaded, loaded = await record_of("a"), await record_of("b")
     sandbox = await host.open(loaded.id)
-    host.worker.run_folding(sandbox, WARM_UP + 14 * SECOND)
+    host.worker.run_until(sandbox, WARM_UP + 14 * SECOND)
 
     at = await schedule([unloaded, loaded])
     await until(lambda: len(outcomes) == 2)
@@ -108,7 +108,7 @@ async def test_faulted_sandbox_matches_a_replay_of_its_tape(outcomes):
     await until(lambda: outcomes and not host.worker.sandboxes[record.id].is_moving)
     sandbox = host.worker.sandboxes[record.id]
 
-    host.worker.run_folding(sandbox, sandbox.cluster.now)  # a slice may end with more due
+    host.worker.run_until(sandbox, sandbox.cluster.now)  # a slice may end with more due
     cluster, projection = replay(Tape(SPEC, ((at, GIVEN),)), sandbox.cluster.now)
 
     assert sandbox.cluster.now >= at + 30 * SECOND, "its time passed although nobody looked"
@@ -119,9 +119,9 @@ async def test_faulted_sandbox_matches_a_replay_of_its_tape(outcomes):
 async def test_fault_hits_a_sandbox_that_is_paused_in_the_past(outcomes):
     record = await record_of("a")
     sandbox = await host.open(record.id)
-    host.worker.run_folding(sandbox, WARM_UP + 25 * SECOND)
+    host.worker.run_until(sandbox, WARM_UP + 25 * SECOND)
     await host.travel(record.id, Go(WARM_UP + 5 * SECOND))
-    await host.pace(record.id, Pause())
+    await host.change_playback(record.id, Pause())
 
     at = await schedule([record])
     await host.travel(record.id, Go(WARM_UP + 2 * SECOND))
@@ -161,7 +161,7 @@ async def test_reserving_a_past_instant_is_refused():
 async def test_sandbox_past_the_instant_is_skipped_and_unchanged(outcomes):
     behind, ahead = await record_of("a"), await record_of("b")
     sandbox = await host.open(ahead.id)
-    host.worker.run_folding(sandbox, WARM_UP + 60 * SECOND)
+    host.worker.run_until(sandbox, WARM_UP + 60 * SECOND)
     await host.travel(ahead.id, Go(WARM_UP + 5 * SECOND))
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.0)
@@ -237,7 +237,7 @@ async def test_fault_without_valid_lines_is_refused_and_releases_the_clock(outco
 
 async def test_outcome_reports_the_learners_preparations(outcomes):
     record = await record_of("a")
-    await host.act(record.id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
+    await host.execute(record.id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
     await schedule([record], at=60 * SECOND)
     await until(lambda: outcomes)
     prepared = dict(outcomes[0].prepared)
@@ -309,8 +309,8 @@ async def test_recovery_curve_follows_the_faulted_branch(outcomes):
 async def test_recovery_marks_ignore_the_learners_own_fault(outcomes):
     record = await record_of("a")
     sandbox = await host.open(record.id)
-    await host.act(record.id, command_from("fault power_off machine=worker-1"))
-    host.worker.run_folding(sandbox, sandbox.cluster.now + 20 * SECOND)
+    await host.execute(record.id, command_from("fault power_off machine=worker-1"))
+    host.worker.run_until(sandbox, sandbox.cluster.now + 20 * SECOND)
     at = await schedule([record], event=6)
     await until(lambda: outcomes and not sandbox.is_moving)
     nodes = sandbox.projection.tables["nodes"]
@@ -361,14 +361,14 @@ async def test_each_sandbox_gets_its_fault_in_its_own_loop_iteration(outcomes, m
         prepared.append(len(turns))
         return ()
 
-    give = host.worker.give
+    give = host.worker.execute
 
     def spy_give(*arguments):
         given.append(len(turns))
         return give(*arguments)
 
     monkeypatch.setattr(scheduled_faults, "prepared_of", spy_prepared_of)
-    monkeypatch.setattr(host.worker, "give", spy_give)
+    monkeypatch.setattr(host.worker, "execute", spy_give)
     task = asyncio.create_task(others())
     await schedule(records)
     await until(lambda: len(outcomes) == 5)
@@ -421,7 +421,7 @@ async def test_branch_without_the_fault_is_stepped_only_if_the_clock_is_held(out
     await host.travel(record.id, Go(at - SECOND))
     while sandbox.timeline.seek is not None:
         host.worker.tick(0.0)
-    await host.act(record.id, command_from("fault power_off machine=worker-1"))
+    await host.execute(record.id, command_from("fault power_off machine=worker-1"))
     was = sandbox.cluster.now
 
     await go_to_event([record], at, 2)
@@ -446,7 +446,7 @@ async def test_held_clock_keeps_running_when_no_event_follows(outcomes, monkeypa
 
 async def test_clusters_with_the_same_history_share_one_look_ahead(outcomes):
     records = [await record_of(owner) for owner in "abc"]
-    await host.act(records[2].id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
+    await host.execute(records[2].id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
     at = await schedule(records)
     opened = [await host.open(record.id) for record in records]
     await until(lambda: len(outcomes) == 3 and all(each.playback.is_paused for each in opened))

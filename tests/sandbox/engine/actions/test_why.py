@@ -18,8 +18,8 @@ def lost():
     worker = new_worker()
     sandbox = worker.open(UUID(int=7), Tape(ClusterSpec(seed=7)), WARM_UP)
     line = "fault power_off machine=worker-2"
-    worker.give(sandbox, command_from(line))
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(400))
+    worker.execute(sandbox, command_from(line))
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(400))
     return worker, sandbox
 
 
@@ -37,8 +37,11 @@ def test_typed_commands_are_quoted_unchanged(lost):
     key = next(key for key in sandbox.projection.shop_pods if key.startswith("shop/web-"))
     typed = f"You typed: kubectl delete pod {key}"
 
-    assert sandbox.projection.called(typed) == typed
-    assert sandbox.projection.called(f"{key} is late") == f"{sandbox.projection.name_of(key)} is late"
+    assert sandbox.projection.insert_pod_names(typed) == typed
+    assert (
+        sandbox.projection.insert_pod_names(f"{key} is late")
+        == f"{sandbox.projection.get_pod_name(key)} is late"
+    )
 
 
 def test_chain_of_a_replacement_names_old_and_new_pod(lost):
@@ -46,7 +49,7 @@ def test_chain_of_a_replacement_names_old_and_new_pod(lost):
     pods = sandbox.projection.tables["pods"]
     key = next(key for key, pod in pods.items() if pod["replaces"])
     new, old = (each.removeprefix("shop/") for each in (key, pods[key]["replaces"]))
-    answer = worker.because(sandbox, f"pods/{key}")
+    answer = worker.explain_state(sandbox, f"pods/{key}")
     sentences = [link["message"] for link in answer["links"]]
 
     assert answer["of"] == f"pods/{key}" and answer["title"].startswith(f"Why is {new} ready on worker-")
@@ -57,8 +60,8 @@ def test_chain_of_a_replacement_names_old_and_new_pod(lost):
 
 def test_effects_of_a_power_cut_count_the_new_pods(lost):
     worker, sandbox = lost
-    command = worker.because(sandbox, "machines/worker-2")["command"]
-    tree = worker.caused(sandbox, f"change/{command}")
+    command = worker.explain_state(sandbox, "machines/worker-2")["command"]
+    tree = worker.list_consequences(sandbox, f"change/{command}")
 
     assert tree["kind"] == "caused" and dict(map(tuple, tree["counts"]))["pods created"] == 2
     assert tree["tree"]["message"] == "You cut the power of worker-2"
@@ -67,9 +70,9 @@ def test_effects_of_a_power_cut_count_the_new_pods(lost):
 def test_why_in_the_past_answers_for_that_instant(lost):
     worker, sandbox = lost
     end = sandbox.cluster.now
-    worker.go(sandbox, end - seconds(380))
+    worker.seek(sandbox, end - seconds(380))
     while sandbox.timeline.seek is not None:
-        list(worker.share_out([sandbox], float("inf")))
+        list(worker.run_in_slices([sandbox], float("inf")))
     try:
         node = why.because(sandbox.cluster, sandbox.projection, "nodes/worker-2")
         assert node["title"] == "Why does the cluster believe worker-2 is Ready=True?"
@@ -77,9 +80,9 @@ def test_why_in_the_past_answers_for_that_instant(lost):
         assert all(link["at"] <= sandbox.cluster.now for link in node["links"])
         assert node["links"][-1]["message"] == "You cut the power of worker-2"
     finally:
-        worker.go(sandbox, end)
+        worker.seek(sandbox, end)
         while sandbox.timeline.seek is not None:
-            list(worker.share_out([sandbox], float("inf")))
+            list(worker.run_in_slices([sandbox], float("inf")))
 
 
 def test_why_and_caused_requests_validate_their_reference():
@@ -103,8 +106,8 @@ def test_why_and_caused_requests_validate_their_reference():
 def test_unknown_reference_is_reported_as_missing(lost, of):
     worker, sandbox = lost
 
-    assert worker.caused(sandbox, of)["missing"]
-    assert worker.because(sandbox, of)["missing"]
+    assert worker.list_consequences(sandbox, of)["missing"]
+    assert worker.explain_state(sandbox, of)["missing"]
 
 
 def test_replay_of_dropped_changes_is_rate_limited(monkeypatch):
@@ -112,15 +115,15 @@ def test_replay_of_dropped_changes_is_rate_limited(monkeypatch):
     worker = new_worker()
     sandbox = worker.open(UUID(int=8), Tape(SMALL), WARM_UP)
     line = "fault power_off machine=worker-2"
-    worker.give(sandbox, command_from(line))
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(60))
-    whole = worker.because(sandbox, "nodes/worker-2")
+    worker.execute(sandbox, command_from(line))
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(60))
+    whole = worker.explain_state(sandbox, "nodes/worker-2")
     kept = sandbox.cluster.world.journal.kept
     for number in [number for number in kept if number < whole["links"][0]["number"]]:
         del kept[number]
 
-    again = worker.because(sandbox, "nodes/worker-2")
+    again = worker.explain_state(sandbox, "nodes/worker-2")
     assert [link["number"] for link in again["links"]] == [link["number"] for link in whole["links"]]
     assert again["links"][-1]["message"] == "You cut the power of worker-2"
-    soon = worker.because(sandbox, "nodes/worker-2")
+    soon = worker.explain_state(sandbox, "nodes/worker-2")
     assert len(soon["links"]) < len(whole["links"]) and "no longer kept" in soon["missing"]

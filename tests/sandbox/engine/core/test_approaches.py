@@ -16,7 +16,7 @@ from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine.actions.scheduled_faults import lead
 from k8sarch.sandbox.engine.core import approaches
 from k8sarch.sandbox.engine.core.cpu_shares import CpuShares
-from k8sarch.sandbox.engine.core.frames import projection_of, summarize_sandbox, verdict_of
+from k8sarch.sandbox.engine.core.frames import build_projection, judge_task, summarize_sandbox
 from k8sarch.sandbox.engine.core.tasks import Asked
 from k8sarch.sandbox.engine.delivery.connection import Connection
 from k8sarch.sandbox.engine.delivery.scene_feed import tables_of
@@ -62,7 +62,7 @@ class Page:
         self.views = Views(self.worker)
         for name in scenes:
             self.open(ShowScene(name))
-        self.tables = as_sent(projection_of(self.sandbox))["tables"]
+        self.tables = as_sent(build_projection(self.sandbox))["tables"]
         if sandbox is None:
             self.act(CUT)
 
@@ -70,7 +70,7 @@ class Page:
         self.views.open(self.sandbox, Connection(None, None), view)
 
     def act(self, line: str) -> None:
-        self.worker.give(self.sandbox, command_from(line))
+        self.worker.execute(self.sandbox, command_from(line))
 
     def approach(self, real_seconds: int = 4) -> None:
         """The look-ahead ends before the clock starts, however slow the machine is."""
@@ -104,7 +104,7 @@ class Page:
         self.run_until(lambda: self.sandbox.playback.is_paused)
 
     def run_plainly(self, until: int) -> None:
-        self.worker.run_folding(self.sandbox, until)
+        self.worker.run_until(self.sandbox, until)
 
 
 def as_sent(message):
@@ -114,7 +114,7 @@ def as_sent(message):
 def state_of(page: Page):
     sandbox, cluster = page.sandbox, page.sandbox.cluster
     history = cluster.now, cluster.digest, cluster.world.journal.recent()
-    return history, sandbox.projection.tables, sandbox.task.evidence.changes, verdict_of(sandbox, always=True)
+    return history, sandbox.projection.tables, sandbox.task.evidence.changes, judge_task(sandbox, always=True)
 
 
 def assert_same(page: Page, plain: Page) -> None:
@@ -147,15 +147,15 @@ def test_recording_shows_the_same_pictures_as_a_running_cluster(hidden):
             plain.run_plainly(sample.at)
             other.output.timers.look(other.cluster, other.projection, other.hides)
             scenes = {each: tables_of(other, each) for each in sandbox.output.scenes}
-            compared.append((scenes, other.output.timers.rows, verdict_of(other, always=True)["parts"][-1]))
+            compared.append((scenes, other.output.timers.rows, judge_task(other, always=True)["parts"][-1]))
         plain.run_plainly(player.now)
         if compared and page.has_frame:
             scenes, timers, part = compared[-1]
             assert {each: tables_of(sandbox, each) for each in scenes} == scenes
-            assert page.tables == as_sent({**projection_of(other)["tables"], "timers": timers})
-            assert verdict_of(sandbox, always=True)["parts"][-1] in (
+            assert page.tables == as_sent({**build_projection(other)["tables"], "timers": timers})
+            assert judge_task(sandbox, always=True)["parts"][-1] in (
                 part,
-                verdict_of(other, always=True)["parts"][-1],
+                judge_task(other, always=True)["parts"][-1],
             )
         assert page.timeline.computed.now == begun or player.is_finished
         page.tick()
@@ -255,7 +255,7 @@ def test_next_look_ahead_continues_with_the_same_copy():
         stops.append(page.sandbox.now)
         assert_same(page, plain)
 
-    points = projection_of(plain.sandbox)["tables"]["turning_points"].values()
+    points = build_projection(plain.sandbox)["tables"]["turning_points"].values()
     assert stops == sorted({row["at"] for row in points if row["event"] != "command"})
     assert len(copies) == 1
 
@@ -339,7 +339,7 @@ def test_cluster_that_differs_from_its_recording_stops():
     page.timeline.computed.world.machine("worker-1").power_off()
 
     with pytest.raises(RequestError):
-        page.worker.answer(page.sandbox, projection_of, page.sandbox)
+        page.worker.answer(page.sandbox, build_projection, page.sandbox)
     page.worker.run_slice(page.sandbox, inf)
 
     assert page.sandbox.stopped
@@ -349,7 +349,7 @@ def test_page_that_joins_during_a_recording_does_not_change_what_others_have():
     page = playing(seconds(46))
     page.run_until(lambda: page.has_frame)
 
-    assert as_sent(projection_of(page.sandbox))["tables"] == page.tables
+    assert as_sent(build_projection(page.sandbox))["tables"] == page.tables
 
 
 def test_clusters_with_different_specs_share_no_look_ahead():
@@ -386,7 +386,7 @@ def test_search_ends_early_if_the_task_is_done_without_a_turning_point():
     assert page.sandbox.look_ahead.clear_until < begun + seconds(60)
     page.arrive()
 
-    assert verdict_of(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
+    assert judge_task(page.sandbox, always=True)["parts"][0]["at"] == page.sandbox.now
 
 
 def test_turning_point_is_found_later_than_the_lesson_expects():
@@ -402,7 +402,7 @@ def test_turning_point_is_found_later_than_the_lesson_expects():
 async def hosted_page() -> Page:
     """Return a page of a saved sandbox. The clocks of the host do not run."""
     record = await sandbox_of("a", SMALL)
-    await host.act(record.id, command_from(CUT))
+    await host.execute(record.id, command_from(CUT))
     return Page(worker=host.worker, sandbox=await host.open(record.id))
 
 
@@ -413,10 +413,10 @@ async def test_command_in_the_middle_of_a_recording_is_saved_with_its_instant():
     page.run_until(lambda: page.sandbox.now - page.timeline.computed.now > seconds(30))
     sandbox, shown = page.sandbox, page.sandbox.now
 
-    await host.act(sandbox.id, command_from("heal power_off machine=worker-2"))
+    await host.execute(sandbox.id, command_from("heal power_off machine=worker-2"))
     await host.settle(sandbox)
 
-    saved = await sync_to_async(store.tape_of)(sandbox.id, sandbox.attempt, sandbox.branch.letter)
+    saved = await sync_to_async(store.load_tape)(sandbox.id, sandbox.attempt, sandbox.branch.letter)
     assert saved.lines[-1][0] == shown
     assert host.worker.open(UUID(int=1), saved, shown).cluster.digest == sandbox.cluster.digest
 
@@ -432,4 +432,4 @@ async def test_spare_copy_is_freed_before_a_visitor_loses_the_sandbox(monkeypatc
 
     await host.lifecycle.unload_surplus()
 
-    assert host.worker.has(page.sandbox) and page.sandbox.spare is None
+    assert host.worker.is_open(page.sandbox) and page.sandbox.spare is None

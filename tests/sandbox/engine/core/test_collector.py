@@ -72,7 +72,7 @@ async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
     gone = frozen_cycle()
     monkeypatch.setattr(collector, "COLLECTIONS_WHEN_IDLE", 0)
 
-    assert host.worker.close(record.id) is sandbox and host.worker.closed == 1
+    assert host.worker.close(record.id) is sandbox and host.worker.closed_count == 1
     async with asyncio.timeout(TIMEOUT):
         await host.run()
     assert gone() is None

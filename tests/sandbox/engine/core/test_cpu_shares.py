@@ -31,7 +31,7 @@ def running(*networks: str) -> list[Sandbox]:
 def test_long_step_is_charged_to_the_network_so_that_a_new_sandbox_waits():
     first, second, elsewhere, member = running("10.0.0.0", "10.0.0.0", "10.0.1.0", "")
 
-    host.worker.compute(first, compute_for, CPU_BURST + 4 * LONG_SLICE)
+    host.worker.run_sandbox_step(first, compute_for, CPU_BURST + 4 * LONG_SLICE)
 
     own = [host.worker.cpu._budgets.get(each.account) for each in (second, elsewhere, member)]
     assert own[0].spent > CPU_BURST and not any(each and each.spent > CPU_BURST for each in own[1:])
@@ -51,7 +51,7 @@ def test_member_does_not_pay_for_the_class():
     greedy, neighbour = running("", "")
     host.worker.cpu.charge(greedy.account, AN_HOUR)
 
-    assert host.worker.rests(greedy) and not host.worker.rests(neighbour)
+    assert host.worker.is_resting(greedy) and not host.worker.is_resting(neighbour)
 
 
 def test_members_get_the_first_slice_and_networks_take_turns():
@@ -59,7 +59,7 @@ def test_members_get_the_first_slice_and_networks_take_turns():
     for sandbox in (*crowd, alone, member):
         sandbox.playback.target = seconds(100_000)
 
-    list(host.worker.share_out([*crowd, alone, member], 0.0))
+    list(host.worker.run_in_slices([*crowd, alone, member], 0.0))
     turns = host.worker._in_turn([*crowd, alone])
     slices = Counter(next(turns).id for _ in range(12))
 
@@ -97,8 +97,8 @@ async def test_member_is_served_while_requests_of_a_network_wait():
 @pytest.mark.django_db(transaction=True)
 async def test_saved_command_waits_if_its_network_has_used_its_time_meanwhile():
     sandbox = await host.open((await sandbox_of("a")).id, network="10.0.0.0")
-    await host.turn(sandbox)
-    command = asyncio.create_task(host.act(sandbox.id, Say("hello")))
+    await host.wait_for_turn(sandbox)
+    command = asyncio.create_task(host.execute(sandbox.id, Say("hello")))
     while not sandbox.is_saving:
         await asyncio.sleep(0)
 

@@ -62,7 +62,7 @@ def test_dormant_sandbox_is_not_judged_but_sends_every_change():
         "search": lambda: sandbox.playback.run_until(sandbox.now + seconds(1)),
         "hold": lambda: sandbox.playback.hold(sandbox.now, is_halted=True, speed=None),
         "notice": lambda: sandbox.output.notices.append(frames.describe_branches(sandbox)),
-        "seek": lambda: worker.go(sandbox, sandbox.now - 1),
+        "seek": lambda: worker.seek(sandbox, sandbox.now - 1),
     }
     for name, change in changes.items():
         change()

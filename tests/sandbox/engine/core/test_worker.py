@@ -10,7 +10,7 @@ import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, parse_spec, seconds
 from k8sarch.sandbox.engine.core import worker as worker_module
-from k8sarch.sandbox.engine.core.frames import list_faults, projection_of, take_frame
+from k8sarch.sandbox.engine.core.frames import build_projection, list_faults, take_frame
 from k8sarch.sandbox.engine.core.sandbox import Sandbox
 from k8sarch.sandbox.engine.core.worker import Worker
 from k8sarch.sandbox.limits import LONG_SLICE, REASONS_BURST, WARM_UP, reasons_budget
@@ -27,7 +27,7 @@ def lost_worker():
     """A sandbox that has recovered after worker-2 lost its power."""
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(420))
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(420))
     return worker, sandbox
 
 
@@ -54,7 +54,7 @@ def test_sandbox_opens_after_its_custom_warm_up():
 def test_projection_separates_reality_from_belief():
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(10))
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(10))
     tables = sandbox.projection.tables
 
     assert tables["machines"]["worker-2"]["power"] is False
@@ -100,7 +100,7 @@ def test_chain_of_a_replacement_pod_reaches_the_command(lost_worker):
     worker, sandbox = lost_worker
     key = next(key for key, pod in sandbox.projection.tables["pods"].items() if pod["replaces"])
 
-    links = worker.because(sandbox, f"pods/{key}")["links"]
+    links = worker.explain_state(sandbox, f"pods/{key}")["links"]
 
     assert links[-1]["message"] == "You cut the power of worker-2"
     assert {"NodeSilent", "MachineWentDown", "ContainerStarted"} <= {link["fact"] for link in links}
@@ -110,7 +110,7 @@ def test_chain_of_a_replacement_pod_reaches_the_command(lost_worker):
 def test_chains_do_not_show_raw_pod_keys(lost_worker):
     worker, sandbox = lost_worker
     for key in sandbox.projection.tables["pods"]:
-        for link in worker.because(sandbox, f"pods/{key}")["links"]:
+        for link in worker.explain_state(sandbox, f"pods/{key}")["links"]:
             assert key not in link["message"] + link["detail"]
 
 
@@ -118,7 +118,7 @@ def test_unknown_reference_has_no_chain(lost_worker):
     worker, sandbox = lost_worker
 
     for of in ("pods/shop/nobody", "change/999999999", "change/x", "nothing", ""):
-        answer = worker.because(sandbox, of)
+        answer = worker.explain_state(sandbox, of)
         assert answer["links"] == [] and answer["missing"]
 
 
@@ -126,7 +126,7 @@ def test_frame_contains_only_changes():
     worker, sandbox = opened()
     sandbox.viewers = 1
     worker.tick(0.05)
-    before = pickle.loads(pickle.dumps(projection_of(sandbox)["tables"]))
+    before = pickle.loads(pickle.dumps(build_projection(sandbox)["tables"]))
     act(worker, sandbox, "fault power_off machine=worker-2")
     frame = take_frame(sandbox, 1e9)
     for table, key, fields in frame["rows"]:
@@ -135,7 +135,7 @@ def test_frame_contains_only_changes():
         else:
             before[table].setdefault(key, {}).update(fields)
 
-    assert before == projection_of(sandbox)["tables"]
+    assert before == build_projection(sandbox)["tables"]
     assert ["machines", "worker-3"] not in [row[:2] for row in frame["rows"]]
 
 
@@ -170,9 +170,9 @@ def test_commands_get_increasing_instants_while_paused():
     sandbox.playback.pause(sandbox.cluster.now)
     given = []
     for _ in range(2):
-        worker.leave_output(sandbox)
+        worker.step_past_output(sandbox)
         line = "ssh worker-1 systemctl status kubelet"  # it answers at once
-        worker.give(sandbox, command_from(line), "asked")
+        worker.execute(sandbox, command_from(line), "asked")
         given.append(sandbox.cluster.now)
         worker.tick(0.5)
 
@@ -200,7 +200,7 @@ def test_sandbox_closed_or_saving_during_a_tick_does_not_advance():
     for sandbox in (closed, held, healthy):
         sandbox.viewers = 1
         sandbox.playback.run_until(sandbox.cluster.now + seconds(100_000))
-    pieces = worker.ticking(0.05)
+    pieces = worker.tick_in_steps(0.05)
 
     assert next(pieces) is None
     worker.close(closed.id)
@@ -235,7 +235,7 @@ def test_sandbox_reopened_from_its_tape_is_identical():
         ("heal power_off machine=worker-2", 30),
     ):
         act(worker, sandbox, line)
-        worker.run_folding(sandbox, sandbox.cluster.now + seconds(wait))
+        worker.run_until(sandbox, sandbox.cluster.now + seconds(wait))
     again = new_worker().open(ID, sandbox.tape, sandbox.cluster.now)
 
     assert again.cluster.digest == sandbox.cluster.digest
@@ -258,9 +258,9 @@ def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(30))
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(30))
     checkpoints.write(ID, take_checkpoint(sandbox.cluster, sandbox.projection, sandbox.tape).pack())
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(60))
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(60))
     now = sandbox.cluster.now
     again = new_worker().open(ID, sandbox.tape, now, checkpoints.load(ID, sandbox.tape, now))
 
@@ -272,7 +272,7 @@ def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
 
 def compute_long(worker: Worker, sandbox: Sandbox) -> None:
     """Use more computing time for the sandbox than one slice may take."""
-    worker.compute(sandbox, compute_for, 2 * LONG_SLICE)
+    worker.run_sandbox_step(sandbox, compute_for, 2 * LONG_SLICE)
 
 
 def test_resting_sandbox_does_not_delay_others():
@@ -296,17 +296,17 @@ def test_sandboxes_with_long_slices_rest_together():
     compute_long(worker, one)
     worker.tick(0.05)
 
-    assert worker.rests(one) and worker.rests(other) and not worker.rests(neighbour)
+    assert worker.is_resting(one) and worker.is_resting(other) and not worker.is_resting(neighbour)
     assert other.cluster.now == stood and neighbour.cluster.now > went
 
 
 def test_resting_sandbox_may_not_replay_history():
     worker, sandbox = opened()
     sandbox.rests_until = float("inf")
-    assert not worker.may_replay(sandbox)
+    assert not worker.reserve_replay(sandbox)
 
     sandbox.rests_until = 0.0
-    assert worker.may_replay(sandbox)
+    assert worker.reserve_replay(sandbox)
 
 
 def test_many_events_at_one_instant_are_settled_in_slices(monkeypatch):
@@ -362,7 +362,7 @@ def test_checkpoint_with_a_missing_table_is_refused(settings, tmp_path):
 def test_reopening_catches_up_to_the_last_change_seen():
     worker, sandbox = opened()
     saved = sandbox.cluster.now
-    worker.run_folding(sandbox, saved + seconds(5))
+    worker.run_until(sandbox, saved + seconds(5))
     seen, digest = sandbox.cluster.world.journal.count, sandbox.cluster.digest
     again = new_worker().open(ID, sandbox.tape, saved, since=seen)
 
@@ -416,7 +416,7 @@ def test_long_tape_is_opened_in_steps_with_the_same_result():
     tape = Tape(SPEC, ((seconds(40), "fault power_off machine=worker-2"),))
     whole = new_worker().open(ID, tape, seconds(100))
 
-    taken, sandbox = step_by_step(new_worker().opening(ID, tape, seconds(100)))
+    taken, sandbox = step_by_step(new_worker().open_in_steps(ID, tape, seconds(100)))
 
     assert taken > 20
     assert sandbox.cluster.digest == whole.cluster.digest
@@ -424,15 +424,15 @@ def test_long_tape_is_opened_in_steps_with_the_same_result():
 
 def test_new_spec_is_warmed_up_in_steps():
     """Anybody can upload a tape whose first half minute takes a minute to compute."""
-    taken, _sandbox = step_by_step(Worker().opening(ID, Tape(TINY), 0))
+    taken, _sandbox = step_by_step(Worker().open_in_steps(ID, Tape(TINY), 0))
 
     assert taken > 20
 
 
 def test_sandboxes_that_open_together_share_the_steps_of_one_warm_up():
-    alone, worker = len(list(Worker().warming_up(ID, TINY, ""))), Worker()
+    alone, worker = len(list(Worker().warm_up_in_steps(ID, TINY, ""))), Worker()
 
-    rounds = zip_longest(*(worker.warming_up(ID, TINY, "") for _ in range(40)), fillvalue="ready")
+    rounds = zip_longest(*(worker.warm_up_in_steps(ID, TINY, "") for _ in range(40)), fillvalue="ready")
 
     assert sum(steps.count(None) for steps in rounds) == alone
 
@@ -440,11 +440,11 @@ def test_sandboxes_that_open_together_share_the_steps_of_one_warm_up():
 def test_template_cache_is_limited_by_size(monkeypatch):
     worker = Worker()
     first, second = TINY, replace(TINY, seed=2)
-    worker.template(first).finish()
-    monkeypatch.setattr(worker_module, "TEMPLATES_CHANGES", len(worker.template(first).changes))
-    worker.template(second).finish()
+    worker.get_template(first).finish()
+    monkeypatch.setattr(worker_module, "TEMPLATES_CHANGES", len(worker.get_template(first).changes))
+    worker.get_template(second).finish()
 
-    kept = worker.template(second)
+    kept = worker.get_template(second)
 
     assert kept.is_ready and list(worker.templates.values()) == [kept]
 
@@ -466,9 +466,9 @@ def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
         sandbox.viewers = 1
     act(worker, sandboxes[0], "fault isolate machine=worker-1")
 
-    turns = [worker.whose_turn(0.05, sandboxes[0].acted_at + 0.09) for _ in range(6)]
+    turns = [worker.choose_sandboxes_to_run(0.05, sandboxes[0].acted_at + 0.09) for _ in range(6)]
 
-    assert worker.shares == 3
+    assert worker.ticks_per_quiet_turn == 3
     assert all(sandboxes[0] in turn for turn in turns)
     assert all(sum(each in turn for turn in turns) == 2 for each in sandboxes[1:])
     assert {round(each.waited, 2) for each in sandboxes} == {0.3}  # granted when it is run
@@ -484,7 +484,7 @@ def test_turns_become_rarer_after_a_command_under_load(monkeypatch):
 
     ticks = []
     for tick in range(1, 41):
-        if sandboxes[0] in worker.whose_turn(0.05, sandboxes[0].acted_at + tick * 0.0499):
+        if sandboxes[0] in worker.choose_sandboxes_to_run(0.05, sandboxes[0].acted_at + tick * 0.0499):
             sandboxes[0].waited = 0.0
             ticks.append(tick)
 
@@ -494,10 +494,10 @@ def test_turns_become_rarer_after_a_command_under_load(monkeypatch):
 def test_failover_throttles_idle_sandboxes_and_suspends_snapshots():
     worker, sandbox = opened()
     sandbox.viewers, worker.is_failing_over = 1, True
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(120))
+    worker.run_until(sandbox, sandbox.cluster.now + seconds(120))
     sandbox.playback.target = sandbox.cluster.now + seconds(1)  # it is behind
 
-    assert sum(len(worker.whose_turn(0.05, time.perf_counter())) for _ in range(40)) == 2
+    assert sum(len(worker.choose_sandboxes_to_run(0.05, time.perf_counter())) for _ in range(40)) == 2
     assert not worker.wants_snapshot(sandbox)
     worker.is_failing_over = False
     assert worker.wants_snapshot(sandbox)
@@ -510,7 +510,7 @@ def test_routine_messages_are_recorded_only_when_wanted():
         sandbox.viewers, sandbox.output.has_chatter = 1, has_chatter
         take_frame(sandbox, 0.0)
         act(worker, sandbox, "kubectl scale deployment web --replicas=4 -n shop")
-        worker.run_folding(sandbox, sandbox.cluster.now + seconds(2))
+        worker.run_until(sandbox, sandbox.cluster.now + seconds(2))
         recorded[has_chatter] = len(sandbox.cluster.world.wire)
         frames[has_chatter] = take_frame(sandbox, 1.0)
         digests.add(sandbox.cluster.digest)
@@ -531,7 +531,7 @@ def test_fast_sandboxes_get_frames_and_skipped_ones_run_next():
     behind = [each for each in sandboxes if each.is_behind]
 
     assert any(sandboxes[1].id in sent for sent in frames)
-    assert len(behind) > 1 and set(behind) <= set(worker.whose_turn(0.05, 1e9))
+    assert len(behind) > 1 and set(behind) <= set(worker.choose_sandboxes_to_run(0.05, 1e9))
 
 
 def test_catching_up_to_a_claimed_change_is_limited(monkeypatch):

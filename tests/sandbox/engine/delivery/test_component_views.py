@@ -197,7 +197,7 @@ async def test_messages_from_before_the_view_opened_are_replayed():
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await send_hello(viewer)
         sandbox = host.worker.sandboxes[record.id]
-        host.worker.run_folding(sandbox, sandbox.cluster.now + 15_000_000)
+        host.worker.run_until(sandbox, sandbox.cluster.now + 15_000_000)
         sandbox.playback.target = began = sandbox.cluster.now
         await viewer.send({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
         while True:

@@ -147,7 +147,7 @@ async def test_lagging_viewer_gets_a_projection_after_catching_up():
         for page in (slow, quick):
             await page.send({"do": "hello"})
             await page.receive("projection")
-        sockets = list(host.connections.of(record.id))
+        sockets = list(host.connections.get_viewers(record.id))
         behind = sockets[0]
         while not behind.is_behind:
             behind.count_sent(64 * 1024, 0.0)  # as if it had been sent that much and had seen nothing
@@ -168,7 +168,7 @@ async def test_lagging_viewer_gets_missed_kubectl_output():
     async with Page(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as page:
         await page.send({"do": "hello"})
         await page.receive("projection")
-        [socket_] = host.connections.of(record.id)
+        [socket_] = host.connections.get_viewers(record.id)
         socket_.is_behind = True
         await page.send({"do": "kubectl", "line": "kubectl get nodes"})
         streams = host.connections.streams[record.id]

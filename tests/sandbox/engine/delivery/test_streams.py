@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from
-from k8sarch.sandbox.engine.core.frames import projection_of, take_frame
+from k8sarch.sandbox.engine.core.frames import build_projection, take_frame
 from k8sarch.sandbox.engine.delivery.connection import CLOSER, HIDDEN, MAP
 from k8sarch.sandbox.engine.delivery.streams import Streams
 from k8sarch.sandbox.limits import (
@@ -132,7 +132,7 @@ def test_idle_page_receives_at_most_100_bytes_per_second():
         """As a WebSocket sends it: with a header of two bytes, and without the last four."""
         return len(deflater.compress(encode(message).encode()) + deflater.flush(zlib.Z_SYNC_FLUSH)) - 2
 
-    size_of(projection_of(sandbox))
+    size_of(build_projection(sandbox))
     received = 0
     for tick in range(1, 1_201):
         now = tick / 20
@@ -257,7 +257,7 @@ def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
     a_second = {level: size / 30 for level, size in bytes_sent.items()}
 
     assert a_second[MAP] < 800 and a_second[HIDDEN] < a_second[MAP] < a_second[CLOSER] / 3
-    worker.give(sandbox, command_from("fault power_off machine=worker-2"))
+    worker.execute(sandbox, command_from("fault power_off machine=worker-2"))
     streams.add(take_frame(sandbox, 1e9), 30.0)
     sent_to = dict(streams.due(30.0))
     assert ("machines", "worker-2") in [row[:2] for row in sent_to[MAP]["rows"]]

@@ -50,7 +50,7 @@ async def test_failed_command_is_undone_and_reported(defect):
 
         assert (shown["undone"], shown["paused"], shown["stopped"]) == (line, True, "")
         assert await saved_lines(record) == [FIRST]
-        await host.act(record.id, command_from(FIRST))
+        await host.execute(record.id, command_from(FIRST))
         while (frame := await viewer.receive("frame"))["at"] <= shown["at"] + 200_000:
             assert "stopped" not in frame
         while (kept := await sync_to_async(store.load)(record.id)).paused:
@@ -73,9 +73,9 @@ async def test_saved_command_that_fails_is_undone_when_the_sandbox_opens(defect)
 
 async def test_failure_that_outlasts_the_undo_costs_no_more_commands():
     record = await sandbox_of("a")
-    await host.act(record.id, command_from(FIRST))
+    await host.execute(record.id, command_from(FIRST))
     with suppress(RequestError):
-        await host.act(record.id, command_from("fault defective machine=raises"))
+        await host.execute(record.id, command_from("fault defective machine=raises"))
     await host.undo_failed_command(record.id)
     sandbox = host.worker.sandboxes[record.id]
 
@@ -91,9 +91,9 @@ async def test_failure_in_the_past_costs_no_later_commands():
         branch = (await sync_to_async(store.load)(record.id)).branches["A"]
         await sync_to_async(store.append)(record.id, branch, at, FIRST)
     sandbox = await host.open(record.id)
-    host.worker.go(sandbox, 32_500_000)
+    host.worker.seek(sandbox, 32_500_000)
     while sandbox.timeline.seek is not None:
-        host.worker.travel(sandbox, inf)
+        host.worker.continue_seek(sandbox, inf)
 
     host.worker.run_guarded(sandbox, int, "x")
     await host.undo_failed_command(record.id)
@@ -104,7 +104,7 @@ async def test_failure_in_the_past_costs_no_later_commands():
 
 async def test_failed_question_leaves_the_cluster_alone():
     sandbox = await host.open((await sandbox_of("a")).id)
-    await host.act(sandbox.id, command_from(FIRST))
+    await host.execute(sandbox.id, command_from(FIRST))
 
     with pytest.raises(RequestError, match="not affected"):
         host.worker.answer(sandbox, int, "x")
@@ -126,7 +126,7 @@ async def test_api_client_is_told_and_served_again():
     ):
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
-        await host.pace(record.id, Pause())
+        await host.change_playback(record.id, Pause())
         sandbox = host.worker.sandboxes[record.id]
         sandbox.client_api = SandboxGateway(sandbox)
         world = sandbox.cluster.world

@@ -73,7 +73,7 @@ async def test_clock_runs_when_viewer_joins_during_final_save():
         writing = asyncio.create_task(sync_to_async(written.wait)())  # blocks the database thread
         while host.saver.task is None or host.saver.task.done():
             await first.receive("frame")
-        for viewer in list(host.connections.of(record.id)):
+        for viewer in list(host.connections.get_viewers(record.id)):
             host.leave(record.id, viewer)
         while host.saver.task is not None:  # the host's loop ends, and waits for the pending save
             await asyncio.sleep(0)
@@ -284,7 +284,7 @@ async def test_command_queued_behind_start_over_runs_in_the_new_attempt():
     await host.open(record.id)
 
     await asyncio.gather(
-        host.start_over(record.id), host.act(record.id, command_from("machine remove worker-1"))
+        host.start_over(record.id), host.execute(record.id, command_from("machine remove worker-1"))
     )
     sandbox = host.worker.sandboxes[record.id]
     lines = [
@@ -301,24 +301,24 @@ async def test_starting_over_needs_no_full_garbage_collection(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.host.START_OVER_PERIOD", 0.0)
     monkeypatch.setattr("k8sarch.sandbox.engine.host.lifecycle.DISPOSED_AFTER", 0.0)
     record = await sandbox_of("a")
-    before, closed = await host.open(record.id), host.worker.closed
+    before, closed = await host.open(record.id), host.worker.closed_count
     for _ in range(5):
         await host.start_over(record.id)
     for _ in range(5):  # turns of the event loop
         await asyncio.sleep(0)
 
-    assert host.worker.closed == closed
+    assert host.worker.closed_count == closed
     assert not before.cluster.world.machines
 
 
 async def test_stale_position_is_not_saved_into_the_next_attempt():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
-    host.worker.run_folding(sandbox, sandbox.cluster.now + 5_000_000)
+    host.worker.run_until(sandbox, sandbox.cluster.now + 5_000_000)
     late = {record.id: place_of(sandbox)}  # collected by the saver, but not yet written
     await host.start_over(record.id)
 
-    await sync_to_async(store.remember_places)(late)
+    await sync_to_async(store.save_positions)(late)
     await record.arefresh_from_db()
 
     assert (record.attempt, record.position) == (2, 0)
@@ -329,14 +329,14 @@ async def test_fork_above_the_limit_per_attempt_is_refused(monkeypatch):
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     for line in ("machine remove worker-1", "machine remove worker-2"):
-        host.worker.run_folding(sandbox, sandbox.cluster.now + 2_000_000)
+        host.worker.run_until(sandbox, sandbox.cluster.now + 2_000_000)
         await host.travel(record.id, Go(sandbox.cluster.now - 1_000_000))
         while sandbox.timeline.seek is not None:
             host.worker.tick(0.05)
         if sandbox.branch.letter == "A":
-            await host.act(record.id, command_from(line))
+            await host.execute(record.id, command_from(line))
     with pytest.raises(RequestError, match="2 branches, the maximum"):
-        await host.act(record.id, command_from("machine remove worker-2"))
+        await host.execute(record.id, command_from("machine remove worker-2"))
 
     assert sandbox.branch.letter == "B" and list(sandbox.timeline.branches) == ["A", "B"]
 
@@ -359,7 +359,7 @@ async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, logged)
             for error in once:
                 raise error
 
-        monkeypatch.setattr(store, "remember_places", refused)
+        monkeypatch.setattr(store, "save_positions", refused)
         while not caplog.records:
             await viewer.receive("frame")
         failed_at = host.worker.sandboxes[record.id].now
@@ -373,10 +373,10 @@ async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypa
     monkeypatch.setattr(worker, "OLDER_PERIOD", float("inf"))  # between two such plays
     record = await sandbox_of("a", SMALL)
     sandbox = await host.open(record.id)
-    await host.act(record.id, command_from("fault power_off machine=worker-2"))
-    host.worker.run_folding(sandbox, sandbox.cluster.now + 60_000_000)
+    await host.execute(record.id, command_from("fault power_off machine=worker-2"))
+    host.worker.run_until(sandbox, sandbox.cluster.now + 60_000_000)
     kept = sandbox.cluster.world.journal.kept
-    answer = host.worker.because(sandbox, "nodes/worker-2")
+    answer = host.worker.explain_state(sandbox, "nodes/worker-2")
     for number in [number for number in kept if number < answer["links"][0]["number"]]:  # as after hours
         del kept[number]
     turns = []
@@ -401,11 +401,11 @@ async def test_saver_moves_old_snapshots_to_disk(monkeypatch, tmp_path):
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     for _ in range(4):
-        host.worker.run_folding(sandbox, sandbox.cluster.now + 1_000_000)
+        host.worker.run_until(sandbox, sandbox.cluster.now + 1_000_000)
         sandbox.branch.snapshots.take(sandbox.cluster, sandbox.projection)
     first, *between, newest = sandbox.branch.snapshots.kept
 
-    while host.worker.snapshot_to_pack() is not None:
+    while host.worker.find_snapshot_to_pack() is not None:
         await host.saver.save(host.lifecycle.unload_idle)  # as it is done each second
 
     assert all(isinstance(step.world, StoredSnapshot) for step in between)
@@ -418,7 +418,7 @@ async def test_longest_replay_gets_its_checkpoint_first(monkeypatch):
     sandboxes = [await host.open((await sandbox_of(owner)).id) for owner in "abc"]
     first, second, third = sorted(sandboxes, key=lambda each: each.id)
     for sandbox, seconds in ((first, 10), (second, 30), (third, 20)):
-        host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
+        host.worker.run_until(sandbox, sandbox.cluster.now + seconds * 1_000_000)
         sandbox.rests_until = 0.0
 
     assert [each for each in host.saver.due_checkpoints() if each in sandboxes] == [second, third, first]
@@ -432,7 +432,7 @@ async def test_checkpoint_is_written_only_when_it_saves_enough_work(monkeypatch)
 
     async def is_written_after(seconds: int) -> bool:
         await sync_to_async(checkpoints.remove)([record.id])
-        host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
+        host.worker.run_until(sandbox, sandbox.cluster.now + seconds * 1_000_000)
         sandbox.rests_until = 0.0  # on a slow machine, the last slice was a long one
         await host.saver.save_checkpoints()
         return bool(await sync_to_async(checkpoints.get_backend().read)(record.id))
@@ -441,7 +441,7 @@ async def test_checkpoint_is_written_only_when_it_saves_enough_work(monkeypatch)
     assert await is_written_after(seconds=30)
     assert not await is_written_after(seconds=1)
 
-    host.worker.go(sandbox, sandbox.cluster.now - 20_000_000)
+    host.worker.seek(sandbox, sandbox.cluster.now - 20_000_000)
     while sandbox.timeline.seek is not None:
         host.worker.run_slice(sandbox, float("inf"))
     assert await is_written_after(seconds=1)  # the last one is later than this
@@ -450,7 +450,7 @@ async def test_checkpoint_is_written_only_when_it_saves_enough_work(monkeypatch)
 async def test_checkpoint_restores_the_sandbox_and_serves_as_a_snapshot():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
-    await host.act(record.id, command_from("fault power_off machine=worker-2"))
+    await host.execute(record.id, command_from("fault power_off machine=worker-2"))
     sandbox.cluster.run(sandbox.cluster.now + 60_000_000)  # no frame has folded these changes
     used = (await SandboxRecord.objects.aget(id=record.id)).used_at
 
@@ -468,7 +468,7 @@ async def test_checkpoint_restores_the_sandbox_and_serves_as_a_snapshot():
 @pytest.mark.parametrize(("seconds", "has_checkpoint"), [(10, False), (120, True)])
 async def test_handover_skips_the_checkpoint_if_replaying_is_faster(seconds, has_checkpoint):
     sandbox = await host.open((await sandbox_of("a")).id)
-    host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
+    host.worker.run_until(sandbox, sandbox.cluster.now + seconds * 1_000_000)
     left = sandbox.cluster.now, sandbox.cluster.digest
 
     await host.lifecycle.hand_over(sandbox.id)

@@ -56,7 +56,7 @@ async def test_command_that_makes_a_cluster_too_large_is_undone(monkeypatch):
         await viewer.receive("projection")
         sandbox = host.worker.sandboxes[record.id]
         monkeypatch.setattr(memory, "CLUSTER_MEMORY_MAX", memory.of_sandbox(sandbox) + 100_000)
-        await host.act(record.id, command_from(line))
+        await host.execute(record.id, command_from(line))
 
         assert (await viewer.receive("projection"))["undone"] == line
 
@@ -67,7 +67,7 @@ async def test_sandboxes_beyond_the_memory_of_their_network_are_closed(monkeypat
         await host.open((await sandbox_of(owner)).id, network=network)
         for owner, network in zip("abcde", ("", "10.0.1.0", "10.0.0.0", "10.0.0.0", "10.0.0.0"), strict=True)
     ]
-    host.worker.run_folding(large, seconds(60))
+    host.worker.run_until(large, seconds(60))
     small.viewers = large.viewers = 1
     sandboxes = host.worker.sandboxes.values()
 

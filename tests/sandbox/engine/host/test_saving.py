@@ -44,9 +44,9 @@ async def test_a_checkpoint_that_does_not_fit_leaves_nothing_and_a_snapshot_stay
 async def test_the_end_of_a_branch_is_saved_when_there_is_room_again():
     record = await saved_sandbox()
     sandbox = await host.open(record.id)
-    host.worker.run_folding(sandbox, seconds(70))
+    host.worker.run_until(sandbox, seconds(70))
     await travel_to(record, 45)
-    await host.act(record.id, command_from("kubectl get nodes"))
+    await host.execute(record.id, command_from("kubectl get nodes"))
 
     with files_up_to(0), pytest.raises(DatabaseError):
         await host.saver.save_places([sandbox])

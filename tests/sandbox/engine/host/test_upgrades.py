@@ -11,7 +11,7 @@ from courses.learning import progress, reports
 from courses.models import TaskPass
 from k8sarch.cluster import Cluster, command_from, parse_tape, release, seconds
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.engine.core.frames import projection_of
+from k8sarch.sandbox.engine.core.frames import build_projection
 from k8sarch.sandbox.engine.host.host import host
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import checkpoints, store
@@ -33,7 +33,7 @@ async def upgrade(record: SandboxRecord, *, changes: str = "") -> None:
 
 
 async def shown_difference(record: SandboxRecord) -> dict | None:
-    return projection_of(await host.open(record.id))["differs"]
+    return build_projection(await host.open(record.id))["differs"]
 
 
 @pytest.mark.parametrize("is_past", [False, True])
@@ -64,7 +64,7 @@ async def test_the_first_difference_is_told_until_the_next_command():
 async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
     record = await saved_sandbox()
     await travel_to(record, 45)
-    await host.act(record.id, command_from("kubectl get nodes"))
+    await host.execute(record.id, command_from("kubectl get nodes"))
     await upgrade(record, changes=SCALE)
 
     assert await shown_difference(record) == {"branch": "A", "after": seconds(50), "by": seconds(50)}
@@ -74,7 +74,7 @@ async def test_a_difference_in_a_branch_that_is_not_shown_is_told():
 async def test_a_sandbox_of_version_1_0_0_is_told_as_exactly_as_its_digest_allows(has_digest):
     """That version saved a digest only for the end of a branch, and only when the learner had left it."""
     tape = parse_tape((FOLDER / "1.0.0" / "pods-by-name.tape.txt").read_text(encoding="utf-8"))
-    record = await sync_to_async(store.create_played)(owner="a", name="Old", tape=tape, position=tape.end)
+    record = await sync_to_async(store.create_from_tape)(owner="a", name="Old", tape=tape, position=tape.end)
     await BranchRecord.objects.aupdate(digest=tape.digest if has_digest else "")
     await SandboxRecord.objects.aupdate(release=tape.release)
 
@@ -90,7 +90,7 @@ async def test_a_command_that_this_release_refuses_is_undone():
     await upgrade(record)
     await TapeLine.objects.filter(line=SCALE).aupdate(line="fault of_the_past machine=worker-1")
 
-    projection = projection_of(await host.open(record.id))
+    projection = build_projection(await host.open(record.id))
 
     assert (projection["undone"], projection["at"]) == ("fault of_the_past machine=worker-1", seconds(50))
 
@@ -121,14 +121,14 @@ def test_lesson_whose_prepared_cluster_changed_gets_a_new_sandbox(number):
 
     new = sandboxes.get_or_create_for_lesson("amara", number, "Mine", spec)
 
-    assert new != old and store.of_owner("amara") == [old]
+    assert new != old and store.list_own_sandboxes("amara") == [old]
     assert sandboxes.get_or_create_for_lesson("amara", number, "Mine", spec) == new
 
 
 async def test_a_sandbox_opens_if_the_branch_of_its_saved_position_was_dropped():
     record = await saved_sandbox()
     await travel_to(record, 45)
-    await host.act(record.id, command_from("kubectl get nodes"))
+    await host.execute(record.id, command_from("kubectl get nodes"))
     await sync_to_async(store.drop_branch)(record.id, "B")
 
     saved = await sync_to_async(store.load)(record.id)
